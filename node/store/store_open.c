@@ -33,6 +33,7 @@
 #define INFO_LOG_WARN    2 /* rocksdb::InfoLogLevel::WARN_LEVEL */
 #define MANIFEST_BYTES   (UINT32_C(4) << 20)
 #define OWN_LOCK_NAME    "cairn.lock"
+#define NO_LOGS_NAME     "no-logs"
 #define OPENING_BYTES    (1 << 20)
 
 /* --- The directory ------------------------------------------------------------------------------
@@ -160,14 +161,16 @@ static void set_options(struct store *store, size_t memtable_bytes)
 }
 
 /* The number of the newest write that the database knows of; 0: none. */
-static enum status read_marker(struct store *store, uint64_t *ret_number, struct store_error *error)
+static enum status read_marker(rocksdb_t *db, const char *path, uint64_t *ret_number,
+                               struct store_error *error)
 {
     const struct store_key key = store_key_marker();
     char *message = NULL;
     size_t size = 0;
-    char *value = rocksdb_get(store->db, store->get_options, (const char *)key.bytes, key.size,
-                              &size, &message);
-    enum status status = store_rocksdb_status(message, store->path, error);
+    rocksdb_readoptions_t *options = rocksdb_readoptions_create();
+    char *value = rocksdb_get(db, options, (const char *)key.bytes, key.size, &size, &message);
+    rocksdb_readoptions_destroy(options);
+    enum status status = store_rocksdb_status(message, path, error);
     if (status == STATUS_OK && value == NULL) {
         *ret_number = 0;
     } else if (status == STATUS_OK) {
@@ -176,10 +179,37 @@ static enum status read_marker(struct store *store, uint64_t *ret_number, struct
             memcpy(marker, value, size);
         status = store_marker_read(ret_number, marker);
         if (status != STATUS_OK)
-            store_explain(error, "%s: the marker of the newest write is damaged", store->path);
+            store_explain(error, "%s: the marker of the newest write is damaged", path);
     }
     if (value != NULL)
         rocksdb_free(value);
+    return status;
+}
+
+/* A store_flushed_fn. The database is opened read-only, and looks for its logs in an empty
+ * directory. */
+static enum status read_flushed(const char *path, uint64_t *ret_write, struct store_error *error)
+{
+    char no_logs[PATH_MAX];
+    const int length = snprintf(no_logs, sizeof no_logs, "%s/%s", path, NO_LOGS_NAME);
+    if (length < 0 || (size_t)length >= sizeof no_logs)
+        return STATUS_TOO_LARGE;
+    if (mkdir(no_logs, 0750) != 0 && errno != EEXIST) {
+        store_explain(error, "%s: %s", no_logs, strerror(errno));
+        return STATUS_IO;
+    }
+    rocksdb_options_t *options = rocksdb_options_create();
+    rocksdb_options_set_wal_dir(options, no_logs);
+    rocksdb_options_set_max_open_files(options, OPEN_FILES_MAX);
+    char *message = NULL;
+    rocksdb_t *db = rocksdb_open_for_read_only(options, path, 0, &message);
+    enum status status = store_rocksdb_status(message, "opening the log store's tables", error);
+    if (status == STATUS_OK) {
+        status = read_marker(db, path, ret_write, error);
+        rocksdb_close(db);
+    }
+    rocksdb_options_destroy(options);
+    (void)rmdir(no_logs);
     return status;
 }
 
@@ -187,7 +217,7 @@ static enum status open_database(struct store *store, size_t memtable_bytes,
                                  struct store_error *error)
 {
     struct store_verdict verdict;
-    enum status status = store_recovery_judge(store->path, &verdict, error);
+    enum status status = store_recovery_judge(store->path, read_flushed, &verdict, error);
     /* Synced even if the directory was there: whoever made it may have died before its own sync. */
     if (status == STATUS_OK)
         status = sync_parent(store, error);
@@ -200,7 +230,7 @@ static enum status open_database(struct store *store, size_t memtable_bytes,
     if (status != STATUS_OK)
         return status;
     uint64_t newest = 0;
-    status = read_marker(store, &newest, error);
+    status = read_marker(store->db, store->path, &newest, error);
     atomic_init(&store->durable_write, newest);
     if (status == STATUS_OK && newest < verdict.last_write) {
         store_explain(error,

@@ -34,7 +34,11 @@
  *     write, so a write whose marker is there was all there, and what cannot be read before it has
  *     been damaged. They are looked for byte by byte, and the headers at block starts are left out,
  *     since damage may hide where records begin. Only a write that lacks a sector may have its own
- *     marker, as the last thing in the file.
+ *     marker, as the last thing in the file. That marker must have the next number: with a higher
+ *     one, the missing sectors held whole writes, which were acknowledged.
+ *
+ * Numbers may skip only over writes that are in RocksDB's tables, since it deletes the logs that it
+ * has flushed in any order. Any other gap between two logs is a lost end of the older one.
  *
  * A torn end is cut off here, and RocksDB then opens in its strictest mode: it is the second
  * witness, and must recover every byte that we let stand. A third check comes after opening:
@@ -46,8 +50,9 @@
  * lies on the disk before the log comes to it. A file system that does will cost a rebuild, never a
  * claim.
  *
- * What nobody can see from here: a file that lost its end, cut off or turned into zeros, after it
- * was acknowledged, and an untouched older copy of the directory.
+ * What nobody can see from here: a newest log that lost its end (cut off, or turned into zeros or
+ * fill) or sectors of its last write after they were acknowledged, and an untouched older copy of
+ * the directory.
  *
  * The manifest says which tables and logs count, and has the same framing, so it is read the same
  * way; whether its end may be missing is left to RocksDB, which syncs it before it relies on it. A
@@ -87,6 +92,7 @@ struct log_file {
 
 struct judge {
     const char *path;
+    store_flushed_fn *flushed;
     struct store_error *error;
     struct framing_crc crc;
     struct log_file logs[LOG_FILES_MAX];
@@ -201,11 +207,16 @@ static size_t join_blocks(uint8_t *joined, const struct file_bytes *bytes, size_
     return used;
 }
 
-/* STATUS_OK: a valid marker lies behind `from`, and not just at the end where `unfinished` says
- * that this may be the one of a write that did not reach the disk whole. STATUS_NOT_FOUND. */
-static enum status marker_find(const struct file_bytes *bytes, size_t from, bool unfinished)
+/* The first valid marker behind `from`. */
+struct found_marker {
+    uint64_t number;
+    bool last; /* nothing follows it */
+};
+
+/* STATUS_NOT_FOUND: there is none; STATUS_NO_MEMORY. */
+static enum status marker_find(const struct file_bytes *bytes, size_t from,
+                               struct found_marker *ret_marker)
 {
-    uint64_t number = 0;
     const size_t word = strlen(STORE_MARKER_WORD);
     uint8_t *joined = malloc(bytes->size - from + 1);
     if (joined == NULL)
@@ -218,39 +229,47 @@ static enum status marker_find(const struct file_bytes *bytes, size_t from, bool
         if (at == NULL)
             break;
         at += word;
-        if (at - joined >= STORE_MARKER_BYTES && !(unfinished && at == end) &&
-            store_marker_read(&number, at - STORE_MARKER_BYTES) == STATUS_OK)
+        ret_marker->last = at == end;
+        if (at - joined >= STORE_MARKER_BYTES &&
+            store_marker_read(&ret_marker->number, at - STORE_MARKER_BYTES) == STATUS_OK)
             status = STATUS_OK;
     }
     free(joined);
     return status;
 }
 
-/* A whole record: ours, with its marker at the end, or RocksDB's empty one. */
-static enum status judge_record(struct judge *judge, const struct framing_record *record,
-                                uint64_t *previous, const char **ret_fault)
+/* Refuses unless every write before this one is in the logs read so far, or in the tables. */
+static enum status judge_gap(struct judge *judge, const char *name, size_t at, uint64_t number)
 {
+    uint64_t flushed = 0;
+    if (number <= judge->last_write + 1)
+        return STATUS_OK;
+    const enum status status = judge->flushed(judge->path, &flushed, judge->error);
+    if (status != STATUS_OK || number <= flushed + 1)
+        return status;
+    return refuse(judge, name, at, "whole writes are missing here");
+}
+
+/* A whole record at `at`: ours, with its marker at the end, or RocksDB's empty one. *previous is
+ * the number of the write before it in this log; 0: there is none. */
+static enum status judge_record(struct judge *judge, const struct log_file *log,
+                                const struct framing_record *record, size_t at, uint64_t *previous)
+{
+    char name[FILE_NAME_MAX];
     uint64_t number = 0;
+    log_name(name, log->number);
     if (record->bytes == EMPTY_BATCH)
         return STATUS_OK;
-    if (record->bytes < STORE_MARKER_BYTES ||
-        store_marker_read(&number, record->tail) != STATUS_OK) {
-        *ret_fault = "a record without our marker";
-        return STATUS_CORRUPT;
-    }
-    if (judge->torn) {
-        *ret_fault = "a whole write behind an unfinished one";
-        return STATUS_CORRUPT;
-    }
-    /* RocksDB may drop several logs that it no longer needs in any order, so that numbers may skip
-     * from one file to the next. */
-    if (number <= judge->last_write || (*previous != 0 && number != *previous + 1)) {
-        *ret_fault = "writes are missing or out of order";
-        return STATUS_CORRUPT;
-    }
+    if (record->bytes < STORE_MARKER_BYTES || store_marker_read(&number, record->tail) != STATUS_OK)
+        return refuse(judge, name, at, "a record without our marker");
+    if (judge->torn)
+        return refuse(judge, name, at, "a whole write behind an unfinished one");
+    if (number <= judge->last_write || (*previous != 0 && number != *previous + 1))
+        return refuse(judge, name, at, "writes are missing or out of order");
+    const enum status status = log > judge->logs ? judge_gap(judge, name, at, number) : STATUS_OK;
     *previous = number;
     judge->last_write = number;
-    return STATUS_OK;
+    return status;
 }
 
 /* `written` are the bytes before the fill, of which the last ones cannot be read. */
@@ -263,10 +282,13 @@ static enum status judge_end(struct judge *judge, struct log_file *log,
     const bool unfinished = store_fill_between(written->data, framing->at, written->size);
     if (!unfinished && end == FRAMING_DAMAGED)
         return refuse(judge, name, framing->at, framing->fault);
-    const enum status status = marker_find(written, framing->whole, unfinished);
-    if (status == STATUS_OK)
+    struct found_marker marker;
+    enum status status = marker_find(written, framing->whole, &marker);
+    if (status == STATUS_OK && !(unfinished && marker.last))
         return refuse(judge, name, framing->at, "a whole write lies behind this place");
-    if (status != STATUS_NOT_FOUND)
+    if (status == STATUS_OK)
+        status = judge_gap(judge, name, framing->at, marker.number);
+    if (status != STATUS_OK && status != STATUS_NOT_FOUND)
         return status;
     judge->torn = judge->torn || framing->whole < framing->data_end;
     log->whole = framing->whole;
@@ -278,8 +300,6 @@ static enum status judge_end(struct judge *judge, struct log_file *log,
 static enum status judge_log_bytes(struct judge *judge, struct log_file *log,
                                    const struct file_bytes *bytes)
 {
-    char name[FILE_NAME_MAX];
-    log_name(name, log->number);
     struct framing framing;
     framing_init(&framing, &judge->crc, bytes->data, bytes->size);
     struct framing_record record;
@@ -287,9 +307,9 @@ static enum status judge_log_bytes(struct judge *judge, struct log_file *log,
     enum framing_end end;
     size_t begin = 0;
     while ((end = framing_next(&framing, &record)) == FRAMING_MORE) {
-        const char *fault = NULL;
-        if (judge_record(judge, &record, &previous, &fault) != STATUS_OK)
-            return refuse(judge, name, begin, fault);
+        const enum status status = judge_record(judge, log, &record, begin, &previous);
+        if (status != STATUS_OK)
+            return status;
         begin = framing.at;
     }
     const struct file_bytes written = {.data = bytes->data,
@@ -435,14 +455,15 @@ static enum status settle_log(struct judge *judge, const struct log_file *log)
     return status;
 }
 
-enum status store_recovery_judge(const char *path, struct store_verdict *ret_verdict,
-                                 struct store_error *error)
+enum status store_recovery_judge(const char *path, store_flushed_fn *flushed,
+                                 struct store_verdict *ret_verdict, struct store_error *error)
 {
     CHECK(path != NULL);
     struct judge *judge = calloc(1, sizeof *judge);
     if (judge == NULL)
         return STATUS_NO_MEMORY;
     judge->path = path;
+    judge->flushed = flushed;
     judge->error = error;
     framing_crc_init(&judge->crc);
     enum status status = judge_all(judge);

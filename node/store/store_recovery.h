@@ -14,11 +14,17 @@ struct store_verdict {
     uint64_t torn_bytes; /* of an unfinished write, cut off; 0: there was none */
 };
 
+/* Reads the number of the newest write in the database's tables, without its logs; 0: none. */
+typedef enum status store_flushed_fn(const char *path, uint64_t *ret_write,
+                                     struct store_error *error);
+
 /* Judge the database in this directory, which the caller has locked and nobody has open; an empty
  * directory is fine. A torn end is cut off, so that RocksDB may insist on every byte of the rest.
  * STATUS_CORRUPT: acknowledged writes may be damaged; nothing was changed. STATUS_IO,
- * STATUS_NO_MEMORY, STATUS_TOO_LARGE: more log files than RocksDB would leave. */
-MUST_USE enum status store_recovery_judge(const char *path, struct store_verdict *ret_verdict,
+ * STATUS_NO_MEMORY, STATUS_TOO_LARGE: more log files than RocksDB would leave. `flushed` is
+ * called only when the logs alone do not show that no write is missing. */
+MUST_USE enum status store_recovery_judge(const char *path, store_flushed_fn *flushed,
+                                          struct store_verdict *ret_verdict,
                                           struct store_error *error);
 
 #endif
