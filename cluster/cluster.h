@@ -439,6 +439,10 @@ struct cluster_health {
 };
 void cluster_health(const struct cluster *cluster, struct cluster_health *ret_health);
 
+/* Whether every group in which one of these nodes votes has a quorum of reachable voters without
+ * them, as far as this node knows. The settings must be known. */
+bool cluster_can_spare(const struct cluster *cluster, const uint64_t *nodes, uint32_t count);
+
 /* Nodes between which a range moves, as far as is known here: those whose replica is to vote and
  * does not yet, which only a node with a replica knows, and those whose replica is to go. The
  * settings must be known. */

@@ -243,6 +243,12 @@ uint32_t recovery_lost(const struct recovery *recovery, const uint64_t *nodes, u
     return found;
 }
 
+/* The cluster ignores such a node, so starting it restores no quorum. */
+static bool is_excluded(const struct recovery *recovery, uint64_t node)
+{
+    return recovery->system != NULL && system_state_left_out(recovery->system, node);
+}
+
 bool recovery_needless(const struct recovery *recovery, const uint64_t *nodes, uint32_t count)
 {
     if (recovery->settings.ranges == 0 || !recovery->logs[RECOVERY_SYSTEM].left)
@@ -254,7 +260,8 @@ bool recovery_needless(const struct recovery *recovery, const uint64_t *nodes, u
         uint32_t left = 0;
         for (uint32_t i = 0; i < replicas->count; i++)
             left += replicas->list[i].role == REPLICA_VOTER &&
-                    is_among(replicas->list[i].node, nodes, count);
+                    is_among(replicas->list[i].node, nodes, count) &&
+                    !is_excluded(recovery, replicas->list[i].node);
         if (left <= replica_set_voters(replicas) / 2)
             return false;
     }

@@ -4,12 +4,13 @@
 #include "cluster/step/membership.h"
 #include "cluster/step/state.h"
 
-/* The voters of a range, as its replica here knows them. Where there is none here, those that came
+/* The voters of a group, as its replica here knows them. Where there is none here, those that came
  * first: one that is to go votes until the others can do without it, and they may never. */
-static uint32_t voters_of(const struct cluster *cluster, uint32_t range,
+static uint32_t voters_of(const struct cluster *cluster, uint32_t place,
                           uint64_t nodes[REPLICA_SET_MAX])
 {
-    const struct group *group = groups_find(cluster, range);
+    const bool system = place == cluster_settings(cluster)->ranges;
+    const struct group *group = groups_find(cluster, system ? GROUP_SYSTEM : place);
     struct group_view view = {0};
     uint32_t count = 0;
     if (group != NULL)
@@ -21,9 +22,9 @@ static uint32_t voters_of(const struct cluster *cluster, uint32_t range,
     if (view.replica_count > 0)
         return count;
     const struct placement *placement = system_state_placement(cluster->system);
-    const struct placed *placed = &placement->groups[range];
+    const struct placed *placed = &placement->groups[place];
     const uint32_t voters =
-        placement_voters(cluster_settings(cluster)->replicas, placement_staying(placement, range));
+        placement_voters(cluster_settings(cluster)->replicas, placement_staying(placement, place));
     for (uint32_t i = 0; i < placed->count && count < voters; i++)
         nodes[count++] = placed->list[i].node;
     return count;
@@ -69,6 +70,34 @@ void cluster_health(const struct cluster *cluster, struct cluster_health *ret_he
     ret_health->copies_wanted = placement_voters(settings->replicas, settings->replicas);
     for (uint32_t range = 0; range < settings->ranges; range++)
         look_at_range(cluster, range, ret_health);
+}
+
+static bool is_among(uint64_t node, const uint64_t *nodes, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (nodes[i] == node)
+            return true;
+    }
+    return false;
+}
+
+bool cluster_can_spare(const struct cluster *cluster, const uint64_t *nodes, uint32_t count)
+{
+    for (uint32_t place = 0; place <= cluster_settings(cluster)->ranges; place++) {
+        uint64_t voters[REPLICA_SET_MAX];
+        const uint32_t voter_count = voters_of(cluster, place, voters);
+        uint32_t spared = 0, left = 0;
+        for (uint32_t i = 0; i < voter_count; i++) {
+            if (is_among(voters[i], nodes, count))
+                spared++;
+            else
+                left += !membership_gone(cluster, voters[i]) &&
+                        !system_state_left_out(cluster->system, voters[i]);
+        }
+        if (spared > 0 && 2 * left <= voter_count)
+            return false;
+    }
+    return true;
 }
 
 static bool votes(const struct group_view *view, uint64_t number)

@@ -353,6 +353,20 @@ static bool is_named(const struct level_order *order, uint64_t node)
     return false;
 }
 
+/* Exclusion is permanent, so it must not cost any group its quorum. The route checks this too, but
+ * nodes may fail between the order and the LEVEL record. */
+static bool can_exclude(const struct cluster *cluster, uint32_t next)
+{
+    uint64_t nodes[NODES_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
+        if (said.known < next && is_named(&cluster->levels.order, said.node))
+            nodes[count++] = said.node;
+    }
+    return cluster_can_spare(cluster, nodes, count);
+}
+
 /* One that an operator leaves out counts all the same when it is back and knows the level. */
 static bool counts(const struct cluster *cluster, const struct level_peer *said, uint32_t next)
 {
@@ -360,7 +374,7 @@ static bool counts(const struct cluster *cluster, const struct level_peer *said,
     if (system_state_left_out(cluster->system, said->node))
         return false;
     return said->known >= next || order->wish != LEVEL_RAISE || order->level != next ||
-           !is_named(order, said->node);
+           !is_named(order, said->node) || !can_exclude(cluster, next);
 }
 
 /* Until when the last restart holds it back, in our monotonic time. */

@@ -1599,8 +1599,8 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
           description: |
-            One of those to be left out is running (`node_alive`), or this node's program knows no higher level
-            (`newest_level`).
+            One of those to be left out is running (`node_alive`), a range has no quorum without them
+            (`too_few_nodes`), or this node's program knows no higher level (`newest_level`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:

@@ -179,7 +179,13 @@ static bool take_without(const struct call *call, const char *names, struct leve
         }
         order->without[order->without_count++] = member->id;
     }
-    return true;
+    if (cluster_can_spare(node_cluster(call->routes->node), order->without, order->without_count))
+        return true;
+    routes_refuse(call->request, 409, "too_few_nodes", "without",
+                  "some ranges have no quorum without these nodes, and would never have one again: "
+                  "start the missing nodes with their data directories; if those are lost, "
+                  "cairnd --recover makes a new cluster of what is left");
+    return false;
 }
 
 void routes_raise_level(const struct call *call)

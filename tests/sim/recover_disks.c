@@ -114,8 +114,7 @@ static void write_all(struct recovery *recovery, struct disk *disk)
     CHECK(disk_sync(disk, 0) == 1);
 }
 
-enum recovery_verdict recover_disks(const struct recover_disk *left, uint32_t count,
-                                    const struct recovery_config *config, struct disk *disk)
+static struct recovery_choice choose(const struct recover_disk *left, uint32_t count)
 {
     struct recovery_directory *directories[NODES_MAX] = {NULL};
     struct recovery_choice choice;
@@ -125,6 +124,28 @@ enum recovery_verdict recover_disks(const struct recover_disk *left, uint32_t co
     recovery_choose((const struct recovery_directory *const *)directories, count, &choice);
     for (uint32_t i = 0; i < count; i++)
         free(directories[i]);
+    return choice;
+}
+
+bool recover_is_needless(const struct recover_disk *left, uint32_t count,
+                         const struct recovery_config *config)
+{
+    uint64_t nodes[NODES_MAX];
+    const struct recovery_choice choice = choose(left, count);
+    struct recovery *recovery = recovery_new(config);
+    CHECK(recovery != NULL);
+    read_all(recovery, left, count, &choice);
+    for (uint32_t i = 0; i < count; i++)
+        nodes[i] = left[i].node;
+    const bool needless = recovery_needless(recovery, nodes, count);
+    recovery_free(recovery);
+    return needless;
+}
+
+enum recovery_verdict recover_disks(const struct recover_disk *left, uint32_t count,
+                                    const struct recovery_config *config, struct disk *disk)
+{
+    const struct recovery_choice choice = choose(left, count);
     if (choice.verdict != RECOVERY_POSSIBLE)
         return choice.verdict;
     struct recovery *recovery = recovery_new(config);

@@ -19,6 +19,10 @@ struct recovery_directory *recover_look(const struct recover_disk *disk);
 enum recovery_verdict recover_disks(const struct recover_disk *left, uint32_t count,
                                     const struct recovery_config *config, struct disk *disk);
 
+/* Whether --recover would say that these nodes only need to be started. */
+bool recover_is_needless(const struct recover_disk *left, uint32_t count,
+                         const struct recovery_config *config);
+
 /* What one disk has, read up to config->last_epoch: each range's boards at its end; 0: not known.
  */
 void recover_boards(const struct recover_disk *left, const struct recovery_config *config,

@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "tests/sim/play.h"
+#include "tests/sim/recover_disks.h"
 
 #define NODES    3
 #define RANGES   2
@@ -81,6 +82,15 @@ static void run_until_level(struct play *play, uint32_t level)
 static void order(struct play *play, uint32_t node, const struct level_order *order)
 {
     rig_event(&play->rig, node, &(struct event){.kind = EVENT_LEVEL, .level_order = *order});
+}
+
+static void raise_without(struct play *play, uint32_t node)
+{
+    order(play, 0,
+          &(struct level_order){.wish = LEVEL_RAISE,
+                                .level = 2,
+                                .without_count = 1,
+                                .without = {play->rig.members[node].id}});
 }
 
 static void the_level_rises_when_the_last_node_has_been_upgraded_for_a_while(void **state)
@@ -272,11 +282,7 @@ static void a_dead_member_is_left_out_by_hand_and_is_not_listened_to(void **stat
     rig_run(&play.rig, 2 * WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
     assert_int_equal(view_of(&play, 0).nodes[0], play.rig.members[2].id);
-    order(&play, 0,
-          &(struct level_order){.wish = LEVEL_RAISE,
-                                .level = 2,
-                                .without_count = 1,
-                                .without = {play.rig.members[2].id}});
+    raise_without(&play, 2);
     run_until_level(&play, 2);
     play_on(&play);
 
@@ -311,11 +317,7 @@ static void a_member_that_is_back_in_time_counts(void **state)
     begin(&play);
     rig_off(&play.rig, 2);
     run_program(&play, 0, 0);
-    order(&play, 0,
-          &(struct level_order){.wish = LEVEL_RAISE,
-                                .level = 2,
-                                .without_count = 1,
-                                .without = {play.rig.members[2].id}});
+    raise_without(&play, 2);
     rig_run(&play.rig, 100);
     run_program(&play, 2, 0);
     run_program(&play, 1, 0);
@@ -393,6 +395,55 @@ static void a_new_node_must_know_the_level(void **state)
     rig_fini(&rig);
 }
 
+/* The order was acceptable when it was given, or came from a program that did not check it. */
+static void a_node_that_a_quorum_needs_is_not_excluded(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    run_program(&play, 0, 0);
+    const uint64_t named[] = {play.rig.members[1].id, play.rig.members[2].id};
+    assert_true(cluster_can_spare(play.rig.nodes[0].core, named, 1));
+    assert_false(cluster_can_spare(play.rig.nodes[0].core, named, 2));
+    order(
+        &play, 0,
+        &(struct level_order){
+            .wish = LEVEL_RAISE, .level = 2, .without_count = 2, .without = {named[0], named[1]}});
+    rig_run(&play.rig, 2 * WAIT_MS);
+    assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
+    assert_int_equal(view_of(&play, 0).count, 2);
+    assert_int_equal(play.rig.nodes[0].disk.level, 0);
+    play_on(&play);
+    play_fini(&play);
+}
+
+static bool needs_no_recovery(const struct play *play, uint32_t first, uint32_t second)
+{
+    const struct recover_disk disks[] = {
+        {.disk = &play->rig.nodes[first].disk, .cluster = 1, .node = play->rig.members[first].id},
+        {.disk = &play->rig.nodes[second].disk, .cluster = 1, .node = play->rig.members[second].id},
+    };
+    const struct recovery_config config = {.cluster = 2, .self = play->rig.members[first]};
+    return recover_is_needless(disks, 2, &config);
+}
+
+static void an_excluded_node_is_no_reason_to_refuse_a_recovery(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    rig_off(&play.rig, 2);
+    run_program(&play, 0, 0);
+    run_program(&play, 1, 0);
+    raise_without(&play, 2);
+    run_until_level(&play, 2);
+    play_on(&play);
+    play_power_off(&play);
+    assert_true(needs_no_recovery(&play, 0, 1));
+    assert_false(needs_no_recovery(&play, 0, 2));
+    play_fini(&play);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -406,6 +457,8 @@ int main(void)
         cmocka_unit_test(an_older_program_on_an_older_copy_is_not_listened_to),
         cmocka_unit_test(the_leader_may_die_while_directories_are_marked),
         cmocka_unit_test(a_new_node_must_know_the_level),
+        cmocka_unit_test(a_node_that_a_quorum_needs_is_not_excluded),
+        cmocka_unit_test(an_excluded_node_is_no_reason_to_refuse_a_recovery),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
