@@ -79,23 +79,23 @@ static const uint8_t *encode_definition(struct cluster *cluster,
     return data;
 }
 
-void rollout_submit(struct cluster *cluster, uint64_t token, const struct record *record)
+uint64_t rollout_submit(struct cluster *cluster, uint64_t token, const struct record *record)
 {
     struct defining *defining = free_defining(cluster);
     if (cluster->stopping || !system_leads(cluster) || cluster_settings(cluster) == NULL) {
         rollout_refuse(cluster, token, STATUS_NOT_LEADER);
-        return;
+        return 0;
     }
     if (defining == NULL) {
         rollout_refuse(cluster, token, STATUS_CONFLICT);
-        return;
+        return 0;
     }
     uint64_t index;
     struct group *group = cluster->system_replica->group;
     const enum status status = groups_submit(cluster, group, record, &index);
     if (status != STATUS_OK) {
         rollout_refuse(cluster, token, status == STATUS_TOO_LARGE ? status : STATUS_NOT_LEADER);
-        return;
+        return 0;
     }
     *defining = (struct defining){
         .in_use = true,
@@ -104,6 +104,7 @@ void rollout_submit(struct cluster *cluster, uint64_t token, const struct record
         .term = group_term(group),
         .extends = record->kind == RECORD_RESUME && record->body[0] == 1,
     };
+    return index;
 }
 
 void rollout_define(struct cluster *cluster, const struct event *event)

@@ -56,8 +56,9 @@ struct slot_rollout {
 void rollout_free(struct cluster *cluster);
 
 void rollout_define(struct cluster *cluster, const struct event *event);
-/* Logs what an operator wants of the system group, and answers with DEFINED when it is applied. */
-void rollout_submit(struct cluster *cluster, uint64_t token, const struct record *record);
+/* Logs what an operator wants of the system group, and answers with DEFINED when it is applied.
+ * Returns the record's index; 0: it was rejected. */
+uint64_t rollout_submit(struct cluster *cluster, uint64_t token, const struct record *record);
 /* So many of them may be waited for at a time. */
 bool rollout_has_room(const struct cluster *cluster);
 /* Answers at once. */

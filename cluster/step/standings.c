@@ -17,6 +17,40 @@
 #include "cluster/step/system.h"
 #include "cluster/system/plan.h"
 
+static bool is_pending(const struct cluster *cluster, const struct proposed_standing *proposed)
+{
+    const struct group *group = cluster->system_replica->group;
+    return proposed->term == group_term(group) && proposed->index > group_applied(group);
+}
+
+/* The member's standing once everything in the leader's log is applied. */
+static enum standing standing_of(const struct cluster *cluster, const struct member *member)
+{
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        const struct proposed_standing *proposed = &cluster->standing_orders.proposed[i];
+        if (proposed->node == member->id && is_pending(cluster, proposed))
+            return proposed->standing;
+    }
+    return member->standing;
+}
+
+static void note_proposed(struct cluster *cluster, uint64_t node, enum standing standing,
+                          uint64_t index)
+{
+    struct proposed_standing *place = NULL;
+    for (uint32_t i = 0; i < NODES_MAX && (place == NULL || place->node != node); i++) {
+        struct proposed_standing *proposed = &cluster->standing_orders.proposed[i];
+        if (proposed->node == node || !is_pending(cluster, proposed))
+            place = proposed;
+    }
+    if (place == NULL)
+        return; /* every slot has a pending order, one of them for a node that was removed since */
+    *place = (struct proposed_standing){.node = node,
+                                        .standing = standing,
+                                        .index = index,
+                                        .term = group_term(cluster->system_replica->group)};
+}
+
 /* Other members that are there and hold what they have; and, where that is asked for, may lead it.
  */
 static uint32_t count_others(const struct cluster *cluster, uint64_t node, bool may_lead)
@@ -24,8 +58,9 @@ static uint32_t count_others(const struct cluster *cluster, uint64_t node, bool 
     uint32_t others = 0;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct member *member = system_state_member(cluster->system, i);
-        others += member->id != node && member->standing != STANDING_DRAINS &&
-                  (!may_lead || member->standing == STANDING_FULL) &&
+        const enum standing standing = standing_of(cluster, member);
+        others += member->id != node &&
+                  (standing == STANDING_FULL || (standing == STANDING_PASSIVE && !may_lead)) &&
                   !system_state_left_out(cluster->system, member->id) &&
                   !membership_gone(cluster, member->id);
     }
@@ -72,7 +107,7 @@ static enum status judge(const struct cluster *cluster, const struct standing_or
         return STATUS_CONFLICT;
     if (order->standing == STANDING_REMOVED && standings_waited_for(cluster, order->node))
         return STATUS_FULL;
-    if (order->standing != STANDING_DRAINS || member->standing == STANDING_DRAINS)
+    if (order->standing != STANDING_DRAINS || standing_of(cluster, member) == STANDING_DRAINS)
         return STATUS_OK;
     if (settings->replicas < MOVED_REPLICAS_MIN)
         return holds_nothing(cluster, order->node) ? STATUS_OK : STATUS_FULL;
@@ -104,7 +139,9 @@ void standings_ordered(struct cluster *cluster, const struct event *event)
     }
     uint8_t body[STANDING_BYTES];
     const struct record record = write_order(order->node, standing, body);
-    rollout_submit(cluster, order->token, &record);
+    const uint64_t index = rollout_submit(cluster, order->token, &record);
+    if (index != 0)
+        note_proposed(cluster, order->node, standing, index);
 }
 
 bool standings_log(struct cluster *cluster, uint64_t node, enum standing standing,

@@ -34,6 +34,7 @@
 #include "cluster/step/settle.h"
 #include "cluster/step/snapshot_file.h"
 #include "cluster/step/snapshots.h"
+#include "cluster/step/standings.h"
 #include "cluster/step/starting.h"
 #include "cluster/step/stream.h"
 #include "cluster/step/system.h"
@@ -89,6 +90,7 @@ struct cluster {
     struct membership membership;
     struct clocks clocks;
     struct levels levels;
+    struct standing_orders standing_orders;
     struct planning planning;
     struct growing growing;
     struct moves moves;

@@ -9,7 +9,7 @@
 
 #include "cluster/base/rng.h"
 #include "cluster/system/placement.h"
-#include "tests/sim/play.h"
+#include "tests/sim/roster.h"
 
 #define NODES    4
 #define RANGES   3
@@ -346,24 +346,6 @@ static void a_plan_that_was_cut_off_is_made_again(void **state)
 /* --- What operators want -----------------------------------------------------------------------
  */
 
-static enum status order(uint32_t node, enum standing standing, bool forced)
-{
-    const uint32_t before = play.rig.defined_count;
-    const struct event event = {
-        .kind = EVENT_STANDING,
-        .standing = {.token = ++play.token,
-                     .node = play.rig.members[node].id,
-                     .standing = standing,
-                     .forced = forced},
-    };
-    rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
-    for (uint32_t ms = 0; play.rig.defined_count == before; ms++) {
-        assert_true(ms < 1000);
-        rig_run(&play.rig, 1);
-    }
-    return play.rig.defined.status;
-}
-
 static uint32_t count_held(uint32_t node)
 {
     return play.rig.nodes[node].disk.group_count;
@@ -383,18 +365,18 @@ static void a_node_that_drains_can_stop_and_be_removed(void **state)
     begin();
     const uint32_t node = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t other = (node + 1) % NODES;
-    assert_int_equal(STATUS_OK, order(node, STANDING_DRAINS, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_DRAINS, false));
     for (uint32_t ms = 0; count_held(node) > 0; ms += 10) {
         assert_true(ms < REPLACED_MS);
         rig_run(&play.rig, 10);
     }
     run_until_whole();
     claim_all(2);
-    assert_int_equal(STATUS_CONFLICT, order(node, STANDING_REMOVED, false));
+    assert_int_equal(STATUS_CONFLICT, roster_order(&play, node, STANDING_REMOVED, false));
     rig_off(&play.rig, node);
     rig_run(&play.rig, 3000);
-    assert_int_equal(STATUS_OK, order(node, STANDING_REMOVED, false));
-    assert_int_equal(STATUS_NOT_FOUND, order(node, STANDING_FULL, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_REMOVED, false));
+    assert_int_equal(STATUS_NOT_FOUND, roster_order(&play, node, STANDING_FULL, false));
     assert_int_equal(NODES - 1, system_state_members(cluster_system(core(other))));
     rig_restart(&play.rig, node);
     rig_run(&play.rig, 5000);
@@ -444,7 +426,7 @@ static void who_gave_its_ranges_away_finds_their_new_leaders(void **state)
     (void)state;
     begin();
     for (uint32_t node = 0; node < NODES; node++) {
-        assert_int_equal(STATUS_OK, order(node, STANDING_DRAINS, false));
+        assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_DRAINS, false));
         for (uint32_t ms = 0; is_listed(node); ms++) {
             assert_true(ms < REPLACED_MS);
             rig_run(&play.rig, 1);
@@ -459,7 +441,7 @@ static void who_gave_its_ranges_away_finds_their_new_leaders(void **state)
         for (uint32_t range = 0; range < RANGES; range++)
             assert_int_equal(0, cluster_behind_since_ms(core(node), range));
         play.rig.fate = NULL;
-        assert_int_equal(STATUS_OK, order(node, STANDING_FULL, false));
+        assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_FULL, false));
         run_until_whole();
         rig_run(&play.rig, 3000);
     }
@@ -470,16 +452,16 @@ static void where_too_few_others_are_only_leaders_leave(void **state)
 {
     (void)state;
     begin();
-    assert_int_equal(STATUS_OK, order(3, STANDING_DRAINS, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, 3, STANDING_DRAINS, false));
     run_until_whole();
-    assert_int_equal(STATUS_FULL, order(0, STANDING_DRAINS, false));
-    assert_int_equal(STATUS_OK, order(0, STANDING_DRAINS, true));
+    assert_int_equal(STATUS_FULL, roster_order(&play, 0, STANDING_DRAINS, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, 0, STANDING_DRAINS, true));
     rig_run(&play.rig, 3000);
     assert_int_equal(0, count_led(0));
     assert_int_equal(RANGES + 1, count_held(0));
     claim_all(2);
-    assert_int_equal(STATUS_OK, order(0, STANDING_FULL, false));
-    assert_int_equal(STATUS_OK, order(3, STANDING_FULL, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, 0, STANDING_FULL, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, 3, STANDING_FULL, false));
     for (uint32_t ms = 0; count_held(3) == 0; ms += 10) {
         assert_true(ms < REPLACED_MS);
         rig_run(&play.rig, 10);
@@ -618,7 +600,7 @@ static void nobody_is_removed_for_whom_a_range_waits(void **state)
         assert_true(health.stalled[range]);
         contact = node;
     }
-    assert_int_equal(STATUS_FULL, order(pair[0], STANDING_REMOVED, false));
+    assert_int_equal(STATUS_FULL, roster_order(&play, pair[0], STANDING_REMOVED, false));
     /* Nor does an empty disk take its place. */
     play.rig.members[MANY].name = play.rig.members[pair[0]].name;
     rig_join(&play.rig, MANY, contact);
@@ -630,8 +612,31 @@ static void nobody_is_removed_for_whom_a_range_waits(void **state)
     rig_settle(&play.rig);
     rig_run(&play.rig, 5000);
     claim_all(2);
-    assert_int_equal(STATUS_OK, order(pair[1], STANDING_REMOVED, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, pair[1], STANDING_REMOVED, false));
     nothing_is_lost();
+    play_fini(&play);
+}
+
+/* Four nodes with three replicas can spare one node. */
+static void of_two_simultaneous_drains_only_the_possible_one_is_accepted(void **state)
+{
+    (void)state;
+    begin();
+    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
+    const uint32_t first = (leader + 1) % NODES, second = (leader + 2) % NODES;
+    const struct event event = {
+        .kind = EVENT_STANDING,
+        .standing = {.token = ++play.token,
+                     .node = play.rig.members[first].id,
+                     .standing = STANDING_DRAINS},
+    };
+    rig_event(&play.rig, leader, &event);
+    assert_int_equal(STATUS_FULL, roster_order(&play, second, STANDING_DRAINS, false));
+    for (uint32_t ms = 0; count_held(first) > 0; ms += 10) {
+        assert_true(ms < REPLACED_MS);
+        rig_run(&play.rig, 10);
+    }
+    assert_int_equal(RANGES + 1, count_held(second));
     play_fini(&play);
 }
 
@@ -651,6 +656,7 @@ int main(void)
         cmocka_unit_test(where_too_few_others_are_only_leaders_leave),
         cmocka_unit_test(what_dies_when_does_not_matter_in_the_end),
         cmocka_unit_test(nobody_is_removed_for_whom_a_range_waits),
+        cmocka_unit_test(of_two_simultaneous_drains_only_the_possible_one_is_accepted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
