@@ -292,6 +292,7 @@ cairn_library(cairn_cluster
         cluster/step/membership.c
         cluster/step/clocks.c
         cluster/step/exchange.c
+        cluster/step/summary_parts.c
         cluster/step/system_copy.c
         cluster/step/grow.c
         cluster/step/moves.c
@@ -381,6 +382,7 @@ cairn_library(cairn_proto
         proto/player_token.c
         proto/peer_results.c
         proto/peer_message.c
+        proto/peer_summary.c
         proto/actions_scan.c
         proto/actions.c)
 

@@ -9,6 +9,7 @@
 #include "proto/peer_group.h"
 #include "proto/peer_query.h"
 #include "proto/peer_results.h"
+#include "proto/peer_summary.h"
 
 /* What a message with nothing but numbers takes, head included. */
 #define NUMBERS_BYTES 128
@@ -31,6 +32,8 @@ size_t peer_message_bytes_max(const struct message *message)
         return NUMBERS_BYTES + message->remarks.count * (size_t)PEER_REMARK_BYTES;
     case MESSAGE_SUMMARY:
         return NUMBERS_BYTES + message->summary.bytes;
+    case MESSAGE_SUMMARY_PART:
+        return NUMBERS_BYTES + message->summary_part.bytes;
     case MESSAGE_JOIN:
         return NUMBERS_BYTES + message->join.bytes;
     case MESSAGE_SNAPSHOT:
@@ -356,12 +359,10 @@ static void write_content(const struct message *message, struct writer *writer)
         peer_remarks_write(&message->remarks, writer);
         return;
     case MESSAGE_SUMMARY:
-        put_u8(writer, message->summary.whole);
-        put_bytes(writer, message->summary.data, message->summary.bytes);
-        return;
     case MESSAGE_PULL:
-        put_u32(writer, message->pull.range);
-        put_u64(writer, message->pull.epoch);
+    case MESSAGE_SUMMARY_PART:
+    case MESSAGE_SUMMARY_PART_PULL:
+        peer_summary_write(message, writer);
         return;
     case MESSAGE_JOIN:
         put_bytes(writer, message->join.member, message->join.bytes);
@@ -437,13 +438,6 @@ static bool take_rest(struct reader *reader, const uint8_t **ret_data, uint32_t 
     return *ret_bytes > 0;
 }
 
-static bool read_summary(struct summary_message *summary, struct reader *reader)
-{
-    const uint8_t whole = take_u8(reader);
-    summary->whole = whole == 1;
-    return whole <= 1 && take_rest(reader, &summary->data, &summary->bytes);
-}
-
 /* Only what says why somebody cannot join. */
 static bool read_refused(struct refused_message *refused, struct reader *reader)
 {
@@ -484,11 +478,10 @@ static bool read_content(struct message *message, struct arena *arena, struct re
     case MESSAGE_REMARKS:
         return peer_remarks_read(&message->remarks, arena, reader);
     case MESSAGE_SUMMARY:
-        return read_summary(&message->summary, reader);
     case MESSAGE_PULL:
-        message->pull.range = take_u32(reader);
-        message->pull.epoch = take_u64(reader);
-        return true;
+    case MESSAGE_SUMMARY_PART:
+    case MESSAGE_SUMMARY_PART_PULL:
+        return peer_summary_read(message, reader);
     case MESSAGE_JOIN:
         return take_rest(reader, &message->join.member, &message->join.bytes);
     case MESSAGE_REFUSED:
@@ -523,7 +516,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
 
 static bool is_known(uint8_t kind)
 {
-    return kind >= MESSAGE_GROUP && kind <= MESSAGE_CROWDED;
+    return kind >= MESSAGE_GROUP && kind <= MESSAGE_SUMMARY_PART_PULL;
 }
 
 enum status peer_message_read(struct message *ret_message, struct arena *arena,

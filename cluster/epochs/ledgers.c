@@ -133,31 +133,38 @@ static bool run_says(const struct run *run, const struct addition *addition)
     return addition->ledger && run->digest == addition->digest;
 }
 
-/* Makes room by giving up the newest runs that begin after the epoch; all or nothing. */
+/* The shelf whose last run begins latest; NULL: none begins after the epoch. */
+static struct shelf *newest_after(struct ledgers *ledgers, uint64_t epoch)
+{
+    struct shelf *newest = NULL;
+    for (uint32_t range = 0; range < ledgers->ranges; range++) {
+        struct shelf *shelf = &ledgers->shelves[range];
+        if (shelf->last != NULL && shelf->last->from > epoch) {
+            newest = shelf;
+            epoch = shelf->last->from;
+        }
+    }
+    return newest;
+}
+
+/* Makes room by giving up the newest runs that begin after the epoch; all or nothing. The oldest
+ * epoch is accepted even above the budget. */
 static bool make_room(struct ledgers *ledgers, size_t bytes, uint64_t epoch)
 {
-    CHECK(ledgers->bytes <= ledgers->budget);
-    size_t possible = ledgers->budget - ledgers->bytes;
-    if (possible >= bytes)
+    if (ledgers->bytes + bytes <= ledgers->budget)
         return true;
+    size_t newer = 0;
     for (uint32_t range = 0; range < ledgers->ranges; range++) {
         const struct run *run = ledgers->shelves[range].last;
         for (; run != NULL && run->from > epoch; run = run->previous)
-            possible += run->bytes;
+            newer += run->bytes;
     }
-    if (possible < bytes)
+    if (ledgers->bytes - newer + bytes > ledgers->budget && epoch > ledgers->floor)
         return false;
-    while (ledgers->budget - ledgers->bytes < bytes) {
-        struct shelf *newest = NULL;
-        for (uint32_t range = 0; range < ledgers->ranges; range++) {
-            struct shelf *shelf = &ledgers->shelves[range];
-            if (shelf->last != NULL && (newest == NULL || shelf->last->from > newest->last->from))
-                newest = shelf;
-        }
-        CHECK(newest != NULL);
-        CHECK(newest->last->from > epoch);
+    struct shelf *newest;
+    while (ledgers->bytes + bytes > ledgers->budget &&
+           (newest = newest_after(ledgers, epoch)) != NULL)
         shelf_remove_last(ledgers, newest);
-    }
     return true;
 }
 
@@ -453,6 +460,11 @@ void ledgers_settled(const struct ledgers *ledgers, struct ledgers_settled *ret_
     }
     *ret_settled = ledgers->differing;
     ret_settled->next = next;
+}
+
+uint64_t ledgers_oldest(const struct ledgers *ledgers)
+{
+    return ledgers->floor;
 }
 
 size_t ledgers_bytes(const struct ledgers *ledgers)

@@ -8,7 +8,8 @@
  *
  * The memory is bounded. Where a summary finds no room, the newest runs that lie after it make
  * some: settling goes upwards, so the oldest that is missing must always get in, and what was given
- * up for it can be pulled again.
+ * up for it can be pulled again. Settling an epoch takes all of its ledgers at once, so those of
+ * the oldest epoch are accepted even when they exceed the budget by themselves.
  *
  * Every summary handed in must be of an epoch that can be over by now, as with merge_add. One
  * thread. */
@@ -61,6 +62,9 @@ MUST_USE enum status ledgers_gather(const struct ledgers *ledgers, uint64_t from
 /* Forgets all epochs before this one, for good. An epoch that is no later than in an earlier call
  * changes nothing. */
 void ledgers_drop_before(struct ledgers *ledgers, uint64_t epoch);
+
+/* The first epoch that has not been dropped. */
+uint64_t ledgers_oldest(const struct ledgers *ledgers);
 
 /* How far the ranges have settled, as their newest summaries say. */
 struct ledgers_settled {

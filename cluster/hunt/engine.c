@@ -487,6 +487,19 @@ bool engine_guards_seq(const struct engine *engine, const struct action *action,
     return true;
 }
 
+bool engine_needs_settling(const struct engine *engine, const struct action *action)
+{
+    const struct hunt_state *hunt = engine_hunt(engine, action->hunt);
+    if (hunt == NULL || hunt->definition == NULL)
+        return false;
+    const struct player *player = players_find(&engine->players, action->hunt, &action->player);
+    const struct kept kept =
+        player != NULL ? find_kept(engine, player, action->seq) : (struct kept){0};
+    if (kept.entry != NULL || kept.receipt != NULL)
+        return false;
+    return action->kind == ACTION_REACTION || rules_at_limited(hunt, action);
+}
+
 /* Actions are taken in blocks: while one is judged, the players of the next are sought, one step a
  * block. All of a block take a step together, so that the memory answers them together: each is a
  * page of its own, and waiting for one page after the other would be most of the time. */

@@ -176,6 +176,10 @@ uint32_t engine_given(const struct engine *engine, struct engine_reaction *react
  * The leader then refuses reactions before they reach the log. */
 bool engine_ledger_full(const struct engine *engine);
 
+/* Whether the action may add to a ledger: a reaction, or a claim at a limited treasure, that is not
+ * a retry of one with a stored result. */
+bool engine_needs_settling(const struct engine *engine, const struct action *action);
+
 /* The open epoch is closed: the reactions given from now on belong to a later one. */
 void engine_close_epoch(struct engine *engine);
 

@@ -221,6 +221,27 @@ static struct candidate best_candidate(const struct trial *trial, const struct s
     return best;
 }
 
+static bool has_supply_left(const struct hunt_state *hunt, const struct places_hit *hit)
+{
+    const struct treasure *treasure = &hunt->definition->treasures[hit->place];
+    return treasure->supply > 0 && hunt_state_left(hunt, treasure->number) > 0;
+}
+
+bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim)
+{
+    const struct spot spot = geo_spot(hunt->definition->plane, claim->x, claim->y);
+    struct places_hit hit;
+    if (code_given(&claim->code))
+        return places_coded(hunt->places, &claim->code, claim->placeless ? NULL : &spot, &hit) &&
+               has_supply_left(hunt, &hit);
+    struct places_scan scan = places_around(hunt->places, &spot);
+    while (places_next(&scan, &hit)) {
+        if (has_supply_left(hunt, &hit))
+            return true;
+    }
+    return false;
+}
+
 /* Line 8. */
 static bool is_tap(const struct trial *trial, const struct treasure *treasure)
 {

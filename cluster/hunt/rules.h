@@ -33,6 +33,9 @@ struct verdict {
 
 void rules_judge(const struct trial *trial, struct verdict *ret_verdict);
 
+/* Whether a claim is at a limited treasure that is not sold out, whoever makes it. */
+bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim);
+
 /* A treasure of the active version is open to a player when all that it requires is his ... */
 bool rules_reached(const struct definition *definition, const struct treasure *treasure,
                    struct holdings *holdings);

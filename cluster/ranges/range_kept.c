@@ -18,6 +18,12 @@ uint32_t range_kept_whole(const struct range_kept *kept)
     return kept->count > BOARDS_KEPT ? kept->count - BOARDS_KEPT : 0;
 }
 
+static size_t unsettled_bytes(const struct range_kept *kept, const struct summary *summary)
+{
+    const bool unsettled = summary->ledger_hunts > 0 && summary->from >= kept->all_settled_next;
+    return unsettled ? summary->ledger_memory : 0;
+}
+
 static enum status push(struct range_kept *kept, struct summary *summary)
 {
     if (kept->count == kept->room) {
@@ -29,6 +35,7 @@ static enum status push(struct range_kept *kept, struct summary *summary)
         kept->room = room;
     }
     kept->list[kept->count++] = summary;
+    kept->unsettled_bytes += unsettled_bytes(kept, summary);
     return STATUS_OK;
 }
 
@@ -106,6 +113,9 @@ void range_kept_settled(struct range_kept *kept, uint64_t next)
     kept->all_settled_next = next;
     while (range_kept_whole(kept) > 0 && kept->list[0]->through < next)
         remove_at(kept, 0);
+    kept->unsettled_bytes = 0;
+    for (uint32_t i = 0; i < kept->count; i++)
+        kept->unsettled_bytes += unsettled_bytes(kept, kept->list[i]);
 }
 
 enum status range_kept_restore(struct range_kept *kept, uint32_t range, struct summary *summary)

@@ -93,6 +93,9 @@ uint64_t range_state_paused(const struct range_state *state);
 struct summary *const *range_state_kept(const struct range_state *state, uint32_t *ret_count,
                                         uint32_t *ret_whole);
 
+/* The memory that the range's unsettled reactions and limited claims take as ledgers. */
+size_t range_state_backlog_bytes(const struct range_state *state);
+
 /* All ranges have settled the epochs before this one, as this range's log says. */
 uint64_t range_state_all_settled_next(const struct range_state *state);
 

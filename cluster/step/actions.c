@@ -15,6 +15,7 @@
 #include "cluster/step/groups.h"
 #include "cluster/step/membership.h"
 #include "cluster/step/rollout.h"
+#include "cluster/step/settle.h"
 #include "cluster/step/state.h"
 
 /* Actions of one range that may wait at a time, gathered and in the log. */
@@ -132,8 +133,8 @@ static bool has_old_token(const struct engine *engine, const struct action *acti
 }
 
 /* What is known before it stands in the log; false: nothing against it. */
-static bool refuse(const struct cluster *cluster, const struct slot *slot,
-                   const struct action *action, struct result *ret_refusal)
+static bool refuse(struct cluster *cluster, const struct slot *slot, const struct action *action,
+                   struct result *ret_refusal)
 {
     const struct engine *engine = range_state_engine(slot->state);
     const struct moment moment = applied_moment(cluster, slot);
@@ -143,7 +144,8 @@ static bool refuse(const struct cluster *cluster, const struct slot *slot,
     enum outcome outcome = OUTCOME_NONE;
     if (!engine_has_room(engine, action->hunt, &action->player))
         outcome = OUTCOME_FULL;
-    else if (action->kind == ACTION_REACTION && engine_ledger_full(engine))
+    else if ((action->kind == ACTION_REACTION && engine_ledger_full(engine)) ||
+             !settle_admits(cluster, slot, action))
         outcome = OUTCOME_UNAVAILABLE;
     *ret_refusal = result_refused(&action->player, action->seq, outcome);
     return outcome != OUTCOME_NONE;

@@ -34,6 +34,7 @@
 #include "cluster/step/starting.h"
 #include "cluster/step/state.h"
 #include "cluster/step/stream.h"
+#include "cluster/step/summary_parts.h"
 #include "cluster/step/system_copy.h"
 #include "cluster/step/witness.h"
 
@@ -82,6 +83,7 @@ void cluster_free(struct cluster *cluster)
     rollout_free(cluster);
     pausing_free(cluster);
     frozen_free(cluster);
+    summary_parts_free(cluster);
     settle_free(cluster);
     system_state_free(cluster->system);
     epochs_free(cluster);
@@ -124,6 +126,11 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
         return exchange_received(cluster, &message->summary);
     case MESSAGE_PULL:
         exchange_pulled(cluster, event->received.node, &message->pull);
+        break;
+    case MESSAGE_SUMMARY_PART:
+        return exchange_part_received(cluster, event->received.node, &message->summary_part);
+    case MESSAGE_SUMMARY_PART_PULL:
+        exchange_part_pulled(cluster, event->received.node, &message->summary_part_pull);
         break;
     case MESSAGE_SNAPSHOT_TAKEN:
         stream_taken(cluster, event->received.node, &message->snapshot_taken);

@@ -1,5 +1,6 @@
 /* Summaries between nodes: pushed by the leader of a range when its epochs are over, and pulled by
- * a node that lacks one, for what was sent may not have come.
+ * a node that lacks one, for what was sent may not have come. Large ones travel in parts
+ * (summary_parts.h).
  *
  * A node that holds all ranges makes all summaries itself; what others push is then compared with
  * its own, and a difference is the alarm that a range has diverged. */
@@ -10,24 +11,19 @@
 #include "cluster/step/epochs.h"
 #include "cluster/step/frozen.h"
 #include "cluster/step/groups.h"
+#include "cluster/step/settle.h"
 #include "cluster/step/state.h"
+#include "cluster/step/summary_parts.h"
 
 /* What is missing is asked for so often, and so many ranges' at a time. */
 #define PULL_MS  250
 #define PULL_MAX 64
 
+/* Ledgers taken from one local replica at a time. */
+#define FILL_MAX 256
+
 /* After the boundary the leaders have so long to push. */
 #define PUSH_US UINT64_C(300000)
-
-static void send_summary(struct cluster *cluster, uint64_t node, const struct summary *summary,
-                         bool whole)
-{
-    const struct message message = {
-        .kind = MESSAGE_SUMMARY,
-        .summary = {.whole = whole, .data = summary->bytes, .bytes = (uint32_t)summary->size},
-    };
-    cluster_send(cluster, node, &message);
-}
 
 /* The range's state keeps a reference at least until it is settled, so for longer than this turn.
  */
@@ -41,7 +37,7 @@ void exchange_push(struct cluster *cluster, const struct slot *slot,
             const uint64_t node = system_state_member(cluster->system, at)->id;
             /* What has no room now is pulled. */
             if (node != cluster->config.node && effects_room(cluster->effects, GROUP_EFFECTS_MAX))
-                send_summary(cluster, node, applied->summaries[i], true);
+                summary_parts_send(cluster, node, applied->summaries[i], true);
         }
     }
 }
@@ -78,7 +74,25 @@ void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_m
     if (summary == NULL)
         summary = merge_summary(cluster->boards.merge, pull->epoch, pull->range);
     if (summary != NULL)
-        send_summary(cluster, node, summary, whole);
+        summary_parts_send(cluster, node, summary, whole);
+}
+
+static bool is_wanted(const struct summary *summary, const struct summary_place *place)
+{
+    return summary != NULL && summary->digest == place->digest;
+}
+
+void exchange_part_pulled(struct cluster *cluster, uint64_t node, const struct summary_place *place)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL || place->range >= settings->ranges || node == 0)
+        return;
+    bool whole;
+    const struct pull_message pull = {.range = place->range, .epoch = place->through};
+    const struct summary *summary = find_kept(cluster, &pull, &whole);
+    if (!is_wanted(summary, place))
+        summary = merge_summary(cluster->boards.merge, pull.epoch, pull.range);
+    summary_parts_answer(cluster, node, place, is_wanted(summary, place) ? summary : NULL);
 }
 
 /* --- Answered --------------------------------------------------------------------------------- */
@@ -91,22 +105,40 @@ static bool can_be_over(const struct cluster *cluster, const struct summary *sum
     return summary->through < epoch_of(latest, epoch_ms);
 }
 
-enum status exchange_received(struct cluster *cluster, const struct summary_message *message)
+/* Releases the caller's reference. */
+static enum status take(struct cluster *cluster, struct summary *summary, bool whole)
 {
     const struct settings *settings = cluster_settings(cluster);
-    if (settings == NULL)
+    enum status status = STATUS_OK;
+    if (summary->hunt_count > 0 && summary->range < settings->ranges)
+        frozen_received(cluster, summary);
+    if (summary->range < settings->ranges && can_be_over(cluster, summary))
+        status = epochs_received(cluster, summary, whole);
+    summary_release(summary);
+    return status;
+}
+
+enum status exchange_received(struct cluster *cluster, const struct summary_message *message)
+{
+    if (cluster_settings(cluster) == NULL)
         return STATUS_OK;
     struct summary *summary;
     const enum status decoded = summary_decode(&summary, message->data, message->bytes);
     if (decoded != STATUS_OK)
         return decoded == STATUS_NO_MEMORY ? decoded : STATUS_OK;
-    enum status status = STATUS_OK;
-    if (summary->hunt_count > 0 && summary->range < settings->ranges)
-        frozen_received(cluster, summary);
-    if (summary->range < settings->ranges && can_be_over(cluster, summary))
-        status = epochs_received(cluster, summary, message->whole);
-    summary_release(summary);
-    return status;
+    return take(cluster, summary, message->whole);
+}
+
+enum status exchange_part_received(struct cluster *cluster, uint64_t node,
+                                   const struct summary_part_message *part)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL || part->place.range >= settings->ranges || node == 0)
+        return STATUS_OK;
+    struct summary *summary;
+    bool whole;
+    const enum status status = summary_parts_received(cluster, node, part, &summary, &whole);
+    return status == STATUS_OK && summary != NULL ? take(cluster, summary, whole) : status;
 }
 
 /* --- Asking ----------------------------------------------------------------------------------- */
@@ -130,7 +162,7 @@ static uint64_t whom_to_ask(const struct cluster *cluster, uint32_t range)
 bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch)
 {
     const uint64_t node = whom_to_ask(cluster, range);
-    if (node == 0)
+    if (node == 0 || summary_parts_coming(cluster, range, epoch))
         return false;
     const struct message message = {.kind = MESSAGE_PULL, .pull = {.range = range, .epoch = epoch}};
     cluster_send(cluster, node, &message);
@@ -186,8 +218,32 @@ static bool first_unsettled(const struct cluster *cluster, uint64_t *ret_epoch)
         if (slot != NULL && slot->state != NULL && range_state_settle_next(slot->state) < first)
             first = range_state_settle_next(slot->state);
     }
-    *ret_epoch = first;
+    /* A replica that lags needs nothing that all ranges have settled: its log has the result. */
+    const uint64_t oldest = ledgers_oldest(cluster->settling.ledgers);
+    *ret_epoch = first > oldest ? first : oldest;
     return first != UINT64_MAX;
+}
+
+/* Takes missing ledgers from the local replica of the range, which retains those that found no room
+ * when they were new. A leader has no other source. Returns false when the replica has the first
+ * missing one, so that asking another node is of no use. */
+static bool fill_locally(struct cluster *cluster, uint32_t range, uint64_t *unknown)
+{
+    const struct slot *slot = cluster_slot(cluster, range);
+    if (slot == NULL || slot->state == NULL)
+        return true;
+    uint32_t count, whole, filled = 0;
+    struct summary *const *kept = range_state_kept(slot->state, &count, &whole);
+    for (uint32_t i = 0; i < count && kept[i]->from <= *unknown; i++) {
+        if (kept[i]->through < *unknown)
+            continue;
+        if (filled++ == FILL_MAX || settle_fill(cluster, kept[i]) != STATUS_OK)
+            return false;
+        *unknown = ledgers_unknown(cluster->settling.ledgers, range, *unknown);
+        if (*unknown <= kept[i]->through)
+            return false; /* no room yet */
+    }
+    return true;
 }
 
 /* Ledgers: of each range the first that is not known, from where the ranges here must settle on. */
@@ -197,9 +253,10 @@ static void pull_ledgers(struct cluster *cluster, uint32_t asked)
     uint64_t from, newest;
     if (!first_unsettled(cluster, &from) || !merge_newest(cluster->boards.merge, &newest))
         return;
-    for (uint32_t range = 0; range < ranges && asked < PULL_MAX; range++) {
-        const uint64_t unknown = ledgers_unknown(cluster->settling.ledgers, range, from);
-        if (unknown <= newest)
+    for (uint32_t range = 0; range < ranges; range++) {
+        uint64_t unknown = ledgers_unknown(cluster->settling.ledgers, range, from);
+        if (unknown <= newest && fill_locally(cluster, range, &unknown) && unknown <= newest &&
+            asked < PULL_MAX)
             asked += exchange_ask(cluster, range, unknown);
     }
 }
@@ -211,5 +268,6 @@ void exchange_tick(struct cluster *cluster)
         !cluster_has_room(cluster))
         return;
     cluster->exchange.pull_ms = now_ms + PULL_MS;
+    summary_parts_tick(cluster);
     pull_ledgers(cluster, pull_boards(cluster));
 }

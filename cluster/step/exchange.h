@@ -20,6 +20,10 @@ void exchange_push(struct cluster *cluster, const struct slot *slot,
 void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_message *pull);
 MUST_USE enum status exchange_received(struct cluster *cluster,
                                        const struct summary_message *message);
+void exchange_part_pulled(struct cluster *cluster, uint64_t node,
+                          const struct summary_place *place);
+MUST_USE enum status exchange_part_received(struct cluster *cluster, uint64_t node,
+                                            const struct summary_part_message *part);
 /* Asks whoever knows for the range's summary that covers the epoch; false: nobody this time. */
 bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch);
 void exchange_tick(struct cluster *cluster);

@@ -89,6 +89,13 @@ struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t 
     return peer;
 }
 
+uint32_t level_shared(const struct cluster *cluster, uint64_t node)
+{
+    const struct level_peer *peer = find_peer(cluster, node);
+    const uint32_t known = peer != NULL ? peer->known : RULES_FIRST;
+    return known < known_here(cluster) ? known : known_here(cluster);
+}
+
 /* What a member has said in its present start. */
 static struct level_peer said_by(const struct cluster *cluster, const struct member *member)
 {

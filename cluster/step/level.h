@@ -47,6 +47,8 @@ void level_ordered(struct cluster *cluster, const struct level_order *order);
 
 /* This start of a node was heard of; what is known of its newest. */
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
+/* The highest level that both this program and the node's present start are known to support. */
+uint32_t level_shared(const struct cluster *cluster, uint64_t node);
 /* Whether a message is listened to. */
 bool level_takes(struct cluster *cluster, const struct event *event);
 /* Takes out of this step's effects what would change the state of nodes that are not heard. */

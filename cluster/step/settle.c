@@ -13,18 +13,41 @@
 #include "cluster/step/groups.h"
 #include "cluster/step/state.h"
 
-/* Ledgers that wait to be settled; what does not fit is found missing, and waits for room. But all
- * ledgers of one epoch are needed at once, and a range whose own one was turned away has nobody to
- * ask again: so each range has room for all the reactions that it may take in an epoch. */
+/* The budget for the ledgers that a node holds for settling. What does not fit stays with the
+ * range's replicas, and is pulled when there is room (exchange.c). */
 #define LEDGER_BYTES_SHARED ((size_t)64 << 20)
 #define LEDGER_BYTES_RANGE  ((size_t)4 << 20)
 _Static_assert(GIVEN_MAX * sizeof(struct ledger_reaction) < LEDGER_BYTES_RANGE,
                "the reactions of an epoch fit");
 
+/* The budget for the ledgers that a range retains until all ranges have settled them: its share of
+ * BACKLOG_BYTES_ALL, but between LEDGER_BYTES_RANGE and BACKLOG_BYTES_RANGE_MAX. */
+#define BACKLOG_BYTES_ALL       ((size_t)256 << 20)
+#define BACKLOG_BYTES_RANGE_MAX ((size_t)64 << 20)
+_Static_assert(SUPPLY_MAX * sizeof(struct ledger_claim) < BACKLOG_BYTES_RANGE_MAX,
+               "a single range can award the largest supply in one epoch");
+
+/* A full budget is logged at most this often. */
+#define NOTE_MS 60000
+
+static size_t backlog_budget(uint32_t ranges)
+{
+    const size_t share = BACKLOG_BYTES_ALL / ranges;
+    if (share > BACKLOG_BYTES_RANGE_MAX)
+        return BACKLOG_BYTES_RANGE_MAX;
+    return share > LEDGER_BYTES_RANGE ? share : LEDGER_BYTES_RANGE;
+}
+
 enum status settle_begin(struct cluster *cluster)
 {
     const struct settings *settings = cluster_settings(cluster);
-    const size_t budget = LEDGER_BYTES_SHARED + settings->ranges * LEDGER_BYTES_RANGE;
+    const struct cluster_config *config = &cluster->config;
+    const size_t budget = config->ledgers_bytes_max != 0
+                              ? config->ledgers_bytes_max
+                              : LEDGER_BYTES_SHARED + settings->ranges * LEDGER_BYTES_RANGE;
+    cluster->settling.backlog_bytes_max = config->backlog_bytes_max != 0
+                                              ? config->backlog_bytes_max
+                                              : backlog_budget(settings->ranges);
     cluster->settling.ledgers = ledgers_new(settings->ranges, settings->first_epoch, budget);
     cluster->settling.body = malloc(SETTLE_PART_BYTES_MAX);
     const bool made = cluster->settling.ledgers != NULL && cluster->settling.body != NULL;
@@ -40,11 +63,38 @@ void settle_diverged(struct cluster *cluster, uint32_t range, uint64_t epoch)
                  range, (unsigned long long)epoch);
 }
 
+/* True at most once in NOTE_MS. */
+static bool note_due(const struct cluster *cluster, uint64_t *due_ms)
+{
+    if (cluster_now_ms(cluster) < *due_ms)
+        return false;
+    *due_ms = cluster_now_ms(cluster) + NOTE_MS;
+    return true;
+}
+
+bool settle_admits(struct cluster *cluster, const struct slot *slot, const struct action *action)
+{
+    struct settling *settling = &cluster->settling;
+    const bool reaction = action->kind == ACTION_REACTION;
+    /* Reactions are shed first, so that a flood of them keeps nobody from a prize. */
+    const size_t limit = (reaction ? 1 : 2) * settling->backlog_bytes_max;
+    if (range_state_backlog_bytes(slot->state) < limit ||
+        !engine_needs_settling(range_state_engine(slot->state), action))
+        return true;
+    if (note_due(cluster, &settling->backlog_note_ms[reaction]))
+        cluster_note(
+            cluster, NOTE_WARNING,
+            "range %u rejects %s: %zu KiB wait to be settled, which needs a leader for every range",
+            slot->replica.number, reaction ? "reactions" : "claims of limited treasures",
+            range_state_backlog_bytes(slot->state) >> 10);
+    return false;
+}
+
 static enum status taken(struct cluster *cluster, const struct summary *summary, enum status status)
 {
     if (status == STATUS_CONFLICT)
         settle_diverged(cluster, summary->range, summary->from);
-    if (status == STATUS_FULL)
+    if (status == STATUS_FULL && note_due(cluster, &cluster->settling.full_note_ms))
         cluster_note(cluster, NOTE_WARNING, "no room for the ledger of range %u, epoch %llu",
                      summary->range, (unsigned long long)summary->from);
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;

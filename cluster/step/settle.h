@@ -14,12 +14,14 @@ struct cluster;
 struct slot;
 
 struct settling {
-    struct ledgers *ledgers;   /* NULL until the settings are known */
-    uint8_t *body;             /* where a part is written, SETTLE_PART_BYTES_MAX */
-    struct settlement *last;   /* the last one computed */
-    uint64_t last_after;       /* settled_digest before it */
-    uint64_t all_settled_next; /* all ranges have settled what is before */
-    bool diverged;             /* two nodes say different things: nothing is settled any more */
+    struct ledgers *ledgers;                   /* NULL until the settings are known */
+    uint8_t *body;                             /* where a part is written, SETTLE_PART_BYTES_MAX */
+    struct settlement *last;                   /* the last one computed */
+    uint64_t last_after;                       /* settled_digest before it */
+    uint64_t all_settled_next;                 /* all ranges have settled what is before */
+    size_t backlog_bytes_max;                  /* of one range: see settle_admits */
+    uint64_t full_note_ms, backlog_note_ms[2]; /* a full budget is not logged again before */
+    bool diverged; /* two nodes say different things: nothing is settled any more */
 };
 
 /* The epochs that a leader settled last, or is settling. */
@@ -34,6 +36,11 @@ MUST_USE enum status settle_begin(struct cluster *cluster);
 void settle_free(struct cluster *cluster);
 void settle_tick(struct cluster *cluster);
 void settle_tick_range(struct cluster *cluster, struct slot *slot);
+
+/* Backpressure, at the range's leader. False: the action would add to the range's unsettled
+ * ledgers, which are above their budget (for a claim: twice that), and is to be rejected as
+ * unavailable. */
+bool settle_admits(struct cluster *cluster, const struct slot *slot, const struct action *action);
 
 MUST_USE enum status settle_summary(struct cluster *cluster, const struct summary *summary);
 /* One whose boards are gone. */

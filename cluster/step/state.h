@@ -37,6 +37,7 @@
 #include "cluster/step/standings.h"
 #include "cluster/step/starting.h"
 #include "cluster/step/stream.h"
+#include "cluster/step/summary_parts.h"
 #include "cluster/step/system.h"
 #include "cluster/step/system_copy.h"
 #include "cluster/step/witness.h"
@@ -76,6 +77,7 @@ struct cluster {
     /* Epochs. */
     struct boards boards;
     struct exchange exchange;
+    struct summary_parts summary_parts;
     struct frozen frozen;
     struct settling settling;
     struct rollout rollout;

@@ -156,6 +156,25 @@ struct pull_message {
     uint64_t epoch;
 };
 
+/* A summary above this size is sent in parts, to nodes that know level 6 (step/summary_parts.h). */
+#define SUMMARY_PART_BYTES (UINT32_C(1) << 20)
+
+/* A place in the bytes of a summary. As MESSAGE_SUMMARY_PART_PULL it asks for the part there. */
+struct summary_place {
+    uint32_t range;
+    uint64_t from, through; /* the summary's epochs */
+    uint64_t digest;        /* of all its bytes */
+    uint32_t offset;
+};
+
+struct summary_part_message {
+    struct summary_place place;
+    bool whole;    /* as in a summary_message */
+    uint32_t size; /* of the summary; 0: the sender no longer has it */
+    const uint8_t *data;
+    uint32_t bytes; /* SUMMARY_PART_BYTES, or the rest of the summary; 0 where `size` is */
+};
+
 /* A node asks to be on the members' list as it is now: a new one joins, a known one has moved. Any
  * member may be asked, and passes it on to the system group's leader. */
 struct join_message {
@@ -267,6 +286,8 @@ enum message_kind {
     MESSAGE_DEED_DONE = 21,
     MESSAGE_FORWARD_TOKENS = 22, /* a forward_message */
     MESSAGE_CROWDED = 23,
+    MESSAGE_SUMMARY_PART = 24,
+    MESSAGE_SUMMARY_PART_PULL = 25,
 };
 
 /* Kinds accepted from a sender that does not know our boot number yet. */
@@ -289,6 +310,8 @@ struct message {
         struct remarks_message remarks;
         struct summary_message summary;
         struct pull_message pull;
+        struct summary_part_message summary_part;
+        struct summary_place summary_part_pull;
         struct join_message join;
         struct refused_message refused;
         struct system_pull_message system_pull;

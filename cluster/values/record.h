@@ -29,7 +29,7 @@
 
 /* What a log begins with, and the newest that this program knows. */
 #define RULES_FIRST  1
-#define RULES_NEWEST 5
+#define RULES_NEWEST 6
 
 #define RECORD_HEADER_BYTES 24
 #define RECORD_NO_EPOCH     UINT64_MAX

@@ -652,7 +652,7 @@ static void filling_keeps_to_the_room_and_to_what_is_not_dropped(void **state)
     (void)state;
     struct small small;
     struct ledgers *ledgers = ledgers_new(2, 0, 1);
-    assert_int_equal(STATUS_FULL, fill(ledgers, 0, 0, 5, NULL));
+    assert_int_equal(STATUS_FULL, fill(ledgers, 0, 1, 5, NULL));
     assert_int_equal(STATUS_INVALID, fill(ledgers, 2, 0, 5, NULL));
     assert_int_equal(0, ledgers_bytes(ledgers));
     ledgers_free(ledgers);
@@ -664,6 +664,24 @@ static void filling_keeps_to_the_room_and_to_what_is_not_dropped(void **state)
     assert_int_equal(STATUS_OK, fill(ledgers, 0, 2, 6, small_ledger(&small, 9)));
     assert_null(get(ledgers, 2, 0));
     assert_int_equal(7, ledgers_unknown(ledgers, 0, 4));
+    ledgers_free(ledgers);
+}
+
+static void the_oldest_epoch_is_accepted_above_the_budget(void **state)
+{
+    (void)state;
+    struct small small;
+    uint64_t through = 0;
+    struct ledgers *ledgers = ledgers_new(2, 3, 1);
+    for (uint64_t epoch = 3; epoch < 5; epoch++) {
+        assert_int_equal(add(ledgers, 0, epoch, epoch, small_ledger(&small, 1)), STATUS_OK);
+        assert_int_equal(add(ledgers, 0, epoch + 1, epoch + 1, small_ledger(&small, 1)),
+                         STATUS_FULL);
+        assert_int_equal(add(ledgers, 1, epoch, epoch, small_ledger(&small, 2)), STATUS_OK);
+        assert_true(ledgers_have_all(ledgers, epoch, &through));
+        ledgers_drop_before(ledgers, through + 1);
+        assert_int_equal(ledgers_bytes(ledgers), 0);
+    }
     ledgers_free(ledgers);
 }
 
@@ -685,6 +703,7 @@ int main(void)
         cmocka_unit_test(what_is_filled_in_agrees_in_every_arrangement),
         cmocka_unit_test(runs_and_what_is_kept_of_them_come_to_the_same_in_any_order),
         cmocka_unit_test(filling_keeps_to_the_room_and_to_what_is_not_dropped),
+        cmocka_unit_test(the_oldest_epoch_is_accepted_above_the_budget),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -339,6 +339,11 @@ static const struct message samples[] = {
     {.kind = MESSAGE_DEED_DONE, .deed_done = &deeds_done[2]},
     {.kind = MESSAGE_DEED_DONE, .deed_done = &deeds_done[3]},
     {.kind = MESSAGE_FORWARD_TOKENS, .forward = {.list = with_tokens, .count = 2}},
+    {.kind = MESSAGE_SUMMARY_PART,
+     .summary_part =
+         {.place = {1, 2, 3, 4, 5}, .whole = true, .size = 69, .data = blob, .bytes = 64}},
+    {.kind = MESSAGE_SUMMARY_PART, .summary_part = {.place = {1, 2, 3, 4, 5}}},
+    {.kind = MESSAGE_SUMMARY_PART_PULL, .summary_part_pull = {1, 2, 3, 4, 5}},
     {.kind = MESSAGE_CROWDED, .crowded = {.range = 1, .hunt = 2, .entered = 3}},
     {.kind = MESSAGE_LEFT, .left = {.group = 1, .replica = UINT64_MAX}},
     {.kind = MESSAGE_SNAPSHOT_TAKEN,
@@ -624,6 +629,11 @@ static void assert_within_limits(const struct message *message, size_t bytes)
     case MESSAGE_SUMMARY:
         assert_in_range(message->summary.bytes, 1, bytes);
         break;
+    case MESSAGE_SUMMARY_PART:
+        assert_true(message->summary_part.size == 0 ||
+                    (uint64_t)message->summary_part.place.offset + message->summary_part.bytes <=
+                        message->summary_part.size);
+        break;
     case MESSAGE_JOIN:
         assert_in_range(message->join.bytes, 1, bytes);
         break;
@@ -878,7 +888,7 @@ static void kinds_that_are_not_known_are_passed_over(void **state)
     uint8_t data[200];
     struct writer writer;
     writer_init(&writer, data, sizeof data);
-    const uint8_t strange[] = {0, MESSAGE_CROWDED + 1, PEER_PIECE_NODE, 255};
+    const uint8_t strange[] = {0, MESSAGE_SUMMARY_PART_PULL + 1, PEER_PIECE_NODE, 255};
     for (size_t i = 0; i < sizeof strange; i++) {
         const struct peer_piece piece = {.kind = strange[i], .data = blob, .bytes = (uint32_t)i};
         peer_piece_write(&piece, &writer);

@@ -1,0 +1,95 @@
+#include "proto/peer_summary.h"
+
+#include "cluster/base/check.h"
+
+static void write_place(const struct summary_place *place, struct writer *writer)
+{
+    put_u32(writer, place->range);
+    put_u64(writer, place->from);
+    put_u64(writer, place->through);
+    put_u64(writer, place->digest);
+    put_u32(writer, place->offset);
+}
+
+static void write_part(const struct summary_part_message *part, struct writer *writer)
+{
+    write_place(&part->place, writer);
+    put_u8(writer, part->whole);
+    put_u32(writer, part->size);
+    if (part->bytes > 0)
+        put_bytes(writer, part->data, part->bytes);
+}
+
+void peer_summary_write(const struct message *message, struct writer *writer)
+{
+    switch (message->kind) {
+    case MESSAGE_SUMMARY:
+        put_u8(writer, message->summary.whole);
+        put_bytes(writer, message->summary.data, message->summary.bytes);
+        return;
+    case MESSAGE_PULL:
+        put_u32(writer, message->pull.range);
+        put_u64(writer, message->pull.epoch);
+        return;
+    case MESSAGE_SUMMARY_PART:
+        write_part(&message->summary_part, writer);
+        return;
+    case MESSAGE_SUMMARY_PART_PULL:
+        write_place(&message->summary_part_pull, writer);
+        return;
+    default:
+        UNREACHABLE();
+    }
+}
+
+static void read_place(struct summary_place *place, struct reader *reader)
+{
+    place->range = take_u32(reader);
+    place->from = take_u64(reader);
+    place->through = take_u64(reader);
+    place->digest = take_u64(reader);
+    place->offset = take_u32(reader);
+}
+
+static bool read_summary(struct summary_message *summary, struct reader *reader)
+{
+    const uint8_t whole = take_u8(reader);
+    summary->whole = whole == 1;
+    summary->bytes = (uint32_t)reader_left(reader);
+    summary->data = take_bytes(reader, summary->bytes);
+    return whole <= 1 && summary->bytes > 0;
+}
+
+static bool read_part(struct summary_part_message *part, struct reader *reader)
+{
+    read_place(&part->place, reader);
+    const uint8_t whole = take_u8(reader);
+    part->whole = whole == 1;
+    part->size = take_u32(reader);
+    part->bytes = (uint32_t)reader_left(reader);
+    part->data = take_bytes(reader, part->bytes);
+    if (whole > 1 || part->bytes > SUMMARY_PART_BYTES || (part->bytes == 0) != (part->size == 0))
+        return false;
+    const uint64_t end = (uint64_t)part->place.offset + part->bytes;
+    return part->size == 0 || end == part->size ||
+           (end < part->size && part->bytes == SUMMARY_PART_BYTES);
+}
+
+bool peer_summary_read(struct message *message, struct reader *reader)
+{
+    switch (message->kind) {
+    case MESSAGE_SUMMARY:
+        return read_summary(&message->summary, reader);
+    case MESSAGE_PULL:
+        message->pull.range = take_u32(reader);
+        message->pull.epoch = take_u64(reader);
+        return true;
+    case MESSAGE_SUMMARY_PART:
+        return read_part(&message->summary_part, reader);
+    case MESSAGE_SUMMARY_PART_PULL:
+        read_place(&message->summary_part_pull, reader);
+        return true;
+    default:
+        UNREACHABLE();
+    }
+}
