@@ -287,7 +287,9 @@ cairn_library(cairn_cluster
         cluster/step/join.c
         cluster/step/last_addresses.c
         cluster/step/level.c
+        cluster/step/links.c
         cluster/step/starting.c
+        cluster/step/inquiry.c
         cluster/step/witness.c
         cluster/step/membership.c
         cluster/step/clocks.c

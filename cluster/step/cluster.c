@@ -16,6 +16,7 @@
 #include "cluster/step/frozen.h"
 #include "cluster/step/groups.h"
 #include "cluster/step/hunt_ordered.h"
+#include "cluster/step/inquiry.h"
 #include "cluster/step/intake.h"
 #include "cluster/step/join.h"
 #include "cluster/step/level.h"
@@ -115,7 +116,7 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
         join_refused(cluster, &message->refused);
         break;
     case MESSAGE_SYSTEM_PULL:
-        system_copy_send(cluster, event->received.node, &message->system_pull);
+        join_pulled(cluster, event->received.node, &message->system_pull);
         break;
     case MESSAGE_SNAPSHOT:
         if (message->snapshot.to == 0)
@@ -179,6 +180,8 @@ static enum status receive(struct cluster *cluster, const struct event *event)
         return STATUS_OK;
     }
     witness_heard(cluster, event->received.node, event->received.boot);
+    inquiry_heard(cluster, event->received.node, message->kind);
+    join_heard(cluster, event->received.node, message);
     if (message->kind == MESSAGE_WITNESS)
         return witness_received(cluster, event);
     if (message->kind == MESSAGE_GOSSIP) {

@@ -22,6 +22,7 @@
 #include "cluster/step/join.h"
 #include "cluster/step/last_addresses.h"
 #include "cluster/step/level.h"
+#include "cluster/step/links.h"
 #include "cluster/step/moves.h"
 #include "cluster/step/pausing.h"
 #include "cluster/step/planning.h"
@@ -348,6 +349,7 @@ static void tick_node(struct cluster *cluster)
     }
     moves_tick(cluster);
     join_tick(cluster);
+    links_tick(cluster);
     level_tick(cluster);
     exchange_tick(cluster);
     epochs_tick(cluster);

@@ -11,8 +11,10 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/groups.h"
+#include "cluster/step/inquiry.h"
 #include "cluster/step/last_addresses.h"
 #include "cluster/step/level.h"
+#include "cluster/step/links.h"
 #include "cluster/step/membership.h"
 #include "cluster/step/moves.h"
 #include "cluster/step/planning.h"
@@ -24,6 +26,10 @@
 
 /* A refusal is told so often. */
 #define REFUSED_TOLD_MS 5000
+
+/* A contact that has the member list is preferred for this long, in all but one of these turns. */
+#define INFORMED_MS    2000
+#define INFORMED_TURNS 4
 
 #define BODY_BYTES_MAX (MEMBER_BYTES_MAX + ZONE_BYTES_MAX + PUBLIC_BYTES_MAX)
 
@@ -58,7 +64,7 @@ static void send_member(struct cluster *cluster, uint64_t node, const struct mem
 static void dial(struct cluster *cluster, const struct member *member)
 {
     if (member->id != cluster->config.node)
-        cluster_dial(cluster, member->id, member->peer);
+        links_dial(cluster, member->id, member->peer);
 }
 
 /* --- Asking ----------------------------------------------------------------------------------- */
@@ -72,6 +78,34 @@ static bool is_listed(const struct cluster *cluster, const struct member *member
            (cluster_level(cluster) < PUBLIC_LEVEL || strcmp(known->public, member->public) == 0);
 }
 
+/* Only nodes that have the member list send gossip and unrequested watermarks. */
+void join_heard(struct cluster *cluster, uint64_t node, const struct message *message)
+{
+    const bool informed =
+        message->kind == MESSAGE_GOSSIP ||
+        (message->kind == MESSAGE_WITNESS && message->witness.kind == WITNESS_TOLD);
+    const uint64_t route =
+        informed && cluster_settings(cluster) == NULL ? inquiry_route(cluster, node) : 0;
+    if (route == 0)
+        return;
+    cluster->joining.informed = route;
+    cluster->joining.informed_ms = cluster_now_ms(cluster);
+}
+
+/* After a restart of a large cluster most contacts know as little as this node does, and asking
+ * them in turn would take many seconds. */
+static uint64_t choose_contact(const struct cluster *cluster)
+{
+    const struct joining *joining = &cluster->joining;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    const uint64_t turn = now_ms / JOIN_ASK_MS;
+    if (joining->informed == 0 || now_ms - joining->informed_ms >= INFORMED_MS)
+        return joining->contacts[turn % joining->contact_count];
+    return turn % INFORMED_TURNS != 0
+               ? joining->informed
+               : joining->contacts[turn / INFORMED_TURNS % joining->contact_count];
+}
+
 /* This node wants to be on the list as it is now. */
 static void announce(struct cluster *cluster)
 {
@@ -79,9 +113,7 @@ static void announce(struct cluster *cluster)
     if (cluster_settings(cluster) == NULL) {
         if (cluster->joining.contact_count == 0 || system_copy_coming(cluster))
             return;
-        const uint32_t turn = (uint32_t)(cluster_now_ms(cluster) / JOIN_ASK_MS);
-        send_member(cluster, cluster->joining.contacts[turn % cluster->joining.contact_count],
-                    self);
+        send_member(cluster, choose_contact(cluster), self);
         return;
     }
     if (is_listed(cluster, self))
@@ -100,19 +132,30 @@ void join_introduce(struct cluster *cluster, const struct event *event)
         send_member(cluster, event->link.node, &cluster->config.self);
 }
 
+/* True when no node that holds the system group, as far as this node knows, is reachable. */
+static bool holders_gone(const struct cluster *cluster)
+{
+    const struct placed *placed =
+        &system_state_placement(cluster->system)->groups[cluster_settings(cluster)->ranges];
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const uint64_t node = placed->list[i].node;
+        if (node != cluster->config.node && !membership_gone(cluster, node))
+            return false;
+    }
+    return true;
+}
+
 static void pull(struct cluster *cluster)
 {
     const bool lost = moves_lost(cluster);
     if (system_is_ours(cluster) && !lost)
         return; /* our own replica tells */
-    /* A node that joins knows only the node that began to tell it what the cluster is. */
-    const bool joins = cluster_settings(cluster) == NULL;
-    const uint64_t node = joins  ? cluster->system_copy.giver
-                          : lost ? moves_whom_to_ask(cluster)
-                                 : cluster_system_leader(cluster);
-    if ((joins && !system_copy_coming(cluster)) || node == 0 || node == cluster->config.node)
+    if (system_copy_ask_giver(cluster) || cluster_settings(cluster) == NULL)
         return;
-    system_copy_ask(cluster, node);
+    const uint64_t node =
+        lost || holders_gone(cluster) ? moves_whom_to_ask(cluster) : cluster_system_leader(cluster);
+    if (node != 0 && node != cluster->config.node)
+        system_copy_ask(cluster, node);
 }
 
 void join_add_contact(struct cluster *cluster, uint64_t node)
@@ -156,6 +199,7 @@ void join_tick(struct cluster *cluster)
     if (cluster->joining.dial_due && cluster_has_room(cluster)) {
         cluster->joining.dial_due = false;
         membership_list(cluster);
+        inquiry_list_changed(cluster);
     }
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (now_ms < cluster->joining.ask_ms || cluster->stopping)
@@ -173,21 +217,29 @@ static void refuse(struct cluster *cluster, uint64_t node, enum status status)
                  &(struct message){.kind = MESSAGE_REFUSED, .refused = {.status = status}});
 }
 
-/* The system group's leader: the member is entered, or its entry changed. */
+/* The system group's leader: the member is entered, or its entry changed. A JOIN is checked against
+ * the applied list, so it waits for earlier changes. Entries are updated many at a time: after a
+ * full restart every member needs that before it is sent the state. What is not proposed now is
+ * asked for again. */
 static void log_member(struct cluster *cluster, const struct member *member, enum record_kind kind)
 {
     const uint64_t applied = group_applied(cluster->system_replica->group);
-    if (cluster->joining.index > applied || cluster->levels.index > applied)
-        return; /* one at a time: it is asked for again */
+    struct joining *joining = &cluster->joining;
+    if (joining->index <= applied)
+        joining->proposed = 0;
+    const bool waits =
+        kind == RECORD_JOIN ? joining->index > applied : joining->proposed == NODES_MAX;
+    if (waits || cluster->levels.index > applied)
+        return;
     uint8_t body[BODY_BYTES_MAX];
     const struct record record = {
         .kind = kind,
         .body = body,
         .body_bytes = write_member(cluster, member, body),
     };
-    const enum status logged =
-        groups_submit(cluster, cluster->system_replica->group, &record, &cluster->joining.index);
-    (void)logged; /* what could not be logged is asked for again */
+    if (groups_submit(cluster, cluster->system_replica->group, &record, &joining->index) ==
+        STATUS_OK)
+        joining->proposed++;
 }
 
 /* Nobody can listen where another process does, so that one has ended; of others that are not heard
@@ -271,6 +323,17 @@ void join_member(struct cluster *cluster, uint64_t from, const struct member *me
             dial(cluster, member);
         pass_on(cluster, member);
     }
+}
+
+/* The system group may have moved, while the member was away, to nodes that it has never heard of.
+ * A JOIN on its behalf makes one of them send it the state. */
+void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pull_message *wanted)
+{
+    const struct member *member = system_state_find_member(cluster->system, from);
+    if (system_is_ours(cluster))
+        system_copy_send(cluster, from, wanted);
+    else if (member != NULL && wanted->have < system_known_index(cluster))
+        pass_on(cluster, member);
 }
 
 /* What one that did not know the level yet leaves out is as it was. */

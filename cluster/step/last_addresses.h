@@ -13,20 +13,26 @@ struct cluster;
 
 struct last_addresses {
     uint32_t count;
-    bool due; /* to be dialled */
-    struct {
+    bool due;                /* to be dialled */
+    uint64_t snapshot_index; /* entries up to this one are contained in the snapshot */
+    struct last_address {
         uint64_t id, boot;
+        bool removed; /* by an entry that may be uncommitted */
         char peer[ADDRESS_LENGTH_MAX + 1];
     } list[NODES_MAX];
 };
 
+/* The system group's snapshot at this index has been restored. */
+void last_addresses_snapshot(struct cluster *cluster, uint64_t index);
 /* A record of the system group, as it is restored. */
-void last_addresses_note(struct cluster *cluster, const struct record *record);
+void last_addresses_note(struct cluster *cluster, uint64_t index, const struct record *record);
 void last_addresses_found(struct cluster *cluster, const struct member *members, uint32_t count);
 /* All is restored. */
 void last_addresses_begin(struct cluster *cluster);
 void last_addresses_dial(struct cluster *cluster);
 /* A node says itself where it is. */
 void last_addresses_heard(struct cluster *cluster, const struct member *member);
+/* The node is not a member. */
+void last_addresses_forget(struct cluster *cluster, uint64_t node);
 
 #endif

@@ -18,6 +18,7 @@
 #include "cluster/step/clocks.h"
 #include "cluster/step/forward.h"
 #include "cluster/step/groups.h"
+#include "cluster/step/links.h"
 #include "cluster/step/state.h"
 
 /* A node that stops goes on for so long after it has said so: five rounds of news, to four members
@@ -202,7 +203,7 @@ static void follow(struct cluster *cluster, const struct member *member, struct 
     dialled->node = wanted.node;
     dialled->boot = wanted.boot;
     dialled->incarnation = wanted.incarnation;
-    cluster_dial(cluster, member->id, heard ? view.details->peer : member->peer);
+    links_dial(cluster, member->id, heard ? view.details->peer : member->peer);
 }
 
 static void miss(struct cluster *cluster, const struct member *member, struct dialled *dialled)

@@ -60,6 +60,7 @@ static enum status finish_restoring(struct cluster *cluster, const struct restor
     replica->snapshot.bytes = restoring->bytes;
     if (read.system != NULL) {
         system_restored(cluster, read.system);
+        last_addresses_snapshot(cluster, read.base.index);
     } else {
         cluster->slots[chunk->group]->restored = read.range;
         replica->snapshot.epoch = range_state_open_epoch(read.range);
@@ -122,7 +123,7 @@ enum status restore_group(struct cluster *cluster, const struct restored_group *
             record_decode(&record, entry->data, entry->bytes) == STATUS_OK) {
             note_stamp(cluster, record.stamp);
             if (restored->group == GROUP_SYSTEM)
-                last_addresses_note(cluster, &record);
+                last_addresses_note(cluster, restored->first + i, &record);
         }
         status = group_restore(group, entry);
     }

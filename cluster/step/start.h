@@ -35,7 +35,8 @@
  *
  * What this cannot notice: all nodes put back together; one that is alone, or was when the copy was
  * made, for such a directory names nobody to ask; and what was written in the last second before
- * the copy's original ended, where the leader that heard it is gone too. */
+ * the copy's original ended, where the leader that heard it is gone too (in the last two, where the
+ * others have crashed as well). */
 #ifndef CAIRN_CLUSTER_STEP_START_H
 #define CAIRN_CLUSTER_STEP_START_H
 

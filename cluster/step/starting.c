@@ -3,7 +3,8 @@
  * A node with a used directory says nothing but the question until somebody has answered it: it
  * links to the members that its log names, bears no id (cluster_acts), and none of its replicas
  * takes part. Then each group starts when enough have answered. A node that has not answered yet
- * goes on being asked: an answer that comes late may still show that the directory is old. */
+ * goes on being asked: an answer that comes late may still show that the directory is old.
+ * inquiry.c does the asking. */
 #include "cluster/step/starting.h"
 
 #include <inttypes.h>
@@ -15,6 +16,7 @@
 #include "cluster/step/actions.h"
 #include "cluster/step/groups.h"
 #include "cluster/step/grow.h"
+#include "cluster/step/inquiry.h"
 #include "cluster/step/join.h"
 #include "cluster/step/last_addresses.h"
 #include "cluster/step/level.h"
@@ -27,14 +29,8 @@
 #include "cluster/step/system.h"
 #include "cluster/step/witness.h"
 
-#define ASK_MS       100
-#define ASK_LATER_MS 1000
-
 /* While it does not act, the core wants a tick so often. */
 #define TICK_US 10000
-
-/* An empty node may have joined a cluster since it said that it was. */
-#define EMPTY_MS 1000
 
 /* Nodes of the cluster that ours was recovered from are told so one by one; they go on speaking. */
 #define FORMER_MS 20
@@ -62,21 +58,6 @@ bool cluster_listens(const struct cluster *cluster)
     return starting->asks ? !starting->checked : starting->founds && !starting->decided;
 }
 
-static void add_peer(struct cluster *cluster, uint64_t to, const char *address)
-{
-    struct starting *starting = &cluster->starting;
-    for (uint32_t i = 0; i < starting->count; i++) {
-        if (starting->asked[i].to == to)
-            return;
-    }
-    if (to == cluster->config.node || starting->count == START_PEERS_MAX)
-        return;
-    struct start_asked *asked = &starting->asked[starting->count];
-    *asked = (struct start_asked){.to = to};
-    (void)snprintf(asked->address, sizeof asked->address, "%s", address);
-    starting->peers[starting->count++] = (struct start_peer){.says = START_SAYS_NOTHING};
-}
-
 static struct start_view view_of(const struct cluster *cluster)
 {
     const struct starting *starting = &cluster->starting;
@@ -91,7 +72,9 @@ static struct start_view view_of(const struct cluster *cluster)
         .founds = starting->founds,
         .joins = starting->joins,
         .hidden = starting->hidden,
-        .overheard = starting->overheard != 0,
+        /* A member may have taken this node in before it answered the question. */
+        .overheard =
+            starting->overheard != 0 || (starting->joins && cluster_settings(cluster) != NULL),
         .waited_ms = cluster_now_ms(cluster) - starting->began_ms,
         .peers = starting->peers,
         .count = starting->count,
@@ -229,6 +212,33 @@ bool cluster_begins_anew(const struct cluster *cluster)
     return true;
 }
 
+/* The voters that a replica remembers may have been replaced while its node was down, and then
+ * never answer. The replicas that the system group has placed since are asked in their stead. */
+static bool may_start(const struct cluster *cluster, const struct start_view *view,
+                      const struct local_replica *replica)
+{
+    struct group_view state;
+    group_view(replica->group, &state);
+    if (start_takes_part(view, state.replicas, state.replica_count))
+        return true;
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL)
+        return false;
+    const struct placement *placement = system_state_placement(cluster->system);
+    const uint32_t place = replica->number == GROUP_SYSTEM ? settings->ranges : replica->number;
+    if (place >= placement->group_count)
+        return false;
+    bool outdated = false;
+    for (uint32_t i = 0; i < state.replica_count; i++)
+        outdated |= placement_was_given(placement, state.replicas[i].number) &&
+                    placement_replica(placement, place, state.replicas[i].number) == NULL;
+    const struct placed *placed = &placement->groups[place];
+    struct replica voters[PLACED_MAX];
+    for (uint32_t i = 0; i < placed->count; i++)
+        voters[i] = (struct replica){.node = placed->list[i].node, .role = REPLICA_VOTER};
+    return outdated && start_takes_part(view, voters, placed->count);
+}
+
 /* The groups that may start now; the rest waits for more answers, or for room. */
 static enum status start_groups(struct cluster *cluster, const struct start_view *view)
 {
@@ -237,10 +247,8 @@ static enum status start_groups(struct cluster *cluster, const struct start_view
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica == NULL || group_started(replica->group))
             continue;
-        struct group_view state;
-        group_view(replica->group, &state);
         if (!effects_room(cluster->effects, 2 * GROUP_EFFECTS_MAX) ||
-            !start_takes_part(view, state.replicas, state.replica_count)) {
+            !may_start(cluster, view, replica)) {
             waiting++;
             continue;
         }
@@ -432,69 +440,11 @@ static enum status work(struct cluster *cluster)
     UNREACHABLE();
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
-
-static void ask(struct cluster *cluster, uint32_t place)
-{
-    const struct message message = {
-        .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_ASKED,
-                    .node = cluster->config.node,
-                    .boot = cluster->config.self.boot,
-                    .write = cluster->config.directory.write,
-                    .place = place,
-                    .founds = cluster->starting.founds,
-                    .address = cluster->config.self.peer},
-    };
-    cluster_send(cluster, cluster->starting.asked[place].to, &message);
-}
-
-/* Its answer is one that lasts. Not for a node that is out: it must know who else is. */
-static bool has_answered(const struct starting *starting, uint32_t place)
-{
-    const struct start_peer *peer = &starting->peers[place];
-    return starting->asks && !starting->out && peer->says == START_SAYS_MEMBER && !peer->hears_us &&
-           !peer->forgot;
-}
-
-static void ask_all(struct cluster *cluster)
-{
-    const struct starting *starting = &cluster->starting;
-    for (uint32_t i = 0; i < starting->count && effects_room(cluster->effects, 2); i++) {
-        if (!has_answered(starting, i) && starting->peers[i].says != START_SAYS_OURSELVES)
-            ask(cluster, i);
-    }
-}
-
-/* It is linked, speaks to our last start, as it does until it hears us, and never answers. */
-static bool is_mute(const struct start_asked *asked, uint64_t now_ms)
-{
-    return asked->linked_ms != 0 && now_ms - asked->linked_ms >= START_MUTE_MS &&
-           asked->spoke_ms != 0 && now_ms - asked->spoke_ms < START_MUTE_MS;
-}
-
-/* What silence means by now. */
-static void look_at_silence(struct cluster *cluster)
-{
-    struct starting *starting = &cluster->starting;
-    const uint64_t now_ms = cluster_now_ms(cluster);
-    for (uint32_t i = 0; i < starting->count; i++) {
-        const struct start_asked *asked = &starting->asked[i];
-        struct start_peer *peer = &starting->peers[i];
-        if (starting->asks && peer->says == START_SAYS_NOTHING && is_mute(asked, now_ms)) {
-            peer->says = START_SAYS_MUTE;
-            peer->node = asked->to;
-        }
-        if (!starting->asks && peer->says == START_SAYS_EMPTY &&
-            now_ms - asked->answered_ms >= EMPTY_MS)
-            peer->says = START_SAYS_NOTHING;
-    }
-}
+/* --- Events ----------------------------------------------------------------------------------- */
 
 enum status starts_tick(struct cluster *cluster)
 {
-    struct starting *starting = &cluster->starting;
-    const uint64_t now_ms = cluster_now_ms(cluster);
+    const struct starting *starting = &cluster->starting;
     if (!cluster->started) {
         cluster->next_tick_us = cluster->now.monotonic_us + TICK_US;
         last_addresses_dial(cluster);
@@ -502,12 +452,7 @@ enum status starts_tick(struct cluster *cluster)
     }
     if (!starting->began || starting->decided || cluster->stopping)
         return STATUS_OK;
-    if (now_ms >= starting->ask_ms) {
-        const bool pressing = now_ms - starting->began_ms < START_MUTE_MS;
-        starting->ask_ms = now_ms + (pressing ? ASK_MS : ASK_LATER_MS);
-        ask_all(cluster);
-    }
-    look_at_silence(cluster);
+    inquiry_tick(cluster);
     return work(cluster);
 }
 
@@ -521,21 +466,8 @@ enum status starts_answered(struct cluster *cluster, const struct witness_messag
         starting->decided = false; /* whatever was decided before */
         return work(cluster);
     }
-    if (answer->place >= starting->count || starting->decided)
+    if (starting->decided || !inquiry_answered(cluster, answer))
         return STATUS_OK;
-    const bool ourselves = answer->from == cluster->config.node;
-    starting->asked[answer->place].answered_ms = cluster_now_ms(cluster);
-    starting->peers[answer->place] = (struct start_peer){
-        .says = ourselves        ? START_SAYS_OURSELVES
-                : answer->member ? START_SAYS_MEMBER
-                                 : START_SAYS_EMPTY,
-        .node = answer->from,
-        .founds = answer->founds,
-        .heard = answer->write,
-        .forgot = answer->forgot,
-        .hears_us = answer->hears,
-        .votes = answer->votes,
-    };
     return work(cluster);
 }
 
@@ -572,28 +504,13 @@ void starts_link(struct cluster *cluster, const struct event *event)
 {
     if (cluster->started)
         pass_link(cluster, event);
-    struct starting *starting = &cluster->starting;
-    for (uint32_t i = 0; i < starting->count; i++) {
-        struct start_asked *asked = &starting->asked[i];
-        if (asked->to != event->link.node)
-            continue;
-        if (event->link.what != MEMBERS_LINK_UP) {
-            asked->linked_ms = 0;
-            continue;
-        }
-        if (asked->linked_ms == 0)
-            asked->linked_ms = cluster_now_ms(cluster);
-        starting->ask_ms = 0; /* with the next tick */
-    }
+    inquiry_link(cluster, event);
 }
 
 enum status starts_overheard(struct cluster *cluster, const struct event *event)
 {
     struct starting *starting = &cluster->starting;
-    for (uint32_t i = 0; i < starting->count; i++) {
-        if (starting->asked[i].to == event->overheard.node)
-            starting->asked[i].spoke_ms = cluster_now_ms(cluster);
-    }
+    inquiry_overheard(cluster, event->overheard.node);
     if (!starting->began || starting->asks)
         return STATUS_OK;
     starting->overheard = event->overheard.cluster;
@@ -628,7 +545,8 @@ enum status starts_restored(struct cluster *cluster)
     begin(cluster);
     last_addresses_begin(cluster);
     for (uint32_t i = 0; i < cluster->last_addresses.count; i++)
-        add_peer(cluster, cluster->last_addresses.list[i].id, cluster->last_addresses.list[i].peer);
+        inquiry_add(cluster, cluster->last_addresses.list[i].id,
+                    cluster->last_addresses.list[i].peer, false);
     if (cluster->starting.asks)
         return starts_tick(cluster);
     cluster->starting.decided = true;
@@ -656,7 +574,8 @@ enum status starts_empty(struct cluster *cluster, const struct event *event)
     if (!starting->asks)
         cluster->started = true;
     for (uint32_t i = 0; i < event->join.count; i++)
-        add_peer(cluster, event->join.contacts[i],
-                 event->join.addresses != NULL ? event->join.addresses[i] : "another node");
+        inquiry_add(cluster, event->join.contacts[i],
+                    event->join.addresses != NULL ? event->join.addresses[i] : "another node",
+                    true);
     return starts_tick(cluster);
 }

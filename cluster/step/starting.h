@@ -31,10 +31,12 @@ struct starting {
     uint32_t count;
     struct start_peer peers[START_PEERS_MAX];
     struct start_asked {
-        uint64_t to; /* a node, or what stands for an address */
+        uint64_t to;     /* a node, or what stands for an address; 0: the slot is free */
+        bool contact;    /* `to` is an address, whose link closes once the settings are known */
+        bool can_answer; /* it has sent a MESSAGE_WITNESS, so its program knows the question */
         char address[ADDRESS_LENGTH_MAX + 1];
         uint64_t linked_ms, answered_ms; /* 0: it is not; it did not */
-        uint64_t spoke_ms;               /* to an earlier start of ours; 0: it did not */
+        uint64_t spoke_ms; /* to this start of ours or an earlier one; 0: it did not */
     } asked[START_PEERS_MAX];
     char reason[256]; /* why this node is not ready; "": the start is over */
 };

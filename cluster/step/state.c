@@ -2,7 +2,6 @@
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "cluster/step/grow.h"
 #include "cluster/step/rollout.h"
@@ -56,16 +55,6 @@ struct effect *cluster_send(struct cluster *cluster, uint64_t node, const struct
     effect->send.node = node;
     effect->send.message = sent;
     return effect;
-}
-
-void cluster_dial(struct cluster *cluster, uint64_t node, const char *address)
-{
-    const size_t bytes = strlen(address) + 1;
-    char *copy = arena_take(&cluster->arena, bytes);
-    memcpy(copy, address, bytes);
-    struct effect *effect = effects_add(cluster->effects, EFFECT_DIAL);
-    effect->dial.node = node;
-    effect->dial.address = copy;
 }
 
 void cluster_note(struct cluster *cluster, enum note_level level, const char *format, ...)

@@ -22,6 +22,7 @@
 #include "cluster/step/join.h"
 #include "cluster/step/last_addresses.h"
 #include "cluster/step/level.h"
+#include "cluster/step/links.h"
 #include "cluster/step/membership.h"
 #include "cluster/step/moves.h"
 #include "cluster/step/pausing.h"
@@ -87,6 +88,7 @@ struct cluster {
     struct starting starting;
     struct witnesses witnesses;
     struct last_addresses last_addresses;
+    struct links links;
     struct joining joining;
     struct system_copy system_copy;
     struct membership membership;
@@ -118,9 +120,6 @@ bool cluster_has_work(const struct cluster *cluster);
 /* Sends a copy of the message. What it points to must last until the end of the turn. Node 0: the
  * caller fills in an address. */
 struct effect *cluster_send(struct cluster *cluster, uint64_t node, const struct message *message);
-
-/* A link to where the node is; the address is copied. */
-void cluster_dial(struct cluster *cluster, uint64_t node, const char *address);
 
 PRINTF_LIKE(3, 4)
 void cluster_note(struct cluster *cluster, enum note_level level, const char *format, ...);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "cluster/step/join.h"
+#include "cluster/step/links.h"
 #include "cluster/step/moves.h"
 #include "cluster/step/snapshots.h"
 #include "cluster/step/state.h"
@@ -22,6 +23,9 @@
 
 /* A giver that sends no chunk for so long is not waited for. */
 #define GIVER_SILENT_MS 1000
+
+/* Transfers that stall are logged at most this often. */
+#define STALLED_NOTE_MS 10000
 
 /* --- Giving ----------------------------------------------------------------------------------- */
 
@@ -131,6 +135,19 @@ void system_copy_ask(struct cluster *cluster, uint64_t node)
     cluster_send(cluster, node, &message);
 }
 
+bool system_copy_ask_giver(struct cluster *cluster)
+{
+    const struct system_copy *copy = &cluster->system_copy;
+    if (!system_copy_coming(cluster) ||
+        system_state_find_member(cluster->system, copy->giver) != NULL)
+        return false;
+    const struct member *giver = system_restore_member(copy->reader.system, copy->giver);
+    if (giver != NULL && giver->id != cluster->config.node)
+        links_dial(cluster, giver->id, giver->peer);
+    system_copy_ask(cluster, copy->giver);
+    return true;
+}
+
 /* The copy is whole: it is what this node knows from now on. */
 static enum status adopt(struct cluster *cluster)
 {
@@ -150,6 +167,21 @@ static void stop_reading(struct system_copy *copy)
 {
     state_reader_end(&copy->reader);
     copy->reading_index = 0;
+}
+
+static void note_stalled(struct cluster *cluster)
+{
+    struct system_copy *copy = &cluster->system_copy;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (copy->reading_index == 0 || system_copy_coming(cluster) || now_ms < copy->note_ms)
+        return;
+    copy->note_ms = now_ms + STALLED_NOTE_MS;
+    const struct member *giver = system_restore_member(copy->reader.system, copy->giver);
+    cluster_note(cluster, NOTE_WARNING,
+                 "the transfer of the cluster's state stalled after %u chunks and starts again: "
+                 "check that this node can reach %s",
+                 (unsigned)copy->reader.snapshot.chunks,
+                 giver != NULL ? giver->peer : "the other nodes");
 }
 
 /* Without memory for it the next copy is begun anew. */
@@ -183,8 +215,10 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
         return STATUS_OK;
     /* The beginning of one that is coming already is a repetition, or was overtaken. */
     if (message->chunk == 0 &&
-        (message->index > copy->reading_index || !system_copy_coming(cluster)))
+        (message->index > copy->reading_index || !system_copy_coming(cluster))) {
+        note_stalled(cluster);
         begin_reading(copy, node, message->index);
+    }
     if (!state_reader_reads(&copy->reader) || message->index != copy->reading_index)
         return STATUS_OK;
     /* What was lost on the way, or overtaken, is asked for again, from where it goes on. */

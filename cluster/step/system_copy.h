@@ -25,6 +25,7 @@ struct system_copy {
     uint64_t giver;         /* who sent the first chunk of it */
     uint32_t asked;         /* the chunk that was asked for last */
     uint64_t taken_ms;      /* when one came that it lacked */
+    uint64_t note_ms;       /* no stalled transfer is logged before */
     struct state_reader reader;
 };
 
@@ -35,6 +36,9 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
 
 /* Asks the node for what is newer than our own, from where the copy that comes goes on. */
 void system_copy_ask(struct cluster *cluster, uint64_t node);
+/* Continues a transfer from a node that is not on this node's member list, so has no link yet: it
+ * is dialled at the address that the first chunks give for it. False: there is no such transfer. */
+bool system_copy_ask_giver(struct cluster *cluster);
 MUST_USE enum status system_copy_received(struct cluster *cluster, uint64_t node,
                                           const struct snapshot_message *message);
 /* One is coming, and its giver has not fallen silent. */

@@ -3,7 +3,10 @@
  *
  * It goes out with each vote and each acknowledgement, for a node that counts on those must know
  * that they were given; and once a second to all, because that one may be gone when it matters.
- * What was heard is written down now and then, with a write that happens anyway. */
+ * What was heard is persisted once a second. That forces a write only while it matters most:
+ * shortly after this node has logged something, which its fellow voters have logged too, and when
+ * it stops. Otherwise it waits for the next write, for at most FLUSH_MS; if it did not, the writes
+ * of idle nodes would cause each other for ever. */
 #include "cluster/step/witness.h"
 
 #include <string.h>
@@ -12,8 +15,13 @@
 #include "cluster/step/starting.h"
 #include "cluster/step/state.h"
 
-#define TELL_MS 1000
-#define KEEP_MS 10000
+#define TELL_MS   1000
+#define KEEP_MS   1000
+#define ACTIVE_MS (TELL_MS + 2 * KEEP_MS)
+#define FLUSH_MS  10000
+
+/* The other members; all of them are persisted. */
+#define TRACKED_MAX (NODES_MAX - 1)
 
 static struct witness *find(struct cluster *cluster, uint64_t node)
 {
@@ -36,14 +44,39 @@ static bool is_member(const struct cluster *cluster, uint64_t node)
     return false;
 }
 
-/* NULL: nobody who counts, or ourselves. */
+void witness_forget(struct cluster *cluster, uint64_t node)
+{
+    struct witnesses *witnesses = &cluster->witnesses;
+    struct witness *witness = find(cluster, node);
+    if (witness == NULL)
+        return;
+    *witness = witnesses->list[--witnesses->count];
+    witnesses->news = true;
+}
+
+/* The persisted table may name members that were removed while this node was down. */
+static void evict_non_member(struct cluster *cluster)
+{
+    const struct witnesses *witnesses = &cluster->witnesses;
+    uint32_t at = 0;
+    while (at < witnesses->count && is_member(cluster, witnesses->list[at].node))
+        at++;
+    if (at < witnesses->count)
+        witness_forget(cluster, witnesses->list[at].node);
+}
+
+/* NULL: not a member, or this node itself. */
 static struct witness *find_or_add(struct cluster *cluster, uint64_t node)
 {
     struct witnesses *witnesses = &cluster->witnesses;
     struct witness *found = find(cluster, node);
-    if (found != NULL || node == cluster->config.node || !is_member(cluster, node) ||
-        witnesses->count == NODES_MAX)
+    if (found != NULL || node == cluster->config.node || !is_member(cluster, node))
         return found;
+    if (witnesses->count >= TRACKED_MAX)
+        evict_non_member(cluster);
+    /* Only while the last addresses still name nodes that are about to be forgotten. */
+    if (witnesses->count == NODES_MAX)
+        return NULL;
     witnesses->list[witnesses->count] = (struct witness){.node = node};
     return &witnesses->list[witnesses->count++];
 }
@@ -67,6 +100,7 @@ void witness_begin(struct cluster *cluster)
 void witness_persisted(struct cluster *cluster, uint64_t write)
 {
     struct witnesses *witnesses = &cluster->witnesses;
+    witnesses->written_ms = cluster_now_ms(cluster);
     const bool checked = !cluster->starting.asks || cluster->starting.checked;
     if (checked && cluster->persisted_ticket >= witnesses->checked_ticket && write > witnesses->own)
         witnesses->own = write;
@@ -139,6 +173,23 @@ static void tell_all(struct cluster *cluster)
     }
 }
 
+static bool logs_something(const struct effects *effects)
+{
+    for (uint32_t i = 0; i < effects->count; i++) {
+        if (effects->list[i].kind == EFFECT_APPEND || effects->list[i].kind == EFFECT_HARD_STATE)
+            return true;
+    }
+    return false;
+}
+
+static bool may_defer(const struct cluster *cluster)
+{
+    const struct witnesses *witnesses = &cluster->witnesses;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    return !cluster->stopping && now_ms - witnesses->logged_ms >= ACTIVE_MS &&
+           now_ms - witnesses->written_ms < FLUSH_MS;
+}
+
 static void keep(struct cluster *cluster)
 {
     struct witnesses *witnesses = &cluster->witnesses;
@@ -146,13 +197,14 @@ static void keep(struct cluster *cluster)
     uint32_t count = 0;
     for (uint32_t i = 0; i < witnesses->count; i++) {
         const struct witness *witness = &witnesses->list[i];
-        if (witness->write > 0 && count < NODES_MAX - 1)
+        if (witness->write > 0 && count < TRACKED_MAX)
             heard[count++] = (struct heard_write){witness->node, witness->write};
     }
     struct effect *effect = effects_add(cluster->effects, EFFECT_REMEMBER);
     effect->remember.what = REMEMBER_HEARD;
     effect->remember.heard = heard;
     effect->remember.count = count;
+    effect->remember.deferred = may_defer(cluster);
     witnesses->news = false;
 }
 
@@ -162,13 +214,17 @@ void witness_tell(struct cluster *cluster)
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (!cluster->started || witnesses->own == 0)
         return;
+    if (logs_something(cluster->effects))
+        witnesses->logged_ms = now_ms;
     tell_voters(cluster);
     if (now_ms >= witnesses->told_ms + TELL_MS) {
         witnesses->told_ms = now_ms;
         tell_all(cluster);
     }
-    if (witnesses->news && now_ms >= witnesses->kept_ms + KEEP_MS &&
+    const bool last = cluster->stopping && !witnesses->kept_last && witnesses->count > 0;
+    if ((last || (witnesses->news && now_ms >= witnesses->kept_ms + KEEP_MS)) &&
         effects_room(cluster->effects, 1)) {
+        witnesses->kept_last = cluster->stopping;
         witnesses->kept_ms = now_ms;
         keep(cluster);
     }

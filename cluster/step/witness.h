@@ -17,7 +17,10 @@ struct witnesses {
     uint64_t own;            /* our last durable write, as far as it may be told */
     uint64_t checked_ticket; /* of the write that says that this start was checked */
     uint64_t told_ms, kept_ms;
-    bool news; /* since they were written down */
+    uint64_t written_ms; /* when a write last became durable */
+    uint64_t logged_ms;  /* when a replica last wrote an entry or a vote */
+    bool kept_last;      /* they were written down after the node was told to stop */
+    bool news;           /* since they were written down */
     uint32_t count;
     struct witness {
         uint64_t node, boot; /* the start that was heard last */
@@ -31,6 +34,8 @@ void witness_begin(struct cluster *cluster);
 void witness_persisted(struct cluster *cluster, uint64_t write);
 /* The others have said that the directory is the newest; this turn's write says so. */
 void witness_checked(struct cluster *cluster);
+/* The node is not a member. */
+void witness_forget(struct cluster *cluster, uint64_t node);
 /* Any message has come. */
 void witness_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
 MUST_USE enum status witness_received(struct cluster *cluster, const struct event *event);

@@ -246,6 +246,11 @@ void system_restore_free(struct system_restore *restore)
     free(restore);
 }
 
+const struct member *system_restore_member(const struct system_restore *restore, uint64_t id)
+{
+    return restore->state != NULL ? system_state_find_member(restore->state, id) : NULL;
+}
+
 static bool take_standings(struct system_state *state, struct reader *reader)
 {
     for (uint32_t i = 0; i < state->member_count; i++) {

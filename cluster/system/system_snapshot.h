@@ -31,6 +31,9 @@ struct system_restore;
 struct system_restore *system_restore_new(uint32_t group);
 void system_restore_free(struct system_restore *restore);
 
+/* A member of the state that is being read; NULL: there is none, or the head has not been read. */
+const struct member *system_restore_member(const struct system_restore *restore, uint64_t id);
+
 /* As range_restore_item and _take. */
 MUST_USE enum status system_restore_item(struct system_restore *restore,
                                          const struct snapshot_item *item);

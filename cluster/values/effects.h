@@ -33,7 +33,8 @@ enum effect_kind {
     EFFECT_MARK,     /* write: no program that does not know a level may start with these data */
     EFFECT_COMPACT,  /* write: the group's snapshot is this one, and the log behind it goes */
     EFFECT_DROP,     /* write: nothing of the group is here any more, its snapshots included */
-    EFFECT_DIAL,     /* link to a node at an address, from now on */
+    EFFECT_DIAL,     /* link to a node at an address, until HANG_UP; at most LINKS_MAX at a time */
+    EFFECT_HANG_UP,  /* close the link to a node and forget its address */
     EFFECT_NOTE,     /* something to log */
     EFFECT_FOUND,    /* nobody has a cluster for this node: step EVENT_FOUND */
     EFFECT_REFUSE,   /* it must not go on: end, and say why */
@@ -44,7 +45,7 @@ enum remembered {
     REMEMBER_CHECKED,  /* the others have heard of no later write than what this start found */
     REMEMBER_OLD,      /* they have: the directory is old, whatever is written to it later */
     REMEMBER_REPLACED, /* another cluster was recovered from ours, without this node */
-    REMEMBER_HEARD,    /* what was heard of the others; goes along with the next write */
+    REMEMBER_HEARD,    /* what was heard of the others */
     REMEMBER_DROPPED,  /* with DROP: as of which entry of the system group's log; where replicas are
                         * to be is not read from an older state */
 };
@@ -137,6 +138,9 @@ struct effect {
             const char *address; /* "tcp://..." */
         } dial;
         struct {
+            uint64_t node;
+        } hang_up;
+        struct {
             enum note_level level;
             const char *text;
         } note;
@@ -147,6 +151,7 @@ struct effect {
             enum remembered what;
             const struct heard_write *heard; /* HEARD: at most NODES_MAX - 1 */
             uint32_t count;
+            bool deferred;    /* HEARD: it can wait for the next write */
             uint64_t index;   /* DROPPED */
             uint64_t cluster; /* REPLACED: the other one */
         } remember;

@@ -318,8 +318,10 @@ enum status peers_link(struct peers *peers, uint64_t node, const char *address)
 static enum status link_address(struct peers *peers, const char *address, bool former,
                                 uint64_t until_ms, struct link **ret_link)
 {
+    uint32_t passing = 0;
     for (uint32_t i = 0; i < peers->links_end; i++) {
         struct link *link = &peers->links[i];
+        passing += link->in_use && link->until_ms != 0;
         if (link->in_use && link->is_address && link->former == former &&
             strcmp(link->address, address) == 0) {
             if (link->until_ms != 0)
@@ -328,6 +330,8 @@ static enum status link_address(struct peers *peers, const char *address, bool f
             return STATUS_OK;
         }
     }
+    if (until_ms != 0 && passing == PEERS_PASSING_MAX)
+        return STATUS_FULL; /* they must not take the place of links to members */
     struct link *link;
     const enum status status = make_link(peers, 0, address, &link);
     if (status != STATUS_OK)

@@ -37,8 +37,11 @@
 #include "cluster/base/status.h"
 #include "proto/envelope.h"
 
-/* Nodes, and addresses of nodes not known yet, that are linked at a time. */
-#define PEERS_MAX (2 * NODES_MAX)
+/* Temporary links, for answers to addresses (peers_send_to). */
+#define PEERS_PASSING_MAX NODES_MAX
+
+/* All links: to nodes, to addresses to join by, and temporary ones. */
+#define PEERS_MAX (LINKS_MAX + CONTACTS_MAX + PEERS_PASSING_MAX)
 
 /* What waits for one peer; a piece more is dropped. */
 #define PEERS_QUEUE_BYTES (UINT32_C(8) << 20)

@@ -22,7 +22,9 @@ static struct envelope address_to(struct peers *peers, const struct link *link)
         return envelope;
     envelope.to_node = link->peer;
     const struct sender *sender = peers_sender(peers, link->peer);
-    if (sender != NULL) {
+    /* A peer that has restarted would reject everything that names its earlier start, and may have
+     * no link of its own over which to tell us of the new one. */
+    if (sender != NULL && (link->line == NULL || line_boot(link->line) <= sender->boot)) {
         envelope.to_boot = sender->boot;
         envelope.heard = sender->number;
     }

@@ -1,11 +1,34 @@
 #include "node/turn/contacts.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
 
-#define META_NAME "contacts"
+/* Contacts are stored in pages named "contacts", "contacts.1", "contacts.2", ..., up to one that is
+ * empty or missing. Programs before level 6 read and write only the first page, and reject one with
+ * more than PAGE_CONTACTS entries. */
+#define META_NAME       "contacts"
+#define PAGE_CONTACTS   16
+#define PAGE_NAME_BYTES 24
+
+static void page_name(char name[PAGE_NAME_BYTES], uint32_t page)
+{
+    if (page == 0)
+        (void)snprintf(name, PAGE_NAME_BYTES, META_NAME);
+    else
+        (void)snprintf(name, PAGE_NAME_BYTES, META_NAME ".%u", (unsigned)page);
+}
+
+/* `count`: there is none. */
+static uint32_t find(const struct contacts *contacts, uint64_t node)
+{
+    uint32_t at = 0;
+    while (at < contacts->count && contacts->list[at].node != node)
+        at++;
+    return at;
+}
 
 /* Of each: node u64, length u8, address. */
 static bool take_contact(struct reader *reader, struct contact *ret_contact)
@@ -22,21 +45,38 @@ static bool take_contact(struct reader *reader, struct contact *ret_contact)
     return true;
 }
 
-enum status contacts_load(struct contacts *contacts, struct store *store)
+/* STATUS_NOT_FOUND: the page is empty or missing. */
+static enum status load_page(struct contacts *contacts, struct store *store, uint32_t page)
 {
+    char name[PAGE_NAME_BYTES];
     uint8_t bytes[STORE_META_BYTES_MAX];
     size_t size = 0;
-    struct contacts read = {.count = 0};
-    const enum status status = store_get_meta(store, META_NAME, bytes, sizeof bytes, &size);
-    if (status != STATUS_OK && status != STATUS_NOT_FOUND)
+    page_name(name, page);
+    const enum status status = store_get_meta(store, name, bytes, sizeof bytes, &size);
+    if (status != STATUS_OK)
         return status;
     struct reader reader;
     reader_init(&reader, bytes, size);
     while (reader_left(&reader) > 0) {
-        if (read.count == CONTACTS_MAX || !take_contact(&reader, &read.list[read.count]))
+        struct contact contact;
+        if (!take_contact(&reader, &contact))
             return STATUS_CORRUPT;
-        read.count++;
+        /* After a downgrade the first page is newer than the others, and may repeat their nodes. */
+        if (contacts->count < CONTACTS_REMEMBERED &&
+            find(contacts, contact.node) == contacts->count)
+            contacts->list[contacts->count++] = contact;
     }
+    return size > 0 ? STATUS_OK : STATUS_NOT_FOUND;
+}
+
+enum status contacts_load(struct contacts *contacts, struct store *store)
+{
+    struct contacts read = {.count = 0};
+    enum status status = STATUS_OK;
+    for (uint32_t page = 0; status == STATUS_OK; page++)
+        status = load_page(&read, store, page);
+    if (status != STATUS_NOT_FOUND)
+        return status;
     *contacts = read;
     return STATUS_OK;
 }
@@ -46,12 +86,10 @@ void contacts_note(struct contacts *contacts, uint64_t node, const char *address
     const size_t length = strlen(address);
     CHECK(node != 0);
     CHECK(length <= ADDRESS_LENGTH_MAX);
-    uint32_t at = 0;
-    while (at < contacts->count && contacts->list[at].node != node)
-        at++;
+    uint32_t at = find(contacts, node);
     if (length == 0 || (at < contacts->count && strcmp(contacts->list[at].address, address) == 0))
         return;
-    if (at == CONTACTS_MAX)
+    if (at == CONTACTS_REMEMBERED)
         at--;
     else if (at == contacts->count)
         contacts->count++;
@@ -61,13 +99,28 @@ void contacts_note(struct contacts *contacts, uint64_t node, const char *address
     contacts->changed = true;
 }
 
-void contacts_put(struct contacts *contacts, struct store *store)
+void contacts_forget(struct contacts *contacts, uint64_t node)
 {
+    const uint32_t at = find(contacts, node);
+    if (at == contacts->count)
+        return;
+    contacts->count--;
+    memmove(&contacts->list[at], &contacts->list[at + 1],
+            (contacts->count - at) * sizeof contacts->list[0]);
+    contacts->changed = true;
+}
+
+/* Puts the contacts from `first` on that fit into one page; returns how many. */
+static uint32_t put_page(const struct contacts *contacts, struct store *store, uint32_t page,
+                         uint32_t first)
+{
+    char name[PAGE_NAME_BYTES];
     uint8_t bytes[STORE_META_BYTES_MAX];
     struct writer writer;
     writer_init(&writer, bytes, sizeof bytes);
-    for (uint32_t i = 0; i < contacts->count; i++) {
-        const struct contact *contact = &contacts->list[i];
+    uint32_t count = 0;
+    for (; count < PAGE_CONTACTS && first + count < contacts->count; count++) {
+        const struct contact *contact = &contacts->list[first + count];
         const size_t length = strlen(contact->address);
         if (8 + 1 + length > writer.capacity - writer.used)
             break;
@@ -76,6 +129,15 @@ void contacts_put(struct contacts *contacts, struct store *store)
         put_bytes(&writer, contact->address, length);
     }
     CHECK(writer_ok(&writer));
-    store_put_meta(store, META_NAME, bytes, writer.used);
+    page_name(name, page);
+    store_put_meta(store, name, bytes, writer.used);
+    return count;
+}
+
+void contacts_put(struct contacts *contacts, struct store *store)
+{
+    uint32_t page = 0, first = 0, count;
+    while ((count = put_page(contacts, store, page++, first)) > 0)
+        first += count;
     contacts->changed = false;
 }

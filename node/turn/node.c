@@ -34,6 +34,7 @@ static void watch(struct node *node)
     if (node->ready != NULL && is_ready(node)) {
         void (*ready)(void *context) = node->ready;
         node->ready = NULL;
+        node_peers_prune_contacts(node);
         struct vitals vitals;
         vitals_read(&vitals);
         node->metrics.resident_at_ready_bytes = vitals.resident_bytes;

@@ -120,6 +120,7 @@ struct node {
     uint64_t queue_us;   /* how long the last request waited for its turn */
     uint64_t tick_at_us; /* when `ticks` is to fire */
     uint64_t concerns_due_us;
+    uint64_t oversized_due_us; /* no oversized message is logged before */
     uint64_t certificate_end_s;
     struct told_concern told[CONCERN_COUNT];
 
@@ -162,6 +163,10 @@ void node_peers_joined(struct node *node);
 
 void node_peers_send(struct node *node, const struct effect *effect);
 void node_peers_dial(struct node *node, const struct effect *effect);
+void node_peers_hang_up(struct node *node, uint64_t id);
+/* Forgets the addresses of members that were removed while this node was down. The member list must
+ * be current. */
+void node_peers_prune_contacts(struct node *node);
 /* Sends what the turns have gathered. */
 void node_peers_flush(struct node *node);
 

@@ -11,15 +11,46 @@
 #include "node/turn/node_parts.h"
 #include "proto/peer_message.h"
 
+_Static_assert(CONTACTS_MAX >= CONFIG_LIST_MAX + CONTACTS_REMEMBERED, "every address is dialled");
+
 /* Kept between messages; a longer one's memory is given back. */
 #define ARENA_KEPT ((size_t)1 << 20)
+
+/* Oversized messages are logged at most this often. */
+#define OVERSIZED_AGAIN_US UINT64_C(60000000)
 
 /* --- Out -------------------------------------------------------------------------------------- */
 
 /* What is large can wait, and what decides cannot. */
 static bool is_bulk(const struct message *message)
 {
-    return message->kind == MESSAGE_SNAPSHOT || message->kind == MESSAGE_SUMMARY;
+    return message->kind == MESSAGE_SNAPSHOT || message->kind == MESSAGE_SUMMARY ||
+           message->kind == MESSAGE_SUMMARY_PART;
+}
+
+/* By name, where the cluster's list has it. */
+static struct log_field whom(const struct node *node, uint64_t id)
+{
+    const struct member *member = system_state_find_member(cluster_system(node->cluster), id);
+    return member != NULL ? log_text("node", member->name.text) : log_id("node", id);
+}
+
+/* Expected only for a summary to a node before level 6; anything else is a bug. */
+static void drop_oversized(struct node *node, const struct effect *effect, size_t bytes)
+{
+    const uint64_t now_us = clock_monotonic_us();
+    node->metrics.messages_dropped++;
+    if (now_us < node->oversized_due_us)
+        return;
+    node->oversized_due_us = now_us + OVERSIZED_AGAIN_US;
+    const enum message_kind kind = effect->send.message->kind;
+    log_write(LOG_LEVEL_ERROR,
+              kind == MESSAGE_SUMMARY
+                  ? "a summary is too large for a node before level 6: upgrade all nodes, or "
+                    "boards stay partial and limited treasures pending"
+                  : "a message is too large for a peer and was dropped",
+              LOG_FIELDS(whom(node, effect->send.node), log_number("kind", kind),
+                         log_number("bytes", bytes), log_number("limit", ENVELOPE_BODY_MAX)));
 }
 
 void node_peers_send(struct node *node, const struct effect *effect)
@@ -27,7 +58,7 @@ void node_peers_send(struct node *node, const struct effect *effect)
     const struct message *message = effect->send.message;
     const size_t room = peer_message_bytes_max(message);
     if (room > ENVELOPE_BODY_MAX) {
-        node->metrics.messages_dropped++;
+        drop_oversized(node, effect, room);
         return;
     }
     uint8_t *piece = arena_take(&node->outgoing, room);
@@ -60,13 +91,6 @@ bool node_send_piece(struct node *node, uint64_t to, const struct peer_piece *pi
     return sent;
 }
 
-/* By name, where the cluster's list has it. */
-static struct log_field whom(const struct node *node, uint64_t id)
-{
-    const struct member *member = system_state_find_member(cluster_system(node->cluster), id);
-    return member != NULL ? log_text("node", member->name.text) : log_id("node", id);
-}
-
 void node_peers_dial(struct node *node, const struct effect *effect)
 {
     contacts_note(&node->remembered, effect->dial.node, effect->dial.address);
@@ -76,6 +100,25 @@ void node_peers_dial(struct node *node, const struct effect *effect)
                   LOG_FIELDS(whom(node, effect->dial.node),
                              log_text("address", effect->dial.address),
                              log_text("status", status_name(status))));
+}
+
+void node_peers_hang_up(struct node *node, uint64_t id)
+{
+    contacts_forget(&node->remembered, id);
+    peers_unlink(node->peers, id);
+}
+
+/* After a recovery, the former cluster's nodes are kept so that they can be told (on_former). */
+void node_peers_prune_contacts(struct node *node)
+{
+    struct contacts *remembered = &node->remembered;
+    if (node->identity.made_of != 0)
+        return;
+    for (uint32_t i = remembered->count; i-- > 0;) {
+        const uint64_t id = remembered->list[i].node;
+        if (system_state_find_member(cluster_system(node->cluster), id) == NULL)
+            contacts_forget(remembered, id);
+    }
 }
 
 void node_peers_flush(struct node *node)
@@ -319,8 +362,6 @@ void node_peers_address(const struct node *node, char address[ADDRESS_LENGTH_MAX
 
 static void link_contact(struct node *node, const char *address, const char **addresses)
 {
-    if (node->contact_count == CONTACTS_MAX)
-        return;
     const enum status status =
         peers_link_address(node->peers, address, &node->contacts[node->contact_count]);
     if (status == STATUS_OK)

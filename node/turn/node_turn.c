@@ -156,6 +156,9 @@ static void carry_out(struct node *node, const struct effect *effect)
     case EFFECT_DIAL:
         node_peers_dial(node, effect);
         return;
+    case EFFECT_HANG_UP:
+        node_peers_hang_up(node, effect->hang_up.node);
+        return;
     case EFFECT_NOTE:
         note(effect);
         return;
@@ -166,8 +169,7 @@ static void carry_out(struct node *node, const struct effect *effect)
         node_refuse(node, effect->refuse.cluster);
     case EFFECT_REMEMBER:
         identity_remember(node->store, effect);
-        /* What was heard can wait for the next write. */
-        node->wrote |= effect->remember.what != REMEMBER_HEARD;
+        node->wrote |= !effect->remember.deferred;
         return;
     }
     UNREACHABLE();

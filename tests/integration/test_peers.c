@@ -441,6 +441,63 @@ static void garbage_on_the_port_disturbs_nobody(void **state)
     close_side(&side);
 }
 
+static void temporary_links_leave_room_for_members(void **state)
+{
+    (void)state;
+    struct side side;
+    open_side(&side, false, 200);
+    for (uint32_t i = 0; i <= PEERS_PASSING_MAX; i++) {
+        char address[32];
+        (void)snprintf(address, sizeof address, "tcp://127.0.1.%u:9", (unsigned)(i + 1));
+        assert_int_equal(i < PEERS_PASSING_MAX, peers_send_to(side.peers, address, false, "x", 1));
+    }
+    for (uint64_t i = 0; i < LINKS_MAX + CONTACTS_MAX; i++)
+        assert_int_equal(STATUS_OK, peers_link(side.peers, 5000 + i, "tcp://127.0.0.1:9"));
+    close_side(&side);
+}
+
+static void note_arrival(void *context, const struct peer_delivery *message)
+{
+    struct side *side = context;
+    side->echoed += !message->to_us;
+}
+
+/* It has no link of its own, so nothing but the connection tells of its new start. */
+static void a_peer_that_has_restarted_can_be_sent_a_first_contact(void **state)
+{
+    (void)state;
+    struct side side;
+    struct peers *restarted;
+    char listen[64];
+    open_side(&side, false, 200);
+    start_child(&side);
+    link_child(&side);
+    (void)run_until_echo(&side, BACK_MS);
+    assert_false(side.timed_out);
+    kill_child(&side);
+    run_for(&side, 100);
+
+    (void)snprintf(listen, sizeof listen, "tcp://127.0.0.1:%u", (unsigned)side.child_port);
+    const struct peers_settings settings = {
+        .listen = listen,
+        .node = THEM,
+        .boot = side.child_boot + 1,
+        .cluster = 77,
+        .received = note_arrival,
+        .news = ignore_news,
+        .stuck = never_stuck,
+        .context = &side,
+    };
+    assert_int_equal(STATUS_OK, peers_open(&restarted, &settings, side.base));
+    side.echoed = 0;
+    for (uint32_t ms = 0; side.echoed == 0; ms += 50) {
+        assert_true(ms < BACK_MS);
+        run_for(&side, 50);
+    }
+    peers_close(restarted);
+    close_side(&side);
+}
+
 int main(int argc, char **argv)
 {
     if (sodium_init() < 0)
@@ -460,6 +517,8 @@ int main(int argc, char **argv)
         cmocka_unit_test(what_waits_for_a_peer_is_bounded_and_grows_stale),
         cmocka_unit_test(as_many_peers_as_there_is_room_for_are_linked),
         cmocka_unit_test(garbage_on_the_port_disturbs_nobody),
+        cmocka_unit_test(temporary_links_leave_room_for_members),
+        cmocka_unit_test(a_peer_that_has_restarted_can_be_sent_a_first_contact),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

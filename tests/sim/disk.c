@@ -27,6 +27,7 @@ struct disk_turn {
     struct disk_turn *next;
     uint64_t ticket, done_us;
     size_t bytes; /* of entries */
+    bool urgent;  /* it has an operation that cannot wait for the next write */
     struct disk_operation *first, **end;
 };
 
@@ -148,6 +149,7 @@ void disk_add(struct disk *disk, const struct effect *effect)
     CHECK(operation != NULL);
     operation->kind = effect->kind;
     operation->group = effect->group;
+    disk->open->urgent |= effect->kind != EFFECT_REMEMBER || !effect->remember.deferred;
     if (effect->kind == EFFECT_HARD_STATE) {
         operation->hard_state = effect->hard_state;
     } else if (effect->kind == EFFECT_TRUNCATE) {
@@ -180,7 +182,7 @@ void disk_add(struct disk *disk, const struct effect *effect)
 bool disk_submit(struct disk *disk, uint64_t ticket, uint64_t done_us)
 {
     struct disk_turn *turn = disk->open;
-    if (turn == NULL)
+    if (turn == NULL || !turn->urgent)
         return false;
     disk->open = NULL;
     if (turn->bytes > disk->turn_bytes_max)

@@ -61,7 +61,8 @@ void disk_copy(struct disk *disk, const struct disk *from);
  */
 void disk_add(struct disk *disk, const struct effect *effect);
 
-/* The turn is over: what was added becomes durable at `done_us`. False: nothing was added. */
+/* The turn is over: what was added becomes durable at `done_us`. False: nothing was added,
+ * or only what is deferred to the next write. */
 bool disk_submit(struct disk *disk, uint64_t ticket, uint64_t done_us);
 
 /* Some of the group's entries here are wrong already: that they go is not durable yet. */

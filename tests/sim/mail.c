@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "proto/envelope.h"
 #include "proto/peer_message.h"
 
 /* Memory of mail that was read, for the next: blocks are large, and most messages live a
@@ -13,6 +14,11 @@
 
 static struct arena spare[SPARE_MAX];
 static uint32_t spare_count;
+
+bool mail_fits(const struct message *message)
+{
+    return peer_message_bytes_max(message) <= ENVELOPE_BODY_MAX;
+}
 
 void mail_init(struct mail *mail, const struct message *message)
 {

@@ -13,6 +13,9 @@ struct mail {
     struct arena arena;
 };
 
+/* False: a real node would drop the message as too large. */
+bool mail_fits(const struct message *message);
+
 void mail_init(struct mail *mail, const struct message *message);
 void mail_fini(struct mail *mail);
 

@@ -11,7 +11,7 @@
 #define SECOND UINT64_C(1000000)
 
 /* Every node keeps links to all others up to this many; above it connects when it must. */
-#define LINKS_MAX 64
+#define REPORT_LINKS_MAX 64
 
 /* Times that each thing is done with one seed, and what is waited for it at most. */
 #define ROUNDS      5
@@ -118,7 +118,7 @@ static void measure(const struct members_report_options *options, uint64_t seed,
         .seed = seed,
         .nodes = options->nodes,
         .capacity = options->nodes + 1,
-        .links = options->nodes <= LINKS_MAX,
+        .links = options->nodes <= REPORT_LINKS_MAX,
         .delay_us_min = 100,
         .delay_us_max = 1000,
     };
@@ -148,7 +148,8 @@ static void print_text(const struct members_report_options *options, struct figu
     (void)printf("%u members, %llu seed%s from %llu, 0.1 to 1 ms one way, %s\n", options->nodes,
                  (unsigned long long)options->seeds, options->seeds == 1 ? "" : "s",
                  (unsigned long long)options->seed,
-                 options->nodes <= LINKS_MAX ? "links between all" : "connecting when needed");
+                 options->nodes <= REPORT_LINKS_MAX ? "links between all"
+                                                    : "connecting when needed");
     (void)printf("  idle: %.1f messages/s and %.0f bytes/s sent by each (envelopes not counted)\n",
                  (double)figures->messages / node_seconds, (double)figures->bytes / node_seconds);
     struct {
@@ -180,7 +181,7 @@ static void print_json(const struct members_report_options *options, struct figu
                  "\"links\": %s, \"idle_messages_per_s\": %.2f, \"idle_bytes_per_s\": %.1f",
                  options->nodes, (unsigned long long)options->seed,
                  (unsigned long long)options->seeds, options->seconds,
-                 options->nodes <= LINKS_MAX ? "true" : "false",
+                 options->nodes <= REPORT_LINKS_MAX ? "true" : "false",
                  (double)figures->messages / node_seconds, (double)figures->bytes / node_seconds);
     print_times("start_ms", &figures->cold);
     print_times("refused_ms", &figures->refused);

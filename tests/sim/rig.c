@@ -53,13 +53,15 @@ static bool is_lost_push(struct rig *rig, uint32_t from, uint32_t to, const stru
     return false;
 }
 
+/* RIG_NOBODY: the id is of a disk that was replaced. */
 static uint32_t find_node(const struct rig *rig, uint64_t id)
 {
-    uint32_t node = 0;
-    while (rig->members[node].id != id)
-        node++;
-    CHECK(node < rig->count);
-    return node;
+    CHECK(id >= FIRST_NODE_ID);
+    for (uint32_t i = 0; i < rig->count; i++) {
+        if (rig->members[i].id == id)
+            return i;
+    }
+    return RIG_NOBODY;
 }
 
 static uint32_t find_address(const struct rig *rig, const char *address)
@@ -71,11 +73,38 @@ static uint32_t find_address(const struct rig *rig, const char *address)
     return RIG_NOBODY;
 }
 
+/* `link_count`: there is none. */
+static uint32_t find_link(const struct rig_node *it, uint64_t id)
+{
+    uint32_t at = 0;
+    while (at < it->link_count && it->links[at] != id)
+        at++;
+    return at;
+}
+
 static void dial(struct rig *rig, uint32_t from, uint64_t id, const char *address)
 {
-    char *dialled = rig->nodes[from].dialled[find_node(rig, id)];
+    struct rig_node *it = &rig->nodes[from];
+    const uint32_t to = find_node(rig, id);
+    if (find_link(it, id) == it->link_count) {
+        CHECK(it->link_count < LINKS_MAX);
+        it->links[it->link_count++] = id;
+    }
     CHECK(strlen(address) <= ADDRESS_LENGTH_MAX);
-    memcpy(dialled, address, strlen(address) + 1);
+    if (to != RIG_NOBODY)
+        memcpy(it->dialled[to], address, strlen(address) + 1);
+}
+
+static void hang_up(struct rig *rig, uint32_t from, uint64_t id)
+{
+    struct rig_node *it = &rig->nodes[from];
+    const uint32_t at = find_link(it, id), to = find_node(rig, id);
+    CHECK(at < it->link_count);
+    it->links[at] = it->links[--it->link_count];
+    if (to == RIG_NOBODY)
+        return;
+    it->dialled[to][0] = '\0';
+    it->linked[to] = 0;
 }
 
 static bool reaches(const struct rig *rig, uint32_t from, uint32_t to)
@@ -83,7 +112,15 @@ static bool reaches(const struct rig *rig, uint32_t from, uint32_t to)
     return from == to || strcmp(rig->nodes[from].dialled[to], rig->members[to].peer) == 0;
 }
 
-static void put_letter(struct rig *rig, uint32_t from, uint32_t to, const struct message *message,
+/* NULL: the message goes to a node's id. */
+static const char *address_of(const struct rig *rig, uint32_t from, const struct effect *effect)
+{
+    const uint64_t node = effect->send.node;
+    return node >= 1 && node <= RIG_NODES_MAX ? rig->nodes[from].contacts[node - 1].address
+                                              : effect->send.address;
+}
+
+static void put_letter(struct rig *rig, uint32_t from, uint32_t to, const struct effect *effect,
                        enum rig_fate fate)
 {
     struct rig_letter *letter = calloc(1, sizeof *letter);
@@ -92,12 +129,12 @@ static void put_letter(struct rig *rig, uint32_t from, uint32_t to, const struct
         .sent_us = rig->now_us + (fate == RIG_LATE ? LATE_US : 0),
         .stamp = rig->effects.stamp,
         .boot = rig->nodes[from].boot,
-        .to_boot = rig->nodes[from].heard[to],
+        .to_boot = address_of(rig, from, effect) == NULL ? rig->nodes[from].heard[to] : 0,
         .from = from,
         .to = to,
         .nameless = !cluster_acts(rig->nodes[from].core),
     };
-    mail_init(&letter->mail, message);
+    mail_init(&letter->mail, effect->send.message);
     if (fate == RIG_DAMAGED) {
         CHECK(letter->mail.message.kind == MESSAGE_SNAPSHOT);
         const struct snapshot_message *snapshot = &letter->mail.message.snapshot;
@@ -128,7 +165,11 @@ static void post(struct rig *rig, uint32_t from, const struct effect *effect)
     if (message->kind == MESSAGE_LEARNED && message->learned.range == rig->silent_group)
         return;
     count_chunk(rig, message);
-    const char *address = effect->send.address;
+    if (!mail_fits(message)) {
+        rig->oversized++;
+        return;
+    }
+    const char *address = address_of(rig, from, effect);
     const uint32_t to =
         address != NULL ? find_address(rig, address) : find_node(rig, effect->send.node);
     if (to == RIG_NOBODY || rig->nodes[from].mute || rig->nodes[to].deaf ||
@@ -140,9 +181,9 @@ static void post(struct rig *rig, uint32_t from, const struct effect *effect)
         return;
     const enum rig_fate fate = rig->fate != NULL ? rig->fate(message) : RIG_ARRIVES;
     if (fate != RIG_LOST)
-        put_letter(rig, from, to, message, fate);
+        put_letter(rig, from, to, effect, fate);
     if (fate == RIG_TWICE)
-        put_letter(rig, from, to, message, RIG_LATE);
+        put_letter(rig, from, to, effect, RIG_LATE);
 }
 
 /* P1, at the moment of the acknowledgement. */
@@ -189,6 +230,8 @@ static void take_note(struct rig *rig, uint32_t node, const struct effect *effec
 {
     if (effect->note.level == NOTE_WARNING && strstr(effect->note.text, "clock") != NULL)
         rig->nodes[node].clock_notes++;
+    if (effect->note.level == NOTE_WARNING)
+        (void)snprintf(rig->warning, sizeof rig->warning, "%s", effect->note.text);
     if (effect->note.level != NOTE_ERROR)
         return;
     rig->error_count++;
@@ -263,6 +306,9 @@ static void carry_out(struct rig *rig, uint32_t node, const struct effect *effec
     case EFFECT_DIAL:
         dial(rig, node, effect->dial.node, effect->dial.address);
         break;
+    case EFFECT_HANG_UP:
+        hang_up(rig, node, effect->hang_up.node);
+        break;
     case EFFECT_READ_LOG:
         break;
     }
@@ -297,6 +343,8 @@ static void step(struct rig *rig, uint32_t node, const struct event *event,
                 ret_reads[(*reads)++] = *effect;
             }
         }
+        if (system_state_settings(cluster_system(it->core)) != NULL)
+            memset(it->contacts, 0, sizeof it->contacts);
         next = (struct event){.kind = EVENT_CONTINUE};
     } while (rig->effects.more);
 }
@@ -325,6 +373,8 @@ static void boot(struct rig *rig, uint32_t node)
     struct rig_node *it = &rig->nodes[node];
     it->boot++;
     memset(it->dialled, 0, sizeof it->dialled);
+    memset(it->contacts, 0, sizeof it->contacts);
+    it->link_count = 0;
     memset(it->linked, 0, sizeof it->linked);
     memset(it->heard, 0, sizeof it->heard);
     struct cluster_config config = {
@@ -333,6 +383,8 @@ static void boot(struct rig *rig, uint32_t node)
         .index_secret = 11 * it->boot + node,
         .secret = {(uint8_t)(node + 1)},
         .tail_bytes_max = TAIL_BYTES_MAX,
+        .ledgers_bytes_max = rig->ledgers_bytes_max,
+        .backlog_bytes_max = rig->backlog_bytes_max,
         .snapshot_bytes = rig->snapshot_bytes,
         .snapshot_us = rig->snapshot_us,
         .spread_after_ms = rig->spread_after_ms,
@@ -386,7 +438,7 @@ static void lay_out(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t e
     }
 }
 
-static void found(struct rig *rig, uint32_t founders)
+void rig_found(struct rig *rig, uint32_t founders)
 {
     const struct event event = {
         .kind = EVENT_FOUND,
@@ -406,7 +458,7 @@ void rig_init_taking(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t 
                      uint32_t snapshot_bytes)
 {
     lay_out(rig, nodes, ranges, epoch_ms, snapshot_bytes);
-    found(rig, nodes);
+    rig_found(rig, nodes);
 }
 
 void rig_init_old(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
@@ -414,14 +466,14 @@ void rig_init_old(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epo
     lay_out(rig, nodes, ranges, epoch_ms, 0);
     for (uint32_t i = 0; i < nodes; i++)
         rig->nodes[i].knows = 1;
-    found(rig, nodes);
+    rig_found(rig, nodes);
 }
 
 static void found_alone(struct rig *rig, uint32_t replicas)
 {
     rig->settings.replicas = replicas;
     rig->spread_after_ms = SPREAD_AFTER_MS;
-    found(rig, 1);
+    rig_found(rig, 1);
 }
 
 void rig_init_alone(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,
@@ -444,7 +496,7 @@ void rig_init_beside(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t 
 {
     lay_out(rig, nodes + 1, ranges, epoch_ms, 0);
     rig->settings.replicas = nodes;
-    found(rig, nodes);
+    rig_found(rig, nodes);
 }
 
 void rig_init_empty(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
@@ -452,27 +504,56 @@ void rig_init_empty(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t e
     lay_out(rig, nodes, ranges, epoch_ms, 0);
 }
 
-void rig_start_founder(struct rig *rig, uint32_t node)
+/* Links to the addresses of the nodes that are `asked`, and steps EVENT_JOIN. */
+static void ask_contacts(struct rig *rig, uint32_t node, const bool asked[RIG_NODES_MAX],
+                         bool founds)
 {
     uint64_t contacts[RIG_NODES_MAX];
     const char *addresses[RIG_NODES_MAX];
     uint32_t count = 0;
+    for (uint32_t i = 0; i < rig->count; i++) {
+        char *address = rig->nodes[node].contacts[i].address;
+        if (!asked[i] || i == node)
+            continue;
+        memcpy(address, rig->members[i].peer, sizeof rig->members[i].peer);
+        addresses[count] = address;
+        contacts[count++] = i + 1;
+    }
+    const struct event event = {
+        .kind = EVENT_JOIN,
+        .join = {.contacts = contacts, .count = count, .addresses = addresses, .founds = founds},
+    };
+    rig_event(rig, node, &event);
+}
+
+static void start_empty(struct rig *rig, uint32_t node)
+{
     CHECK(rig->nodes[node].off);
     cluster_free(rig->nodes[node].core);
     boot(rig, node);
     rig->nodes[node].off = false;
+}
+
+void rig_start_founder(struct rig *rig, uint32_t node)
+{
+    bool asked[RIG_NODES_MAX] = {false};
+    for (uint32_t i = 0; i < rig->count; i++)
+        asked[i] = rig->members[i].id != rig->members[node].id;
+    start_empty(rig, node);
+    ask_contacts(rig, node, asked, true);
+}
+
+void rig_replace_disk(struct rig *rig, uint32_t node)
+{
+    CHECK(rig->nodes[node].off);
+    disk_fini(&rig->nodes[node].disk);
+    disk_init(&rig->nodes[node].disk);
+    rig->members[node].id += RIG_NODES_MAX;
     for (uint32_t i = 0; i < rig->count; i++) {
-        if (rig->members[i].id == rig->members[node].id)
-            continue;
-        dial(rig, node, rig->members[i].id, rig->members[i].peer);
-        addresses[count] = rig->members[i].peer;
-        contacts[count++] = rig->members[i].id;
+        rig->nodes[i].dialled[node][0] = '\0';
+        rig->nodes[i].linked[node] = 0;
+        rig->nodes[i].heard[node] = 0;
     }
-    const struct event event = {
-        .kind = EVENT_JOIN,
-        .join = {.contacts = contacts, .count = count, .addresses = addresses, .founds = true},
-    };
-    rig_event(rig, node, &event);
 }
 
 void rig_put_back(struct rig *rig, uint32_t node, const struct disk *disk)
@@ -499,16 +580,10 @@ static void found_if_due(struct rig *rig, uint32_t node)
 
 void rig_join(struct rig *rig, uint32_t node, uint32_t contact)
 {
-    CHECK(rig->nodes[node].off);
-    cluster_free(rig->nodes[node].core);
-    boot(rig, node);
-    rig->nodes[node].off = false;
-    dial(rig, node, rig->members[contact].id, rig->members[contact].peer);
-    const struct event event = {
-        .kind = EVENT_JOIN,
-        .join = {.contacts = &rig->members[contact].id, .count = 1},
-    };
-    rig_event(rig, node, &event);
+    bool asked[RIG_NODES_MAX] = {false};
+    asked[contact] = true;
+    start_empty(rig, node);
+    ask_contacts(rig, node, asked, false);
 }
 
 static void letter_free(struct rig_letter *letter)
@@ -611,12 +686,31 @@ static void watch_link(struct rig *rig, uint32_t from, uint32_t to)
     link_event(rig, from, to, present != 0 ? MEMBERS_LINK_UP : MEMBERS_LINK_REFUSED);
 }
 
+static void watch_contact(struct rig *rig, uint32_t from, uint32_t number)
+{
+    struct rig_contact *contact = &rig->nodes[from].contacts[number];
+    const uint32_t to = find_address(rig, contact->address);
+    if (to == RIG_NOBODY || rig->nodes[to].deaf || rig->nodes[from].mute)
+        return;
+    const uint64_t present = rig->nodes[to].off ? 0 : rig->nodes[to].boot;
+    if (contact->linked == present)
+        return;
+    contact->linked = present;
+    const struct event event = {
+        .kind = EVENT_LINK,
+        .link = {.node = number + 1, .what = present != 0 ? MEMBERS_LINK_UP : MEMBERS_LINK_DOWN},
+    };
+    rig_event(rig, from, &event);
+}
+
 static void watch_links(struct rig *rig)
 {
     for (uint32_t from = 0; from < rig->count; from++) {
         for (uint32_t to = 0; to < rig->count; to++) {
-            if (from != to && !rig->nodes[from].off)
-                watch_link(rig, from, to);
+            if (from == to || rig->nodes[from].off)
+                continue;
+            watch_link(rig, from, to);
+            watch_contact(rig, from, to);
         }
     }
 }
@@ -705,16 +799,10 @@ static void restore_snapshot(struct rig *rig, uint32_t node, const struct disk_g
 /* One without a replica of the system group has to ask what the cluster is. */
 static void ask_others(struct rig *rig, uint32_t node)
 {
-    uint64_t contacts[RIG_NODES_MAX];
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < rig->count; i++) {
-        if (i == node)
-            continue;
-        dial(rig, node, rig->members[i].id, rig->members[i].peer);
-        contacts[count++] = rig->members[i].id;
-    }
-    const struct event event = {.kind = EVENT_JOIN, .join = {.contacts = contacts, .count = count}};
-    rig_event(rig, node, &event);
+    bool asked[RIG_NODES_MAX] = {false};
+    for (uint32_t i = 0; i < rig->count; i++)
+        asked[i] = !rig->nodes[node].forgot[i];
+    ask_contacts(rig, node, asked, false);
 }
 
 void rig_restart(struct rig *rig, uint32_t node)

@@ -3,9 +3,11 @@
  *
  * Every message takes a millisecond. Nodes hear at once of a link that is made, and lost; a node
  * that is off refuses connections, every 100 ms, unless it is deaf. Every write is on disk a
- * millisecond later, unless the disk is stuck. Nothing happens by chance. While it runs, the rig
- * itself checks that no accepted claim is acknowledged before its entry is on the disks of a
- * quorum, and that no turn sends replicas more than a chunk. */
+ * millisecond later, unless the disk is stuck. As on real nodes, a message needs a link and must
+ * fit into an envelope, and a node without the cluster's settings has links to addresses only.
+ * Nothing happens by chance. While it runs, the rig itself checks that no accepted claim is
+ * acknowledged before its entry is on the disks of a quorum, and that no turn sends replicas more
+ * than a chunk. */
 #ifndef CAIRN_TESTS_SIM_RIG_H
 #define CAIRN_TESTS_SIM_RIG_H
 
@@ -42,6 +44,14 @@ struct rig_node {
     uint64_t continued; /* how often it had more to do than one list holds */
     /* Where it dials each node since it booted; a message arrives only where that node is. */
     char dialled[RIG_NODES_MAX][ADDRESS_LENGTH_MAX + 1];
+    uint64_t links[LINKS_MAX]; /* the ids that it has dialled and not hung up on */
+    uint32_t link_count;
+    /* Its links to addresses, until it knows the settings; the core calls the n-th one n + 1. */
+    struct rig_contact {
+        char address[ADDRESS_LENGTH_MAX + 1]; /* "": none */
+        uint64_t linked;                      /* to which start of the node there; 0: to none */
+    } contacts[RIG_NODES_MAX];
+    bool forgot[RIG_NODES_MAX]; /* it does not remember that node's address when it restarts */
 };
 
 /* What became of a DEFINE. */
@@ -78,8 +88,10 @@ struct rig {
     bool pushes_lost;         /* summaries come only to those who asked for them */
     /* How many pulls are not answered yet: of the second node, by the first. */
     uint32_t pulls[RIG_NODES_MAX][RIG_NODES_MAX];
-    uint32_t snapshot_bytes; /* cluster_config; 0: none are taken */
-    uint64_t snapshot_us;    /* the same, of cores that boot from now on */
+    uint32_t snapshot_bytes;                     /* cluster_config; 0: none are taken */
+    uint64_t snapshot_us;                        /* the same, of cores that boot from now on */
+    size_t ledgers_bytes_max, backlog_bytes_max; /* the same */
+    uint32_t oversized;                          /* messages that were dropped as too large */
     enum rig_fate (*fate)(const struct message *message); /* NULL: all arrive */
     uint32_t turn_chunks; /* of snapshots that went to replicas in this turn */
     uint32_t chunks;      /* in all */
@@ -90,7 +102,8 @@ struct rig {
     uint32_t reply_count;
     struct rig_defined defined; /* the newest */
     uint32_t defined_count;
-    char error[256]; /* the newest note of that level */
+    char warning[256]; /* the newest note of that level */
+    char error[256];   /* the newest note of that level */
     uint32_t error_count;
     struct query_reply answer; /* the newest */
     uint64_t answer_token;
@@ -116,10 +129,14 @@ void rig_join(struct rig *rig, uint32_t node, uint32_t contact);
 void rig_init_beside(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms);
 /* Nothing is founded, all are off and empty. */
 void rig_init_empty(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms);
+/* The first nodes of such a rig found a cluster with `rig->settings`. */
+void rig_found(struct rig *rig, uint32_t founders);
 /* An empty node starts that may found, and asks all others; when it has decided to, it does. */
 void rig_start_founder(struct rig *rig, uint32_t node);
 /* The node, which is off, is given this disk, and what was on its own is gone. */
 void rig_put_back(struct rig *rig, uint32_t node, const struct disk *disk);
+/* The node, which is off, gets an empty disk, and with it a new id. */
+void rig_replace_disk(struct rig *rig, uint32_t node);
 void rig_fini(struct rig *rig);
 
 /* One event of one node, and everything that follows from it at once. */

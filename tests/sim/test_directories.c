@@ -94,6 +94,28 @@ static void a_directory_that_was_put_back_takes_no_part(void **state)
     play_fini(&play);
 }
 
+static void an_old_copy_is_detected_although_all_others_have_restarted(void **state)
+{
+    (void)state;
+    for (uint32_t phase_ms = 0; phase_ms < 10000; phase_ms += 2500) {
+        struct disk backup;
+        begin();
+        rig_run(&play.rig, phase_ms);
+        disk_init(&backup);
+        disk_copy(&backup, &play.rig.nodes[1].disk);
+        play_claim_everywhere(&play, 3, 3, PLAY_OWN);
+        rig_run(&play.rig, 2 * TOLD_MS);
+        play_power_off(&play);
+        rig_put_back(&play.rig, 1, &backup);
+        disk_fini(&backup);
+        rig_restart(&play.rig, 0);
+        rig_restart(&play.rig, 1);
+        rig_run(&play.rig, 1000);
+        assert_says(1, "this directory is older");
+        play_fini(&play);
+    }
+}
+
 /* Each asks the other before that one knows that it is old. */
 static void of_two_that_are_put_back_together_neither_begins_anew(void **state)
 {
@@ -364,7 +386,7 @@ static void a_copy_that_is_as_new_takes_over_when_its_original_has_ended(void **
 {
     (void)state;
     begin();
-    rig_run(&play.rig, 100);
+    rig_run(&play.rig, 2 * TOLD_MS); /* until nothing is written any more */
     start_copy();
     rig_run(&play.rig, 300);
     assert_false(cluster_acts(core(3)));
@@ -412,6 +434,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_directory_that_was_put_back_takes_no_part),
+        cmocka_unit_test(an_old_copy_is_detected_although_all_others_have_restarted),
         cmocka_unit_test(of_two_that_are_put_back_together_neither_begins_anew),
         cmocka_unit_test(an_old_directory_is_kept_while_it_may_be_needed),
         cmocka_unit_test(nothing_is_lost_when_the_others_are_not_enough),

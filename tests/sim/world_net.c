@@ -50,6 +50,7 @@ void net_send(struct world *world, const struct node *from, const struct effect 
            (address != NULL ? strcmp(world->members[to].peer, address) != 0
                             : world->nodes[to].id != effect->send.node))
         to++;
+    CHECK(mail_fits(effect->send.message));
     /* One that lost its disk is not reached by its old id. */
     CHECK(to < world->options.nodes || world->moves.happen);
     if (to == world->options.nodes || faults_cut(world, from->number, to))

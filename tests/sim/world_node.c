@@ -119,6 +119,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         global_board_release(effect->publish.board);
         break;
     case EFFECT_DIAL:
+    case EFFECT_HANG_UP:
         break; /* everybody reaches everybody */
     case EFFECT_NOTE:
         world_trace(world, "n%u: %s", node->number + 1, effect->note.text);

@@ -76,28 +76,28 @@ static void the_oldest_are_forgotten_when_there_are_too_many(void **state)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 0};
-    for (uint64_t node = 1; node <= CONTACTS_MAX + 2; node++)
+    for (uint64_t node = 1; node <= CONTACTS_REMEMBERED + 2; node++)
         contacts_note(&contacts, node, "tcp://10.0.0.1:7901");
     put_and_load(scratch, &contacts);
-    assert_int_equal(contacts.count, CONTACTS_MAX);
-    assert_int_equal(contacts.list[0].node, CONTACTS_MAX + 2);
-    assert_int_equal(contacts.list[CONTACTS_MAX - 1].node, 3);
+    assert_int_equal(contacts.count, CONTACTS_REMEMBERED);
+    assert_int_equal(contacts.list[0].node, CONTACTS_REMEMBERED + 2);
+    assert_int_equal(contacts.list[CONTACTS_REMEMBERED - 1].node, 3);
 }
 
 /* A value in the store has 1024 bytes. */
-static void of_the_longest_addresses_as_many_are_kept_as_fit(void **state)
+static void all_of_the_longest_addresses_are_kept(void **state)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 0};
     char address[ADDRESS_LENGTH_MAX + 1];
     memset(address, 'a', sizeof address - 1);
     address[sizeof address - 1] = '\0';
-    for (uint64_t node = 1; node <= CONTACTS_MAX; node++)
+    for (uint64_t node = 1; node <= CONTACTS_REMEMBERED; node++)
         contacts_note(&contacts, node, address);
     put_and_load(scratch, &contacts);
-    assert_int_equal(contacts.count, 3);
-    assert_int_equal(contacts.list[0].node, CONTACTS_MAX);
-    assert_string_equal(contacts.list[2].address, address);
+    assert_int_equal(contacts.count, CONTACTS_REMEMBERED);
+    assert_int_equal(contacts.list[0].node, CONTACTS_REMEMBERED);
+    assert_string_equal(contacts.list[CONTACTS_REMEMBERED - 1].address, address);
 }
 
 static void what_is_malformed_is_corruption(void **state)
@@ -117,6 +117,46 @@ static void what_is_malformed_is_corruption(void **state)
     }
 }
 
+static void note_many(struct contacts *contacts)
+{
+    for (uint64_t node = 1; node <= CONTACTS_REMEMBERED; node++)
+        contacts_note(contacts, node, "a");
+}
+
+static void forgotten_contacts_do_not_come_back_from_later_pages(void **state)
+{
+    struct scratch *scratch = *state;
+    struct contacts contacts = {.count = 0};
+    note_many(&contacts);
+    put_and_load(scratch, &contacts);
+    for (uint64_t node = 2; node <= CONTACTS_REMEMBERED + 1; node++)
+        contacts_forget(&contacts, node);
+    assert_true(contacts.changed);
+    put_and_load(scratch, &contacts);
+    assert_int_equal(contacts.count, 1);
+    assert_int_equal(contacts.list[0].node, 1);
+}
+
+static void a_program_before_level_6_can_read_and_rewrite_the_first_page(void **state)
+{
+    struct scratch *scratch = *state;
+    static const uint8_t moved[] = {1, 0, 0, 0, 0, 0, 0, 0, 1, 'b'};
+    struct contacts contacts = {.count = 0};
+    uint8_t page[STORE_META_BYTES_MAX];
+    size_t bytes = 0;
+    note_many(&contacts);
+    put_and_load(scratch, &contacts);
+    assert_int_equal(store_get_meta(scratch->store, "contacts", page, sizeof page, &bytes),
+                     STATUS_OK);
+    assert_int_equal(bytes, 16 * sizeof moved);
+
+    store_put_meta(scratch->store, "contacts", moved, sizeof moved);
+    scratch_submit(scratch);
+    assert_int_equal(contacts_load(&contacts, scratch->store), STATUS_OK);
+    assert_int_equal(contacts.count, CONTACTS_REMEMBERED - 16);
+    assert_string_equal(contacts.list[0].address, "b");
+}
+
 #define CONTACTS_TEST(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
 
 int main(void)
@@ -126,8 +166,10 @@ int main(void)
         CONTACTS_TEST(whoever_moved_last_comes_first_after_a_restart),
         CONTACTS_TEST(the_same_address_again_changes_nothing),
         CONTACTS_TEST(the_oldest_are_forgotten_when_there_are_too_many),
-        CONTACTS_TEST(of_the_longest_addresses_as_many_are_kept_as_fit),
+        CONTACTS_TEST(all_of_the_longest_addresses_are_kept),
         CONTACTS_TEST(what_is_malformed_is_corruption),
+        CONTACTS_TEST(forgotten_contacts_do_not_come_back_from_later_pages),
+        CONTACTS_TEST(a_program_before_level_6_can_read_and_rewrite_the_first_page),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
