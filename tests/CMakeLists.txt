@@ -332,6 +332,7 @@ cairn_library(cairn_process SYSTEM
         tests/lib/process_single.c
         tests/lib/process_compare.c
         tests/lib/process_cluster.c
+        tests/lib/process_fleet.c
         tests/lib/process_gold.c
         tests/lib/process_network.c
         tests/lib/process_trio.c
@@ -349,6 +350,7 @@ cairn_integration_test(cluster_peers cairn_process)
 cairn_integration_test(cluster_ranges cairn_process)
 cairn_integration_test(cluster_return cairn_process)
 cairn_integration_test(cluster_questions cairn_process)
+cairn_integration_test(cluster_used cairn_process)
 cairn_integration_test(directories cairn_process cairn_scratch)
 cairn_integration_test(recover cairn_process)
 cairn_integration_test(disk_errors cairn_process cairn_scratch)
@@ -376,6 +378,14 @@ cairn_integration_test(store_flip cairn_scratch)
 set_tests_properties(integration_store_flip PROPERTIES TIMEOUT 1200)
 cairn_integration_test(store_space cairn_scratch)
 
+# Two dozen nodes take the whole machine, and more than that under a sanitizer.
+if(CAIRN_SANITIZE)
+    set_property(GLOBAL APPEND PROPERTY CAIRN_LISTED tests/integration/test_cluster_large.c)
+else()
+    cairn_integration_test(cluster_large cairn_process)
+    set_tests_properties(integration_cluster_large PROPERTIES RUN_SERIAL ON)
+endif()
+
 # Under the sanitizers each runs once: these, where threads and nodes meet, with ThreadSanitizer, the
 # others with AddressSanitizer.
 foreach(name IN ITEMS recover cluster_behind cluster_hunts cluster_kill cluster_parted cluster_pause cluster_peers
@@ -387,7 +397,9 @@ endforeach()
 # The first release, which is built from this tree's history: its cairnd is upgraded, and its core plays
 # beside this one in simulated worlds. Sanitizers see one build only.
 set(first_release f6ad2cb)
-set(first_sources tests/integration/test_upgrade.c tests/mixed/actor.c tests/mixed/world.c)
+set(level_5_release bb513f9)
+set(first_sources tests/integration/test_upgrade.c tests/integration/test_upgrade_five.c tests/mixed/actor.c
+    tests/mixed/world.c)
 if(CAIRN_SANITIZE)
     set_property(GLOBAL APPEND PROPERTY CAIRN_LISTED ${first_sources})
 else()
@@ -401,6 +413,17 @@ else()
     set_tests_properties(integration_upgrade PROPERTIES FIXTURES_REQUIRED first_release)
     set_property(TEST integration_upgrade APPEND PROPERTY
         ENVIRONMENT "CAIRN_FIRST_RELEASE=${earlier}/bin/cairnd")
+
+    set(level_5 "${PROJECT_BINARY_DIR}/earlier/${level_5_release}")
+    add_test(NAME integration_level_5_release
+        COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/earlier/build" "${PROJECT_SOURCE_DIR}" ${level_5_release} "${level_5}")
+    cairn_test_properties(integration_level_5_release integration 600)
+    set_tests_properties(integration_level_5_release PROPERTIES FIXTURES_SETUP level_5_release)
+
+    cairn_integration_test(upgrade_five cairn_process)
+    set_tests_properties(integration_upgrade_five PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")
+    set_property(TEST integration_upgrade_five APPEND PROPERTY
+        ENVIRONMENT "CAIRN_FIRST_RELEASE=${earlier}/bin/cairnd;CAIRN_LEVEL_5_RELEASE=${level_5}/bin/cairnd")
 
     # Built by its test, behind the first release.
     set(first_core "${PROJECT_BINARY_DIR}/earlier/core.o")

@@ -1,0 +1,42 @@
+/* A cluster with many more nodes than a group has replicas is restarted.
+ *
+ * CAIRN_NODES: how many; 24 by default. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/lib/process_fleet.h"
+
+static void all_nodes_are_ready_and_all_ranges_led_after_a_full_restart(void **state)
+{
+    struct fleet *fleet = *state;
+    const uint32_t nodes = (uint32_t)process_number("CAIRN_NODES", 24);
+    fleet_found(fleet, nodes, "ranges: 32, epoch_ms: 2000, players_max: 20000");
+    fleet_await(fleet, "balance", fleet_is_balanced);
+    load_put_hunt(&fleet->list[0]);
+    fleet_play(fleet, 300);
+
+    for (uint32_t i = 0; i < nodes; i++)
+        process_kill(&fleet->list[i]);
+    const uint64_t start_ms = process_now_ms();
+    for (uint32_t i = nodes; i-- > 0;)
+        fleet_launch(fleet, i);
+    for (uint32_t i = 0; i < nodes; i++)
+        process_wait_ready(&fleet->list[i]);
+    fleet_await(fleet, "leaders", fleet_is_led);
+    print_message("%u nodes are ready and all ranges led after %llu ms\n", (unsigned)nodes,
+                  (unsigned long long)(process_now_ms() - start_ms));
+    fleet_play(fleet, 300);
+    fleet_compare(fleet, nodes - 1);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(all_nodes_are_ready_and_all_ranges_led_after_a_full_restart,
+                                        fleet_setup, fleet_teardown),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,65 @@
+/* tests/lib/process_fleet.h -- A cluster of any number of real nodes, with the players of the hunt
+ * "field", as a cmocka fixture. The first node founds; the others know only its address. Peer ports
+ * are fixed, on an address of 127/8 that no other test uses.
+ *
+ * Whatever goes wrong here fails the test that called. One thread. */
+#ifndef CAIRN_TESTS_LIB_PROCESS_FLEET_H
+#define CAIRN_TESTS_LIB_PROCESS_FLEET_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include <jansson.h>
+
+#include "cluster/base/bounds.h"
+#include "cluster/base/rng.h"
+#include "tests/lib/process_load.h"
+
+struct fleet {
+    struct process list[NODES_MAX];
+    char names[NODES_MAX][8];
+    uint32_t count;
+    char host[32];
+    const char *program; /* of nodes that are added from now on; NULL: this build's. Borrowed */
+    struct rng rng;
+    struct players players;
+    struct load load;
+};
+
+int fleet_setup(void **state);
+int fleet_teardown(void **state);
+
+/* Starts a cluster with these members of the section `cluster` ("ranges: 8") on every node, and
+ * waits until all nodes are ready. */
+void fleet_found(struct fleet *fleet, uint32_t nodes, const char *settings);
+/* Starts one more node, and waits until it is ready. */
+void fleet_add(struct fleet *fleet, const char *settings);
+
+/* Starts a node at its address; does not wait. */
+void fleet_launch(struct fleet *fleet, uint32_t number);
+/* Stops the node with SIGTERM, starts it as `program` (NULL: this build's), and waits until it is
+ * ready. */
+void fleet_restart_as(struct fleet *fleet, uint32_t number, const char *program);
+
+/* The answer as JSON, the caller's; NULL where it is none. The status must be `status`. */
+json_t *fleet_ask(struct fleet *fleet, uint32_t number, const char *method, const char *target,
+                  const char *body, int status);
+/* The same for a GET that must succeed. */
+json_t *fleet_get(struct fleet *fleet, uint32_t number, const char *target);
+
+/* Polls until the condition holds. */
+void fleet_await(struct fleet *fleet, const char *what, bool (*condition)(struct fleet *fleet));
+/* Conditions. No move is under way, and no node has two replicas more than another. */
+bool fleet_is_balanced(struct fleet *fleet);
+/* Every range has a node that says that it leads it. */
+bool fleet_is_led(struct fleet *fleet);
+
+/* Uploads so many versions of each of so many small hunts. */
+void fleet_put_hunts(struct fleet *fleet, uint32_t hunts, uint32_t versions);
+
+/* The players claim at the running nodes, until every claim is acknowledged. */
+void fleet_play(struct fleet *fleet, uint64_t ms);
+/* The node tells everything that was acknowledged. */
+void fleet_compare(struct fleet *fleet, uint32_t number);
+
+#endif
