@@ -138,9 +138,14 @@ static bool refuse(struct cluster *cluster, const struct slot *slot, const struc
 {
     const struct engine *engine = range_state_engine(slot->state);
     const struct moment moment = applied_moment(cluster, slot);
-    if (has_old_token(engine, action, ret_refusal) ||
-        engine_guards_seq(engine, action, &moment, ret_refusal))
+    if (has_old_token(engine, action, ret_refusal))
         return true;
+    if (engine_guards_seq(engine, action, &moment, ret_refusal)) {
+        /* Until the earlier epochs are closed, the engine may not have the moment's version. */
+        if (range_state_open_epoch(slot->state) < moment.epoch)
+            *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
+        return true;
+    }
     enum outcome outcome = OUTCOME_NONE;
     if (!engine_has_room(engine, action->hunt, &action->player))
         outcome = OUTCOME_FULL;
