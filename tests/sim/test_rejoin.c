@@ -102,7 +102,7 @@ static void find_stranger(uint32_t *ret_node, uint32_t *ret_contact)
 static void a_replica_starts_although_its_fellow_voters_are_no_contacts(void **state)
 {
     (void)state;
-    uint32_t node, contact;
+    uint32_t node = 0, contact = 0;
     begin(8, 60000);
     grow();
     find_stranger(&node, &contact);
