@@ -254,6 +254,28 @@ static void a_transfer_begins_again_when_its_sender_dies(void **state)
     play_fini(&play);
 }
 
+static uint32_t first_parts_sent;
+
+/* The first transfer never gets beyond its first part, however often that is retried. */
+static enum rig_fate stall_first_transfer(const struct message *message)
+{
+    if (message->kind != MESSAGE_SUMMARY_PART)
+        return RIG_ARRIVES;
+    const bool first = message->summary_part.place.offset == 0;
+    first_parts_sent += first;
+    /* The push goes to the three other nodes; a further first part answers a pull. */
+    return first || first_parts_sent > 3 ? RIG_ARRIVES : RIG_LOST;
+}
+
+static void a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up(void **state)
+{
+    (void)state;
+    first_parts_sent = 0;
+    await_board(rush(0, stall_first_transfer));
+    assert_true(first_parts_sent > 3);
+    play_fini(&play);
+}
+
 static enum rig_fate count_parts(const struct message *message)
 {
     parts_sent += message->kind == MESSAGE_SUMMARY_PART;
@@ -290,6 +312,7 @@ int main(void)
         cmocka_unit_test(a_summary_above_the_size_of_a_message_arrives_at_once),
         cmocka_unit_test(parts_may_be_lost_and_repeated),
         cmocka_unit_test(a_transfer_begins_again_when_its_sender_dies),
+        cmocka_unit_test(a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up),
         cmocka_unit_test(older_programs_get_no_parts_and_catch_up_once_upgraded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
