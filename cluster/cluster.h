@@ -25,6 +25,7 @@
 #include "cluster/query.h"
 #include "cluster/system/system_state.h"
 #include "cluster/values/action.h"
+#include "cluster/values/caps.h"
 #include "cluster/values/effects.h"
 #include "cluster/values/now.h"
 
@@ -65,6 +66,7 @@ struct cluster_config {
                                * LEVEL_WAIT_MS, shorter in tests */
     struct member self;       /* id and boot included: what the system group shall know of us */
     struct cluster_directory directory;
+    struct caps caps;
 };
 
 /* Where one entry of the log lives while it is restored: only during the step. */
@@ -213,6 +215,7 @@ struct event {
             const uint64_t *contacts;     /* what EFFECT_SEND may name instead of a node; copied */
             uint32_t count;               /* up to CONTACTS_MAX; none: it waits, or founds alone */
             const char *const *addresses; /* theirs */
+            uint32_t expect;              /* founders to wait for (cluster.expect); 0: not set */
             bool founds;                  /* it may found, if nobody has a cluster */
             bool hidden;                  /* nobody can know this node's address yet */
         } join;

@@ -725,6 +725,16 @@ if(mypy)
         ENVIRONMENT "MYPYPATH=${PROJECT_SOURCE_DIR}/chaos/rig")
 endif()
 
+function(cairn_more_sources target)
+    set_property(GLOBAL APPEND PROPERTY CAIRN_LISTED ${ARGN})
+    list(TRANSFORM ARGN PREPEND "${PROJECT_SOURCE_DIR}/")
+    target_sources(${target} PRIVATE ${ARGN})
+endfunction()
+file(GLOB areas CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/areas/*.cmake")
+foreach(area IN LISTS areas)
+    include("${area}")
+endforeach()
+
 # --- Every file is in a list --------------------------------------------------------------------
 
 set(folders cluster proto node chaos tests)
