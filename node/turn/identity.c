@@ -154,6 +154,43 @@ void identity_remember(struct store *store, const struct effect *effect)
     UNREACHABLE();
 }
 
+/* --- The cluster's settings ------------------------------------------------------------------- */
+
+#define SETTINGS "settings"
+
+/* A recovery changes the directory's cluster and leaves the former cluster's settings behind. */
+static enum status get_settings(struct store *store, struct identity *identity)
+{
+    uint8_t bytes[STORE_META_BYTES_MAX];
+    size_t size = 0;
+    const enum status status = store_get_meta(store, SETTINGS, bytes, sizeof bytes, &size);
+    if (status != STATUS_OK)
+        return status == STATUS_NOT_FOUND ? STATUS_OK : status;
+    struct reader reader;
+    struct settings settings;
+    reader_init(&reader, bytes, size);
+    if (!settings_decode(&settings, &reader))
+        return STATUS_CORRUPT;
+    if (settings.cluster_id == identity->cluster)
+        identity->settings = settings;
+    return STATUS_OK;
+}
+
+bool identity_put_settings(struct identity *identity, struct store *store,
+                           const struct settings *settings)
+{
+    if (settings == NULL || identity->settings.ranges != 0)
+        return false;
+    uint8_t bytes[SETTINGS_BYTES];
+    struct writer writer;
+    writer_init(&writer, bytes, sizeof bytes);
+    settings_encode(settings, &writer);
+    CHECK(writer_ok(&writer));
+    store_put_meta(store, SETTINGS, bytes, writer.used);
+    identity->settings = *settings;
+    return true;
+}
+
 /* --- Who it is -------------------------------------------------------------------------------- */
 
 /* Before the first message, so that no two starts have one number. */
@@ -179,6 +216,8 @@ enum status identity_look(struct identity *ret_identity, struct store *store)
         status = get_number(store, MADE_OF, &identity.made_of);
     if (status == STATUS_OK && identity.cluster != 0)
         status = get_directory(store, &identity.directory);
+    if (status == STATUS_OK && identity.cluster != 0)
+        status = get_settings(store, &identity);
     if (status == STATUS_OK)
         *ret_identity = identity;
     return status;

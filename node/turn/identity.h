@@ -20,6 +20,7 @@ struct identity {
     uint64_t cluster; /* 0: not in one yet */
     uint64_t made_of; /* the cluster that this one was recovered from here; 0: it was not */
     struct cluster_directory directory;
+    struct settings settings; /* of `cluster`, for a recovery; 0 ranges: not stored */
 };
 
 /* A random number above 0. STATUS_IO: the kernel has none to give. */
@@ -45,6 +46,12 @@ void identity_put_recovered(struct store *store, uint64_t cluster, uint64_t made
 
 /* Adds to the turn that founds a cluster, or joins one, that it is this one. */
 void identity_put_cluster(struct store *store, uint64_t cluster);
+
+/* Adds the cluster's settings to the turn, unless they are unknown (NULL) or stored already.
+ * Without them, a recovery could not read the log of a range that has no snapshot. True: they were
+ * added. */
+bool identity_put_settings(struct identity *identity, struct store *store,
+                           const struct settings *settings);
 
 /* The number of the last durable write as others are told it: above 0, also where the store has
  * numbered none yet. */
