@@ -97,9 +97,9 @@ enum event_kind {
     EVENT_DEED,      /* something is to be done to a player */
     EVENT_HUNT,      /* an organiser speaks of a whole hunt */
     EVENT_FOUND,     /* found a cluster; this node is one of its first members */
-    EVENT_JOIN,      /* ask these to be taken into their cluster; also after a start, where
-                      * no replica of the system group was restored. Where nothing is stored
-                      * it may lead to EFFECT_FOUND or EFFECT_REFUSE */
+    EVENT_JOIN,      /* ask these to be taken into their cluster; also after a start, while
+                      * cluster_needs_contacts. A later one replaces the contacts. Where nothing
+                      * is stored it may lead to EFFECT_FOUND or EFFECT_REFUSE */
     EVENT_OVERHEARD, /* a member of a cluster speaks to a node that was at our address before,
                       * or to an earlier start of this one */
     EVENT_FORMER,    /* a node speaks as a member of the cluster that this one was recovered from */
@@ -216,8 +216,11 @@ struct event {
             uint32_t count;               /* up to CONTACTS_MAX; none: it waits, or founds alone */
             const char *const *addresses; /* theirs */
             uint32_t expect;              /* founders to wait for (cluster.expect); 0: not set */
-            bool founds;                  /* it may found, if nobody has a cluster */
-            bool hidden;                  /* nobody can know this node's address yet */
+            uint32_t optional;      /* the last so many contacts need not answer before it founds */
+            const char *unresolved; /* a name in cluster.join whose addresses are not all known */
+            bool named;             /* cluster.join has a host name */
+            bool founds;            /* it may found, if nobody has a cluster */
+            bool hidden;            /* nobody can know this node's address yet */
         } join;
         struct {
             uint64_t node, cluster; /* the speaker's */
@@ -273,6 +276,10 @@ bool cluster_begins_anew(const struct cluster *cluster);
 
 /* A start is not decided yet, and EVENT_OVERHEARD helps. */
 bool cluster_listens(const struct cluster *cluster);
+
+/* Links to the contacts of EVENT_JOIN are needed: the settings are not known, or the members that a
+ * snapshot names have not been reached since the start. */
+bool cluster_needs_contacts(const struct cluster *cluster);
 
 /* True when something was accepted and is not answered yet. */
 bool cluster_busy(const struct cluster *cluster);
@@ -372,8 +379,8 @@ const struct merge *cluster_merge(const struct cluster *cluster);
  * does not find there may be there, and what it finds may be over. */
 bool cluster_system_read(const struct cluster *cluster);
 
-/* True when every range that this node holds is led by somebody and applied up to what was
- * committed at the start; else *ret_reason says what is missing. */
+/* True when every replica on this node has a leader and has caught up with it (group_in_sync); else
+ * *ret_reason says what is missing. */
 bool cluster_ready(const struct cluster *cluster, const char **ret_reason);
 
 /* Whether this node leads a group (GROUP_SYSTEM: the system's), and in which term. */
@@ -381,6 +388,10 @@ bool cluster_leads(const struct cluster *cluster, uint32_t group, uint64_t *ret_
 
 /* The node that leads a range, as far as is known here; 0: it is not. */
 uint64_t cluster_range_leader(const struct cluster *cluster, uint32_t range);
+
+/* The node that leads a range now, for reports: as the replica here knows it, else as leaders say
+ * in gossip. Unlike cluster_range_leader it ignores routes learned from old replies. 0: none. */
+uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range);
 
 /* In which term the node leads that cluster_range_leader names; 0: not known. */
 uint64_t cluster_range_term(const struct cluster *cluster, uint32_t range);

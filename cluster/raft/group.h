@@ -53,6 +53,12 @@
  * leader still sends it, from an older snapshot of its own, were committed: it passes over them,
  * and its answer tells where it is.
  *
+ * Flow control. libraft limits entries in flight by count only, and sends all of them again with
+ * every heartbeat once a follower has been silent for one. So entries are sent once, and again only
+ * after the follower has rejected what follows them. The backlog (what is committed, or older than
+ * this leader's election) also waits for the window that a node's groups share (flow.h). New
+ * entries never wait for it.
+ *
  * Time is in ms, monotonic. Replica numbers are never used again. One thread. */
 #ifndef CAIRN_CLUSTER_RAFT_GROUP_H
 #define CAIRN_CLUSTER_RAFT_GROUP_H
@@ -63,6 +69,7 @@
 #include "cluster/base/arena.h"
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
+#include "cluster/raft/flow.h"
 #include "cluster/raft/group_base.h"
 #include "cluster/raft/replica_set.h"
 #include "cluster/values/effects.h"
@@ -75,12 +82,18 @@
 #define GROUP_ELECTION_MS  300
 #define GROUP_HEARTBEAT_MS 50
 
+/* A replica is in sync once it is less than GROUP_SYNCED_MS behind its leader, and until it is
+ * GROUP_LAGGING_MS behind. The gap keeps load peaks from changing the verdict. */
+#define GROUP_SYNCED_MS  500
+#define GROUP_LAGGING_MS 3000
+
 struct group_config {
     uint32_t group;
     uint64_t replica;        /* ours; above 0 */
     uint32_t seed;           /* different for each node and group, or votes split */
     uint32_t tail_bytes_max; /* TAIL_BYTES_MAX; smaller in tests */
     uint32_t whole_log_max;  /* bytes of log for a replica that has nothing; 0: all there is */
+    struct flow *flow;       /* shared by the node's groups; outlives them */
 };
 
 /* Where a call puts what it wants done, at what time, under which ticket. */
@@ -271,6 +284,14 @@ uint64_t group_heard_ms(const struct group *group, uint64_t replica);
 /* True when this replica leads and has applied everything that was in its log when it was elected,
  * so that what it reads is not older than what was acknowledged before. */
 bool group_ready_to_lead(const struct group *group);
+
+/* True when this replica has caught up: it has stored and applied what its leader had a moment ago.
+ * False after a start, and after it has lost contact with its leader, until that is shown. */
+bool group_in_sync(const struct group *group);
+
+/* True when another replica has lacked committed entries, or not answered, for GROUP_LAGGING_MS;
+ * false unless we lead. */
+bool group_lags(const struct group *group, uint64_t replica);
 
 /* Bytes of the entries that are kept in memory (the tail). */
 uint64_t group_tail_bytes(const struct group *group);

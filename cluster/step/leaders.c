@@ -32,6 +32,14 @@ uint64_t cluster_range_leader(const struct cluster *cluster, uint32_t range)
     return newest_leader(cluster, range, &term);
 }
 
+uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range)
+{
+    const struct slot *slot = cluster_slot(cluster, range);
+    const uint64_t leader = slot != NULL ? group_leader_node(slot->replica.group) : 0;
+    return leader != 0 && !membership_gone(cluster, leader) ? leader
+                                                            : membership_hint(cluster, range);
+}
+
 /* The node that leads the range, else one that holds a replica of it, another one from time to
  * time. */
 static uint64_t find_holder(const struct cluster *cluster, uint32_t range)

@@ -64,10 +64,14 @@ static void tell_ranges(struct cluster_told *told, const struct query_reply *rep
     uint32_t at = 0; /* the replicas of this node come in the ranges' order */
     for (uint32_t i = 0; i < told->settings->ranges; i++) {
         struct range_told *range = &told->ranges[i];
+        const uint64_t leader = cluster_range_live_leader(cluster, i);
         *range = (struct range_told){
             .range = i,
-            .leader = cluster_range_leader(cluster, i),
-            .term = cluster_range_term(cluster, i),
+            .leader = leader,
+            /* Gossip names leaders without their terms. */
+            .term = leader == 0 || leader == cluster_range_leader(cluster, i)
+                        ? cluster_range_term(cluster, i)
+                        : 0,
         };
         const bool held = at < reply->ranges.count && reply->ranges.list[at].range == i;
         if (held && reply->ranges.list[at].group.replica_count > 0)
