@@ -1,5 +1,5 @@
-# Every test is declared in one line and has a label (unit sim parity integration fuzz chaos style)
-# and a time limit. Test programs lie in build/<preset>/tests.
+# Every test is declared in one line and has a label (unit sim parity integration fuzz chaos style
+# soak) and a time limit. Test programs lie in build/<preset>/tests.
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/tests")
 
@@ -19,6 +19,12 @@ function(cairn_test_properties test labels timeout_s)
         SKIP_RETURN_CODE 77
         WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
         ENVIRONMENT "CAIRN_BIN=${PROJECT_BINARY_DIR}/bin;CAIRN_SOURCE=${PROJECT_SOURCE_DIR};ASAN_OPTIONS=detect_stack_use_after_return=1:strict_string_checks=1:clear_shadow_mmap_threshold=16777216;LSAN_OPTIONS=suppressions='${PROJECT_SOURCE_DIR}/tests/lsan.supp':print_suppressions=0;UBSAN_OPTIONS=print_stacktrace=1;TSAN_OPTIONS=suppressions='${PROJECT_SOURCE_DIR}/tests/tsan.supp':halt_on_error=1:second_deadlock_stack=1")
+endfunction()
+
+# cairn_soak(TESTS...): ./dev soak runs these. The label replaces all others, so no stage of
+# ./dev test selects them.
+function(cairn_soak)
+    set_tests_properties(${ARGN} PROPERTIES LABELS soak)
 endfunction()
 
 # What tests of all kinds use.
@@ -384,6 +390,7 @@ if(CAIRN_SANITIZE)
 else()
     cairn_integration_test(cluster_large cairn_process)
     set_tests_properties(integration_cluster_large PROPERTIES RUN_SERIAL ON)
+    cairn_soak(integration_cluster_large)
 endif()
 
 # Under the sanitizers each runs once: these, where threads and nodes meet, with ThreadSanitizer, the
@@ -393,6 +400,13 @@ foreach(name IN ITEMS recover cluster_behind cluster_hunts cluster_kill cluster_
                       peers_names snapshot_kill stop transport)
     set_property(TEST integration_${name} APPEND PROPERTY LABELS threads)
 endforeach()
+
+# The slowest under each sanitizer. ./dev test still runs them without one.
+if(CAIRN_SANITIZE STREQUAL "thread")
+    cairn_soak(integration_cluster_kill integration_cluster_peers)
+elseif(CAIRN_SANITIZE)
+    cairn_soak(integration_store_flip sim_differential sim_members)
+endif()
 
 # The first release, which is built from this tree's history: its cairnd is upgraded, and its core plays
 # beside this one in simulated worlds. Sanitizers see one build only.
@@ -650,6 +664,7 @@ if(python AND NOT CAIRN_SANITIZE)
         COMMAND ${bench} soak 1 --players 5000 --growth-max 2 ${bench_bin}
             --out "${PROJECT_BINARY_DIR}/soak")
     cairn_test_properties(integration_soak integration 240)
+    cairn_soak(integration_bench_cluster integration_bench_scale integration_soak)
 endif()
 
 # --- The package --------------------------------------------------------------------------------

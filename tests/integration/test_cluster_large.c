@@ -1,4 +1,5 @@
-/* A cluster with many more nodes than a group has replicas is restarted.
+/* A cluster with many more nodes than a group has replicas is restarted. It checks a time, so it
+ * needs the release build and the whole machine: ./dev soak nodes.
  *
  * CAIRN_NODES: how many; 24 by default. */
 #include <stdarg.h>
@@ -8,6 +9,9 @@
 #include <cmocka.h>
 
 #include "tests/lib/process_fleet.h"
+
+/* From the start of the first node until all are ready and all ranges led. */
+#define TARGET_MS 10000
 
 static void all_nodes_are_ready_and_all_ranges_led_after_a_full_restart(void **state)
 {
@@ -26,10 +30,12 @@ static void all_nodes_are_ready_and_all_ranges_led_after_a_full_restart(void **s
     for (uint32_t i = 0; i < nodes; i++)
         process_wait_ready(&fleet->list[i]);
     fleet_await(fleet, "leaders", fleet_is_led);
-    print_message("%u nodes are ready and all ranges led after %llu ms\n", (unsigned)nodes,
-                  (unsigned long long)(process_now_ms() - start_ms));
+    const uint64_t took_ms = process_now_ms() - start_ms;
+    print_message("%u nodes are ready and all ranges led after %llu ms; the target is %d ms\n",
+                  (unsigned)nodes, (unsigned long long)took_ms, TARGET_MS);
     fleet_play(fleet, 300);
     fleet_compare(fleet, nodes - 1);
+    assert_in_range(took_ms, 0, TARGET_MS);
 }
 
 int main(void)
