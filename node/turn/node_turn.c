@@ -269,6 +269,8 @@ void turn_step(struct node *node, const struct event *event)
     node->more = node->effects->more;
     if (node->contact_count > 0)
         watch_joining(node);
+    if (identity_put_settings(&node->identity, node->store, cluster_settings(node->cluster)))
+        node->wrote = true;
     if (node->remembered.changed)
         remember_contacts(node);
     turn_deliver(node);
