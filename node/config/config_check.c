@@ -8,6 +8,7 @@
 #include "node/base/certificate.h"
 #include "node/base/token_file.h"
 #include "node/config/config_parts.h"
+#include "node/peers/key_ring.h"
 
 #define FIELD(section, key) config_find(#section, #key)
 
@@ -29,13 +30,14 @@ static void check_node(struct config_making *making)
 
 /* A file that is named must be there and keep a secret now, not at the first request that needs it.
  */
-static void check_file(struct config_making *making, size_t field, long item, const char *path)
+static bool check_file(struct config_making *making, size_t field, long item, const char *path)
 {
     char token[TOKEN_BYTES];
     const enum status status = token_file_read(token, path);
     if (status != STATUS_OK)
         config_fail(making, field, item, "'%.80s': %s", path, token_file_refusal(status));
     sodium_memzero(token, sizeof token);
+    return status == STATUS_OK;
 }
 
 /* The same holds for a certificate and its key. */
@@ -66,9 +68,9 @@ static void check_tokens(struct config_making *making)
     const char *admin = config->http.admin_token_file;
     const char *backend = config->http.backend_token_file;
     if (admin[0] != '\0')
-        check_file(making, FIELD(http, admin_token_file), -1, admin);
+        (void)check_file(making, FIELD(http, admin_token_file), -1, admin);
     if (backend[0] != '\0')
-        check_file(making, FIELD(http, backend_token_file), -1, backend);
+        (void)check_file(making, FIELD(http, backend_token_file), -1, backend);
     char tokens[2][TOKEN_BYTES];
     if (admin[0] != '\0' && backend[0] != '\0' && token_file_read(tokens[0], admin) == STATUS_OK &&
         token_file_read(tokens[1], backend) == STATUS_OK && strcmp(tokens[0], tokens[1]) == 0)
@@ -149,6 +151,20 @@ static void check_advertise(struct config_making *making, const struct address *
                     "must be like tcp://10.0.0.1:7901, is '%.80s'", advertise);
 }
 
+/* Loads the keys as startup does, once all their files can be read. */
+static void check_keys(struct config_making *making)
+{
+    const struct config_list *keys = &making->config->peer.keys;
+    bool readable = true;
+    for (uint32_t i = 0; i < keys->count; i++)
+        readable &= check_file(making, FIELD(peer, keys), (long)i, keys->items[i]);
+    struct seal_ring ring;
+    struct key_ring_fault fault;
+    if (readable && key_ring_load(&ring, keys->items, keys->count, &fault) != STATUS_OK)
+        config_fail(making, FIELD(peer, keys), (long)fault.file, "%s", fault.text);
+    sodium_memzero(&ring, sizeof ring);
+}
+
 static void check_peer(struct config_making *making)
 {
     const struct config *config = making->config;
@@ -161,8 +177,7 @@ static void check_peer(struct config_making *making)
                     "others than this machine can reach '%.80s': peer.keys must name a key file",
                     config->peer.listen);
     check_advertise(making, &address);
-    for (uint32_t i = 0; i < config->peer.keys.count; i++)
-        check_file(making, FIELD(peer, keys), (long)i, config->peer.keys.items[i]);
+    check_keys(making);
 }
 
 static void check_cluster(struct config_making *making)

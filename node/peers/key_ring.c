@@ -37,14 +37,17 @@ enum status key_ring_load(struct seal_ring *ret_ring, char *const *paths, uint32
                           struct key_ring_fault *fault)
 {
     struct seal_ring ring = {0};
+    fault->file = 0;
     if (sodium_init() < 0)
         return refuse(fault, STATUS_IO, "", "cannot be used: libsodium does not start");
     if (count > SEAL_KEYS_MAX) {
+        fault->file = SEAL_KEYS_MAX;
         (void)snprintf(fault->text, sizeof fault->text, "%u key files are more than %d", count,
                        SEAL_KEYS_MAX);
         return STATUS_FULL;
     }
     for (uint32_t i = 0; i < count; i++) {
+        fault->file = i;
         const enum status status = load_key(&ring.keys[i], paths[i], fault);
         if (status != STATUS_OK)
             return status;

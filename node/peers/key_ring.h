@@ -9,6 +9,7 @@
 #include "proto/envelope.h"
 
 struct key_ring_fault {
+    uint32_t file;  /* its place among the paths */
     char text[512]; /* a sentence that names the file */
 };
 

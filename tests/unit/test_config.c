@@ -13,6 +13,7 @@
 
 #include "cluster/values/record.h"
 #include "node/config/config.h"
+#include "proto/envelope.h"
 
 #define MINIMAL "node: {name: n1, data: run/n1}\n"
 
@@ -54,17 +55,23 @@ static void assert_setting_fault(const char *setting, const char *sentence)
     assert_string_equal(faults.list[0].text, sentence);
 }
 
-/* A file with a word in it; remove_file removes and frees it. */
-static char *secret_file(mode_t mode)
+/* A file with this text in it; remove_file removes and frees it. */
+static char *file_with(const char *text, mode_t mode)
 {
     char *path = strdup("/tmp/cairn-config-XXXXXX");
     assert_non_null(path);
     const int fd = mkstemp(path);
     assert_true(fd >= 0);
-    assert_int_equal(write(fd, "secret\n", 7), 7);
+    assert_int_equal(write(fd, text, strlen(text)), strlen(text));
     assert_int_equal(fchmod(fd, mode), 0);
     assert_int_equal(close(fd), 0);
     return path;
+}
+
+/* Good as a token, and as a key. */
+static char *secret_file(mode_t mode)
+{
+    return file_with("MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=\n", mode);
 }
 
 static void remove_file(char *path)
@@ -479,6 +486,38 @@ static void files_that_are_named_must_be_there_and_keep_their_secret(void **stat
     remove_file(token);
 }
 
+static void assert_keys_fault(const char *const *paths, size_t count, const char *part)
+{
+    char texts[SEAL_KEYS_MAX + 1][64];
+    const char *settings[SEAL_KEYS_MAX + 1];
+    for (size_t i = 0; i < count; i++) {
+        (void)snprintf(texts[i], sizeof texts[i], "peer.keys=%s", paths[i]);
+        settings[i] = texts[i];
+    }
+    struct config config;
+    struct config_faults faults;
+    assert_int_equal(parse(&config, MINIMAL, settings, count, &faults), STATUS_INVALID);
+    assert_int_equal(faults.count, 1);
+    assert_non_null(strstr(faults.list[0].text, part));
+}
+
+static void keys_that_startup_would_reject_are_rejected(void **state)
+{
+    (void)state;
+    char *hex =
+        file_with("0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef\n", 0600);
+    char *key = secret_file(0600);
+    const char *paths[SEAL_KEYS_MAX + 1];
+    for (size_t i = 0; i <= SEAL_KEYS_MAX; i++)
+        paths[i] = key;
+    assert_keys_fault(paths, 2, "holds the same key as another");
+    assert_keys_fault(paths, SEAL_KEYS_MAX + 1, "9 key files are more than 8");
+    paths[1] = hex;
+    assert_keys_fault(paths, 2, "does not hold 32 bytes in Base64");
+    remove_file(hex);
+    remove_file(key);
+}
+
 static void addresses_must_be_addresses(void **state)
 {
     (void)state;
@@ -579,6 +618,7 @@ int main(void)
         cmocka_unit_test(a_list_can_be_emptied_by_a_setting),
         cmocka_unit_test(wrong_settings_are_named),
         cmocka_unit_test(peers_beyond_loopback_need_keys),
+        cmocka_unit_test(keys_that_startup_would_reject_are_rejected),
         cmocka_unit_test(files_that_are_named_must_be_there_and_keep_their_secret),
         cmocka_unit_test(every_fault_is_named_with_its_line),
         cmocka_unit_test(more_faults_than_are_kept_are_counted),
