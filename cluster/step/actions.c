@@ -175,9 +175,12 @@ enum taken actions_take_one(struct cluster *cluster, const struct action *action
         return TAKEN_REFUSED;
 
     struct batch *batch = &slot->actions.batch;
-    if (batch->count == ENTRY_ACTIONS_MAX)
+    const struct caps *caps = &cluster->config.caps;
+    const uint32_t entry_max = caps_or(caps->entry_actions, ENTRY_ACTIONS_MAX);
+    if (batch->count == entry_max)
         actions_flush(cluster, slot);
-    if (batch->count == ENTRY_ACTIONS_MAX || slot->actions.flying + batch->count >= WAITING_MAX ||
+    if (batch->count == entry_max ||
+        slot->actions.flying + batch->count >= caps_or(caps->waiting_actions, WAITING_MAX) ||
         !batch_grow(batch)) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;

@@ -200,7 +200,8 @@ static uint32_t pull_boards(struct cluster *cluster)
     uint32_t asked = 0;
     for (uint64_t epoch = newest + 1; epoch-- > oldest;) {
         const uint32_t count = merge_missing(cluster->boards.merge, epoch, missing);
-        for (uint32_t i = 0; i < count && asked < PULL_MAX; i++) {
+        for (uint32_t i = 0;
+             i < count && asked < caps_or(cluster->config.caps.summary_pulls, PULL_MAX); i++) {
             if (!seen[missing[i]])
                 asked += exchange_ask(cluster, missing[i], epoch);
             seen[missing[i]] = true;
@@ -237,7 +238,8 @@ static bool fill_locally(struct cluster *cluster, uint32_t range, uint64_t *unkn
     for (uint32_t i = 0; i < count && kept[i]->from <= *unknown; i++) {
         if (kept[i]->through < *unknown)
             continue;
-        if (filled++ == FILL_MAX || settle_fill(cluster, kept[i]) != STATUS_OK)
+        if (filled++ == caps_or(cluster->config.caps.ledger_fills, FILL_MAX) ||
+            settle_fill(cluster, kept[i]) != STATUS_OK)
             return false;
         *unknown = ledgers_unknown(cluster->settling.ledgers, range, *unknown);
         if (*unknown <= kept[i]->through)
@@ -256,7 +258,7 @@ static void pull_ledgers(struct cluster *cluster, uint32_t asked)
     for (uint32_t range = 0; range < ranges; range++) {
         uint64_t unknown = ledgers_unknown(cluster->settling.ledgers, range, from);
         if (unknown <= newest && fill_locally(cluster, range, &unknown) && unknown <= newest &&
-            asked < PULL_MAX)
+            asked < caps_or(cluster->config.caps.summary_pulls, PULL_MAX))
             asked += exchange_ask(cluster, range, unknown);
     }
 }

@@ -67,12 +67,13 @@ static void list_remove(struct forward_list *list, struct forward *forward)
         list->last = forward->previous;
 }
 
-static struct forward *place_take(struct forwards *forwards)
+static struct forward *place_take(struct cluster *cluster)
 {
+    struct forwards *forwards = &cluster->forwards;
     struct forward *forward = forwards->unused;
     if (forward != NULL)
         forwards->unused = forward->next;
-    else if (forwards->touched < FORWARDS_MAX)
+    else if (forwards->touched < caps_or(cluster->config.caps.forwards, FORWARDS_MAX))
         forward = &forwards->places[forwards->touched++];
     else
         return NULL;
@@ -120,7 +121,7 @@ bool forward_take(struct cluster *cluster, uint32_t range, const struct action *
                   struct origin origin)
 {
     CHECK(origin.node == 0);
-    struct forward *forward = place_take(&cluster->forwards);
+    struct forward *forward = place_take(cluster);
     if (forward == NULL)
         return false;
     forward->range = range;
@@ -198,7 +199,7 @@ static void add_outgoing(struct cluster *cluster, struct outgoing *outgoing,
     outgoing->tokens |= forward->action.generation != 0;
     outgoing->list[outgoing->count++] =
         (struct forwarded_action){.number = number_of(cluster, forward), .action = forward->action};
-    if (outgoing->count == FORWARD_ACTIONS_MAX)
+    if (outgoing->count == caps_or(cluster->config.caps.message_actions, FORWARD_ACTIONS_MAX))
         send_outgoing(cluster, outgoing);
 }
 
@@ -389,7 +390,7 @@ static void answer_node(struct cluster *cluster, const struct flight *flight,
         }
         list[count++] = answer_of(flight, i, results);
         done[i] = true;
-        if (count == FORWARD_ACTIONS_MAX) {
+        if (count == caps_or(cluster->config.caps.message_actions, FORWARD_ACTIONS_MAX)) {
             send_results(cluster, node, list, count);
             list = NULL;
             count = 0;

@@ -116,7 +116,8 @@ void moves_received(struct cluster *cluster, const struct left_message *message)
     const uint32_t place = place_of(cluster, message->group);
     if (placement_replica(system_state_placement(cluster->system), place, message->replica) ==
             NULL ||
-        is_logged(moves, message->replica) || moves->gone_count == MOVES_AT_ONCE)
+        is_logged(moves, message->replica) ||
+        moves->gone_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE))
         return;
     if (moves_log(cluster, RECORD_GONE, message->group, message->replica, &moves->gone_index))
         moves->gone[moves->gone_count++] = message->replica;
@@ -163,8 +164,8 @@ static bool drop(struct cluster *cluster, struct local_replica *replica)
     struct moves *moves = &cluster->moves;
     const uint32_t number = replica->number;
     if (!cluster_has_room(cluster) || cluster->page_answered ||
-        moves->buried_count == MOVES_AT_ONCE || moves->buried_system != NULL ||
-        !let_go(cluster, replica))
+        moves->buried_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE) ||
+        moves->buried_system != NULL || !let_go(cluster, replica))
         return false;
     cluster_note(cluster, NOTE_INFO, "this node holds no replica of %s any more (number %llu)",
                  cluster_group_name(cluster, number),

@@ -269,7 +269,9 @@ void planning_tick(struct cluster *cluster)
     }
     struct placement *planned = arena_take(&cluster->arena, sizeof *planned);
     *planned = *present;
-    for (uint32_t i = 0; i < STEPS_AT_ONCE && cluster_has_room(cluster); i++) {
+    for (uint32_t i = 0;
+         i < caps_or(cluster->config.caps.plan_steps, STEPS_AT_ONCE) && cluster_has_room(cluster);
+         i++) {
         if (!next_step(cluster, planned, &nodes, &step) || !log_step(cluster, &step))
             return;
         note_step(planned, &step);

@@ -589,7 +589,7 @@ static enum status open_question(struct cluster *cluster, const struct query *qu
 {
     struct questions *questions = &cluster->questions;
     struct standings standings = {0};
-    if (questions->count == QUESTIONS_MAX)
+    if (questions->count == caps_or(cluster->config.caps.queries, QUESTIONS_MAX))
         return STATUS_FULL;
     if (!open_standings(cluster, query, &standings))
         return STATUS_NOT_FOUND;

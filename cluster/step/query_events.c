@@ -124,7 +124,7 @@ static void find(struct cluster *cluster, const struct ask_message *ask, struct 
     for (uint32_t range = 0; range < cluster->slot_count; range++) {
         if (!range_set_has(&told->ranges, range))
             continue;
-        own.looks = LOOKS_MAX / ranges;
+        own.looks = caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / ranges;
         mark_range(cluster, ask, range, &own, room);
         merge(marks, room, own.count);
         told->more = told->more || own.through != UINT64_MAX;

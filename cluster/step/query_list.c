@@ -133,7 +133,8 @@ static void find_lines(struct cluster *cluster, const struct ask_message *ask,
 {
     struct arena *arena = &cluster->arena;
     const uint32_t count = count_ranges(cluster, ranges);
-    const uint32_t looks = count > 0 ? LOOKS_MAX / count : 0;
+    const uint32_t looks =
+        count > 0 ? caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / count : 0;
     struct list_line *own = arena_take(arena, ask->limit * sizeof *own);
     struct engine_roll rolled = {.room = ask->limit};
     rolled.entries = arena_take(arena, ask->limit * sizeof *rolled.entries);

@@ -9,7 +9,7 @@
 /* A turn hands out, and puts into the logs, at most about this much; what is left goes on in the
  * next one. What a turn writes is one write of the store, which takes four times as much and ends
  * the node that wants more. */
-#define TURN_BYTES_MAX ((size_t)8 << 20)
+#define TURN_BYTES_MAX (UINT32_C(8) << 20)
 
 uint64_t cluster_now_ms(const struct cluster *cluster)
 {
@@ -29,8 +29,11 @@ struct group_turn cluster_group_turn(struct cluster *cluster)
 bool cluster_has_room(const struct cluster *cluster)
 {
     /* Applying one entry makes a few effects besides the group's own. */
+    const struct caps *caps = &cluster->config.caps;
     return effects_room(cluster->effects, 2 * GROUP_EFFECTS_MAX) &&
-           cluster->arena.used < TURN_BYTES_MAX && cluster->submitted_bytes < TURN_BYTES_MAX;
+           cluster->effects->count < caps_or(caps->step_effects, EFFECTS_MAX) &&
+           cluster->arena.used < TURN_BYTES_MAX &&
+           cluster->submitted_bytes < caps_or(caps->turn_bytes, TURN_BYTES_MAX);
 }
 
 bool cluster_has_work(const struct cluster *cluster)

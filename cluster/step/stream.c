@@ -257,7 +257,8 @@ void stream_work(struct cluster *cluster)
     /* What a page names may only be freed in a later turn. */
     if (!stream->active || stream->in_turn || cluster->page_answered || !cluster_has_room(cluster))
         return;
-    const uint32_t ahead = stream->taken == 0 ? 1 : STREAM_WINDOW;
+    const uint32_t ahead =
+        stream->taken == 0 ? 1 : caps_or(cluster->config.caps.stream_window, STREAM_WINDOW);
     if (stream->sent == stream->made && stream->writer != NULL &&
         stream->made < stream->taken + ahead && !make_chunk(cluster)) {
         give_up(cluster, "no memory");

@@ -113,7 +113,9 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
         return;
     /* Another one may have begun to give it: of one index there is one copy. */
     uint32_t at = wanted->index == copy->index ? wanted->chunk : 0;
-    for (uint32_t i = 0; i < ANSWER_CHUNKS && at < copy->chunk_count; i++, at++) {
+    for (uint32_t i = 0; i < caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS) &&
+                         at < copy->chunk_count;
+         i++, at++) {
         if (!cluster_has_room(cluster))
             return;
         send_chunk(cluster, node, at);
@@ -235,7 +237,8 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
         return adopt(cluster);
     if (status != STATUS_OK)
         stop_reading(copy);
-    else if (copy->reader.snapshot.chunks - copy->asked >= ANSWER_CHUNKS)
+    else if (copy->reader.snapshot.chunks - copy->asked >=
+             caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS))
         join_ask_soon(cluster);
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }

@@ -9,10 +9,26 @@
 #include <stdint.h>
 
 struct caps {
+    uint32_t step_effects;    /* in one step, above which further work waits */
+    uint32_t turn_bytes;      /* of entries proposed in one turn */
+    uint32_t entry_actions;   /* in one log entry */
+    uint32_t waiting_actions; /* of one range, proposed and not applied */
+    uint32_t forwards;        /* actions on their way to other leaders */
+    uint32_t message_actions; /* actions or results in one message */
+    uint32_t player_commands; /* names, erasures and tokens under way */
+    uint32_t queries;         /* to all ranges, under way */
+    uint32_t query_looks;     /* records that one step of a query visits; at least one per range */
+    uint32_t summary_pulls;   /* requested in one round */
+    uint32_t ledger_fills;    /* taken from a local replica in one round */
     uint32_t system_copy_chunks; /* in one response of a system state transfer */
+    uint32_t stream_window;      /* unacknowledged chunks of a snapshot transfer */
+    uint32_t plan_steps;         /* placement records proposed in one round */
+    uint32_t moves;              /* replicas reported gone, or deleted, at a time */
 };
 
-static inline uint32_t caps_or(uint32_t cap, uint32_t by_default) {
+/* A cap can only be lowered: buffers and peers are sized by the default. */
+static inline uint32_t caps_or(uint32_t cap, uint32_t by_default)
+{
     return cap != 0 && cap < by_default ? cap : by_default;
 }
 
