@@ -362,14 +362,18 @@ void join_received(struct cluster *cluster, uint64_t from, const struct join_mes
 
 void join_refused(struct cluster *cluster, const struct refused_message *message)
 {
-    if (cluster_settings(cluster) != NULL || cluster->levels.left_out ||
-        cluster_now_ms(cluster) < cluster->joining.refused_ms)
+    if (cluster_settings(cluster) != NULL || cluster->levels.left_out)
         return;
-    cluster->joining.refused_ms = cluster_now_ms(cluster) + REFUSED_TOLD_MS;
     const char *why = "it has as many members as it may";
     if (message->status == STATUS_CONFLICT)
         why = "a member has its name already";
     else if (message->status == STATUS_UNSUPPORTED)
         why = "its level is higher than this program knows";
+    struct joining *joining = &cluster->joining;
+    joining->refusal = why;
+    joining->refusal_ms = cluster_now_ms(cluster);
+    if (joining->refusal_ms < joining->refused_ms)
+        return;
+    joining->refused_ms = joining->refusal_ms + REFUSED_TOLD_MS;
     cluster_note(cluster, NOTE_ERROR, "the cluster does not take this node in: %s", why);
 }

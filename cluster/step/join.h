@@ -23,6 +23,8 @@ struct joining {
     uint64_t informed_ms; /* when it did */
     uint64_t ask_ms;      /* when we ask again, to be entered or for the system's state */
     uint64_t refused_ms;  /* a refusal was told; not again before */
+    const char *refusal;  /* why the cluster last rejected this node's JOIN; NULL: it has not */
+    uint64_t refusal_ms;  /* when it did */
     uint64_t index;       /* of the newest JOIN or MEMBER of ours */
     uint32_t proposed;    /* such records since all were applied; at most NODES_MAX */
     bool dial_due;        /* the members' list has changed */

@@ -67,6 +67,7 @@ struct cluster {
     uint32_t slot_count;                  /* highest range + 1 */
     struct slot *slots[RANGES_MAX];       /* ranges; NULL: no replica is on this node */
     struct sweep sweeps[SWEEP_COUNT];
+    struct flow flow;
 
     /* Claims. */
     struct router router;
