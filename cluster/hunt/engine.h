@@ -114,6 +114,7 @@ struct engine_corrected {
      * room, or he has ADJUSTMENTS_MAX. Nothing has changed then. */
     enum status status;
     bool known;            /* the player is */
+    bool range_full;       /* FULL: the range has no room left; else the player has too many */
     uint64_t since;        /* BAN: the stamp from which on he is banned */
     int64_t score;         /* his present one */
     struct result receipt; /* VOID: the claim as it stands now; outcome NONE: there is none */
