@@ -1,5 +1,6 @@
 #include "node/base/allocations.h"
 
+#include <dlfcn.h>
 #include <errno.h>
 #include <stdatomic.h>
 #include <stddef.h>
@@ -15,66 +16,72 @@ uint64_t allocations_count(void)
 
 #if ALLOCATIONS_COUNTED
 
-/* What glibc calls its own, for those who come in front of them. It frees what these give: free
- * needs no place here. */
-void *__libc_malloc(size_t bytes);
-void *__libc_calloc(size_t count, size_t bytes);
-void *__libc_realloc(void *block, size_t bytes);
-void *__libc_memalign(size_t alignment, size_t bytes);
-
 void *memalign(size_t alignment, size_t bytes);
 
-static void count_one(void)
+union allocator_fn {
+    void *symbol;
+    void *(*malloc)(size_t bytes);
+    void *(*calloc)(size_t count, size_t bytes);
+    void *(*realloc)(void *block, size_t bytes);
+    void *(*aligned)(size_t alignment, size_t bytes);
+    int (*posix_memalign)(void **ret_block, size_t alignment, size_t bytes);
+};
+
+/* Counts one call, and returns the function that would have had it without this file: that of the
+ * allocator whose free() the program uses. It is looked up on first use, which may be before any
+ * constructor has run; a successful dlsym does not allocate (glibc 2.34 and later). */
+static union allocator_fn count_and_find(_Atomic(void *) *known, const char *name)
 {
-    if (++untold < ALLOCATIONS_UNTOLD)
-        return;
-    (void)atomic_fetch_add_explicit(&told, untold, memory_order_relaxed);
-    untold = 0;
+    if (++untold == ALLOCATIONS_UNTOLD) {
+        (void)atomic_fetch_add_explicit(&told, untold, memory_order_relaxed);
+        untold = 0;
+    }
+    void *symbol = atomic_load_explicit(known, memory_order_relaxed);
+    if (symbol == NULL) {
+        symbol = dlsym(RTLD_NEXT, name);
+        atomic_store_explicit(known, symbol, memory_order_relaxed);
+    }
+    return (union allocator_fn){.symbol = symbol};
 }
 
 void *malloc(size_t bytes)
 {
-    count_one();
-    return __libc_malloc(bytes);
+    static _Atomic(void *) next;
+    return count_and_find(&next, "malloc").malloc(bytes);
 }
 
 void *calloc(size_t count, size_t bytes)
 {
-    count_one();
-    return __libc_calloc(count, bytes);
+    static _Atomic(void *) next;
+    return count_and_find(&next, "calloc").calloc(count, bytes);
 }
 
 void *realloc(void *block, size_t bytes)
 {
-    count_one();
-    return __libc_realloc(block, bytes);
+    static _Atomic(void *) next;
+    return count_and_find(&next, "realloc").realloc(block, bytes);
 }
 
 void *memalign(size_t alignment, size_t bytes)
 {
-    count_one();
-    return __libc_memalign(alignment, bytes);
+    static _Atomic(void *) next;
+    return count_and_find(&next, "memalign").aligned(alignment, bytes);
 }
 
 void *aligned_alloc(size_t alignment, size_t bytes)
 {
-    count_one();
-    return __libc_memalign(alignment, bytes);
+    static _Atomic(void *) next;
+    return count_and_find(&next, "aligned_alloc").aligned(alignment, bytes);
 }
 
 int posix_memalign(void **ret_block, size_t alignment, size_t bytes)
 {
-    if (alignment % sizeof(void *) != 0 || alignment == 0 || (alignment & (alignment - 1)) != 0)
-        return EINVAL;
-    count_one();
-    /* memalign tells why by errno, this one by what it returns. */
-    const int kept = errno;
-    void *block = __libc_memalign(alignment, bytes);
+    static _Atomic(void *) next;
+    const int kept = errno; /* glibc sets it, which POSIX does not provide for */
+    const int failure =
+        count_and_find(&next, "posix_memalign").posix_memalign(ret_block, alignment, bytes);
     errno = kept;
-    if (block == NULL)
-        return ENOMEM;
-    *ret_block = block;
-    return 0;
+    return failure;
 }
 
 #endif

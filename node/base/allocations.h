@@ -1,8 +1,9 @@
 /* node/base/allocations.h -- How often this program has asked the allocator for memory.
  *
- * malloc, calloc, realloc and their aligned kin are defined in front of glibc's, which do the work;
- * whatever the program links is counted, and threads of libraries too. Each thread counts for
- * itself and adds what it has to the sum now and then, so that counting costs about a nanosecond.
+ * malloc, calloc, realloc and their aligned kin are defined here and forward to the process's
+ * allocator: glibc's, or one that is preloaded or that a library links, such as jemalloc. Whatever
+ * the program links is counted, and threads of libraries too. Each thread counts for itself and
+ * adds what it has to the sum now and then, so that counting costs about a nanosecond.
  *
  * With a sanitizer, whose own allocator must not be hidden, nothing is counted. */
 #ifndef CAIRN_NODE_BASE_ALLOCATIONS_H

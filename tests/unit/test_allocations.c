@@ -6,6 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include <dlfcn.h>
 #include <errno.h>
 #include <malloc.h>
 #include <pthread.h>
@@ -123,8 +124,25 @@ static void other_threads_are_counted_nearly_to_the_last(void **state)
     assert_true(counted <= OF_A_THREAD + ALLOCATIONS_UNTOLD);
 }
 
-int main(void)
+static void jemalloc_serves_what_is_counted(void **state)
 {
+    size_t (*size_of)(const void *block, int flags);
+    *(void **)&size_of = dlsym(RTLD_DEFAULT, "sallocx");
+    each_way_to_ask_counts_once(state);
+    void *block = keep(malloc(100));
+    assert_int_equal(size_of(block, 0), 112); /* its size class; glibc's is 104 */
+    free(block);
+}
+
+/* With an argument, it runs under LD_PRELOAD of jemalloc. */
+int main(int argc, char **argv)
+{
+    (void)argv;
+    const struct CMUnitTest preloaded[] = {
+        cmocka_unit_test(jemalloc_serves_what_is_counted),
+        cmocka_unit_test(a_library_that_asks_is_counted),
+        cmocka_unit_test(blocks_are_what_was_asked_for),
+    };
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_way_to_ask_counts_once),
         cmocka_unit_test(a_library_that_asks_is_counted),
@@ -135,5 +153,9 @@ int main(void)
     };
     if (!ALLOCATIONS_COUNTED)
         return EXIT_SKIPPED;
+    if (argc > 1 && dlsym(RTLD_DEFAULT, "sallocx") == NULL)
+        return EXIT_SKIPPED;
+    if (argc > 1)
+        return cmocka_run_group_tests(preloaded, NULL, NULL);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

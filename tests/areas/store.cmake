@@ -1,0 +1,6 @@
+# The same under another allocator, which a sanitizer does not tolerate.
+if(NOT CAIRN_SANITIZE)
+    add_test(NAME unit_allocations_jemalloc
+        COMMAND env LD_PRELOAD=libjemalloc.so.2 $<TARGET_FILE:unit_allocations> jemalloc)
+    cairn_test_properties(unit_allocations_jemalloc unit 20)
+endif()
