@@ -32,9 +32,11 @@
 #define INFO_LOGS_MAX    2
 #define INFO_LOG_WARN    2 /* rocksdb::InfoLogLevel::WARN_LEVEL */
 #define MANIFEST_BYTES   (UINT32_C(4) << 20)
-#define OWN_LOCK_NAME    "cairn.lock"
-#define NO_LOGS_NAME     "no-logs"
-#define OPENING_BYTES    (1 << 20)
+/* RocksDB 9.10 (Debian 13) writes version 6 by default, which 7.8 (Debian 12) cannot read. */
+#define TABLE_FORMAT  5
+#define OWN_LOCK_NAME "cairn.lock"
+#define NO_LOGS_NAME  "no-logs"
+#define OPENING_BYTES (1 << 20)
 
 /* --- The directory ------------------------------------------------------------------------------
  */
@@ -153,6 +155,7 @@ static void set_options(struct store *store, size_t memtable_bytes)
     store->cache = rocksdb_cache_create_lru(CACHE_BYTES);
     store->table_options = rocksdb_block_based_options_create();
     rocksdb_block_based_options_set_block_cache(store->table_options, store->cache);
+    rocksdb_block_based_options_set_format_version(store->table_options, TABLE_FORMAT);
     rocksdb_options_set_block_based_table_factory(options, store->table_options);
 
     store->get_options = rocksdb_readoptions_create();

@@ -6,6 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include <glob.h>
 #include <limits.h>
 #include <pthread.h>
 #include <rocksdb/c.h>
@@ -832,6 +833,27 @@ static void the_checksum_is_castagnolis(void **state)
     assert_int_equal(framing_crc32c(&crc, half, digits + 4, 5), 0xe3069283);
 }
 
+/* A table ends with its format version and a magic number. */
+static void tables_have_the_format_that_rocksdb_7_reads(void **state)
+{
+    struct fixture *fixture = *state;
+    char pattern[sizeof fixture->path + 8];
+    uint8_t version[4] = {0};
+    glob_t tables;
+    store_put_meta(fixture->store, "name", "value", 5);
+    assert_int_equal(store_submit(fixture->store, 1), STATUS_OK);
+    fixture_reopen(fixture); /* moves the log into a table */
+    (void)snprintf(pattern, sizeof pattern, "%s/*.sst", fixture->path);
+    assert_int_equal(glob(pattern, 0, NULL, &tables), 0);
+    FILE *file = fopen(tables.gl_pathv[0], "rb");
+    globfree(&tables);
+    assert_non_null(file);
+    assert_int_equal(fseek(file, -12, SEEK_END), 0);
+    assert_int_equal(fread(version, 1, sizeof version, file), sizeof version);
+    (void)fclose(file);
+    assert_memory_equal(version, "\5\0\0\0", sizeof version);
+}
+
 #define STORE_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
 int main(void)
@@ -869,6 +891,7 @@ int main(void)
         STORE_TEST(a_database_without_its_manifest_is_not_founded_anew),
         STORE_TEST(a_failed_write_kills_the_store_and_loses_nothing_acknowledged),
         STORE_TEST(a_path_that_cannot_be_made_is_an_io_error),
+        STORE_TEST(tables_have_the_format_that_rocksdb_7_reads),
         cmocka_unit_test(the_checksum_is_castagnolis),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
