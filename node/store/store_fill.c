@@ -37,7 +37,7 @@ static const char *fill_at(size_t at)
     return words + at % WORD_BYTES;
 }
 
-size_t store_fill_begin(const uint8_t *data, size_t size)
+static size_t without_fill(const uint8_t *data, size_t size)
 {
     while (size >= SECTOR_BYTES &&
            memcmp(data + size - SECTOR_BYTES, fill_at(size), SECTOR_BYTES) == 0)
@@ -47,6 +47,19 @@ size_t store_fill_begin(const uint8_t *data, size_t size)
     return size;
 }
 
+size_t store_fill_begin(const uint8_t *data, size_t size)
+{
+    for (;;) {
+        size_t zeros = size;
+        while (zeros > 0 && data[zeros - 1] == 0)
+            zeros--;
+        const size_t begin = without_fill(data, zeros);
+        if (begin == zeros)
+            return size;
+        size = begin;
+    }
+}
+
 size_t store_fill_sectors(const uint8_t *data, size_t size)
 {
     const size_t begin = store_fill_begin(data, size);
@@ -54,13 +67,17 @@ size_t store_fill_sectors(const uint8_t *data, size_t size)
     return end < size ? end : size;
 }
 
+size_t store_fill_rest(const uint8_t *data, size_t at, size_t size)
+{
+    const size_t left = SECTOR_BYTES - at % SECTOR_BYTES;
+    return at + left <= size && memcmp(data + at, fill_at(at), left) == 0 ? left : 0;
+}
+
 bool store_fill_between(const uint8_t *data, size_t at, size_t size)
 {
-    while (at < size) {
-        const size_t left = SECTOR_BYTES - at % SECTOR_BYTES;
-        if (left <= size - at && left >= EQUAL_MIN && memcmp(data + at, fill_at(at), left) == 0)
+    for (; at < size; at += SECTOR_BYTES - at % SECTOR_BYTES) {
+        if (store_fill_rest(data, at, size) >= EQUAL_MIN)
             return true;
-        at += left;
     }
     return false;
 }
@@ -96,20 +113,33 @@ static bool extend(int fd)
     return pwritev(fd, sectors, SECTORS, about.st_size) == STORE_FILL_BYTES;
 }
 
-void store_fill_wrote(struct store_fill *fill, const char *path, size_t bytes)
+static bool extend_log(const char *path, uint64_t log)
 {
     char name[PATH_MAX];
-    const size_t used = bytes + bytes / 1024 + FRAMING_BYTES;
-    fill->left -= used < fill->left ? used : fill->left;
-    if (fill->left >= LEFT_MIN)
-        return;
-    fill->left += STORE_FILL_BYTES;
-    const int length = snprintf(name, sizeof name, "%s/%06" PRIu64 ".log", path, newest_log(path));
+    const int length = snprintf(name, sizeof name, "%s/%06" PRIu64 ".log", path, log);
     if (length < 0 || (size_t)length >= sizeof name)
-        return;
+        return false;
     const int fd = open(name, O_WRONLY | O_CLOEXEC);
     if (fd < 0)
-        return;
-    (void)extend(fd);
+        return false;
+    const bool extended = extend(fd);
     (void)close(fd);
+    return extended;
+}
+
+void store_fill_wrote(struct store_fill *fill, const char *path, uint64_t version, size_t bytes)
+{
+    const size_t used = bytes + bytes / 1024 + FRAMING_BYTES;
+    fill->left -= used < fill->left ? used : fill->left;
+    if (fill->left >= LEFT_MIN && version == fill->version)
+        return;
+    const uint64_t log = newest_log(path);
+    if (log != fill->log)
+        fill->left = 0;
+    fill->version = version;
+    if (fill->left >= LEFT_MIN)
+        return;
+    /* A failed step counts too, which delays the retry. The retry then counts from zero. */
+    fill->left += STORE_FILL_BYTES;
+    fill->log = extend_log(path, log) ? log : 0;
 }

@@ -22,19 +22,26 @@
 
 /* What the log thread remembers. */
 struct store_fill {
-    size_t left; /* bytes ahead of the log; none, where RocksDB has begun a new file since */
+    uint64_t log;     /* the file that has the fill; 0: none */
+    size_t left;      /* bytes of fill ahead of the log */
+    uint64_t version; /* as of the last call */
 };
 
 /* A record of so many bytes was written to the log of the database in this directory. Adds a step
- * where few are left; one that fails is tried again later, and costs nobody anything but time. */
-void store_fill_wrote(struct store_fill *fill, const char *path, size_t bytes);
+ * where few are left; one that fails is tried again later, and costs nobody anything but time.
+ * `version` changes at least whenever RocksDB starts a new log file. */
+void store_fill_wrote(struct store_fill *fill, const char *path, uint64_t version, size_t bytes);
 
-/* How many bytes of a file there are before the fill that it ends with. */
+/* How many bytes of a file there are before the fill that it ends with. Zeros after fill count as
+ * fill: they are a step whose length reached the disk before its bytes did. */
 size_t store_fill_begin(const uint8_t *data, size_t size);
 
 /* The same up to the end of a sector, since sectors are written whole: a byte of the log that looks
  * like the fill behind it is not taken for that. */
 size_t store_fill_sectors(const uint8_t *data, size_t size);
+
+/* The number of bytes from `at` to the end of its sector if all of them are fill, else 0. */
+size_t store_fill_rest(const uint8_t *data, size_t at, size_t size);
 
 /* Was a sector from `at` on never written to, although what follows it was? `size` is where the
  * fill at the file's end begins. */

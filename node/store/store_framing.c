@@ -58,9 +58,16 @@ uint32_t framing_crc32c(const struct framing_crc *crc, uint32_t sum, const uint8
 
 /* A stored checksum is rotated and shifted, because the checksum of data that hold their own
  * checksum is weak. */
+#define MASK_DELTA UINT32_C(0xa282ead8)
+
+static uint32_t mask(uint32_t sum)
+{
+    return (sum >> 15 | sum << 17) + MASK_DELTA;
+}
+
 static uint32_t unmask(uint32_t masked)
 {
-    const uint32_t rotated = masked - UINT32_C(0xa282ead8);
+    const uint32_t rotated = masked - MASK_DELTA;
     return rotated >> 17 | rotated << 15;
 }
 
@@ -148,6 +155,18 @@ static enum framing_end fragment_judge(struct framing *framing, const struct fra
     if (fragment_fits(fragment, record_open) && framing->data_end + 2 <= fragment->end)
         return end_here(framing, FRAMING_TORN, "the end of a fragment is zeros");
     return end_here(framing, FRAMING_DAMAGED, "a checksum is wrong");
+}
+
+bool framing_intact_after(const struct framing *framing, size_t skipped)
+{
+    if (skipped >= sizeof(uint32_t) || framing->at + FRAMING_HEADER_BYTES > framing->size)
+        return false;
+    const struct fragment fragment = fragment_at(framing);
+    if (fragment.end > framing->size)
+        return false;
+    const uint8_t *summed = framing->data + framing->at + FRAMING_HEADER_BYTES - 1;
+    const uint32_t sum = framing_crc32c(framing->crc, 0, summed, 1 + fragment.bytes);
+    return (mask(sum) ^ mask(fragment.checksum)) >> 8 * skipped == 0;
 }
 
 static void record_extend(struct framing_record *record, const uint8_t *data, size_t size)

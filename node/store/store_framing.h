@@ -59,4 +59,8 @@ void framing_init(struct framing *framing, const struct framing_crc *crc, const 
 /* FRAMING_MORE: *ret_record is the next record. Anything else ends the walk. */
 enum framing_end framing_next(struct framing *framing, struct framing_record *ret_record);
 
+/* Whether the fragment at `at` matches its stored checksum, leaving out that checksum's first
+ * `skipped` bytes. False if they are all of it. */
+bool framing_intact_after(const struct framing *framing, size_t skipped);
+
 #endif

@@ -21,7 +21,8 @@
  *   4. The marker ends with a word without zeros; so does the write. Writes are numbered, so
  * markers must count up by one within a file.
  *
- * So the fill at the end of each file is left out, and the rest read from its start with RocksDB's
+ * So the fill at the end of each file is left out, with any zeros after it (ext4 may store a file's
+ * new length before the new bytes). The rest is read from its start with RocksDB's
  * own framing, strictly. Where the reading stops, what follows is a torn end only if all of these
  * hold:
  *
@@ -45,10 +46,9 @@
  * the newest marker in the database must not be older than the newest one seen here.
  *
  * What this refuses without need: after a power loss, a write of which a later part reached the
- * disk and an earlier one reads as zeros. ext4 and XFS do not show such a hole, as they move the
- * end of a file (and turn preallocated blocks into data) only after the data are on disk, and fill
- * lies on the disk before the log comes to it. A file system that does will cost a rebuild, never a
- * claim.
+ * disk and an earlier one reads as zeros. That takes a write that goes beyond the synced fill: one
+ * of the first two in a file, one of tens of kilobytes, or any before level 5. It costs a rebuild,
+ * never a claim.
  *
  * What nobody can see from here: a newest log that lost its end (cut off, or turned into zeros or
  * fill) or sectors of its last write after they were acknowledged, and an untouched older copy of
@@ -210,7 +210,7 @@ static size_t join_blocks(uint8_t *joined, const struct file_bytes *bytes, size_
 /* The first valid marker behind `from`. */
 struct found_marker {
     uint64_t number;
-    bool last; /* nothing follows it */
+    bool last; /* nothing but zeros follows it */
 };
 
 /* STATUS_NOT_FOUND: there is none; STATUS_NO_MEMORY. */
@@ -223,6 +223,8 @@ static enum status marker_find(const struct file_bytes *bytes, size_t from,
         return STATUS_NO_MEMORY;
     const uint8_t *at = joined;
     const uint8_t *end = joined + join_blocks(joined, bytes, from);
+    while (end > joined && end[-1] == 0)
+        end--;
     enum status status = STATUS_NOT_FOUND;
     while (status == STATUS_NOT_FOUND) {
         at = memmem(at, (size_t)(end - at), STORE_MARKER_WORD, word);
@@ -272,6 +274,15 @@ static enum status judge_record(struct judge *judge, const struct log_file *log,
     return status;
 }
 
+/* Whether a sector of the unreadable end was never written. The first sector may hold so few bytes
+ * of the write that they equal the fill by chance, so then they must be all that is wrong. */
+static bool lacks_sector(const struct file_bytes *written, const struct framing *framing)
+{
+    const size_t first = store_fill_rest(written->data, framing->at, written->size);
+    return store_fill_between(written->data, framing->at, written->size) ||
+           (first > 0 && framing_intact_after(framing, first));
+}
+
 /* `written` are the bytes before the fill, of which the last ones cannot be read. */
 static enum status judge_end(struct judge *judge, struct log_file *log,
                              const struct file_bytes *written, const struct framing *framing,
@@ -279,7 +290,7 @@ static enum status judge_end(struct judge *judge, struct log_file *log,
 {
     char name[FILE_NAME_MAX];
     log_name(name, log->number);
-    const bool unfinished = store_fill_between(written->data, framing->at, written->size);
+    const bool unfinished = lacks_sector(written, framing);
     if (!unfinished && end == FRAMING_DAMAGED)
         return refuse(judge, name, framing->at, framing->fault);
     struct found_marker marker;

@@ -352,10 +352,13 @@ static void note_written(struct store *store, enum status status)
 static void fill_ahead(struct store *store)
 {
     size_t bytes = 0;
+    uint64_t version = 0;
     if (store_level(store) < STORE_FILL_LEVEL)
         return;
     (void)rocksdb_writebatch_data(store->batch, &bytes);
-    store_fill_wrote(&store->fill, store->path, bytes);
+    /* Each new memtable, and so each new log file, installs a new super version. */
+    (void)rocksdb_property_int(store->db, "rocksdb.current-super-version-number", &version);
+    store_fill_wrote(&store->fill, store->path, version, bytes);
 }
 
 void store_log_run(void *context)

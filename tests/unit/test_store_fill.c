@@ -189,6 +189,25 @@ static void each_new_log_is_filled_and_ends_without(void **state)
         assert_int_equal(logs[i].written, logs[i].size);
 }
 
+/* A write that passes the end of the fill can leave zeros in the log after a power cut. */
+static void the_fill_stays_ahead_in_every_new_log(void **state)
+{
+    struct scratch *scratch = *state;
+    struct log_file logs[16];
+    uint64_t first = 0, last = 0;
+    scratch->settings.memtable_bytes = 3 * STORE_FILL_BYTES; /* several steps in each log */
+    scratch_open(scratch);
+    mark_level(scratch, STORE_FILL_LEVEL);
+    for (size_t turn = 0; turn < 3 * TURNS; turn++) {
+        put_turns(scratch, 1);
+        const struct log_file *newest = &logs[find_logs(scratch, logs) - 1];
+        assert_in_range(newest->size - newest->written, STORE_FILL_BYTES / 4, 2 * STORE_FILL_BYTES);
+        last = newest->number;
+        first = first == 0 ? last : first;
+    }
+    assert_true(last > first);
+}
+
 static int setup_with_one_log(void **state)
 {
     static struct scratch scratch;
@@ -231,6 +250,7 @@ int main(void)
         cmocka_unit_test(a_sector_that_was_passed_over_is_found),
         FILE_TEST(older_directories_have_none),
         FILE_TEST(each_new_log_is_filled_and_ends_without),
+        FILE_TEST(the_fill_stays_ahead_in_every_new_log),
         cmocka_unit_test_setup_teardown(small_writes_make_no_file_longer, setup_with_one_log,
                                         teardown),
     };
