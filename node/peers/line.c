@@ -24,7 +24,7 @@ struct line {
     enum line_state state;
     int fd;
     int error;
-    uint64_t boot;
+    struct reception_notices notices;
     struct sp_stream heard;
     struct loop_event *readable; /* NULL before the connection */
     struct loop_event *writable;
@@ -116,7 +116,7 @@ static void hear(struct line *line, struct sp_bytes read)
             line->state = LINE_UP;
             break;
         case SP_MESSAGE:
-            line->boot = reception_read_notice(message.data, message.bytes);
+            reception_read_notice(&line->notices, message.data, message.bytes);
             break;
         case SP_BROKEN:
             end(line, EPROTO);
@@ -252,7 +252,12 @@ int line_error(const struct line *line)
     return line->error;
 }
 
+uint64_t line_node(const struct line *line)
+{
+    return line->notices.node;
+}
+
 uint64_t line_boot(const struct line *line)
 {
-    return line->boot;
+    return line->notices.boot;
 }

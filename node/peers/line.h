@@ -35,6 +35,9 @@ enum line_state line_state(const struct line *line);
 /* Why it has ended: an errno. */
 int line_error(const struct line *line);
 
+/* The id of the node at the other end, as it says; 0: it has not said so. Not authenticated. */
+uint64_t line_node(const struct line *line);
+
 /* The start of the node at the other end, where that takes bulk on a connection of its own; 0: it
  * does not, or has not said so. See reception.h. */
 uint64_t line_boot(const struct line *line);

@@ -21,8 +21,9 @@ struct lookup {
 static void add_endpoint(struct endpoints *endpoints, const struct addrinfo *info, uint16_t port)
 {
     char host[NI_MAXHOST];
-    if (endpoints->count == ENDPOINTS_MAX || getnameinfo(info->ai_addr, info->ai_addrlen, host,
-                                                         sizeof host, NULL, 0, NI_NUMERICHOST) != 0)
+    endpoints->truncated = endpoints->count == ENDPOINTS_MAX;
+    if (endpoints->truncated || getnameinfo(info->ai_addr, info->ai_addrlen, host, sizeof host,
+                                            NULL, 0, NI_NUMERICHOST) != 0)
         return;
     char *endpoint = endpoints->list[endpoints->count];
     const bool brackets = info->ai_family == AF_INET6;
@@ -64,13 +65,12 @@ struct lookup *lookup_begin(const struct address *address)
     return lookup;
 }
 
-bool lookup_take(struct lookup *lookup, struct endpoints *ret_endpoints, const char **ret_why)
+const struct endpoints *lookup_answer(struct lookup *lookup, const char **ret_why)
 {
     if (atomic_load(&lookup->state) != ANSWERED)
-        return false;
-    *ret_endpoints = lookup->endpoints;
+        return NULL;
     *ret_why = lookup->error != 0 ? gai_strerror(lookup->error) : "the name has no address";
-    return true;
+    return &lookup->endpoints;
 }
 
 void lookup_end(struct lookup *lookup)

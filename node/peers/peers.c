@@ -50,6 +50,12 @@ struct sender *peers_sender(struct peers *peers, uint64_t node)
     return NULL;
 }
 
+void peers_log_drop(const struct link *link, enum drop_reason reason, uint64_t count)
+{
+    drop_log_note(&link->peers->drops, reason, log_text("to", link->address), count,
+                  peers_now_ms());
+}
+
 /* --- Receiving -------------------------------------------------------------------------------- */
 
 /* Where there is no room, the one of whom nothing was heard longest. */
@@ -108,6 +114,10 @@ static void note_refused(struct peers *peers, const struct parcel *parcel,
                          enum envelope_fault fault, uint64_t now_ms)
 {
     peers->measures.refused[fault]++;
+    if (fault == ENVELOPE_OTHER_CLUSTER) {
+        peers->measures.other_cluster_ms = now_ms;
+        parcel_from(parcel, peers->measures.other_cluster_from);
+    }
     const uint64_t told_ms = peers->refused_ms[fault];
     if (told_ms != 0 && (fault == ENVELOPE_OTHER_NODE || now_ms - told_ms < REFUSED_AGAIN_MS))
         return;
@@ -144,16 +154,30 @@ static void deliver(struct peers *peers, const struct envelope *envelope, size_t
     peers->settings.received(peers->settings.context, &message);
 }
 
-/* False: it was only overheard. What we said ourselves comes back where an address to join by is
- * our own, and tells that it is. */
-static bool is_ours(struct peers *peers, const struct envelope *envelope,
-                    const struct envelope_reader *reader)
+/* Why the message was only overheard; ENVELOPE_OK: it is for us. What we said ourselves comes back
+ * where an address to join by is our own, and tells that it is. */
+static enum envelope_fault overhear(struct peers *peers, const struct envelope *envelope,
+                                    const struct envelope_reader *reader)
 {
     if (envelope->node == peers->settings.node || envelope->node == peers->speaks_as)
-        return envelope->boot == peers->settings.boot;
+        return envelope->boot == peers->settings.boot ? ENVELOPE_OK : ENVELOPE_OTHER_NODE;
     if (envelope->cluster != 0)
         peers->settings.overheard(peers->settings.context, envelope);
-    return envelope_misses(envelope, reader) == ENVELOPE_OK;
+    return envelope_misses(envelope, reader);
+}
+
+/* Every restarting node overhears messages to its earlier start: that is no warning. */
+static void drop_overheard(struct peers *peers, const struct parcel *parcel,
+                           enum envelope_fault fault, uint64_t now_ms)
+{
+    char from[PARCEL_FROM_BYTES];
+    if (fault != ENVELOPE_OTHER_NODE) {
+        note_refused(peers, parcel, fault, now_ms);
+        return;
+    }
+    peers->measures.refused[fault]++;
+    parcel_from(parcel, from);
+    drop_log_note(&peers->drops, DROP_MISADDRESSED, log_text("from", from), 1, now_ms);
 }
 
 /* False: it is of no node of the former cluster. */
@@ -192,16 +216,28 @@ static bool take(void *context, const struct parcel *parcel)
         note_refused(peers, parcel, fault, now_ms);
         return false;
     }
-    if (peers->overhears && !is_ours(peers, &envelope, &reader))
+    const enum envelope_fault missed =
+        peers->overhears ? overhear(peers, &envelope, &reader) : ENVELOPE_OK;
+    if (missed != ENVELOPE_OK) {
+        drop_overheard(peers, parcel, missed, now_ms);
         return true;
+    }
     if (!is_fresh(peers, &envelope, now_ms)) {
         peers->measures.replayed++;
-        return false; /* anybody can say again what he has overheard */
+        drop_log_note(&peers->drops, DROP_REPLAYED, log_id("node", envelope.node), 1, now_ms);
+        return false; /* anybody can repeat what they have overheard */
     }
     peers->measures.received++;
     peers->measures.received_bytes += parcel->bytes;
     deliver(peers, &envelope, body_bytes, now_ms);
     return true;
+}
+
+static void on_connection_dropped(void *context, const char *from)
+{
+    struct peers *peers = context;
+    peers->measures.connections_dropped++;
+    drop_log_note(&peers->drops, DROP_CONNECTION, log_text("from", from), 1, peers_now_ms());
 }
 
 static bool is_ready(void *context)
@@ -231,13 +267,21 @@ static void on_woken(void *context)
     send_all(peers);
 }
 
-static void drop_link(struct link *link)
+static void close_link(struct link *link)
 {
     peers_hang_up(link);
     where_end(&link->where);
     peers_queue_fini(&link->queue);
     peers_queue_fini(&link->bulk);
     *link = (struct link){0};
+}
+
+static void drop_link(struct link *link)
+{
+    const uint32_t queued = link->queue.count + link->bulk.count;
+    link->peers->measures.dropped_unlinked += queued;
+    peers_log_drop(link, DROP_NO_LINK, queued);
+    close_link(link);
 }
 
 static void on_timer(void *context)
@@ -373,23 +417,38 @@ const char *peers_trouble(struct peers *peers, uint64_t peer)
     return link != NULL && !link->up ? link->where.trouble : NULL;
 }
 
-bool peers_send(struct peers *peers, uint64_t peer, const void *piece, size_t bytes)
+static void drop_unlinked(struct peers *peers, struct log_field to)
+{
+    peers->measures.dropped_unlinked++;
+    drop_log_note(&peers->drops, DROP_NO_LINK, to, 1, peers_now_ms());
+}
+
+/* The link that has taken the piece; NULL: it was dropped. */
+static const struct link *enqueue(struct peers *peers, uint64_t peer, bool bulk, const void *piece,
+                                  size_t bytes)
 {
     struct link *link = peers_find(peers, peer);
-    if (link == NULL || !peers_queue_add(&link->queue, piece, bytes, peers_now_ms())) {
-        peers->measures.dropped_full++;
-        return false;
+    if (link == NULL) {
+        drop_unlinked(peers, log_id("node", peer));
+        return NULL;
     }
-    return true;
+    if (peers_queue_add(bulk ? &link->bulk : &link->queue, piece, bytes, peers_now_ms()))
+        return link;
+    peers->measures.dropped_full++;
+    peers_log_drop(link, DROP_QUEUE_FULL, 1);
+    return NULL;
+}
+
+bool peers_send(struct peers *peers, uint64_t peer, const void *piece, size_t bytes)
+{
+    return enqueue(peers, peer, false, piece, bytes) != NULL;
 }
 
 bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *piece, size_t bytes)
 {
-    struct link *link = peers_find(peers, peer);
-    if (link == NULL || !peers_queue_add(&link->bulk, piece, bytes, peers_now_ms())) {
-        peers->measures.dropped_full++;
+    const struct link *link = enqueue(peers, peer, true, piece, bytes);
+    if (link == NULL)
         return false;
-    }
     if (link->bulk.count == 1) /* else something is waited for already */
         loop_timer_now(peers->soon);
     return true;
@@ -399,8 +458,10 @@ bool peers_send_to(struct peers *peers, const char *address, bool former, const 
                    size_t bytes)
 {
     struct link *link;
-    return link_address(peers, address, former, peers_now_ms() + PASSING_MS, &link) == STATUS_OK &&
-           peers_send(peers, link->peer, piece, bytes);
+    if (link_address(peers, address, former, peers_now_ms() + PASSING_MS, &link) == STATUS_OK)
+        return peers_send(peers, link->peer, piece, bytes);
+    drop_unlinked(peers, log_text("to", address));
+    return false;
 }
 
 void peers_flush(struct peers *peers, uint64_t stamp)
@@ -420,9 +481,11 @@ static enum status begin(struct peers *peers)
     const struct reception_settings settings = {
         .listen = peers->settings.listen,
         .message_bytes_max = ENVELOPE_MESSAGE_MAX,
+        .node = peers->settings.node,
         .boot = peers->settings.boot,
         .ready = is_ready,
         .take = take,
+        .dropped = on_connection_dropped,
         .context = peers,
     };
     peers->room = malloc(ENVELOPE_ROOM);
@@ -470,7 +533,7 @@ void peers_close(struct peers *peers)
         return;
     for (uint32_t i = 0; i < PEERS_MAX; i++) {
         if (peers->links[i].in_use)
-            drop_link(&peers->links[i]);
+            close_link(&peers->links[i]);
     }
     reception_close(peers->reception);
     const bool closed = bulk_close(peers->bulk);

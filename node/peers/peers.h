@@ -20,7 +20,10 @@
  * process listens there (PEER_REFUSED).
  *
  * An address may have a name. It is looked up on another thread, what it stands for is tried one
- * after the other until somebody listens, and where nobody does, it is looked up again.
+ * after the other until the peer answers, and where it does not, it is looked up again. A different
+ * node at an address counts like nobody.
+ *
+ * Whatever is dropped is counted in peers_measures and logged (drop_log.h).
  *
  * When nng's sockets cannot even be closed any more, `stuck` says so, and the process should exit
  * for its supervisor to start it anew.
@@ -35,6 +38,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
+#include "node/peers/reception.h"
 #include "proto/envelope.h"
 
 /* Temporary links, for answers to addresses (peers_send_to). */
@@ -63,7 +67,7 @@ struct peers;
 enum peer_news {
     PEER_UP,      /* a connection was made */
     PEER_DOWN,    /* one was lost, or nobody answers at its address */
-    PEER_REFUSED, /* nobody listens at its address */
+    PEER_REFUSED, /* nobody listens at its address, or a different node */
     PEER_WORKS,   /* what is sent arrives; told once, until it is lost */
     PEER_LOST,    /* it does not any more, where PEER_WORKS was told */
 };
@@ -149,11 +153,15 @@ struct peers_measures {
     uint64_t sent, sent_bytes;            /* messages */
     uint64_t received, received_bytes;    /* good ones */
     uint64_t dropped_full, dropped_stale; /* pieces */
-    uint64_t refused[ENVELOPE_FAULTS];    /* messages, by why */
-    uint64_t replayed;                    /* messages with a number or a boot that is over */
-    uint64_t replaced;                    /* sockets of links */
-    uint64_t queued_bytes;                /* now */
-    uint32_t links, links_up;             /* now */
+    uint64_t dropped_unlinked;            /* pieces for which there was no link, or no longer */
+    uint64_t connections_dropped; /* incoming ones that were closed by this node (reception.h) */
+    uint64_t refused[ENVELOPE_FAULTS]; /* messages, by why */
+    uint64_t replayed;                 /* messages with a number or a boot that is over */
+    uint64_t replaced;                 /* sockets of links */
+    uint64_t queued_bytes;             /* now */
+    uint32_t links, links_up;          /* now */
+    uint64_t other_cluster_ms; /* monotonic: the last message with another cluster's id; 0: none */
+    char other_cluster_from[PARCEL_FROM_BYTES]; /* the machine that it came from */
 };
 void peers_measure(const struct peers *peers, struct peers_measures *ret_measures);
 

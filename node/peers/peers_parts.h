@@ -11,6 +11,7 @@
 #include "cluster/values/settings.h"
 #include "node/base/loop.h"
 #include "node/peers/bulk.h"
+#include "node/peers/drop_log.h"
 #include "node/peers/line.h"
 #include "node/peers/lookup.h"
 #include "node/peers/peers.h"
@@ -49,16 +50,23 @@ struct sender {
     uint64_t at_ms;        /* when the last one came */
 };
 
+/* Addresses that are tried, of the name of one peer. */
+#define WHERE_ENDPOINTS_MAX 8
+
+/* In place of an errno: a different node than the peer listens there. */
+#define WHERE_OTHER_NODE (-1)
+
 /* Where a peer may be. */
 struct whereabouts {
     struct address address;
-    struct endpoints endpoints; /* the address itself, or what its name stands for; none yet */
-    uint32_t at;                /* the one that is tried */
-    uint32_t missed;            /* so many in a row had nobody */
-    bool refused, unheard;      /* by one of those; from one of those came nothing at all */
-    struct lookup *lookup;      /* NULL: none is under way */
-    uint64_t asked_ms;          /* when the last one began; 0: there was none */
-    const char *trouble;        /* of the last try or lookup; NULL: none */
+    char endpoints[WHERE_ENDPOINTS_MAX][ENDPOINT_BYTES]; /* the address, or those of its name */
+    uint32_t count;                                      /* 0: the name is not resolved yet */
+    uint32_t at;                                         /* the one that is tried */
+    uint32_t missed;                                     /* so many in a row had nobody */
+    bool refused, unheard; /* by one of those; from one of those came nothing at all */
+    struct lookup *lookup; /* NULL: none is under way */
+    uint64_t asked_ms;     /* when the last one began; 0: there was none */
+    const char *trouble;   /* of the last try or lookup; NULL: none */
 };
 
 struct link {
@@ -75,6 +83,7 @@ struct link {
     uint64_t redial_ms;           /* so long after nobody was there; more each time */
     uint64_t told_ms;             /* when that was told last; 0: not since there was somebody */
     bool told_refused;            /* and that nobody listens there */
+    bool told_other;              /* that a different node listens there was logged */
     char dialled[ENDPOINT_BYTES]; /* by the line */
     struct bulk_line *apart;      /* beside the line, for bulk; NULL: none yet */
     uint64_t apart_ms;            /* when the last message was given to it, or it was dialled */
@@ -106,6 +115,7 @@ struct peers {
     struct sender senders[PEERS_MAX];
     uint32_t sender_count;
     struct peers_measures measures;
+    struct drop_log drops;
     uint64_t speaks_as; /* whose id our messages bear */
     bool overhears;
     bool told_stuck;
@@ -115,9 +125,13 @@ struct peers {
 uint64_t peers_now_ms(void);
 struct link *peers_find(struct peers *peers, uint64_t peer);
 struct sender *peers_sender(struct peers *peers, uint64_t node);
+/* Logs that so many pieces for the link were dropped. */
+void peers_log_drop(const struct link *link, enum drop_reason reason, uint64_t count);
 
 /* peers_send.c */
 void peers_send_link(struct peers *peers, struct link *link);
+/* Sends one message over a line that is up, although the link is not. */
+void peers_send_once(struct peers *peers, struct link *link);
 
 /* peers_where.c */
 
@@ -130,6 +144,9 @@ const char *where_present(struct whereabouts *where);
  * all were, and where they came from a name, it is looked up again. */
 void where_found(struct whereabouts *where);
 bool where_missed(struct whereabouts *where, int error);
+/* Keeps looking the name up while a connection stands. True: its endpoint is no longer the one to
+ * try. */
+bool where_has_moved(struct whereabouts *where, const char *endpoint);
 
 /* peers_watch.c */
 

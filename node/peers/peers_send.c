@@ -59,11 +59,22 @@ static bool send_envelope(struct peers *peers, struct link *link, size_t bytes, 
     return true;
 }
 
-static void drop_stale(struct peers *peers, struct piece_queue *queue, uint64_t stale_ms,
+void peers_send_once(struct peers *peers, struct link *link)
+{
+    if (line_idle(link->line))
+        (void)send_envelope(peers, link, peers_queue_first(&link->queue, PEERS_BULK_BYTES),
+                            peers_now_ms());
+}
+
+static void drop_stale(const struct link *link, struct piece_queue *queue, uint64_t stale_ms,
                        uint64_t now_ms)
 {
-    if (queue->count > 0 && now_ms > stale_ms)
-        peers->measures.dropped_stale += peers_queue_drop_before(queue, now_ms - stale_ms);
+    if (queue->count == 0 || now_ms <= stale_ms)
+        return;
+    const uint32_t dropped = peers_queue_drop_before(queue, now_ms - stale_ms);
+    link->peers->measures.dropped_stale += dropped;
+    if (dropped > 0)
+        peers_log_drop(link, DROP_STALE, dropped);
 }
 
 /* --- Bulk apart ------------------------------------------------------------------------------- */
@@ -107,6 +118,7 @@ static bool is_apart_idle(struct peers *peers, struct link *link, uint64_t now_m
         bulk_hang_up(link->apart);
         link->apart = NULL;
         peers->measures.replaced++;
+        peers_log_drop(link, DROP_BULK_STALLED, 1);
     }
     if (passed_ms < APART_MS_MIN)
         return false;
@@ -168,8 +180,8 @@ static bool send_next(struct peers *peers, struct link *link, bool behind, uint6
 void peers_send_link(struct peers *peers, struct link *link)
 {
     const uint64_t now_ms = peers_now_ms();
-    drop_stale(peers, &link->queue, PEERS_STALE_MS, now_ms);
-    drop_stale(peers, &link->bulk, PEERS_BULK_STALE_MS, now_ms);
+    drop_stale(link, &link->queue, PEERS_STALE_MS, now_ms);
+    drop_stale(link, &link->bulk, PEERS_BULK_STALE_MS, now_ms);
     const bool behind = link->bulk.count > 0 && !may_part(peers, link);
     while (link->up && line_idle(link->line)) {
         if (link->queue.count == 0 && !(behind && may_send_bulk(link, now_ms)) &&

@@ -1,7 +1,11 @@
 /* Connections: each link dials where its peer may be, one endpoint after the other, until somebody
  * greets, and dials again when that is lost. What the kernel says of it is the first news of a node
  * that was killed; of a cable that was pulled it says nothing for minutes, so a line on which
- * nothing is confirmed is replaced. */
+ * nothing is confirmed is replaced.
+ *
+ * Addresses change hands. A different node at the peer's address counts as a miss, like nobody.
+ * While it is not known who is at the other end (an older version, or a link to an address), the
+ * name keeps being looked up, and the link follows it. */
 #include <errno.h>
 #include <stdio.h>
 
@@ -118,6 +122,7 @@ static void come_up(struct peers *peers, struct link *link, uint64_t now_ms)
     link->redial_ms = 0;
     link->told_ms = 0;
     link->told_refused = false;
+    link->told_other = false;
     link->owes_ms = now_ms; /* whoever has started anew makes its boot known */
     where_found(&link->where);
     tell(peers, link, PEER_UP);
@@ -138,6 +143,8 @@ static void lose(struct peers *peers, struct link *link, uint64_t now_ms)
 static void replace(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     peers->measures.replaced++;
+    if (line_node(link->line) == 0) /* it may be a different node, which does not say so */
+        (void)where_missed(&link->where, ETIMEDOUT);
     peers_hang_up(link);
     give_patience(link);
     dial(peers, link, now_ms);
@@ -150,6 +157,40 @@ static void watch_greeting(struct peers *peers, struct link *link, uint64_t now_
         return;
     give_patience(link); /* it may be busy with its start */
     miss(peers, link, ETIMEDOUT, now_ms);
+}
+
+static bool reaches_other_node(const struct link *link)
+{
+    const uint64_t node = line_node(link->line);
+    return !link->is_address && node != 0 && node != link->peer;
+}
+
+/* The other node gets one message first: an empty node must hear that a cluster knows its address
+ * before it founds one, and a recovered cluster answers the nodes of its former one. */
+static void leave_other_node(struct peers *peers, struct link *link, uint64_t now_ms)
+{
+    const uint64_t found = line_node(link->line);
+    if (!link->told_other)
+        log_write(LOG_LEVEL_INFO, "a different node listens at a peer's address",
+                  LOG_FIELDS(log_text("address", link->address), log_text("dialled", link->dialled),
+                             log_id("expected", link->peer), log_id("found", found)));
+    link->told_other = true;
+    if (found != peers->settings.node)
+        peers_send_once(peers, link);
+    miss(peers, link, WHERE_OTHER_NODE, now_ms);
+}
+
+static void watch_open_line(struct peers *peers, struct link *link, uint64_t now_ms)
+{
+    const bool identified = link->works || line_node(link->line) == link->peer;
+    if (reaches_other_node(link))
+        leave_other_node(peers, link, now_ms);
+    else if (!link->up)
+        come_up(peers, link, now_ms);
+    else if (link->since_ms != 0 && now_ms - link->since_ms >= link->patience_ms)
+        replace(peers, link, now_ms);
+    else if (!identified && where_has_moved(&link->where, link->dialled))
+        lose(peers, link, now_ms);
 }
 
 void peers_watch(struct peers *peers, struct link *link)
@@ -169,10 +210,7 @@ void peers_watch(struct peers *peers, struct link *link)
         watch_greeting(peers, link, now_ms);
         return;
     case LINE_UP:
-        if (!link->up)
-            come_up(peers, link, now_ms);
-        else if (link->since_ms != 0 && now_ms - link->since_ms >= link->patience_ms)
-            replace(peers, link, now_ms);
+        watch_open_line(peers, link, now_ms);
         return;
     case LINE_ENDED:
         if (link->up)

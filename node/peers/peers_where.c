@@ -8,9 +8,6 @@
 #include "cluster/base/check.h"
 #include "node/peers/peers_parts.h"
 
-/* A name is looked up so often at most. */
-#define LOOK_UP_MS 1000
-
 enum status where_begin(struct whereabouts *where, const char *address)
 {
     *where = (struct whereabouts){.at = 0};
@@ -18,8 +15,8 @@ enum status where_begin(struct whereabouts *where, const char *address)
         return STATUS_INVALID;
     if (!where->address.numeric)
         return STATUS_OK;
-    where->endpoints.count = 1;
-    const int length = snprintf(where->endpoints.list[0], ENDPOINT_BYTES, "%s", address);
+    where->count = 1;
+    const int length = snprintf(where->endpoints[0], ENDPOINT_BYTES, "%s", address);
     return length < ENDPOINT_BYTES ? STATUS_OK : STATUS_INVALID;
 }
 
@@ -29,27 +26,40 @@ void where_end(struct whereabouts *where)
     where->lookup = NULL;
 }
 
+/* The endpoint that is being tried stays so, wherever the answer has it. */
+static void replace_endpoints(struct whereabouts *where, const struct endpoints *answer)
+{
+    const uint32_t count =
+        answer->count < WHERE_ENDPOINTS_MAX ? answer->count : WHERE_ENDPOINTS_MAX;
+    uint32_t at = 0;
+    while (at < count && strcmp(answer->list[at], where->endpoints[where->at]) != 0)
+        at++;
+    memcpy(where->endpoints, answer->list, count * sizeof answer->list[0]);
+    where->count = count;
+    where->at = at < count ? at : 0;
+    where->missed = 0;
+}
+
 /* What was known stays where the name cannot be looked up now. */
 static void take_answer(struct whereabouts *where)
 {
-    struct endpoints endpoints;
-    const char *why;
-    if (where->lookup == NULL || !lookup_take(where->lookup, &endpoints, &why))
+    const char *why = NULL;
+    const struct endpoints *answer =
+        where->lookup != NULL ? lookup_answer(where->lookup, &why) : NULL;
+    if (answer == NULL)
         return;
-    where_end(where);
-    if (endpoints.count == 0) {
+    if (answer->count == 0)
         where->trouble = why;
-        return;
-    }
-    where->endpoints = endpoints;
-    where->at = 0;
-    where->missed = 0;
+    else
+        replace_endpoints(where, answer);
+    where_end(where);
 }
 
 static void look_up(struct whereabouts *where)
 {
     const uint64_t now_ms = peers_now_ms();
-    if (where->lookup != NULL || (where->asked_ms != 0 && now_ms - where->asked_ms < LOOK_UP_MS))
+    if (where->lookup != NULL ||
+        (where->asked_ms != 0 && now_ms - where->asked_ms < LOOKUP_AGAIN_MS))
         return;
     where->asked_ms = now_ms;
     where->lookup = lookup_begin(&where->address);
@@ -58,10 +68,19 @@ static void look_up(struct whereabouts *where)
 const char *where_present(struct whereabouts *where)
 {
     take_answer(where);
-    if (where->endpoints.count > 0)
-        return where->endpoints.list[where->at];
+    if (where->count > 0)
+        return where->endpoints[where->at];
     look_up(where);
     return NULL;
+}
+
+bool where_has_moved(struct whereabouts *where, const char *endpoint)
+{
+    if (where->address.numeric)
+        return false;
+    take_answer(where);
+    look_up(where);
+    return strcmp(where->endpoints[where->at], endpoint) != 0;
 }
 
 void where_found(struct whereabouts *where)
@@ -74,16 +93,16 @@ void where_found(struct whereabouts *where)
 
 bool where_missed(struct whereabouts *where, int error)
 {
-    CHECK(where->endpoints.count > 0);
+    CHECK(where->count > 0);
     if (where->missed == 0) {
         where->refused = false;
         where->unheard = false;
     }
-    where->refused |= error == ECONNREFUSED;
+    where->refused |= error == ECONNREFUSED || error == WHERE_OTHER_NODE;
     where->unheard |= error == ETIMEDOUT;
-    where->trouble = strerror(error);
-    where->at = (where->at + 1) % where->endpoints.count;
-    if (++where->missed < where->endpoints.count)
+    where->trouble = error == WHERE_OTHER_NODE ? "a different node listens there" : strerror(error);
+    where->at = (where->at + 1) % where->count;
+    if (++where->missed < where->count)
         return true;
     where->missed = 0;
     if (!where->address.numeric)

@@ -216,10 +216,9 @@ static bool take_small(struct questions *questions, struct questions_node *node,
     return true;
 }
 
-void questions_received(struct questions *questions, struct question_peer from,
-                        const struct peer_piece *piece, uint64_t now_ms)
+static void take(struct questions *questions, struct question_peer from,
+                 const struct peer_piece *piece)
 {
-    questions->now_ms = now_ms;
     struct questions_node *node = sender_of(questions, from);
     bool taken = false;
     if (node == NULL) {
@@ -243,6 +242,18 @@ void questions_received(struct questions *questions, struct question_peer from,
         break;
     }
     questions->passed_by += !taken;
+}
+
+bool questions_received(struct questions *questions, struct question_peer from,
+                        const struct peer_piece *piece, uint64_t now_ms)
+{
+    const uint64_t passed_by = questions->passed_by;
+    questions->now_ms = now_ms;
+    take(questions, from, piece);
+    if (questions->passed_by == passed_by)
+        return true;
+    drop_log_note(&questions->drops, DROP_UNEXPECTED, log_id("node", from.node), 1, now_ms);
+    return false;
 }
 
 void questions_gone(struct questions *questions, uint64_t node)

@@ -93,11 +93,12 @@ void questions_free(struct questions *questions);
 /* The links. */
 
 /* A piece of one of our kinds came from the start `boot` of a node. May call `asked`, and the
- * functions of questions that end by it; those may ask again. */
+ * functions of questions that end by it; those may ask again. False: the piece was dropped, which
+ * is logged. */
 struct question_peer {
     uint64_t node, boot;
 };
-void questions_received(struct questions *questions, struct question_peer from,
+bool questions_received(struct questions *questions, struct question_peer from,
                         const struct peer_piece *piece, uint64_t now_ms);
 
 /* Says to a node that it may ask us, unless it has said that it heard. To be called now and then

@@ -11,6 +11,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/bytes.h"
+#include "node/peers/drop_log.h"
 #include "node/peers/questions.h"
 
 /* Before the bytes of a text in its piece. */
@@ -130,6 +131,7 @@ struct questions {
     uint64_t now_ms;         /* as it was said last */
     size_t held_bytes;
     uint64_t lost, passed_by;
+    struct drop_log drops;
     /* Where a piece of a text is written. */
     uint8_t room[TEXT_HEAD_BYTES + QUESTIONS_PIECE_BYTES];
 };

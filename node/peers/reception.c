@@ -43,7 +43,9 @@
 /* Messages that cannot be taken yet are offered again after so long. */
 #define HELD_US 2000
 
-static const uint8_t notice_magic[4] = {'C', 'R', 'N', 'B'};
+#define MAGIC_BYTES 4
+static const uint8_t node_magic[MAGIC_BYTES] = {'C', 'R', 'N', 'I'};
+static const uint8_t boot_magic[MAGIC_BYTES] = {'C', 'R', 'N', 'B'};
 
 /* An accepted connection. */
 struct guest {
@@ -101,6 +103,21 @@ static void end(struct guest *guest)
     *guest = (struct guest){.fd = -1};
 }
 
+static void report_drop(const struct reception *reception, int fd)
+{
+    char from[PARCEL_FROM_BYTES];
+    if (reception->settings.dropped == NULL)
+        return;
+    parcel_from(&(struct parcel){.fd = fd}, from);
+    reception->settings.dropped(reception->settings.context, from);
+}
+
+static void drop(struct guest *guest)
+{
+    report_drop(guest->reception, guest->fd);
+    end(guest);
+}
+
 /* --- Messages --------------------------------------------------------------------------------- */
 
 enum taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
@@ -125,7 +142,7 @@ static enum taken take(struct guest *guest, struct sp_bytes *read)
             break;
         case SP_BROKEN:
         case SP_NO_MEMORY:
-            end(guest);
+            drop(guest);
             return TAKEN_ENDED;
         }
     }
@@ -144,7 +161,7 @@ static void hold(struct guest *guest, const struct sp_bytes *read)
 {
     guest->held = malloc(read->bytes);
     if (guest->held == NULL) {
-        end(guest);
+        drop(guest);
         return;
     }
     memcpy(guest->held, read->data, read->bytes);
@@ -169,7 +186,7 @@ static void bound_strangers(struct reception *reception)
             largest = guest;
     }
     if (bytes > STRANGERS_BYTES_MAX)
-        end(largest);
+        drop(largest);
 }
 
 static void on_readable(void *context);
@@ -265,31 +282,42 @@ static struct guest *find_place(struct reception *reception)
             stranger = guest;
     }
     if (stranger != NULL)
-        end(stranger);
+        drop(stranger);
     return stranger;
 }
 
-/* Our greeting, and the notice behind it. */
+static void put_notice(struct writer *writer, const uint8_t magic[MAGIC_BYTES], uint64_t value)
+{
+    uint8_t length[SP_LENGTH_BYTES];
+    sp_measure(length, RECEPTION_NOTICE_BYTES);
+    put_bytes(writer, length, sizeof length);
+    put_bytes(writer, magic, MAGIC_BYTES);
+    put_u64(writer, value);
+}
+
+/* Our greeting, and the notices behind it. */
 static bool greet(const struct reception *reception, int fd)
 {
-    uint8_t bytes[SP_GREETING_BYTES + SP_LENGTH_BYTES + RECEPTION_NOTICE_BYTES];
-    struct writer notice;
+    uint8_t bytes[SP_GREETING_BYTES + 2 * (SP_LENGTH_BYTES + RECEPTION_NOTICE_BYTES)];
+    struct writer notices;
     sp_greet(bytes, SP_PULL);
-    sp_measure(bytes + SP_GREETING_BYTES, RECEPTION_NOTICE_BYTES);
-    writer_init(&notice, bytes + SP_GREETING_BYTES + SP_LENGTH_BYTES, RECEPTION_NOTICE_BYTES);
-    put_bytes(&notice, notice_magic, sizeof notice_magic);
-    put_u64(&notice, reception->settings.boot);
-    CHECK(notice.used == RECEPTION_NOTICE_BYTES);
+    writer_init(&notices, bytes + SP_GREETING_BYTES, sizeof bytes - SP_GREETING_BYTES);
+    put_notice(&notices, node_magic, reception->settings.node);
+    put_notice(&notices, boot_magic, reception->settings.boot);
+    CHECK(writer_ok(&notices));
     return send(fd, bytes, sizeof bytes, MSG_NOSIGNAL) == (ssize_t)sizeof bytes;
 }
 
-uint64_t reception_read_notice(const uint8_t *notice, size_t bytes)
+void reception_read_notice(struct reception_notices *notices, const uint8_t *notice, size_t bytes)
 {
     struct reader reader;
-    if (bytes != RECEPTION_NOTICE_BYTES || memcmp(notice, notice_magic, sizeof notice_magic) != 0)
-        return 0;
-    reader_init(&reader, notice + sizeof notice_magic, sizeof(uint64_t));
-    return take_u64(&reader);
+    if (bytes != RECEPTION_NOTICE_BYTES)
+        return;
+    reader_init(&reader, notice + MAGIC_BYTES, sizeof(uint64_t));
+    if (memcmp(notice, node_magic, MAGIC_BYTES) == 0)
+        notices->node = take_u64(&reader);
+    else if (memcmp(notice, boot_magic, MAGIC_BYTES) == 0)
+        notices->boot = take_u64(&reader);
 }
 
 static void receive(struct reception *reception, int fd)
@@ -298,6 +326,8 @@ static void receive(struct reception *reception, int fd)
     struct loop_event *readable = NULL;
     if (guest != NULL && greet(reception, fd))
         readable = loop_reader_new(reception->base, fd, LOOP_URGENT, on_readable, guest);
+    if (guest == NULL)
+        report_drop(reception, fd);
     if (readable == NULL) {
         (void)close(fd);
         return;
@@ -341,7 +371,7 @@ void reception_watch(struct reception *reception, uint64_t at_ms)
     for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++) {
         struct guest *guest = &reception->guests[i];
         if (guest->readable != NULL && stands_still(guest, at_ms))
-            end(guest);
+            drop(guest);
     }
     if (reception->full) {
         reception->full = false;

@@ -2,10 +2,12 @@
  * reads their messages, on the thinking thread's loop and in nng's wire format (sp.h), so that
  * lines (line.h), nng's PUSH sockets (bulk.h) and nodes of the first release may come alike.
  *
- * Behind the greeting it sends one message of its own, a notice. PUSH sockets throw it away; a line
- * learns by it that bulk may come on another connection, and is counted apart (peers.h):
+ * Behind the greeting it sends two notices, which PUSH sockets throw away. By the first a line
+ * learns which node it has reached; by the second, that bulk may come on another connection, and is
+ * counted apart (peers.h). Older versions send only the second, and read only the last one.
  *
- *   0  "CRNB"   4  u64 the boot counter of this node, little-endian
+ *   0  "CRNI"   4  u64 the id of this node, little-endian
+ *   0  "CRNB"   4  u64 its boot counter
  *
  * Strangers get little: a guest that speaks otherwise ends at the first wrong byte, a length above
  * the bound ends it before memory is taken, what has begun takes no more memory than has come of
@@ -51,10 +53,14 @@ void parcel_from(const struct parcel *parcel, char text[PARCEL_FROM_BYTES]);
 struct reception_settings {
     const char *listen;           /* "tcp://127.0.0.1:7901"; port 0 takes a free one */
     size_t message_bytes_max;     /* longer ones end the connection */
+    uint64_t node;                /* this node's id; 0: it does not say */
     uint64_t boot;                /* this node's; 0: it takes no bulk apart */
     bool (*ready)(void *context); /* false: no message can be taken now, ask again */
     /* The message lasts for the call. True: only a node can have sent it now. */
     bool (*take)(void *context, const struct parcel *parcel);
+    /* The connection to this machine is closed by us, and what it had begun is lost. May be NULL.
+     */
+    void (*dropped)(void *context, const char *from);
     void *context;
 };
 
@@ -71,7 +77,12 @@ uint16_t reception_port(const struct reception *reception);
 /* Ends what stands still: to be called now and then. */
 void reception_watch(struct reception *reception, uint64_t now_ms);
 
-/* The boot counter in a notice; 0: it is none. */
-uint64_t reception_read_notice(const uint8_t *notice, size_t bytes);
+/* What the other end of a connection has said of itself; 0: not said. */
+struct reception_notices {
+    uint64_t node, boot;
+};
+
+/* Adds what a notice says. Any other message is ignored. */
+void reception_read_notice(struct reception_notices *notices, const uint8_t *notice, size_t bytes);
 
 #endif

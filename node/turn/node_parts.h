@@ -14,6 +14,7 @@
 #include "node/base/clock.h"
 #include "node/base/exit_code.h"
 #include "node/base/log.h"
+#include "node/peers/drop_log.h"
 #include "node/peers/peers.h"
 #include "node/store/archive.h"
 #include "node/store/disk_space.h"
@@ -101,6 +102,7 @@ struct node {
     struct requests *requests;
     struct result *refused; /* room for the results of a request that cannot be taken */
     struct metrics metrics;
+    struct drop_log drops; /* of incoming messages */
     struct admission admission;
 
     bool living;          /* founded or restored: the core may be stepped */

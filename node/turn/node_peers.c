@@ -133,17 +133,34 @@ static bool can_take(void *context)
     return turn_ready(context);
 }
 
-static void step_message(struct node *node, const struct peer_delivery *from,
-                         const struct message *message)
+static void drop_incoming(struct node *node, uint64_t from, enum drop_reason reason)
+{
+    if (reason == DROP_MALFORMED)
+        node->metrics.messages_malformed++;
+    else
+        node->metrics.messages_dropped++;
+    drop_log_note(&node->drops, reason, whom(node, from), 1, clock_monotonic_us() / 1000);
+}
+
+/* Why the message is not stepped; DROP_REASONS: it is. */
+static enum drop_reason find_obstacle(struct node *node, const struct peer_delivery *from,
+                                      const struct message *message)
 {
     if (!from->to_us && !message_is_first_contact(message->kind))
-        return;
+        return DROP_MISADDRESSED;
     /* A message of Raft says where its answer goes; it must be where it came from. */
     if (message->kind == MESSAGE_GROUP && message->group.from_node != 0 &&
         message->group.from_node != from->node)
-        return;
-    if (!turn_ready(node)) {
-        node->metrics.messages_dropped++;
+        return DROP_MALFORMED;
+    return turn_ready(node) ? DROP_REASONS : DROP_BUSY;
+}
+
+static void step_message(struct node *node, const struct peer_delivery *from,
+                         const struct message *message)
+{
+    const enum drop_reason obstacle = find_obstacle(node, from, message);
+    if (obstacle != DROP_REASONS) {
+        drop_incoming(node, from->node, obstacle);
         return;
     }
     const struct event event = {
@@ -167,8 +184,14 @@ static void hand_over(struct node *node, const struct peer_delivery *from,
                       const struct peer_piece *piece)
 {
     const uint32_t at = piece->kind - PEER_PIECE_NODE;
-    if (at >= PIECE_KINDS || node->takers[at].fn == NULL)
+    if (at >= PIECE_KINDS || node->takers[at].fn == NULL) {
+        drop_incoming(node, from->node, DROP_UNKNOWN_KIND);
         return;
+    }
+    if (!from->to_us) {
+        drop_incoming(node, from->node, DROP_MISADDRESSED);
+        return;
+    }
     const struct node_piece handed = {
         .from = from->node,
         .boot = from->boot,
@@ -196,10 +219,12 @@ static void on_message(void *context, const struct peer_delivery *from)
         if (status == STATUS_OK)
             step_message(node, from, &message);
         else
-            node->metrics.messages_malformed += status == STATUS_INVALID;
+            drop_incoming(node, from->node,
+                          status == STATUS_INVALID ? DROP_MALFORMED : DROP_UNKNOWN_KIND);
         arena_reset(&node->incoming, ARENA_KEPT);
     }
-    node->metrics.messages_malformed += !reader_ok(&body);
+    if (!reader_ok(&body))
+        drop_incoming(node, from->node, DROP_MALFORMED);
     /* Heartbeats have nothing to gather with: they are answered in this round. */
     if (cluster_calm(node->cluster))
         loop_timer_now(node->hurry);
@@ -232,8 +257,10 @@ static void on_news(void *context, uint64_t peer, enum peer_news news)
 static void on_overheard(void *context, const struct envelope *envelope)
 {
     struct node *node = context;
-    if (!turn_ready(node))
-        return; /* members go on speaking */
+    if (!turn_ready(node)) {
+        drop_incoming(node, envelope->node, DROP_BUSY); /* members go on speaking */
+        return;
+    }
     const struct event event = {
         .kind = EVENT_OVERHEARD,
         .overheard = {.node = envelope->node, .cluster = envelope->cluster},
@@ -268,8 +295,10 @@ static void on_former(void *context, const struct envelope *envelope, const uint
                       size_t body_bytes)
 {
     struct node *node = context;
-    if (!turn_ready(node))
-        return; /* it goes on speaking */
+    if (!turn_ready(node)) {
+        drop_incoming(node, envelope->node, DROP_BUSY); /* it goes on speaking */
+        return;
+    }
     struct event event = {.kind = EVENT_FORMER,
                           .former = {.node = envelope->node, .boot = envelope->boot}};
     event.former.address = former_address(node, envelope->node, body, body_bytes);

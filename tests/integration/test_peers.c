@@ -383,7 +383,8 @@ static void what_waits_for_a_peer_is_bounded_and_grows_stale(void **state)
     assert_false(peers_send(side.peers, THEM, piece, 1));
     struct peers_measures measures;
     peers_measure(side.peers, &measures);
-    assert_int_equal(2, measures.dropped_full);
+    assert_int_equal(1, measures.dropped_unlinked);
+    assert_int_equal(1, measures.dropped_full);
     assert_int_equal(PEERS_QUEUE_BYTES, measures.queued_bytes);
     side.piece_bytes = 1;
     run_for(&side, PEERS_STALE_MS + 200);

@@ -22,6 +22,7 @@
 
 #define US      UINT64_C(1001)
 #define THEM    UINT64_C(2002)
+#define THIRD   UINT64_C(3003)
 #define WAIT_MS UINT64_C(20000)
 
 /* --- The name service ------------------------------------------------------------------------- */
@@ -57,7 +58,9 @@ struct side {
     struct event_base *base;
     struct loop_event *timer;
     struct peers *ours, *theirs;
-    uint32_t heard, works, lost, refused;
+    struct peers *third;     /* may be NULL */
+    struct reception *older; /* a port that does not say whose it is; may be NULL */
+    uint32_t heard, works, lost, refused, up, overheard, taken_by_older;
 };
 
 static void on_heard(void *context, const struct peer_delivery *message)
@@ -75,9 +78,16 @@ static void ignore_message(void *context, const struct peer_delivery *message)
 static void on_news(void *context, uint64_t peer, enum peer_news news)
 {
     struct side *side = context;
+    side->up += peer == THEM && news == PEER_UP;
     side->works += peer == THEM && news == PEER_WORKS;
     side->lost += peer == THEM && news == PEER_LOST;
     side->refused += peer == THEM && news == PEER_REFUSED;
+}
+
+static void on_overheard(void *context, const struct envelope *envelope)
+{
+    struct side *side = context;
+    side->overheard += envelope->node == US;
 }
 
 static void never_stuck(void *context)
@@ -96,6 +106,7 @@ static struct peers *open_peers(struct side *side, uint64_t node, const char *li
         .cluster = 77,
         .received = node == THEM ? on_heard : ignore_message,
         .news = on_news,
+        .overheard = on_overheard,
         .stuck = never_stuck,
         .context = side,
     };
@@ -139,6 +150,8 @@ static int tear_down(void **state)
     loop_event_free(side->timer);
     peers_close(side->ours);
     peers_close(side->theirs);
+    peers_close(side->third);
+    reception_close(side->older);
     loop_free(side->base);
     return 0;
 }
@@ -214,6 +227,100 @@ static void a_peer_that_moved_is_found_by_its_name(void **state)
     run_until_more(side, &side->works);
 }
 
+/* --- Addresses that have changed hands -------------------------------------------------------- */
+
+/* The port of the other node, on 127.0.0.3. */
+static const char *beside_theirs(const struct side *side)
+{
+    static char listen[64];
+    (void)snprintf(listen, sizeof listen, "tcp://127.0.0.3:%u", (unsigned)peers_port(side->theirs));
+    return listen;
+}
+
+static bool is_always_ready(void *context)
+{
+    (void)context;
+    return true;
+}
+
+static bool take_as_older(void *context, const struct parcel *parcel)
+{
+    struct side *side = context;
+    (void)parcel;
+    side->taken_by_older++;
+    return true;
+}
+
+static void open_older(struct side *side)
+{
+    const struct reception_settings settings = {
+        .listen = beside_theirs(side),
+        .message_bytes_max = ENVELOPE_MESSAGE_MAX,
+        .boot = 1,
+        .ready = is_always_ready,
+        .take = take_as_older,
+        .context = side,
+    };
+    assert_int_equal(STATUS_OK, reception_open(&side->older, &settings, side->base));
+}
+
+static void a_different_node_at_the_address_is_a_miss(void **state)
+{
+    struct side *side = *state;
+    side->third = open_peers(side, THIRD, beside_theirs(side));
+    peers_overhear(side->third, true);
+    answer[0] = "127.0.0.3";
+    link_by_name(side);
+    run_until_more(side, &side->refused);
+    assert_int_equal(0, side->up);
+    assert_string_equal("a different node listens there", peers_trouble(side->ours, THEM));
+    /* Or an empty node at a member's address would found a second cluster. */
+    run_until_more(side, &side->overheard);
+    answer[0] = "127.0.0.1";
+    run_until_more(side, &side->works);
+}
+
+static void the_next_address_is_tried_after_a_different_node(void **state)
+{
+    struct side *side = *state;
+    side->third = open_peers(side, THIRD, beside_theirs(side));
+    answer[0] = "127.0.0.3";
+    answer[1] = "127.0.0.1";
+    link_by_name(side);
+    run_until_more(side, &side->works);
+    assert_int_equal(1, side->up);
+}
+
+static void the_next_address_is_tried_after_a_node_that_does_not_say_who_it_is(void **state)
+{
+    struct side *side = *state;
+    open_older(side);
+    answer[0] = "127.0.0.3";
+    answer[1] = "127.0.0.1";
+    link_by_name(side);
+    run_until_more(side, &side->works);
+    assert_true(side->taken_by_older > 0);
+}
+
+/* Answers to a starting node go over such a link, on which nothing is ever confirmed. */
+static void a_link_to_an_address_follows_its_name(void **state)
+{
+    struct side *side = *state;
+    char address[64];
+    (void)snprintf(address, sizeof address, "tcp://" NAME ":%u",
+                   (unsigned)peers_port(side->theirs));
+    open_older(side);
+    answer[0] = "127.0.0.3";
+    const uint64_t begin_ms = peers_now_ms();
+    while (side->heard == 0) {
+        assert_true(peers_now_ms() - begin_ms < WAIT_MS);
+        assert_true(peers_send_to(side->ours, address, false, "x", 1));
+        run_a_little(side);
+        if (side->taken_by_older > 0)
+            answer[0] = "127.0.0.1";
+    }
+}
+
 /* Many nodes may miss the same one, and the name service answers all of them. */
 static void a_name_where_nobody_is_is_looked_up_once_a_second(void **state)
 {
@@ -248,6 +355,10 @@ int main(void)
         SIDE_TEST(each_address_of_a_name_is_tried),
         SIDE_TEST(a_name_that_nobody_knows_yet_is_looked_up_again),
         SIDE_TEST(a_peer_that_moved_is_found_by_its_name),
+        SIDE_TEST(a_different_node_at_the_address_is_a_miss),
+        SIDE_TEST(the_next_address_is_tried_after_a_different_node),
+        SIDE_TEST(the_next_address_is_tried_after_a_node_that_does_not_say_who_it_is),
+        SIDE_TEST(a_link_to_an_address_follows_its_name),
         SIDE_TEST(a_name_where_nobody_is_is_looked_up_once_a_second),
         SIDE_TEST(a_link_may_end_while_its_name_is_looked_up),
     };
