@@ -150,6 +150,8 @@ const char *http_failure_text(enum http_failure failure)
         return "no answer came in time";
     case HTTP_FAILURE_MALFORMED:
         return "the answer is no HTTP that is understood here";
+    case HTTP_FAILURE_TOO_LARGE:
+        return "the answer is too large";
     case HTTP_FAILURE_MEMORY:
         return "out of memory";
     }
@@ -242,11 +244,10 @@ static void deliver(struct http_client *client, const struct http_response *resp
 
 static void fail(struct http_client *client, enum http_failure failure)
 {
+    const bool explained = failure == HTTP_FAILURE_SECURE || failure == HTTP_FAILURE_TOO_LARGE;
+    const char *trouble = explained ? client->trouble : http_failure_text(failure);
     disconnect(client);
-    deliver(client, &(struct http_response){.failure = failure,
-                                            .trouble = failure == HTTP_FAILURE_SECURE
-                                                           ? client->trouble
-                                                           : http_failure_text(failure)});
+    deliver(client, &(struct http_response){.failure = failure, .trouble = trouble});
 }
 
 /* Inside a call nobody may be told yet. */
@@ -483,7 +484,10 @@ static int on_body(http_parser *parser, const char *bytes, size_t count)
 {
     struct http_client *client = parser->data;
     if (count > client->settings.body_bytes_max - client->body.used) {
-        client->failure = HTTP_FAILURE_MALFORMED;
+        client->failure = HTTP_FAILURE_TOO_LARGE;
+        (void)snprintf(client->trouble, sizeof client->trouble,
+                       "the answer is larger than the limit of %zu bytes",
+                       client->settings.body_bytes_max);
         return 1;
     }
     if (!append(&client->body, bytes, count)) {
@@ -537,6 +541,11 @@ static bool take_alike(struct http_client *client, const char *bytes, size_t cou
     return on_body(&client->parser, bytes + last->bytes, count - last->bytes) == 0;
 }
 
+static void set_deadline(struct http_client *client)
+{
+    client->deadline_us = clock_monotonic_us() + (uint64_t)client->settings.answer_ms * 1000;
+}
+
 /* No bytes: the end of the connection, which may be the end of the answer. */
 static void take_bytes(struct http_client *client, const char *bytes, size_t count)
 {
@@ -549,6 +558,8 @@ static void take_bytes(struct http_client *client, const char *bytes, size_t cou
     };
     const bool first = !client->begun;
     client->begun = true;
+    if (client->settings.waits_while_receiving)
+        set_deadline(client);
     if (first && take_alike(client, bytes, count)) {
         finish(client, false);
         return;
@@ -677,7 +688,7 @@ void http_client_call(struct http_client *client, const struct http_call *call,
     CHECK(client->fn == NULL);
     client->fn = fn;
     client->context = context;
-    client->deadline_us = clock_monotonic_us() + (uint64_t)client->settings.answer_ms * 1000;
+    set_deadline(client);
     client->addresses_tried = 0;
     client->begun = false;
     client->complete = false;

@@ -57,6 +57,7 @@ struct http_client_settings {
     const struct http_url *url; /* both outlive the client */
     uint32_t answer_ms;         /* for connecting, sending and the whole answer */
     size_t body_bytes_max;      /* of an answer */
+    bool waits_while_receiving; /* answer_ms starts again whenever bytes of the answer arrive */
 };
 
 /* Connects at the first call. NULL: no memory. */
@@ -83,7 +84,8 @@ enum http_failure {
     HTTP_FAILURE_SECURE,    /* the same: https:// and no TLS, or not with whom we trust */
     HTTP_FAILURE_BROKEN,    /* the connection broke before the answer was complete */
     HTTP_FAILURE_LATE,      /* no complete answer in time */
-    HTTP_FAILURE_MALFORMED, /* not HTTP, or a body over the limit */
+    HTTP_FAILURE_MALFORMED, /* not HTTP */
+    HTTP_FAILURE_TOO_LARGE, /* a body over the limit, which `trouble` names */
     HTTP_FAILURE_MEMORY,
 };
 

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "node/http/http.h"
 #include "node/http/http_client.h"
@@ -34,7 +33,9 @@ struct connection {
 
 /* Another node. */
 struct upstream {
+    struct upstream *next;
     struct proxy *proxy;
+    uint64_t used_ms;
     struct http_url url;
     struct connection connections[CONNECTIONS_MAX];
     struct passage *first, **end; /* waiting */
@@ -43,8 +44,8 @@ struct upstream {
 
 struct proxy {
     struct event_base *base;
-    struct upstream *upstreams[NODES_MAX];
-    uint32_t count;
+    struct upstream *upstreams;
+    uint64_t now_ms; /* of the last tick */
 };
 
 struct proxy *proxy_new(struct event_base *base)
@@ -55,24 +56,50 @@ struct proxy *proxy_new(struct event_base *base)
     return proxy;
 }
 
+/* Takes it out of the list at `link`. */
+static void free_upstream(struct upstream **link)
+{
+    struct upstream *upstream = *link;
+    *link = upstream->next;
+    for (uint32_t at = 0; at < CONNECTIONS_MAX; at++) {
+        http_client_free(upstream->connections[at].client);
+        free(upstream->connections[at].passage);
+    }
+    while (upstream->first != NULL) {
+        struct passage *passage = upstream->first;
+        upstream->first = passage->next;
+        free(passage);
+    }
+    free(upstream);
+}
+
 void proxy_free(struct proxy *proxy)
 {
     if (proxy == NULL)
         return;
-    for (uint32_t i = 0; i < proxy->count; i++) {
-        struct upstream *upstream = proxy->upstreams[i];
-        for (uint32_t at = 0; at < CONNECTIONS_MAX; at++) {
-            http_client_free(upstream->connections[at].client);
-            free(upstream->connections[at].passage);
-        }
-        while (upstream->first != NULL) {
-            struct passage *passage = upstream->first;
-            upstream->first = passage->next;
-            free(passage);
-        }
-        free(upstream);
-    }
+    while (proxy->upstreams != NULL)
+        free_upstream(&proxy->upstreams);
     free(proxy);
+}
+
+static bool is_busy(const struct upstream *upstream)
+{
+    for (uint32_t i = 0; i < CONNECTIONS_MAX; i++) {
+        if (upstream->connections[i].passage != NULL)
+            return true;
+    }
+    return upstream->first != NULL;
+}
+
+void proxy_tick(struct proxy *proxy, uint64_t now_ms)
+{
+    proxy->now_ms = now_ms;
+    for (struct upstream **link = &proxy->upstreams; *link != NULL;) {
+        if (now_ms - (*link)->used_ms >= PROXY_IDLE_MS && !is_busy(*link))
+            free_upstream(link);
+        else
+            link = &(*link)->next;
+    }
 }
 
 bool proxy_was_passed(const struct http_request *request)
@@ -142,6 +169,8 @@ static void answered(void *context, const struct http_response *response)
     connection->passage = NULL;
     if (request != NULL && response->failure == HTTP_FAILURE_NONE && response->status >= 200)
         pass_back(request, response);
+    else if (request != NULL && response->failure == HTTP_FAILURE_TOO_LARGE)
+        refuse(request, "no_leader", "the answer is too large to be passed on; ask another node");
     else if (request != NULL)
         refuse(request, "no_leader", "the node that knows does not answer");
     free(passage); /* the answer has let go of it */
@@ -214,8 +243,6 @@ static void begin(struct connection *connection, struct passage *passage)
 
 static struct upstream *make_upstream(struct proxy *proxy, const char *address)
 {
-    if (proxy->count == NODES_MAX)
-        return NULL;
     struct upstream *upstream = calloc(1, sizeof *upstream);
     if (upstream == NULL)
         return NULL;
@@ -225,15 +252,17 @@ static struct upstream *make_upstream(struct proxy *proxy, const char *address)
         free(upstream);
         return NULL;
     }
-    proxy->upstreams[proxy->count++] = upstream;
+    upstream->next = proxy->upstreams;
+    proxy->upstreams = upstream;
     return upstream;
 }
 
 static struct upstream *find_upstream(struct proxy *proxy, const char *address)
 {
-    for (uint32_t i = 0; i < proxy->count; i++) {
-        if (strcmp(proxy->upstreams[i]->url.authority, address) == 0)
-            return proxy->upstreams[i];
+    for (struct upstream *upstream = proxy->upstreams; upstream != NULL;
+         upstream = upstream->next) {
+        if (strcmp(upstream->url.authority, address) == 0)
+            return upstream;
     }
     return make_upstream(proxy, address);
 }
@@ -270,6 +299,7 @@ void proxy_pass(struct proxy *proxy, struct http_request *request, const char *a
         return;
     }
     passage->request = request;
+    upstream->used_ms = proxy->now_ms;
     struct connection *connection = free_connection(upstream);
     if (connection == NULL && upstream->waiting == WAITING_MAX) {
         free(passage);

@@ -10,6 +10,9 @@
 #define CAIRN_NODE_HTTP_PROXY_H
 
 #include <stdbool.h>
+#include <stdint.h>
+
+#define PROXY_IDLE_MS 60000
 
 struct event_base;
 struct http_request;
@@ -22,6 +25,10 @@ void proxy_free(struct proxy *proxy);
 
 /* Answers the request with what the server at `address` ("127.0.0.1:7802") answers. */
 void proxy_pass(struct proxy *proxy, struct http_request *request, const char *address);
+
+/* Closes the connections to addresses that were not used for PROXY_IDLE_MS, such as those of
+ * removed members, and forgets them. To be called regularly, with a monotonic time. */
+void proxy_tick(struct proxy *proxy, uint64_t now_ms);
 
 /* Another node has passed it on. */
 bool proxy_was_passed(const struct http_request *request);

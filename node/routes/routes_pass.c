@@ -327,7 +327,9 @@ static void on_tick(void *context)
     if (passing->ticks < NEW_TICKS || passing->ticks % LOOK_TICKS == 0)
         look_at_nodes(passing);
     passing->ticks++;
-    questions_tick(passing->questions, node_monotonic_us(passing->routes->node) / 1000);
+    const uint64_t now_ms = node_monotonic_us(passing->routes->node) / 1000;
+    questions_tick(passing->questions, now_ms);
+    proxy_tick(passing->routes->proxy, now_ms);
     loop_timer_beat(passing->tick, QUESTIONS_TICK_MS * 1000);
 }
 

@@ -27,6 +27,7 @@
 struct script {
     const char *reply; /* NULL: nothing */
     bool byte_by_byte; /* a turn of the loop for each */
+    uint32_t pause_us; /* between those bytes */
     bool closes;       /* after the reply */
 };
 
@@ -60,15 +61,15 @@ struct drip {
 
 static void send_byte(evutil_socket_t fd, short what, void *context)
 {
-    static const struct timeval soon = {.tv_usec = 100};
     struct drip *drip = context;
+    const struct timeval soon = {.tv_usec = 100 + drip->world->script.pause_us};
     (void)fd;
     (void)what;
+    assert_int_equal(write(bufferevent_getfd(drip->stream), drip->rest++, 1), 1);
     if (*drip->rest == '\0') {
         free(drip);
         return;
     }
-    assert_int_equal(write(bufferevent_getfd(drip->stream), drip->rest++, 1), 1);
     assert_int_equal(event_base_once(drip->world->base, -1, EV_TIMEOUT, send_byte, drip, &soon), 0);
 }
 
@@ -248,7 +249,7 @@ static void each_answer_is_what_its_own_head_says(void **state)
     assert_int_equal(other.status, 201);
     assert_string_equal(other.content_type, "");
     world->script.reply = "HTTP/1.1 201 OK\r\nContent-Length: 7\r\n\r\ntoolong";
-    assert_int_equal(get(world).failure, HTTP_FAILURE_MALFORMED);
+    assert_int_equal(get(world).failure, HTTP_FAILURE_TOO_LARGE);
     world->script.closes = true;
     world->script.reply = "HTTP/1.1 201 OK\r\nContent-Length: 6\r\n\r\nshort";
     assert_int_equal(get(world).failure, HTTP_FAILURE_BROKEN);
@@ -377,7 +378,9 @@ static void a_body_over_the_limit_is_refused(void **state)
     world->script.reply = OK_HELLO;
     assert_string_equal(get(world).body, "hello");
     new_client(world, ANSWER_MS, 4);
-    assert_int_equal(get(world).failure, HTTP_FAILURE_MALFORMED);
+    const struct http_response response = get(world);
+    assert_int_equal(response.failure, HTTP_FAILURE_TOO_LARGE);
+    assert_string_equal(response.trouble, "the answer is larger than the limit of 4 bytes");
 }
 
 static void silence_has_its_limit(void **state)
@@ -385,6 +388,22 @@ static void silence_has_its_limit(void **state)
     struct world *world = *state;
     new_client(world, 50, 1000);
     assert_int_equal(get(world).failure, HTTP_FAILURE_LATE);
+}
+
+static void an_answer_that_keeps_arriving_may_outlast_the_deadline(void **state)
+{
+    struct world *world = *state;
+    http_client_free(world->client);
+    world->client = http_client_new(&(struct http_client_settings){.base = world->base,
+                                                                   .url = &world->url,
+                                                                   .answer_ms = 1000,
+                                                                   .body_bytes_max = 1000,
+                                                                   .waits_while_receiving = true});
+    world->script = (struct script){
+        .reply = OK_HELLO, .byte_by_byte = true, .pause_us = 1200000 / strlen(OK_HELLO)};
+    const struct http_response response = get(world);
+    assert_int_equal(response.failure, HTTP_FAILURE_NONE);
+    assert_string_equal(response.body, "hello");
 }
 
 static void a_deadline_is_that_of_its_own_call(void **state)
@@ -493,6 +512,7 @@ int main(void)
         TEST(bytes_behind_an_answer_belong_to_nobody),
         TEST(a_body_over_the_limit_is_refused),
         TEST(silence_has_its_limit),
+        TEST(an_answer_that_keeps_arriving_may_outlast_the_deadline),
         TEST(a_deadline_is_that_of_its_own_call),
         TEST(nobody_listening_is_told_later),
         TEST(a_freed_client_tells_nothing),

@@ -117,6 +117,7 @@ static struct http_server *serve(struct stage *stage, http_handler *handle, void
     struct http_settings settings;
     http_settings_init(&settings);
     settings.listen = "127.0.0.1:0";
+    settings.body_bytes_max = QUESTIONS_BYTES_MAX;
     assert_int_equal(http_server_start(&server, &settings, stage->base, handle, context),
                      STATUS_OK);
     return server;
@@ -312,6 +313,28 @@ static void a_body_goes_along(void **state)
     assert_problem(422, "invalid_hunt", "");
 }
 
+static void a_body_beyond_the_limit_of_a_link_is_413(void **state)
+{
+    static char body[QUESTIONS_BYTES_MAX];
+    char head[128];
+    struct stage *stage = *state;
+    const time_t since = time(NULL);
+    stage->port = port_of(passing);
+    const int fd = stage_connect(stage);
+    const int bytes = snprintf(head, sizeof head,
+                               "PUT /v1/hunts/a HTTP/1.1\r\nHost: x\r\nConnection: close\r\n"
+                               "Content-Length: %zu\r\n\r\n",
+                               sizeof body);
+    assert_int_equal(send(fd, head, (size_t)bytes, 0), bytes);
+    for (size_t at = 0; at < sizeof body; turn(stage, since)) {
+        const ssize_t sent = send(fd, body + at, sizeof body - at, MSG_DONTWAIT);
+        at += sent > 0 ? (size_t)sent : 0;
+    }
+    end(stage, fd);
+    assert_problem(413, "body_too_large", "");
+    assert_int_equal(piece_count, 0);
+}
+
 static void head_is_asked_as_get_and_has_no_body(void **state)
 {
     struct stage *stage = *state;
@@ -333,6 +356,18 @@ static void who_says_nothing_of_questions_is_asked_over_http(void **state)
     assert_string_equal(reply.body, "by http");
     assert_int_equal(other_asked, 1);
     assert_int_equal(piece_count, 0);
+}
+
+static void an_unused_http_connection_to_a_member_is_closed(void **state)
+{
+    struct stage *stage = *state;
+    const time_t since = time(NULL);
+    end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
+    assert_int_equal(http_server_counters(other)->connections_open, 1);
+    stage->node.frozen = true;
+    stage_pass(&stage->node, PROXY_IDLE_MS * UINT64_C(1000));
+    while (http_server_counters(other)->connections_open > 0)
+        turn(stage, since);
 }
 
 /* No node of the first release can be in such a cluster: this one has just started, and says so
@@ -559,8 +594,11 @@ int main(void)
         TEST(a_request_and_its_answer_go_over_the_link_as_they_are),
         TEST(a_players_token_goes_along_however_it_is_written),
         TEST(a_body_goes_along),
+        TEST(a_body_beyond_the_limit_of_a_link_is_413),
         TEST(head_is_asked_as_get_and_has_no_body),
         cmocka_unit_test_setup_teardown(who_says_nothing_of_questions_is_asked_over_http,
+                                        open_first_level, close_pair),
+        cmocka_unit_test_setup_teardown(an_unused_http_connection_to_a_member_is_closed,
                                         open_first_level, close_pair),
         cmocka_unit_test_setup_teardown(at_a_higher_level_nobody_is_asked_over_http, open_members,
                                         close_pair),
