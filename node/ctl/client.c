@@ -10,8 +10,7 @@
 #include "node/http/http_trust.h"
 
 /* A hunt's new version takes up to five seconds to be decided on. */
-#define ANSWER_MS      15000
-#define BODY_BYTES_MAX ((size_t)16 << 20)
+#define ANSWER_MS 15000
 
 enum status ctl_open(struct ctl *ctl)
 {
@@ -21,7 +20,8 @@ enum status ctl_open(struct ctl *ctl)
     const struct http_client_settings settings = {.base = ctl->base,
                                                   .url = &ctl->url,
                                                   .answer_ms = ANSWER_MS,
-                                                  .body_bytes_max = BODY_BYTES_MAX};
+                                                  .body_bytes_max = CTL_BYTES_MAX,
+                                                  .waits_while_receiving = true};
     ctl->client = http_client_new(&settings);
     if (ctl->client != NULL)
         return STATUS_OK;

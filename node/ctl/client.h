@@ -14,6 +14,9 @@
 
 struct event_base;
 
+/* The longest answer, and the longest file that is verified: a list of winners at its limit. */
+#define CTL_BYTES_MAX ((size_t)256 << 20)
+
 struct ctl {
     struct http_url url;
     const char *token; /* NULL: none */

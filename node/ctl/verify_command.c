@@ -14,8 +14,6 @@
 #include "node/ctl/print.h"
 #include "proto/proof_check.h"
 
-#define FILE_BYTES_MAX (UINT32_C(256) << 20)
-
 struct kept {
     const char *file;
     struct proof_document document;
@@ -88,11 +86,11 @@ static bool read_file(struct verify *verify, size_t number, const char *path, ch
 {
     size_t bytes = 0;
     const char *name = input_name(path);
-    if (!input_read(path, FILE_BYTES_MAX, &verify->texts[number], &bytes)) {
+    if (!input_read(path, CTL_BYTES_MAX, &verify->texts[number], &bytes)) {
         (void)snprintf(why, 600, "%.400s: %s", name, strerror(errno));
         return false;
     }
-    if (bytes > FILE_BYTES_MAX) {
+    if (bytes > CTL_BYTES_MAX) {
         (void)snprintf(why, 600, "%.400s: it is larger than 256 MiB", name);
         return false;
     }

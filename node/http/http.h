@@ -44,11 +44,11 @@ struct http_request;
 struct http_settings {
     const char *listen;    /* "127.0.0.1:7801" or "[::1]:7801"; numeric; port 0 takes a free one */
     size_t body_bytes_max; /* of one request, chunks put together; over it 413 */
-    size_t header_bytes_max;  /* request line to empty line, all included; over it 431 */
-    uint32_t request_ms;      /* from accept or a request's first byte to its last; over it 408 */
-    uint32_t idle_ms;         /* between requests of one connection, then it is closed */
-    uint32_t write_ms;        /* for the client to take an answer, then it is cut off */
-    uint32_t connections_max; /* over it 503 */
+    size_t header_bytes_max; /* request line to empty line, all included; over it 431 */
+    uint32_t request_ms;     /* from accept or a request's first byte to its last; over it 408 */
+    uint32_t idle_ms;        /* between requests of one connection, then it is closed */
+    uint32_t write_ms; /* for the client to take an answer, or a MiB of it; else it is cut off */
+    uint32_t connections_max;             /* over it 503 */
     uint32_t requests_per_connection_max; /* 0: no limit */
     int priority;                         /* of our events in the base; -1: the base's default */
     bool reuse_port; /* several servers share the port; otherwise a second one fails to start */

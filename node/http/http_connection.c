@@ -1,6 +1,8 @@
 #include "node/http/http_connection.h"
 
 #include <errno.h>
+#include <linux/tcp.h>
+#include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -17,6 +19,8 @@
 #define PIECE_BYTES      2048
 /* Requests of one connection before the others have their turn. */
 #define REQUESTS_PER_TURN 64
+/* A client that has taken this much of a long answer within write_ms gets as long again. */
+#define PROGRESS_BYTES (UINT64_C(1) << 20)
 
 static const struct http_fault cut_short = {400, "incomplete_request",
                                             "the request ended before it was complete"};
@@ -508,11 +512,27 @@ static void on_event(struct bufferevent *stream, short what, void *context)
         http_connection_end(context);
 }
 
+/* The kernel is asked because, with TLS, a body stays in the output buffer until all is sent. */
+static bool made_progress(struct http_connection *connection)
+{
+    struct tcp_info info = {0};
+    socklen_t size = sizeof info;
+    if (getsockopt(connection->fd, IPPROTO_TCP, TCP_INFO, &info, &size) != 0)
+        return false;
+    const uint64_t before = connection->acked_bytes;
+    connection->acked_bytes = info.tcpi_bytes_acked;
+    return connection->acked_bytes >= before + PROGRESS_BYTES;
+}
+
 void http_connection_expire(struct http_connection *connection)
 {
     /* Something has come, and waits to be looked at. */
     if (connection->resuming && connection->wait == HTTP_WAIT_IDLE) {
         http_server_await(connection, HTTP_WAIT_IDLE);
+        return;
+    }
+    if (connection->state == HTTP_FLUSHING_STATE && made_progress(connection)) {
+        http_server_await(connection, HTTP_WAIT_WRITE);
         return;
     }
     const bool receiving = connection->state == HTTP_BODY_STATE ||

@@ -83,6 +83,7 @@ struct http_connection {
     enum http_state state;
     enum http_wait wait;
     uint64_t deadline_us;
+    uint64_t acked_bytes; /* by the client, when a write deadline last ran out */
 
     bool loopback;
     bool begun;          /* bytes of the present request have come */

@@ -1,5 +1,7 @@
 #include "node/routes/proof_gather.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,10 +22,20 @@ static void end(struct proof_gather *gather, enum gather_fault fault)
 
 /* --- Entries ---------------------------------------------------------------------------------- */
 
-/* False: there is no memory for more. */
+static bool is_full(const struct proof_gather *gather)
+{
+    return gather->reach.lines + gather->count >= PROOF_LINES_MAX;
+}
+
+static void end_without_room(struct proof_gather *gather)
+{
+    end(gather, is_full(gather) ? GATHER_TOO_LONG : GATHER_NO_MEMORY);
+}
+
+/* False: the list is full, or there is no memory. */
 static bool add_entry(struct proof_gather *gather, const struct proof_entry *entry)
 {
-    if (gather->reach.lines + gather->count >= PROOF_LINES_MAX)
+    if (is_full(gather))
         return false;
     if (gather->count == gather->capacity) {
         const uint32_t capacity = 2 * gather->capacity + 256;
@@ -117,7 +129,7 @@ static void take_events(struct proof_gather *gather, const struct events_answer 
 {
     for (uint32_t i = 0; i < events->count; i++) {
         if (!add_taken_back(gather, &events->list[i])) {
-            end(gather, GATHER_NO_MEMORY);
+            end_without_room(gather);
             return;
         }
     }
@@ -193,7 +205,7 @@ static void take_awards(struct proof_gather *gather, const struct hunt *hunt,
     else if (!can_name_all(hunt, awards))
         end(gather, GATHER_UNNAMED);
     else if (!add_winners(gather, hunt, awards))
-        end(gather, GATHER_NO_MEMORY);
+        end_without_room(gather);
     else if (awards->more)
         ask_for_more(gather, awards);
     else
@@ -261,6 +273,16 @@ void proof_gather_free(struct proof_gather *gather)
     free(gather);
 }
 
+void proof_gather_refuse_too_long(struct http_request *request)
+{
+    char detail[160];
+    (void)snprintf(detail, sizeof detail,
+                   "the signed list would exceed the limit of %" PRIu32
+                   " lines; read the hunt's awards page by page instead",
+                   PROOF_LINES_MAX);
+    routes_refuse(request, 422, "list_too_long", NULL, detail);
+}
+
 void proof_gather_refuse(const struct proof_gather *gather, struct http_request *request)
 {
     switch (gather->fault) {
@@ -277,6 +299,9 @@ void proof_gather_refuse(const struct proof_gather *gather, struct http_request 
     case GATHER_UNHEARD:
         routes_refuse(request, 503, "not_ready", NULL,
                       "this node has not heard yet of all that was taken back");
+        return;
+    case GATHER_TOO_LONG:
+        proof_gather_refuse_too_long(request);
         return;
     case GATHER_NO_MEMORY:
         routes_refuse_memory(request);

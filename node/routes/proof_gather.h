@@ -34,6 +34,7 @@ enum gather_fault {
     GATHER_UNNAMED,    /* this node has not heard of a treasure that was won */
     GATHER_SILENT,     /* a range does not say what was taken back */
     GATHER_UNHEARD,    /* its replica here has not heard of all of it */
+    GATHER_TOO_LONG,   /* the list would have more than PROOF_LINES_MAX lines */
     GATHER_NO_MEMORY,
 };
 
@@ -65,5 +66,7 @@ void proof_gather_free(struct proof_gather *gather);
 
 /* Says to a client what `fault` means; within `done`. */
 void proof_gather_refuse(const struct proof_gather *gather, struct http_request *request);
+/* The same for GATHER_TOO_LONG, at any time. */
+void proof_gather_refuse_too_long(struct http_request *request);
 
 #endif

@@ -61,6 +61,7 @@ struct list {
     struct proofs *proofs;
     struct proof_wish wish;
     enum stage stage;
+    bool too_long; /* a list only grows, so it is not gathered again */
     TAILQ_HEAD(, asker) askers;
     uint32_t waiting,
         owed;          /* askers, and how many of them, the first, get the text that there is */
@@ -375,6 +376,7 @@ static void take_news(void *context)
     struct list *list = context;
     struct proof_gather *gather = list->gather;
     list->gather = NULL;
+    list->too_long = gather->fault == GATHER_TOO_LONG;
     if (gather->fault != GATHERED) {
         refuse(list, gather);
         leave(list, STAGE_KEPT);
@@ -445,6 +447,10 @@ void proofs_answer(struct proofs *proofs, const struct proof_wish *wish,
     struct list *list = find_list(proofs, wish);
     if (list == NULL)
         list = new_list(proofs, wish);
+    if (list != NULL && list->too_long) {
+        proof_gather_refuse_too_long(request);
+        return;
+    }
     struct asker *asker = list != NULL ? calloc(1, sizeof *asker) : NULL;
     if (asker == NULL) {
         routes_refuse_memory(request);

@@ -1339,6 +1339,51 @@ static void a_client_that_does_not_take_its_answer_is_cut_off(void **state)
     assert_int_equal(world->handled, 1);
 }
 
+static void a_client_has_more_time_as_long_as_it_takes_a_big_answer(void **state)
+{
+    struct world *world = *state;
+    const int window = 65536;
+    world->settings.write_ms = 700;
+    world->big = letters(BIG_BYTES);
+    struct client *client = start_and_connect(world);
+    assert_int_equal(setsockopt(client->fd, SOL_SOCKET, SO_RCVBUF, &window, sizeof window), 0);
+    const uint64_t began_ms = now_ms();
+    client_send(client, "GET /big HTTP/1.1\r\nHost: x\r\n\r\n");
+    client_await(client, BIG_BYTES / 4);
+    const bool in_time = now_ms() - began_ms < world->settings.write_ms;
+    WAIT_UNTIL(world, counters(world)->connections_open == 0);
+    if (!in_time)
+        skip();
+    assert_true(now_ms() - began_ms > world->settings.write_ms * 3 / 2);
+}
+
+static void a_refused_body_is_not_read_without_end(void **state)
+{
+    struct world *world = *state;
+    struct client *client = start_and_connect(world);
+    send_sized(client, (size_t)32 << 20);
+    WAIT_UNTIL(world, counters(world)->connections_open == 0);
+    assert_true(counters(world)->bytes_in < (size_t)10 << 20);
+    assert_int_equal(world->handled, 0);
+}
+
+static void a_flood_of_connections_over_the_limit_is_closed_and_counted(void **state)
+{
+    static struct client clients[1 + 256 + 1];
+    const size_t count = sizeof clients / sizeof clients[0];
+    struct world *world = *state;
+    if (trust != NULL)
+        skip(); /* the last one gets no handshake */
+    world->settings.connections_max = 1;
+    start(world);
+    for (size_t i = 0; i < count; i++)
+        client_open(&clients[i], world);
+    WAIT_UNTIL(world, counters(world)->connections_refused == count - 1);
+    expect_end(&clients[count - 1]);
+    for (size_t i = 0; i < count; i++)
+        client_close(&clients[i]);
+}
+
 static void a_big_answer_arrives_whole_and_the_next_follows(void **state)
 {
     struct world *world = *state;
@@ -1909,6 +1954,9 @@ int main(int argc, char **argv)
         ON_SOCKETS(a_big_answer_arrives_whole_and_the_next_follows),
         ON_SOCKETS(a_shared_answer_is_let_go_when_it_was_taken),
         ON_SOCKETS(one_connection_too_many_is_503),
+        ON_SOCKETS(a_flood_of_connections_over_the_limit_is_closed_and_counted),
+        ON_SOCKETS(a_client_has_more_time_as_long_as_it_takes_a_big_answer),
+        ON_SOCKETS(a_refused_body_is_not_read_without_end),
         ON_SOCKETS(a_crowd_of_requests_does_not_keep_the_loop_from_urgent_events),
         ON_SOCKETS(accepting_goes_on_when_descriptors_are_free_again),
         ON_SOCKETS(a_reply_after_the_client_left_only_frees),

@@ -10,6 +10,7 @@
 
 #include "cluster/base/hlc.h"
 #include "node/base/clock.h"
+#include "node/routes/proof_gather.h"
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
@@ -212,6 +213,107 @@ static void a_node_may_stop_while_a_list_is_written(void **state)
     (void)close(fd);
 }
 
+/* --- Limits ----------------------------------------------------------------------------------- */
+
+/* Answers the questions for awards with `count` winners, page by page. */
+static void tell_winners(struct stage *stage, uint32_t count)
+{
+    static struct award_winner page[QUERY_LIMIT_MAX];
+    const uint64_t last = STAGE_START_US / 1000 / STAGE_EPOCH_MS - 1;
+    for (uint32_t told = 0; told < count;) {
+        const uint32_t size = count - told < QUERY_LIMIT_MAX ? count - told : QUERY_LIMIT_MAX;
+        for (uint32_t i = 0; i < size; i++, told++)
+            page[i].award = (struct engine_award){.place = told + 1, .epoch = last, .hlc = told};
+        while (stage->node.kept.kind != QUERY_AWARDS)
+            assert_int_equal(event_base_loop(stage->base, EVLOOP_ONCE), 0);
+        answer(stage, &(struct query_reply){.status = STATUS_OK,
+                                            .awards = {.settled_through = last,
+                                                       .winners = page,
+                                                       .winner_count = size,
+                                                       .more = told < count}});
+    }
+}
+
+static void a_list_beyond_the_line_limit_is_rejected_for_good(void **state)
+{
+    struct stage *stage = *state;
+    const int fd = begin(stage);
+    tell_winners(stage, PROOF_LINES_MAX + 1);
+    end(stage, fd);
+    assert_problem(422, "list_too_long", "");
+    assert_non_null(strstr(reply.body, "1048576 lines"));
+    assert_null(strstr(reply.body, "retryable"));
+    const uint64_t asked = stage->node.last_token;
+    call(stage, "GET", PATH "/proof");
+    assert_problem(422, "list_too_long", "");
+    assert_int_equal(stage->node.last_token, asked);
+}
+
+static void a_replica_that_stays_behind_is_not_awaited_for_ever(void **state)
+{
+    static const struct event_positions nothing;
+    struct stage *stage = *state;
+    const int fd = begin(stage);
+    tell_winners(stage, 1);
+    for (uint32_t i = 0; i <= 60; i++) {
+        wait_for_question(stage, QUERY_EVENTS);
+        answer(stage, &(struct query_reply){.status = STATUS_OK, .events = {.told = &nothing}});
+    }
+    end(stage, fd);
+    assert_problem(503, "not_ready", "");
+}
+
+/* Serves "/N" with a list of its own: the hunt's, frozen at epoch N. */
+static void serve_frozen(struct http_request *request, void *context)
+{
+    const struct stage *stage = context;
+    const struct system_state *system = cluster_system(stage->node.cluster);
+    const struct proof_wish wish = {.name = {"cairn/test"},
+                                    .hunt = system_state_find_hunt(system, "harbour")->number,
+                                    .frozen = true,
+                                    .epoch = strtoull(http_request_path(request) + 1, NULL, 10)};
+    assert_non_null(proofs_keys(stage->routes->proofs));
+    proofs_answer(stage->routes->proofs, &wish, request);
+}
+
+static int ask_for_frozen(struct stage *stage, unsigned epoch)
+{
+    char path[16];
+    const int fd = stage_connect(stage);
+    (void)snprintf(path, sizeof path, "/%u", epoch);
+    stage_send(fd, &(struct asking){.method = "GET", .path = path});
+    return fd;
+}
+
+/* Four are updated at a time, and 128 are kept. */
+static void more_lists_are_served_than_are_updated_or_kept_at_once(void **state)
+{
+    struct stage *stage = *state;
+    struct http_server *server;
+    struct http_settings settings;
+    int fds[10];
+    http_settings_init(&settings);
+    settings.listen = "127.0.0.1:0";
+    assert_int_equal(http_server_start(&server, &settings, stage->base, serve_frozen, stage),
+                     STATUS_OK);
+    stage->port = (uint16_t)atoi(strrchr(http_server_address(server), ':') + 1);
+    for (unsigned first = 0; first < 140; first += 10) {
+        for (unsigned i = 0; i < 10; i++)
+            fds[i] = ask_for_frozen(stage, first + i);
+        for (unsigned i = 0; i < 10; i++) {
+            end(stage, fds[i]);
+            assert_status(200);
+        }
+    }
+    const uint64_t asked = stage->node.last_token;
+    end(stage, ask_for_frozen(stage, 139));
+    assert_int_equal(stage->node.last_token, asked);
+    end(stage, ask_for_frozen(stage, 0));
+    assert_status(200);
+    assert_true(stage->node.last_token > asked);
+    http_server_close(server);
+}
+
 /* --- Receipts --------------------------------------------------------------------------------- */
 
 /* Of the line that begins with "won rare": who has won. */
@@ -288,6 +390,9 @@ int main(void)
         TEST(a_crowd_that_asks_at_once_costs_one_list),
         TEST(a_list_grows_to_what_it_is_when_it_is_written_at_once),
         TEST(a_node_may_stop_while_a_list_is_written),
+        TEST(a_list_beyond_the_line_limit_is_rejected_for_good),
+        TEST(a_replica_that_stays_behind_is_not_awaited_for_ever),
+        TEST(more_lists_are_served_than_are_updated_or_kept_at_once),
         TEST(an_erased_winners_receipt_is_that_of_the_list),
         TEST(a_crowd_of_phones_gets_receipts),
         TEST(a_node_may_stop_while_receipts_are_signed),

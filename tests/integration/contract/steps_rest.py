@@ -10,6 +10,7 @@ from asking import SOURCE, expect
 from mutants import mutants
 
 CODES_NOT_PROVOKED = {
+    "list_too_long": "needs a million winners: tests/unit/test_routes_proof.c",
     "loopback_only": "needs another address than loopback: tests/unit/test_routes_remote.c",
     "no_leader": "a sole node leads from its start to its end",
     "disk_full": "the disk has room: tests/integration/test_disk_full.c",
@@ -31,6 +32,8 @@ STATUSES_NOT_PROVOKED = {(name, status, *media)
 STATUSES_NOT_PROVOKED |= {(name, "504", *media) for name in ("pauseHunt", "resumeHunt", "putMessage",
                                                         "deleteMessage", "deleteHunt")
                           for media in ((), ("application/problem+json",))}
+# Of `list_too_long`.
+STATUSES_NOT_PROVOKED |= {("getProof", "422"), ("getProof", "422", "application/problem+json")}
 
 
 def every_status_and_type_was_seen(contract):
