@@ -30,8 +30,10 @@ enum status token_file_read(char ret_token[TOKEN_BYTES], const char *path)
         errno = error;
         return STATUS_IO;
     }
-    if (!read || (strchr(line, '\n') == NULL && strlen(line) == sizeof line - 1))
+    if (!read)
         return STATUS_INVALID;
+    if (strchr(line, '\n') == NULL && strlen(line) == sizeof line - 1)
+        return STATUS_TOO_LARGE;
     const char *token = line + strspn(line, " \t");
     size_t bytes = strlen(token);
     while (bytes > 0 && strchr(" \t\r\n", token[bytes - 1]) != NULL)
@@ -56,6 +58,8 @@ const char *token_file_refusal(enum status status)
         return "may be read by everybody: chmod o-rw";
     case STATUS_INVALID:
         return "does not begin with a line of printable characters";
+    case STATUS_TOO_LARGE:
+        return "has a first line of more than 4094 bytes";
     default:
         return status_name(status);
     }

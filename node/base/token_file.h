@@ -9,7 +9,8 @@
 
 /* The file's first line, without the space around it. STATUS_IO: it cannot be read, errno tells;
  * STATUS_CONFLICT: everybody on this machine may read or write it, so it keeps no secret;
- * STATUS_INVALID: the line is empty, too long, or has other characters than printable ASCII. */
+ * STATUS_INVALID: the line is empty, or has other characters than printable ASCII;
+ * STATUS_TOO_LARGE: it does not fit. */
 MUST_USE enum status token_file_read(char ret_token[TOKEN_BYTES], const char *path);
 
 /* Why a file was refused, as what is said of its path: "may be read by everybody: chmod o-rw".

@@ -102,6 +102,8 @@ static void tell_left_out(struct places *places, const struct csv_rows *rows,
     }
     if (count > 0)
         places_leave_out(places, "the column%s%s", count > 1 ? "s" : "", names);
+    if (rows->count > CSV_CELLS_MAX)
+        places_leave_out(places, "the columns after the first %d", CSV_CELLS_MAX);
 }
 
 /* How many cells up to the last that is not empty. */

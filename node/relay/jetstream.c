@@ -17,6 +17,7 @@
 #include <nats/nats.h>
 
 #include "cluster/base/check.h"
+#include "node/base/token_file.h"
 #include "node/relay/outlet.h"
 
 #define ANSWER_MS    5000
@@ -75,7 +76,7 @@ static natsStatus set_servers(natsOptions *options, const char *to)
 /* A file of credentials as `nsc` writes them, USER:PASSWORD, or a token. */
 static natsStatus set_secret(natsOptions *options, const struct outlet_settings *settings)
 {
-    char user[ADDRESS_MAX];
+    char user[TOKEN_BYTES];
     if (settings->secret == NULL)
         return NATS_OK;
     if (strncmp(settings->secret, "-----BEGIN", strlen("-----BEGIN")) == 0)
@@ -356,6 +357,14 @@ static enum status put_jetstream(struct outlet *outlet, struct batch *batch,
     return STATUS_OK;
 }
 
+static size_t count_servers(const char *to)
+{
+    size_t count = 1;
+    for (; *to != '\0'; to++)
+        count += *to == ',';
+    return count;
+}
+
 struct outlet *jetstream_outlet(const struct outlet_settings *settings)
 {
     static struct jetstream jetstream = {.outlet = {.name = "the stream",
@@ -365,6 +374,14 @@ struct outlet *jetstream_outlet(const struct outlet_settings *settings)
     if (strlen(settings->to) >= ADDRESS_MAX ||
         (settings->stream != NULL && strlen(settings->stream) >= NAME_BYTES)) {
         (void)fputs("cairn-relay: --to or --stream is too long\n", stderr);
+        return NULL;
+    }
+    if (settings->secret != NULL && strlen(settings->secret) >= TOKEN_BYTES) {
+        (void)fprintf(stderr, "cairn-relay: the secret has more than %d bytes\n", TOKEN_BYTES - 1);
+        return NULL;
+    }
+    if (count_servers(settings->to) > SERVERS_MAX) {
+        (void)fprintf(stderr, "cairn-relay: --to has more than %d servers\n", SERVERS_MAX);
         return NULL;
     }
     jetstream.settings = settings;

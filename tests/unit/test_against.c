@@ -17,6 +17,8 @@
 #include "cluster/base/rng.h"
 #include "cluster/epochs/settle.h"
 #include "cluster/values/correction.h"
+#include "node/replay/against_texts.h"
+#include "node/replay/against_waiting.h"
 #include "node/replay/against.h"
 #include "tests/lib/folder.h"
 
@@ -690,6 +692,42 @@ static void so_is_a_script_in_redis(void **state)
     assert_names_what_overflows("tests/unit/against/redis");
 }
 
+/* A block holds 16384. */
+static void waiting_claims_may_fill_several_blocks(void **state)
+{
+    (void)state;
+    struct against_waiting waiting;
+    against_waiting_init(&waiting);
+    for (unsigned round = 0; round < 2; round++) {
+        for (unsigned i = 0; i < 40000; i++) {
+            struct against_judged *claim = NULL;
+            assert_int_equal(against_waiting_add(&waiting, &claim), STATUS_OK);
+            assert_int_equal(claim->hlc, 0);
+            claim->hlc = waiting.end - 1;
+        }
+        for (; waiting.first < waiting.end; against_waiting_drop(&waiting))
+            assert_int_equal(against_waiting_at(&waiting, waiting.first)->hlc, waiting.first);
+    }
+    against_waiting_fini(&waiting);
+}
+
+static void names_beyond_the_limit_are_rejected(void **state)
+{
+    (void)state;
+    struct against_texts texts;
+    uint32_t number = 0;
+    char text[16];
+    assert_int_equal(against_texts_init(&texts), STATUS_OK);
+    for (uint32_t i = 0; i <= AGAINST_TEXTS_MAX; i++) {
+        (void)snprintf(text, sizeof text, "%u", i);
+        assert_int_equal(against_texts_add(&texts, text, &number),
+                         i < AGAINST_TEXTS_MAX ? STATUS_OK : STATUS_FULL);
+    }
+    assert_int_equal(against_texts_add(&texts, "7", &number), STATUS_OK);
+    assert_int_equal(number, 7);
+    against_texts_fini(&texts);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -702,6 +740,8 @@ int main(void)
         cmocka_unit_test(a_claim_that_is_not_settled_yet_says_nothing),
         cmocka_unit_test(a_program_may_answer_when_it_has_read_everything),
         cmocka_unit_test(what_a_program_does_wrong_is_named),
+        cmocka_unit_test(waiting_claims_may_fill_several_blocks),
+        cmocka_unit_test(names_beyond_the_limit_are_rejected),
         cmocka_unit_test(all_of_a_program_ends),
         cmocka_unit_test(what_a_program_names_stays_text),
         cmocka_unit_test(a_folder_without_room_is_named),

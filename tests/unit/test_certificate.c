@@ -192,6 +192,9 @@ static void files_that_are_something_else_are_named(void **state)
                  "has a certificate and no key: are the two files mixed up?");
     save("empty", "", 0);
     expect_fault("empty", "n1.key", false, "is empty");
+    static char huge[(1 << 20) + 1];
+    save("huge", huge, sizeof huge);
+    expect_fault("huge", "n1.key", false, "is longer than 1 MiB");
     save("der", "\x30\x82\x01\x02", 4);
     expect_fault("der", "n1.key", false, "is binary (DER or PKCS #12)");
     expect_fault("n1.pem", "der", true, "is binary (DER or PKCS #12)");

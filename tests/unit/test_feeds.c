@@ -605,6 +605,36 @@ static void those_who_come_the_same_way_share_the_pages(void **state)
     }
 }
 
+/* A feed caches 32 pages of 250 events. */
+static void a_reader_catches_up_over_more_pages_than_are_cached(void **state)
+{
+    struct scene *scene = begin(state);
+    struct listener listener = {.fd = -1};
+    for (uint32_t i = 0; i < 40 * 250; i++)
+        happen(scene, i % RANGES, HUNT_EVENT_FOUND);
+    scene->closed = scene->clock;
+    listen_on(&listener, scene, &everything);
+    WAIT_UNTIL(scene, hear_all(&listener));
+    assert_true(scene->pages >= 40);
+    assert_int_equal(listener.repeated, 0);
+    listener_free(&listener);
+}
+
+static void a_reader_that_keeps_sending_is_disconnected(void **state)
+{
+    static char noise[(64 << 10) + 1];
+    struct scene *scene = begin(state);
+    struct listener listener = {.fd = -1};
+    happen(scene, 0, HUNT_EVENT_FOUND);
+    listen_on(&listener, scene, &everything);
+    WAIT_UNTIL(scene, hear_all(&listener));
+    memset(noise, 'x', sizeof noise - 1);
+    say(&listener, noise);
+    say(&listener, "x");
+    WAIT_UNTIL(scene, (hear(&listener), listener.ended));
+    listener_free(&listener);
+}
+
 static void a_reader_who_does_not_read_is_cut_off_and_goes_on_from_his_id(void **state)
 {
     struct scene *scene = begin(state);
@@ -871,6 +901,8 @@ int main(int argc, char **argv)
         IN_SCENE(whoever_comes_back_misses_nothing),
         IN_SCENE(a_silent_range_holds_up_nobody_but_the_id),
         IN_SCENE(those_who_come_the_same_way_share_the_pages),
+        IN_SCENE(a_reader_catches_up_over_more_pages_than_are_cached),
+        IN_SCENE(a_reader_that_keeps_sending_is_disconnected),
         IN_SCENE(a_reader_who_does_not_read_is_cut_off_and_goes_on_from_his_id),
         IN_SCENE(a_screen_begins_with_the_newest),
         IN_SCENE(who_may_see_finds_only_hears_nothing_of_what_is_frozen),

@@ -425,6 +425,44 @@ static void hints_have_a_limit(void **state)
     }
 }
 
+/* `before`, `count` times `repeated`, `after`; valid until the next call. */
+static const char *repeating(const char *before, const char *repeated, unsigned count,
+                             const char *after)
+{
+    static char text[1024];
+    char *end = stpcpy(text, before);
+    for (unsigned i = 0; i < count; i++)
+        end = stpcpy(end, repeated);
+    (void)stpcpy(end, after);
+    return text;
+}
+
+static void assert_counts(const char *text, uint32_t count, bool faulty)
+{
+    struct places places = read_bytes(text, strlen(text));
+    assert_int_equal(places.count, count);
+    assert_int_equal(places.faults.count > 0, faulty);
+    places_fini(&places);
+}
+
+static void columns_beyond_the_limit_are_reported_as_left_out(void **state)
+{
+    (void)state;
+    assert_read(repeating("Name,Lat,Lon", ",", 253, "\nA,52.5,13.4\n"),
+                "a 52.5000 13.4000\n(commas)\n");
+    assert_read(repeating("Name,Lat,Lon", ",", 254, "Hint\nA,52.5,13.4\n"),
+                "a 52.5000 13.4000\n(commas)\nwithout the columns after the first 256\n");
+}
+
+static void title_rows_and_lines_in_a_cell_have_limits(void **state)
+{
+    (void)state;
+    assert_counts(repeating("", "title\n", 49, "Lat,Lon\n52.5,13.4\n"), 1, false);
+    assert_counts(repeating("", "title\n", 50, "Lat,Lon\n52.5,13.4\n"), 0, true);
+    assert_counts(repeating("Lat,Lon,Hint\n52.5,13.4,\"", "a\n", 31, "a\"\n"), 1, false);
+    assert_counts(repeating("Lat,Lon,Hint\n52.5,13.4,\"", "a\n", 32, "a\"\n"), 0, true);
+}
+
 static void files_have_a_limit(void **state)
 {
     (void)state;
@@ -487,6 +525,8 @@ int main(void)
         cmocka_unit_test(other_json_is_refused),
         cmocka_unit_test(any_character_survives_in_a_hint),
         cmocka_unit_test(hints_have_a_limit),
+        cmocka_unit_test(columns_beyond_the_limit_are_reported_as_left_out),
+        cmocka_unit_test(title_rows_and_lines_in_a_cell_have_limits),
         cmocka_unit_test(files_have_a_limit),
         cmocka_unit_test(a_thousand_places_of_one_name_have_ids),
     };

@@ -203,6 +203,43 @@ static void events_of_a_range_travel_one_after_the_other(void **state)
     assert_memory_equal(order, expected, sizeof expected);
 }
 
+/* Returns how many events of this size a batch takes, each of the next range. */
+static uint32_t fill_batch(struct batch *batch, size_t bytes)
+{
+    static char text[SSE_BYTES_MAX];
+    memset(text, '1', sizeof text);
+    batch_clear(batch);
+    while (batch_has_room(batch))
+        batch_add(batch, &(struct event){
+                             .range = batch->count % RANGES_MAX, .text = text, .bytes = bytes});
+    assert_int_equal(strlen(batch_array(batch)), 1 + batch->count * (bytes + 1));
+    return batch->count;
+}
+
+static void a_batch_is_full_by_count_or_by_bytes(void **state)
+{
+    (void)state;
+    static struct batch batch;
+    assert_int_equal(fill_batch(&batch, 2), BATCH_EVENTS_MAX);
+    assert_int_equal(fill_batch(&batch, SSE_BYTES_MAX), BATCH_BYTES_MAX / SSE_BYTES_MAX - 1);
+}
+
+static void more_ranges_than_a_round_takes_all_get_their_turn_in_order(void **state)
+{
+    (void)state;
+    static struct batch batch;
+    struct round round = {.count = 0};
+    uint32_t sent[RANGES_MAX] = {0}, total = 0;
+    (void)fill_batch(&batch, 2);
+    while (round_next(&round, &batch)) {
+        assert_in_range(round.count, 1, ROUND_MAX);
+        for (uint32_t i = 0; i < round.count; i++)
+            assert_int_equal(round.at[i] / RANGES_MAX, sent[round.at[i] % RANGES_MAX]++);
+        total += round.count;
+    }
+    assert_int_equal(total, batch.count);
+}
+
 /* --- Webhooks --------------------------------------------------------------------------------- */
 
 static void a_receiver_knows_the_signature(void **state)
@@ -303,6 +340,8 @@ int main(void)
         cmocka_unit_test(an_event_is_new_above_the_last_of_its_range),
         cmocka_unit_test(a_cursor_has_a_stamp),
         cmocka_unit_test(events_of_a_range_travel_one_after_the_other),
+        cmocka_unit_test(a_batch_is_full_by_count_or_by_bytes),
+        cmocka_unit_test(more_ranges_than_a_round_takes_all_get_their_turn_in_order),
         cmocka_unit_test(a_receiver_knows_the_signature),
         cmocka_unit_test(times_are_in_utc),
         cmocka_unit_test(a_place_outlives_its_process),

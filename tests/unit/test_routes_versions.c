@@ -58,6 +58,31 @@ static void the_other_editors_version_is_not_lost(void **state)
     assert_int_equal(number_of("version"), 2);
 }
 
+static void put_treasures(struct stage *stage, unsigned count, const char *more)
+{
+    static char text[32768];
+    char *end = stpcpy(text, "hunt: quay\nplane: flat\ntreasures:\n");
+    for (unsigned i = 0; i < count; i++)
+        end += sprintf(end, "- { id: t%u, at: { x: 0, y: 0 }, radius: 5, points: 1%s }\n", i, more);
+    stage_call(
+        stage,
+        &(struct asking){.method = "PUT", .path = PATH, .type = "application/yaml", .body = text},
+        &reply);
+}
+
+static void two_hundred_forbidden_changes_are_listed_and_all_are_counted(void **state)
+{
+    struct stage *stage = *state;
+    put_treasures(stage, 250, "");
+    assert_status(200);
+    put_treasures(stage, 250, ", supply: 1");
+    assert_status(422);
+    json_t *root = parsed();
+    assert_int_equal(json_array_size(json_object_get(root, "errors")), 200);
+    assert_non_null(strstr(text_of(root, "detail"), "250"));
+    json_decref(root);
+}
+
 static void the_tag_of_a_gzipped_answer_is_as_good(void **state)
 {
     struct stage *stage = *state;
@@ -171,6 +196,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(the_other_editors_version_is_not_lost),
+        TEST(two_hundred_forbidden_changes_are_listed_and_all_are_counted),
         TEST(the_tag_of_a_gzipped_answer_is_as_good),
         TEST(a_hunt_can_be_put_only_where_there_is_none),
         TEST(the_same_content_is_the_same_version),
