@@ -21,6 +21,7 @@
 #include "node/peers/questions_http.h"
 #include "node/routes/routes.h"
 #include "node/routes/routes_internal.h"
+#include "node/turn/metrics.h"
 
 /* So long one attempt to read may take. A change has the time of both: its leader gives up after as
  * long as one, and then says why. */
@@ -301,9 +302,11 @@ static void on_piece(void *context, const struct node_piece *piece)
     const struct passing *passing = context;
     const struct peer_piece taken = {
         .kind = piece->kind, .data = piece->data, .bytes = (uint32_t)piece->bytes};
-    if (piece->to_us)
-        questions_received(passing->questions, (struct question_peer){piece->from, piece->boot},
-                           &taken, node_monotonic_us(passing->routes->node) / 1000);
+    const struct question_peer from = {piece->from, piece->boot};
+    struct node *node = passing->routes->node;
+    if (piece->to_us &&
+        !questions_received(passing->questions, from, &taken, node_monotonic_us(node) / 1000))
+        node_metrics(node)->messages_dropped++;
 }
 
 static void look_at_nodes(struct passing *passing)

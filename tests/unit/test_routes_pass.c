@@ -568,6 +568,13 @@ static void a_question_is_not_passed_on(void **state)
     assert_int_equal(other_asked, 0);
 }
 
+static void an_unreadable_piece_is_counted_as_dropped(void **state)
+{
+    struct stage *stage = *state;
+    say(stage, QUESTIONS_PIECE_QUESTION, "x", 1);
+    assert_int_equal(stage->node.metrics.messages_dropped, 1);
+}
+
 static void what_is_no_request_is_refused(void **state)
 {
     static const char *const bad[] = {
@@ -616,6 +623,7 @@ int main(void)
         TEST(others_have_judged_who_may),
         TEST(who_may_read_events_is_judged_here),
         TEST(a_question_is_not_passed_on),
+        TEST(an_unreadable_piece_is_counted_as_dropped),
         TEST(what_is_no_request_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
