@@ -1,9 +1,11 @@
 #include "cluster/step/inquiry.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "cluster/step/groups.h"
 #include "cluster/step/state.h"
+#include "cluster/step/witness.h"
 
 #define ASK_MS       100
 #define ASK_LATER_MS 1000
@@ -11,35 +13,92 @@
 /* An empty node may have joined a cluster since it said that it was. */
 #define EMPTY_MS 1000
 
+/* So an empty node asks often enough for those answers not to expire in between. */
+#define ASK_EMPTY_MS 300
+
 /* `count`: there is none. */
-static uint32_t find_place(const struct starting *starting, uint64_t to)
+static uint32_t find_place(const struct inquiry *inquiry, uint64_t to)
 {
     uint32_t place = 0;
-    while (place < starting->count && starting->asked[place].to != to)
+    while (place < inquiry->count && inquiry->asked[place].to != to)
         place++;
     return place;
 }
 
-void inquiry_add(struct cluster *cluster, uint64_t to, const char *address, bool contact)
+/* The place of `to`; START_PEERS_MAX: there is no room. */
+static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address, enum asked_kind kind)
 {
-    struct starting *starting = &cluster->starting;
-    const uint32_t place = find_place(starting, 0);
-    if (to == cluster->config.node || find_place(starting, to) < starting->count ||
-        place == START_PEERS_MAX)
-        return;
-    if (place == starting->count)
-        starting->count++;
-    struct start_asked *asked = &starting->asked[place];
-    *asked = (struct start_asked){.to = to, .contact = contact};
+    const uint32_t known = find_place(inquiry, to), place = find_place(inquiry, 0);
+    if (known < inquiry->count)
+        return known;
+    if (place == START_PEERS_MAX)
+        return place;
+    if (place == inquiry->count)
+        inquiry->count++;
+    struct inquiry_asked *asked = &inquiry->asked[place];
+    *asked = (struct inquiry_asked){.to = to, .kind = kind};
     (void)snprintf(asked->address, sizeof asked->address, "%s", address);
-    starting->peers[place] = (struct start_peer){.says = START_SAYS_NOTHING};
+    inquiry->peers[place] = (struct start_peer){.says = START_SAYS_NOTHING};
+    inquiry->ask_ms = 0; /* with the next tick */
+    return place;
 }
 
 /* Answers name their place, so the others keep theirs. */
-static void free_place(struct starting *starting, uint32_t place)
+static void free_place(struct inquiry *inquiry, uint32_t place)
 {
-    starting->asked[place] = (struct start_asked){0};
-    starting->peers[place] = (struct start_peer){.says = START_SAYS_NOTHING};
+    inquiry->asked[place] = (struct inquiry_asked){0};
+    inquiry->peers[place] = (struct start_peer){.says = START_SAYS_NOTHING, .optional = true};
+}
+
+void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *address)
+{
+    if (node != cluster->config.node)
+        (void)add(&cluster->inquiry, node, address, ASKED_MEMBER);
+}
+
+bool inquiry_add_rival(struct cluster *cluster, uint64_t node, const char *address)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    uint32_t rivals = 0;
+    for (uint32_t i = 0; i < inquiry->count; i++)
+        rivals += inquiry->asked[i].kind == ASKED_RIVAL && inquiry->asked[i].to != node;
+    /* They must not take the places of contacts. */
+    const uint32_t place =
+        rivals < NODES_MAX ? add(inquiry, node, address, ASKED_RIVAL) : START_PEERS_MAX;
+    if (place == START_PEERS_MAX)
+        return false;
+    inquiry->asked[place].spoke_ms = cluster_now_ms(cluster);
+    return true;
+}
+
+static const char *address_of_contact(const struct event *event, uint32_t at)
+{
+    return event->join.addresses != NULL ? event->join.addresses[at] : "another node";
+}
+
+/* The number of a contact that is gone may have been given to another address. */
+static bool is_contact_kept(const struct inquiry_asked *asked, const struct event *event)
+{
+    for (uint32_t i = 0; i < event->join.count; i++) {
+        if (event->join.contacts[i] == asked->to)
+            return strcmp(address_of_contact(event, i), asked->address) == 0;
+    }
+    return false;
+}
+
+void inquiry_set_contacts(struct cluster *cluster, const struct event *event)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        if (inquiry->asked[i].kind == ASKED_CONTACT && !is_contact_kept(&inquiry->asked[i], event))
+            free_place(inquiry, i);
+    }
+    for (uint32_t i = 0; i < event->join.count; i++) {
+        const uint32_t place =
+            add(inquiry, event->join.contacts[i], address_of_contact(event, i), ASKED_CONTACT);
+        if (place < START_PEERS_MAX)
+            inquiry->peers[place].optional = i + event->join.optional >= event->join.count;
+    }
 }
 
 /* --- Asking ----------------------------------------------------------------------------------- */
@@ -56,31 +115,43 @@ static void ask(struct cluster *cluster, uint32_t place)
                     .founds = cluster->starting.founds,
                     .address = cluster->config.self.peer},
     };
-    cluster_send(cluster, cluster->starting.asked[place].to, &message);
+    const struct inquiry_asked *asked = &cluster->inquiry.asked[place];
+    if (asked->kind == ASKED_RIVAL)
+        witness_send_to(cluster, asked->address, &message);
+    else
+        cluster_send(cluster, asked->to, &message);
 }
 
 /* Its answer is one that lasts. Not for a node that is out: it must know who else is. */
-static bool has_answered(const struct starting *starting, uint32_t place)
+static bool has_answered(const struct cluster *cluster, uint32_t place)
 {
-    const struct start_peer *peer = &starting->peers[place];
-    const struct start_asked *asked = &starting->asked[place];
+    const struct inquiry *inquiry = &cluster->inquiry;
+    const struct start_peer *peer = &inquiry->peers[place];
+    const struct inquiry_asked *asked = &inquiry->asked[place];
     /* A late answer may be from the contact that had this place before. */
-    return starting->asks && !starting->out && peer->says == START_SAYS_MEMBER && !peer->hears_us &&
-           !peer->forgot && (asked->contact || peer->node == asked->to);
+    return cluster->starting.asks && !cluster->starting.out && peer->says == START_SAYS_MEMBER &&
+           !peer->hears_us && !peer->forgot &&
+           (asked->kind == ASKED_CONTACT || peer->node == asked->to);
+}
+
+/* An address that led to this node may be a name, and lead elsewhere later. Once the node runs, it
+ * would reject its own question. */
+static bool is_own(const struct cluster *cluster, uint32_t place)
+{
+    return cluster->inquiry.peers[place].says == START_SAYS_OURSELVES && !cluster_listens(cluster);
 }
 
 static void ask_all(struct cluster *cluster)
 {
-    const struct starting *starting = &cluster->starting;
-    for (uint32_t i = 0; i < starting->count && effects_room(cluster->effects, 2); i++) {
-        if (starting->asked[i].to != 0 && !has_answered(starting, i) &&
-            starting->peers[i].says != START_SAYS_OURSELVES)
+    const struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count && effects_room(cluster->effects, 2); i++) {
+        if (inquiry->asked[i].to != 0 && !has_answered(cluster, i) && !is_own(cluster, i))
             ask(cluster, i);
     }
 }
 
 /* It is linked, speaks to us, and never answers: a node of the first release. */
-static bool is_mute(const struct start_asked *asked, uint64_t now_ms)
+static bool is_mute(const struct inquiry_asked *asked, uint64_t now_ms)
 {
     return !asked->can_answer && asked->linked_ms != 0 &&
            now_ms - asked->linked_ms >= START_MUTE_MS && asked->spoke_ms != 0 &&
@@ -96,28 +167,33 @@ static bool may_meet_first_release(const struct cluster *cluster)
 /* What silence means by now. */
 static void look_at_silence(struct cluster *cluster)
 {
-    struct starting *starting = &cluster->starting;
+    struct inquiry *inquiry = &cluster->inquiry;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    for (uint32_t i = 0; i < starting->count; i++) {
-        const struct start_asked *asked = &starting->asked[i];
-        struct start_peer *peer = &starting->peers[i];
-        if (starting->asks && peer->says == START_SAYS_NOTHING && is_mute(asked, now_ms)) {
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        const struct inquiry_asked *asked = &inquiry->asked[i];
+        struct start_peer *peer = &inquiry->peers[i];
+        if (may_meet_first_release(cluster) && peer->says == START_SAYS_NOTHING &&
+            is_mute(asked, now_ms)) {
             peer->says = START_SAYS_MUTE;
-            peer->node = asked->contact ? 0 : asked->to;
+            peer->node = asked->kind == ASKED_CONTACT ? 0 : asked->to;
         }
-        if (!starting->asks && peer->says == START_SAYS_EMPTY &&
+        if (!cluster->starting.asks && peer->says == START_SAYS_EMPTY &&
             now_ms - asked->answered_ms >= EMPTY_MS)
             peer->says = START_SAYS_NOTHING;
+        if (asked->kind == ASKED_RIVAL && now_ms - asked->spoke_ms >= INQUIRY_RIVAL_MS &&
+            now_ms - asked->answered_ms >= INQUIRY_RIVAL_MS)
+            free_place(inquiry, i);
     }
 }
 
 void inquiry_tick(struct cluster *cluster)
 {
-    struct starting *starting = &cluster->starting;
+    struct inquiry *inquiry = &cluster->inquiry;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms >= starting->ask_ms) {
-        const bool pressing = now_ms - starting->began_ms < START_MUTE_MS;
-        starting->ask_ms = now_ms + (pressing ? ASK_MS : ASK_LATER_MS);
+    if (now_ms >= inquiry->ask_ms) {
+        const bool pressing = now_ms - cluster->starting.began_ms < START_MUTE_MS;
+        const uint64_t later_ms = cluster->starting.asks ? ASK_LATER_MS : ASK_EMPTY_MS;
+        inquiry->ask_ms = now_ms + (pressing ? ASK_MS : later_ms);
         ask_all(cluster);
     }
     look_at_silence(cluster);
@@ -127,16 +203,20 @@ void inquiry_tick(struct cluster *cluster)
 
 bool inquiry_answered(struct cluster *cluster, const struct witness_message *answer)
 {
-    struct starting *starting = &cluster->starting;
-    if (answer->place >= starting->count || starting->asked[answer->place].to == 0)
+    struct inquiry *inquiry = &cluster->inquiry;
+    if (answer->place >= inquiry->count || inquiry->asked[answer->place].to == 0)
         return false;
     const bool ourselves = answer->from == cluster->config.node;
-    starting->asked[answer->place].answered_ms = cluster_now_ms(cluster);
-    starting->peers[answer->place] = (struct start_peer){
+    if (!cluster->starting.checked && answer->address[0] != '\0')
+        inquiry->listed_here = strcmp(answer->address, cluster->config.self.peer) == 0;
+    const bool optional = inquiry->peers[answer->place].optional;
+    inquiry->asked[answer->place].answered_ms = cluster_now_ms(cluster);
+    inquiry->peers[answer->place] = (struct start_peer){
         .says = ourselves        ? START_SAYS_OURSELVES
                 : answer->member ? START_SAYS_MEMBER
                                  : START_SAYS_EMPTY,
         .node = answer->from,
+        .optional = optional,
         .founds = answer->founds,
         .heard = answer->write,
         .forgot = answer->forgot,
@@ -148,9 +228,9 @@ bool inquiry_answered(struct cluster *cluster, const struct witness_message *ans
 
 void inquiry_link(struct cluster *cluster, const struct event *event)
 {
-    struct starting *starting = &cluster->starting;
-    for (uint32_t i = 0; i < starting->count; i++) {
-        struct start_asked *asked = &starting->asked[i];
+    struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        struct inquiry_asked *asked = &inquiry->asked[i];
         if (asked->to != event->link.node)
             continue;
         if (event->link.what != MEMBERS_LINK_UP) {
@@ -159,31 +239,30 @@ void inquiry_link(struct cluster *cluster, const struct event *event)
         }
         if (asked->linked_ms == 0)
             asked->linked_ms = cluster_now_ms(cluster);
-        starting->ask_ms = 0; /* with the next tick */
+        inquiry->ask_ms = 0; /* with the next tick */
     }
 }
 
 void inquiry_overheard(struct cluster *cluster, uint64_t node)
 {
-    struct starting *starting = &cluster->starting;
+    struct inquiry *inquiry = &cluster->inquiry;
     /* The node behind a contact is not known, so any member may be the one. A mute contact lets
      * this node fetch the member list, and counts towards the quorum of no group. */
-    for (uint32_t i = 0; i < starting->count; i++) {
-        if (starting->asked[i].contact ? may_meet_first_release(cluster)
-                                       : starting->asked[i].to == node)
-            starting->asked[i].spoke_ms = cluster_now_ms(cluster);
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        if (inquiry->asked[i].kind == ASKED_CONTACT || inquiry->asked[i].to == node)
+            inquiry->asked[i].spoke_ms = cluster_now_ms(cluster);
     }
 }
 
 void inquiry_heard(struct cluster *cluster, uint64_t node, enum message_kind kind)
 {
-    struct starting *starting = &cluster->starting;
+    struct inquiry *inquiry = &cluster->inquiry;
     if (!may_meet_first_release(cluster))
         return;
-    const uint32_t place = find_place(starting, node);
-    if (node == 0 || place == starting->count)
+    const uint32_t place = find_place(inquiry, node);
+    if (node == 0 || place == inquiry->count)
         return;
-    struct start_asked *asked = &starting->asked[place];
+    struct inquiry_asked *asked = &inquiry->asked[place];
     asked->can_answer |= kind == MESSAGE_WITNESS;
     asked->spoke_ms = cluster_now_ms(cluster);
     if (asked->linked_ms == 0) /* the link came up before the node was known to be a member */
@@ -192,10 +271,10 @@ void inquiry_heard(struct cluster *cluster, uint64_t node, enum message_kind kin
 
 uint64_t inquiry_route(const struct cluster *cluster, uint64_t node)
 {
-    const struct starting *starting = &cluster->starting;
-    for (uint32_t i = 0; i < starting->count; i++) {
-        if (starting->peers[i].node == node)
-            return starting->asked[i].to;
+    const struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        if (inquiry->peers[i].node == node && inquiry->asked[i].kind != ASKED_RIVAL)
+            return inquiry->asked[i].to;
     }
     return 0;
 }
@@ -205,14 +284,13 @@ uint64_t inquiry_route(const struct cluster *cluster, uint64_t node)
 /* The link to the contact is closed. Its answer stays valid for the member that gave it. */
 static void retire_contact(struct cluster *cluster, uint32_t place)
 {
-    struct starting *starting = &cluster->starting;
-    const struct start_peer answer = starting->peers[place];
+    struct inquiry *inquiry = &cluster->inquiry;
+    const struct start_peer answer = inquiry->peers[place];
     const struct member *member = system_state_find_member(cluster->system, answer.node);
-    free_place(starting, place);
+    free_place(inquiry, place);
     if (member == NULL || member->id == cluster->config.node || answer.says != START_SAYS_MEMBER)
         return;
-    inquiry_add(cluster, member->id, member->peer, false);
-    starting->peers[find_place(starting, member->id)] = answer;
+    inquiry->peers[add(inquiry, member->id, member->peer, ASKED_MEMBER)] = answer;
 }
 
 static bool has_waiting_group(const struct cluster *cluster)
@@ -227,12 +305,12 @@ static bool has_waiting_group(const struct cluster *cluster)
 
 void inquiry_list_changed(struct cluster *cluster)
 {
-    struct starting *starting = &cluster->starting;
-    if (!starting->asks || starting->decided)
+    struct inquiry *inquiry = &cluster->inquiry;
+    if (!cluster->starting.asks || cluster->starting.decided)
         return;
     bool retired = false;
-    for (uint32_t i = 0; i < starting->count; i++) {
-        if (!starting->asked[i].contact)
+    for (uint32_t i = 0; i < inquiry->count && !cluster_needs_contacts(cluster); i++) {
+        if (inquiry->asked[i].kind != ASKED_CONTACT)
             continue;
         retire_contact(cluster, i);
         retired = true;
@@ -241,15 +319,15 @@ void inquiry_list_changed(struct cluster *cluster)
         return;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct member *member = system_state_member(cluster->system, i);
-        inquiry_add(cluster, member->id, member->peer, false);
+        inquiry_add_member(cluster, member->id, member->peer);
     }
-    starting->ask_ms = 0;
+    inquiry->ask_ms = 0;
 }
 
 void inquiry_forget(struct cluster *cluster, uint64_t node)
 {
-    struct starting *starting = &cluster->starting;
-    const uint32_t place = find_place(starting, node);
-    if (place < starting->count)
-        free_place(starting, place);
+    struct inquiry *inquiry = &cluster->inquiry;
+    const uint32_t place = find_place(inquiry, node);
+    if (place < inquiry->count)
+        free_place(inquiry, place);
 }

@@ -4,7 +4,8 @@
  * asked passes it on to the system group's leader, which logs it; and when the member is on the
  * list, its next JOIN brings the beginning of the system group's state, and SYSTEM_PULL the rest
  * (system_copy.c). From then on the node is a member: it takes claims and forwards them, and makes
- * the replicas that are placed on it. A member that has moved asks in the same way. */
+ * the replicas that are placed on it. A member that has moved asks in the same way, and so does
+ * one that restarts and reaches none of the members that its snapshot names. */
 #include "cluster/step/join.h"
 
 #include <string.h>
@@ -78,6 +79,28 @@ static bool is_listed(const struct cluster *cluster, const struct member *member
            (cluster_level(cluster) < PUBLIC_LEVEL || strcmp(known->public, member->public) == 0);
 }
 
+/* The system group's leader is known, and where it is; or the state is another node's. */
+static bool is_in_touch(const struct cluster *cluster)
+{
+    if (cluster_settings(cluster) == NULL)
+        return false;
+    if (!system_is_ours(cluster))
+        return true;
+    struct group_view view;
+    group_view(cluster->system_replica->group, &view);
+    return system_state_find_member(cluster->system, view.leader_node) != NULL;
+}
+
+bool cluster_needs_contacts(const struct cluster *cluster)
+{
+    const struct starting *starting = &cluster->starting;
+    if (cluster->joining.in_touch || is_in_touch(cluster))
+        return false;
+    return cluster_settings(cluster) == NULL ||
+           (starting->asks && starting->replaced_by == 0 &&
+            cluster_now_ms(cluster) - starting->began_ms >= JOIN_FALLBACK_MS);
+}
+
 /* Only nodes that have the member list send gossip and unrequested watermarks. */
 void join_heard(struct cluster *cluster, uint64_t node, const struct message *message)
 {
@@ -85,7 +108,7 @@ void join_heard(struct cluster *cluster, uint64_t node, const struct message *me
         message->kind == MESSAGE_GOSSIP ||
         (message->kind == MESSAGE_WITNESS && message->witness.kind == WITNESS_TOLD);
     const uint64_t route =
-        informed && cluster_settings(cluster) == NULL ? inquiry_route(cluster, node) : 0;
+        informed && cluster_needs_contacts(cluster) ? inquiry_route(cluster, node) : 0;
     if (route == 0)
         return;
     cluster->joining.informed = route;
@@ -110,13 +133,10 @@ static uint64_t choose_contact(const struct cluster *cluster)
 static void announce(struct cluster *cluster)
 {
     const struct member *self = &cluster->config.self;
-    if (cluster_settings(cluster) == NULL) {
-        if (cluster->joining.contact_count == 0 || system_copy_coming(cluster))
-            return;
+    if (cluster_needs_contacts(cluster) && cluster->joining.contact_count > 0 &&
+        !system_copy_coming(cluster))
         send_member(cluster, choose_contact(cluster), self);
-        return;
-    }
-    if (is_listed(cluster, self))
+    if (cluster_settings(cluster) == NULL || is_listed(cluster, self))
         return;
     const uint64_t node = cluster_system_leader(cluster);
     if (system_leads(cluster))
@@ -161,13 +181,14 @@ static void pull(struct cluster *cluster)
 void join_add_contact(struct cluster *cluster, uint64_t node)
 {
     struct joining *joining = &cluster->joining;
-    if (joining->contact_count < CONTACTS_MAX)
-        joining->contacts[joining->contact_count++] = node;
+    CHECK(joining->member_count == joining->contact_count && joining->member_count < CONTACTS_MAX);
+    joining->contacts[joining->member_count++] = node;
+    joining->contact_count++;
 }
 
 void join_forget_contacts(struct cluster *cluster)
 {
-    cluster->joining.contact_count = 0;
+    cluster->joining.in_touch = true;
 }
 
 void join_list_changed(struct cluster *cluster)
@@ -186,16 +207,22 @@ enum status join_begin(struct cluster *cluster, const struct event *event)
     struct joining *joining = &cluster->joining;
     const uint32_t room = CONTACTS_MAX - event->join.count;
     /* Those that are named now are asked in any case. */
-    if (joining->contact_count > room)
-        joining->contact_count = room;
+    if (joining->member_count > room)
+        joining->member_count = room;
+    joining->contact_count = joining->member_count;
     for (uint32_t i = 0; i < event->join.count; i++)
-        join_add_contact(cluster, event->join.contacts[i]);
+        joining->contacts[joining->contact_count++] = event->join.contacts[i];
+    joining->informed = 0;
     return starts_empty(cluster, event);
 }
 
 void join_tick(struct cluster *cluster)
 {
     last_addresses_dial(cluster);
+    if (!cluster->joining.in_touch && is_in_touch(cluster)) {
+        cluster->joining.in_touch = true;
+        cluster->joining.dial_due = true; /* members are asked in place of the contacts */
+    }
     if (cluster->joining.dial_due && cluster_has_room(cluster)) {
         cluster->joining.dial_due = false;
         membership_list(cluster);

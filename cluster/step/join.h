@@ -16,24 +16,30 @@ struct event;
 /* A joining node asks so often, and a member without the system group for news. */
 #define JOIN_ASK_MS 200
 
+/* A restarted node goes by the addresses in its snapshot for so long before it asks contacts too.
+ */
+#define JOIN_FALLBACK_MS 2000
+
 struct joining {
     uint64_t contacts[CONTACTS_MAX]; /* to join by, or to tell that we are back */
     uint32_t contact_count;
-    uint64_t informed;    /* the contact that last showed that it has the member list; 0: none */
-    uint64_t informed_ms; /* when it did */
-    uint64_t ask_ms;      /* when we ask again, to be entered or for the system's state */
-    uint64_t refused_ms;  /* a refusal was told; not again before */
-    const char *refusal;  /* why the cluster last rejected this node's JOIN; NULL: it has not */
-    uint64_t refusal_ms;  /* when it did */
-    uint64_t index;       /* of the newest JOIN or MEMBER of ours */
-    uint32_t proposed;    /* such records since all were applied; at most NODES_MAX */
-    bool dial_due;        /* the members' list has changed */
+    uint32_t member_count; /* the first so many are members, the rest are addresses */
+    bool in_touch;         /* this node has founded the cluster or reached it, since its start */
+    uint64_t informed;     /* the contact that last showed that it has the member list; 0: none */
+    uint64_t informed_ms;  /* when it did */
+    uint64_t ask_ms;       /* when we ask again, to be entered or for the system's state */
+    uint64_t refused_ms;   /* a refusal was told; not again before */
+    const char *refusal;   /* why the cluster last rejected this node's JOIN; NULL: it has not */
+    uint64_t refusal_ms;   /* when it did */
+    uint64_t index;        /* of the newest JOIN or MEMBER of ours */
+    uint32_t proposed;     /* such records since all were applied; at most NODES_MAX */
+    bool dial_due;         /* the members' list has changed */
 };
 
 MUST_USE enum status join_begin(struct cluster *cluster, const struct event *event);
 void join_tick(struct cluster *cluster);
 
-/* A node that can be asked to enter us; one that does not fit is passed over. */
+/* A member that can be asked to enter us; before any EVENT_JOIN. */
 void join_add_contact(struct cluster *cluster, uint64_t node);
 /* This node has founded the cluster: nobody needs to be asked. */
 void join_forget_contacts(struct cluster *cluster);

@@ -166,6 +166,13 @@ void last_addresses_heard(struct cluster *cluster, const struct member *member)
     }
 }
 
+const char *last_addresses_after(const struct cluster *cluster, uint64_t node, uint64_t boot)
+{
+    const struct last_addresses *known = &cluster->last_addresses;
+    const uint32_t at = find(known, node);
+    return at < known->count && known->list[at].boot > boot ? known->list[at].peer : NULL;
+}
+
 void last_addresses_forget(struct cluster *cluster, uint64_t node)
 {
     struct last_addresses *known = &cluster->last_addresses;

@@ -32,6 +32,8 @@ void last_addresses_begin(struct cluster *cluster);
 void last_addresses_dial(struct cluster *cluster);
 /* A node says itself where it is. */
 void last_addresses_heard(struct cluster *cluster, const struct member *member);
+/* Where the node is, if that is known of a later start than `boot`; else NULL. */
+const char *last_addresses_after(const struct cluster *cluster, uint64_t node, uint64_t boot);
 /* The node is not a member. */
 void last_addresses_forget(struct cluster *cluster, uint64_t node);
 

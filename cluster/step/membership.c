@@ -18,6 +18,7 @@
 #include "cluster/step/clocks.h"
 #include "cluster/step/forward.h"
 #include "cluster/step/groups.h"
+#include "cluster/step/last_addresses.h"
 #include "cluster/step/links.h"
 #include "cluster/step/state.h"
 
@@ -184,7 +185,8 @@ static void carry_out(struct cluster *cluster)
 /* --- Where they are --------------------------------------------------------------------------- */
 
 /* Dials the member if its newest life is not linked to yet: at the address that it said itself,
- * unless the list knows of a later start. */
+ * unless the list knows of a later start. After a restart both may be older than the last address.
+ */
 static void follow(struct cluster *cluster, const struct member *member, struct dialled *dialled)
 {
     if (member->id == cluster->config.node)
@@ -203,7 +205,9 @@ static void follow(struct cluster *cluster, const struct member *member, struct 
     dialled->node = wanted.node;
     dialled->boot = wanted.boot;
     dialled->incarnation = wanted.incarnation;
-    links_dial(cluster, member->id, heard ? view.details->peer : member->peer);
+    const char *newer = last_addresses_after(cluster, member->id, wanted.boot);
+    const char *known = heard ? view.details->peer : member->peer;
+    links_dial(cluster, member->id, newer != NULL ? newer : known);
 }
 
 static void miss(struct cluster *cluster, const struct member *member, struct dialled *dialled)

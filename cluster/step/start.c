@@ -22,6 +22,27 @@ static struct start_decision decide_alone(const struct start_view *view)
     return (struct start_decision){.verdict = START_FOUNDS};
 }
 
+uint32_t start_count_empty(const struct start_view *view)
+{
+    uint32_t count = 1;
+    for (uint32_t i = 0; i < view->count; i++) {
+        const struct start_peer *peer = &view->peers[i];
+        bool counts = peer->says == START_SAYS_EMPTY;
+        for (uint32_t j = 0; counts && j < i; j++) /* a node may have several addresses */
+            counts = view->peers[j].says != START_SAYS_EMPTY || view->peers[j].node != peer->node;
+        count += counts;
+    }
+    return count;
+}
+
+static bool are_all_present(const struct start_view *view)
+{
+    if (view->unresolved || (view->named && view->waited_ms < START_LISTEN_MS))
+        return false;
+    const uint32_t empty = start_count_empty(view);
+    return view->expect != 0 ? empty == view->expect : !view->named || empty > 1;
+}
+
 /* All must have said that they are empty; then the smallest id of those that may found does, and
  * they all know which that is. */
 static struct start_decision decide_together(const struct start_view *view)
@@ -35,11 +56,13 @@ static struct start_decision decide_together(const struct start_view *view)
     uint32_t smaller = view->count;
     for (uint32_t i = 0; i < view->count; i++) {
         const struct start_peer *peer = &view->peers[i];
-        if (peer->says == START_SAYS_NOTHING || peer->says == START_SAYS_MUTE)
+        if (peer->says == START_SAYS_MUTE || (peer->says == START_SAYS_NOTHING && !peer->optional))
             return waits_for(i);
         if (peer->says == START_SAYS_EMPTY && peer->founds && peer->node < view->node)
             smaller = i;
     }
+    if (!are_all_present(view))
+        return waits_for(view->count);
     return smaller < view->count ? waits_for(smaller)
                                  : (struct start_decision){.verdict = START_FOUNDS};
 }

@@ -10,8 +10,11 @@
  * An empty directory:
  *   found          nobody speaks to it for two seconds: it founds. A member of a cluster does, to
  *                  a node that was here: it refuses, as this is the directory of a lost one.
- *   found, join    one that answers is a member: it joins. All are empty, and none that may found
- *                  has a smaller id: it founds. Else it waits, and says for whom.
+ *   found, join    one that answers is a member: it joins. Every address has answered that it is
+ *                  empty, and none that may found has a smaller id: it founds. Else it waits, and
+ *                  says for whom. A host name may not have all its addresses yet, so with one the
+ *                  node listens for two seconds too, and does not found alone.
+ *   expect, join   the same, but exactly so many nodes must be empty, itself included
  *   join           it joins
  *   neither        it waits for a configuration
  *
@@ -73,6 +76,7 @@ enum start_says {
 struct start_peer {
     enum start_says says;
     uint64_t node;  /* whose answer it is; 0: not known */
+    bool optional;  /* a cluster may be founded without its answer */
     bool founds;    /* EMPTY: it may found too */
     uint64_t heard; /* MEMBER: the highest write of ours that it heard of; 0: none */
     bool forgot;    /* MEMBER: its own directory is old: that it heard nothing means nothing */
@@ -87,6 +91,9 @@ struct start_view {
     bool replaced;      /* another cluster was recovered from ours, without this node */
     bool irreplaceable; /* as it says, a group has no other voter: without it that is gone */
     bool founds, joins; /* as configured */
+    uint32_t expect;    /* the same; 0: not set */
+    bool named;         /* cluster.join has a host name */
+    bool unresolved;    /* and not all of its addresses are among the peers */
     bool hidden;        /* nobody can know our address yet */
     bool overheard;     /* a member of a cluster speaks to a node that was at our address */
     uint64_t waited_ms; /* since the start */
@@ -112,6 +119,9 @@ struct start_decision {
 };
 
 struct start_decision start_decide(const struct start_view *view);
+
+/* The distinct nodes that are known to be empty, this one included. */
+uint32_t start_count_empty(const struct start_view *view);
 
 /* Whether a group of these can go on without us, whose directory is old: a majority of its voters
  * are others that answer, and none of them hears another process with our id. */

@@ -71,13 +71,16 @@ static struct start_view view_of(const struct cluster *cluster)
         .irreplaceable = starting->irreplaceable,
         .founds = starting->founds,
         .joins = starting->joins,
+        .expect = starting->expect,
+        .named = starting->named,
+        .unresolved = starting->unresolved[0] != '\0',
         .hidden = starting->hidden,
         /* A member may have taken this node in before it answered the question. */
         .overheard =
             starting->overheard != 0 || (starting->joins && cluster_settings(cluster) != NULL),
         .waited_ms = cluster_now_ms(cluster) - starting->began_ms,
-        .peers = starting->peers,
-        .count = starting->count,
+        .peers = cluster->inquiry.peers,
+        .count = cluster->inquiry.count,
     };
 }
 
@@ -108,37 +111,55 @@ static void tell_reason(struct cluster *cluster)
     cluster_note(cluster, NOTE_WARNING, "%s", starting->reason);
 }
 
-static void wait_empty(struct cluster *cluster, uint32_t place)
+/* Every known address has answered. */
+static void wait_for_founders(struct cluster *cluster, const struct start_view *view)
 {
-    const struct starting *starting = &cluster->starting;
-    if (!starting->founds) {
+    const uint32_t empty = start_count_empty(view);
+    if (view->unresolved)
+        set_reason(cluster, "no cluster is founded until all addresses of %s are known",
+                   cluster->starting.unresolved);
+    else if (view->expect != 0 && empty != view->expect)
+        set_reason(cluster,
+                   "cluster.expect is %" PRIu32 ", and the number of empty nodes is %" PRIu32
+                   ": a cluster is founded when they are equal",
+                   view->expect, empty);
+    else
+        set_reason(cluster, "cluster.join resolves to no other node: waiting for one; to found "
+                            "a cluster alone, set cluster.expect to 1");
+}
+
+static void wait_empty(struct cluster *cluster, const struct start_view *view, uint32_t place)
+{
+    if (!view->founds) {
         set_reason(cluster, "the data directory is empty, and neither cluster.found nor "
                             "cluster.join is set");
         return;
     }
-    if (place == starting->count) {
+    if (place == view->count && (!view->joins || view->waited_ms < START_LISTEN_MS)) {
         set_reason(cluster, "about to found a cluster, unless another one speaks to this address");
         return;
     }
-    if (starting->peers[place].says == START_SAYS_EMPTY)
-        set_reason(cluster, "%s is to found the cluster", starting->asked[place].address);
+    if (place == view->count)
+        wait_for_founders(cluster, view);
+    else if (view->peers[place].says == START_SAYS_EMPTY)
+        set_reason(cluster, "%s is to found the cluster", cluster->inquiry.asked[place].address);
     else
         set_reason(cluster,
                    "a cluster is founded when all of cluster.join have answered that they "
                    "are in none: %s does not answer",
-                   starting->asked[place].address);
+                   cluster->inquiry.asked[place].address);
     tell_reason(cluster);
 }
 
 static void wait_used(struct cluster *cluster, uint32_t place)
 {
-    const struct starting *starting = &cluster->starting;
-    if (place < starting->count)
+    const struct inquiry *inquiry = &cluster->inquiry;
+    if (place < inquiry->count)
         set_reason(cluster,
                    "another process runs as this node, says %s: this one waits for its "
                    "end",
-                   starting->asked[place].address);
-    else if (starting->count == 0)
+                   inquiry->asked[place].address);
+    else if (inquiry->count == 0)
         set_reason(cluster, "the data directory names no other node: cluster.join must name one");
     else
         set_reason(cluster, "no other node has said yet what it heard of this one");
@@ -183,6 +204,7 @@ static bool is_irreplaceable(const struct cluster *cluster)
     return false;
 }
 
+/* A node without a replica of the system group has only the word of the others. */
 static bool was_here(const struct cluster *cluster)
 {
     const struct last_addresses *known = &cluster->last_addresses;
@@ -190,7 +212,7 @@ static bool was_here(const struct cluster *cluster)
         if (known->list[i].id == cluster->config.node)
             return strcmp(known->list[i].peer, cluster->config.self.peer) == 0;
     }
-    return false;
+    return cluster->inquiry.listed_here;
 }
 
 bool cluster_begins_anew(const struct cluster *cluster)
@@ -273,19 +295,19 @@ static void remember(struct cluster *cluster, enum remembered what)
 
 static void tell_checked(struct cluster *cluster, uint64_t heard)
 {
-    const struct starting *starting = &cluster->starting;
+    const struct inquiry *inquiry = &cluster->inquiry;
     if (heard > 0)
         cluster_note(cluster, NOTE_ERROR,
                      "this directory is older than what the cluster has heard of this node (write "
                      "%" PRIu64 ", heard %" PRIu64 "), and goes on because no other node can "
                      "replace it: what was acknowledged since is lost",
                      cluster->config.directory.write, heard);
-    for (uint32_t i = 0; i < starting->count; i++) {
-        if (starting->peers[i].says == START_SAYS_MUTE)
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        if (inquiry->peers[i].says == START_SAYS_MUTE)
             cluster_note(cluster, NOTE_INFO,
                          "%s is of an older version and cannot say what it heard of this node: "
                          "whether the data directory is the newest was not checked there",
-                         starting->asked[i].address);
+                         inquiry->asked[i].address);
     }
 }
 
@@ -299,13 +321,13 @@ static void pass_link(struct cluster *cluster, const struct event *event)
 
 static void pass_links(struct cluster *cluster)
 {
-    const struct starting *starting = &cluster->starting;
-    for (uint32_t i = 0; i < starting->count && cluster_has_room(cluster); i++) {
+    const struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count && cluster_has_room(cluster); i++) {
         const struct event event = {
             .kind = EVENT_LINK,
-            .link = {.node = starting->asked[i].to, .what = MEMBERS_LINK_UP},
+            .link = {.node = inquiry->asked[i].to, .what = MEMBERS_LINK_UP},
         };
-        if (starting->asked[i].linked_ms != 0)
+        if (inquiry->asked[i].linked_ms != 0)
             pass_link(cluster, &event);
     }
 }
@@ -413,7 +435,7 @@ static enum status work(struct cluster *cluster)
     switch (decision.verdict) {
     case START_WAITS:
         if (!starting->asks)
-            wait_empty(cluster, decision.waits_for);
+            wait_empty(cluster, &view, decision.waits_for);
         else if (!cluster->started) /* what was found then holds */
             wait_used(cluster, decision.waits_for);
         return STATUS_OK;
@@ -424,7 +446,6 @@ static enum status work(struct cluster *cluster)
         decide(cluster, EFFECT_REFUSE)->refuse.cluster = starting->overheard;
         return STATUS_OK;
     case START_JOINS:
-        starting->founds = false;
         starting->decided = true;
         starting->reason[0] = '\0';
         return STATUS_OK;
@@ -454,6 +475,20 @@ enum status starts_tick(struct cluster *cluster)
         return STATUS_OK;
     inquiry_tick(cluster);
     return work(cluster);
+}
+
+/* The answer "empty" lets a node with a smaller id found. So this node must not found before it has
+ * heard from that one too, whether or not cluster.join resolves to it here; and it must not give
+ * that answer once it has decided to found, or knows of a cluster. */
+bool starts_asked(struct cluster *cluster, const struct witness_message *question)
+{
+    const struct starting *starting = &cluster->starting;
+    if (!starting->founds || cluster_settings(cluster) != NULL)
+        return true;
+    if (starting->decided)
+        return false;
+    const bool rival = starting->joins && question->founds && question->node < cluster->config.node;
+    return !rival || inquiry_add_rival(cluster, question->node, question->address);
 }
 
 enum status starts_answered(struct cluster *cluster, const struct witness_message *answer)
@@ -492,12 +527,7 @@ void starts_former(struct cluster *cluster, const struct event *event)
                     .replaced = true,
                     .address = ""},
     };
-    struct effect *effect = cluster_send(cluster, 0, &message);
-    const size_t bytes = strlen(event->former.address) + 1;
-    char *address = arena_take(&cluster->arena, bytes);
-    memcpy(address, event->former.address, bytes);
-    effect->send.address = address;
-    effect->send.former = true;
+    witness_send_to(cluster, event->former.address, &message)->send.former = true;
 }
 
 void starts_link(struct cluster *cluster, const struct event *event)
@@ -545,8 +575,8 @@ enum status starts_restored(struct cluster *cluster)
     begin(cluster);
     last_addresses_begin(cluster);
     for (uint32_t i = 0; i < cluster->last_addresses.count; i++)
-        inquiry_add(cluster, cluster->last_addresses.list[i].id,
-                    cluster->last_addresses.list[i].peer, false);
+        inquiry_add_member(cluster, cluster->last_addresses.list[i].id,
+                           cluster->last_addresses.list[i].peer);
     if (cluster->starting.asks)
         return starts_tick(cluster);
     cluster->starting.decided = true;
@@ -568,14 +598,15 @@ enum status starts_empty(struct cluster *cluster, const struct event *event)
 {
     struct starting *starting = &cluster->starting;
     begin(cluster);
-    starting->joins |= event->join.count > 0;
+    starting->joins |= event->join.count > 0 || event->join.named;
+    starting->named = event->join.named;
+    starting->expect = event->join.expect;
+    (void)snprintf(starting->unresolved, sizeof starting->unresolved, "%s",
+                   event->join.unresolved != NULL ? event->join.unresolved : "");
     starting->hidden = event->join.hidden;
     starting->founds = event->join.founds && !starting->asks;
-    if (!starting->asks)
+    if (!starting->asks && !starting->out)
         cluster->started = true;
-    for (uint32_t i = 0; i < event->join.count; i++)
-        inquiry_add(cluster, event->join.contacts[i],
-                    event->join.addresses != NULL ? event->join.addresses[i] : "another node",
-                    true);
+    inquiry_set_contacts(cluster, event);
     return starts_tick(cluster);
 }

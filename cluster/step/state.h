@@ -18,6 +18,7 @@
 #include "cluster/step/frozen.h"
 #include "cluster/step/groups.h"
 #include "cluster/step/grow.h"
+#include "cluster/step/inquiry.h"
 #include "cluster/step/intake.h"
 #include "cluster/step/join.h"
 #include "cluster/step/last_addresses.h"
@@ -87,6 +88,7 @@ struct cluster {
 
     /* Nodes. */
     struct starting starting;
+    struct inquiry inquiry;
     struct witnesses witnesses;
     struct last_addresses last_addresses;
     struct links links;

@@ -250,13 +250,30 @@ static bool hears_another(struct cluster *cluster, const struct witness_message 
            !lives_at(cluster, asked->node, asked->address);
 }
 
+/* The copy lasts until the end of the turn. */
+static const char *copy_text(struct cluster *cluster, const char *text)
+{
+    const size_t bytes = strlen(text) + 1;
+    return memcpy(arena_take(&cluster->arena, bytes), text, bytes);
+}
+
+struct effect *witness_send_to(struct cluster *cluster, const char *address,
+                               const struct message *message)
+{
+    struct effect *effect = cluster_send(cluster, 0, message);
+    effect->send.address = copy_text(cluster, address);
+    return effect;
+}
+
 /* It goes to an address: no node has a link to one that asks, and it does not use its id yet. */
 static void answer(struct cluster *cluster, const struct witness_message *asked)
 {
-    if (asked->address[0] == '\0' || !effects_room(cluster->effects, 1))
+    if (asked->address[0] == '\0' || !effects_room(cluster->effects, 1) ||
+        !starts_asked(cluster, asked))
         return;
     const struct settings *settings = cluster_settings(cluster);
     const struct witness *witness = find(cluster, asked->node);
+    const struct member *member = system_state_find_member(cluster->system, asked->node);
     const struct message message = {
         .kind = MESSAGE_WITNESS,
         .witness = {.kind = WITNESS_ANSWERED,
@@ -271,13 +288,9 @@ static void answer(struct cluster *cluster, const struct witness_message *asked)
                     .forgot = cluster->starting.out,
                     .votes = starts_votes(cluster),
                     .hears = hears_another(cluster, asked),
-                    .address = ""},
+                    .address = member != NULL ? copy_text(cluster, member->peer) : ""},
     };
-    struct effect *effect = cluster_send(cluster, 0, &message);
-    const size_t bytes = strlen(asked->address) + 1;
-    char *address = arena_take(&cluster->arena, bytes);
-    memcpy(address, asked->address, bytes);
-    effect->send.address = address;
+    witness_send_to(cluster, asked->address, &message);
 }
 
 enum status witness_received(struct cluster *cluster, const struct event *event)

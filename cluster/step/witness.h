@@ -10,6 +10,7 @@
 #include "cluster/values/message.h"
 
 struct cluster;
+struct effect;
 struct event;
 
 /* How far the disks are, ours and the others'. */
@@ -42,5 +43,9 @@ MUST_USE enum status witness_received(struct cluster *cluster, const struct even
 /* Tells our own to every node that gets a vote or an acknowledgement in this step, and from time to
  * time to all. */
 void witness_tell(struct cluster *cluster);
+
+/* Sends a question or an answer to whoever listens at the address, which is copied. */
+struct effect *witness_send_to(struct cluster *cluster, const char *address,
+                               const struct message *message);
 
 #endif

@@ -250,7 +250,8 @@ struct witness_message {
     bool votes;          /* it votes in a group */
     bool hears;          /* it hears another start of the node, which has not ended */
     bool replaced;       /* `cluster` was recovered from the one that the node speaks of */
-    const char *address; /* ASKED: where the answer goes, "tcp://..."; else "" */
+    const char *address; /* ASKED: where the answer goes, "tcp://..."; ANSWERED: where the member
+                          * list has the node, if that is known; else "" */
 };
 
 /* The highest write that was heard of a node. */

@@ -47,6 +47,7 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     LIST(peer, keys),
     LIST(cluster, join),
     {"cluster", "found", CONFIG_FLAG, offsetof(struct config, cluster.found), "false", 0, 0},
+    NUMBER(cluster, expect, "0", 0, NODES_MAX),
     NUMBER(cluster, ranges, "16", 1, RANGES_MAX),
     NUMBER(cluster, replicas, "3", 1, REPLICAS_MAX),
     NUMBER(cluster, epoch_ms, "10000", EPOCH_MS_MIN, EPOCH_MS_MAX),
@@ -114,6 +115,7 @@ static enum status make(struct config_making *making)
     config_set_from_file(making);
     for (size_t i = 0; i < making->source->settings_count; i++)
         config_set_from_command(making, making->source->settings[i]);
+    making->config->cluster.found |= making->config->cluster.expect > 0;
     if (!making->no_memory)
         config_check(making);
     if (making->no_memory)

@@ -43,6 +43,7 @@ struct config {
     struct {
         struct config_list join;
         bool found;
+        uint32_t expect; /* empty nodes that found together; 0: not set. Implies `found` */
         uint32_t ranges, replicas, epoch_ms, replace_after_ms, players_max;
         uint32_t level; /* at which a cluster is founded */
     } cluster;

@@ -190,6 +190,10 @@ static void check_cluster(struct config_making *making)
             config_fail(making, FIELD(cluster, join), (long)i,
                         "must be addresses like tcp://127.0.0.1:7901, one is '%.80s'", text);
     }
+    if (config->cluster.expect > 1 && config->cluster.join.count == 0)
+        config_fail(making, FIELD(cluster, expect), -1,
+                    "is %u, so cluster.join must say where the other nodes are",
+                    config->cluster.expect);
     if (config->cluster.replicas % 2 == 0)
         config_fail(making, FIELD(cluster, replicas), -1, "must be odd, is %u",
                     config->cluster.replicas);

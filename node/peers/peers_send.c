@@ -177,8 +177,20 @@ static bool send_next(struct peers *peers, struct link *link, bool behind, uint6
     return true;
 }
 
+/* An address to join by may be this node's own. Only a node that overhears takes its own messages;
+ * any other would warn of them. */
+static bool talks_to_itself(const struct peers *peers, const struct link *link)
+{
+    return link->is_address && link->up && !peers->overhears &&
+           line_node(link->line) == peers->settings.node;
+}
+
 void peers_send_link(struct peers *peers, struct link *link)
 {
+    if (talks_to_itself(peers, link)) {
+        peers_queue_take(&link->queue, link->queue.used);
+        return;
+    }
     const uint64_t now_ms = peers_now_ms();
     drop_stale(link, &link->queue, PEERS_STALE_MS, now_ms);
     drop_stale(link, &link->bulk, PEERS_BULK_STALE_MS, now_ms);

@@ -16,6 +16,7 @@
 #include "node/base/log.h"
 #include "node/peers/drop_log.h"
 #include "node/peers/peers.h"
+#include "node/peers/seeds.h"
 #include "node/store/archive.h"
 #include "node/store/disk_space.h"
 #include "node/store/snapshots.h"
@@ -77,7 +78,8 @@ struct node {
     struct peers *peers;
     struct piece_taker takers[PIECE_KINDS];
     struct arena outgoing,
-        incoming; /* of the message that is written, and of the one that is read */
+        incoming;        /* of the message that is written, and of the one that is read */
+    struct seeds *seeds; /* cluster.join, while contacts are needed; else NULL */
     uint64_t contacts[CONTACTS_MAX]; /* links to addresses, to join by */
     uint32_t contact_count;
     uint64_t contacts_us;       /* since when they are asked */
@@ -153,11 +155,16 @@ _Noreturn void node_refuse(const struct node *node, uint64_t cluster);
 
 /* Listens, with the keys of the configuration. Failures are logged. */
 MUST_USE enum status node_peers_open(struct node *node, int *ret_exit_code);
+/* Accepts a node whose peers were never opened. */
+void node_peers_close(struct node *node);
 /* The address that others reach this node at. */
 void node_peers_address(const struct node *node, char address[ADDRESS_LENGTH_MAX + 1]);
 /* Links to the addresses to join by, and steps EVENT_JOIN. A member also goes by the addresses that
  * it remembers. False: there are none. */
 bool node_peers_join(struct node *node);
+/* Steps EVENT_JOIN if the core has come to need contacts, or a name resolves to other addresses.
+ * False: nothing was stepped. */
+bool node_peers_seek(struct node *node);
 /* The core acts now, or does not any more: under whose name its messages go out follows. */
 void node_peers_follow(struct node *node);
 /* This node is in a cluster now: the links to addresses are of no use any more. */

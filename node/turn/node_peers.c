@@ -11,7 +11,8 @@
 #include "node/turn/node_parts.h"
 #include "proto/peer_message.h"
 
-_Static_assert(CONTACTS_MAX >= CONFIG_LIST_MAX + CONTACTS_REMEMBERED, "every address is dialled");
+_Static_assert(CONTACTS_MAX >= SEEDS_MAX + CONTACTS_REMEMBERED, "every address is dialled");
+_Static_assert(SEEDS_MAX >= CONFIG_LIST_MAX, "every entry of cluster.join fits");
 
 /* Kept between messages; a longer one's memory is given back. */
 #define ARENA_KEPT ((size_t)1 << 20)
@@ -372,6 +373,12 @@ enum status node_peers_open(struct node *node, int *ret_exit_code)
     return status;
 }
 
+void node_peers_close(struct node *node)
+{
+    seeds_free(node->seeds);
+    peers_close(node->peers);
+}
+
 /* The address that others reach us at: what is advertised, else where we listen, with the port that
  * was taken. */
 void node_peers_address(const struct node *node, char address[ADDRESS_LENGTH_MAX + 1])
@@ -389,16 +396,24 @@ void node_peers_address(const struct node *node, char address[ADDRESS_LENGTH_MAX
 
 /* --- Joining ---------------------------------------------------------------------------------- */
 
-static void link_contact(struct node *node, const char *address, const char **addresses)
+struct address_list {
+    uint32_t count;
+    const char *items[CONTACTS_MAX];
+};
+
+static bool has_address(const struct address_list *list, const char *address)
 {
-    const enum status status =
-        peers_link_address(node->peers, address, &node->contacts[node->contact_count]);
-    if (status == STATUS_OK)
-        addresses[node->contact_count++] = address;
-    else
-        log_write(
-            LOG_LEVEL_WARNING, "cannot link to an address to join by",
-            LOG_FIELDS(log_text("address", address), log_text("status", status_name(status))));
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (strcmp(list->items[i], address) == 0)
+            return true;
+    }
+    return false;
+}
+
+static void add_address(struct address_list *list, const char *address)
+{
+    if (!has_address(list, address))
+        list->items[list->count++] = address;
 }
 
 static bool is_in_configuration(const struct config_list *join, const char *address)
@@ -408,6 +423,47 @@ static bool is_in_configuration(const struct config_list *join, const char *addr
             return true;
     }
     return false;
+}
+
+/* The seeds and the remembered members, with the optional seeds last; returns how many those are.
+ */
+static uint32_t list_contacts(const struct node *node, struct address_list *ret_list)
+{
+    const struct seed_list *seeds = seeds_list(node->seeds);
+    const struct contacts *remembered = &node->remembered;
+    const uint32_t required = seeds->count - seeds->optional;
+    ret_list->count = 0;
+    for (uint32_t i = 0; i < required; i++)
+        add_address(ret_list, seeds->addresses[i]);
+    for (uint32_t i = 0; i < remembered->count; i++) {
+        if (!is_in_configuration(&node->config->cluster.join, remembered->list[i].address))
+            add_address(ret_list, remembered->list[i].address);
+    }
+    const uint32_t before = ret_list->count;
+    for (uint32_t i = required; i < seeds->count; i++)
+        add_address(ret_list, seeds->addresses[i]);
+    return ret_list->count - before;
+}
+
+/* Links that stay keep their connections. */
+static void link_contacts(struct node *node, const struct address_list *wanted,
+                          const char **ret_addresses)
+{
+    for (uint32_t i = 0; i < node->contact_count; i++) {
+        if (!has_address(wanted, peers_address(node->peers, node->contacts[i])))
+            peers_unlink(node->peers, node->contacts[i]);
+    }
+    node->contact_count = 0;
+    for (uint32_t i = 0; i < wanted->count; i++) {
+        uint64_t *contact = &node->contacts[node->contact_count];
+        const enum status status = peers_link_address(node->peers, wanted->items[i], contact);
+        if (status == STATUS_OK)
+            ret_addresses[node->contact_count++] = peers_address(node->peers, *contact);
+        else
+            log_write(LOG_LEVEL_WARNING, "cannot link to an address to join by",
+                      LOG_FIELDS(log_text("address", wanted->items[i]),
+                                 log_text("status", status_name(status))));
+    }
 }
 
 /* Nobody can know an address whose port the system has just chosen. */
@@ -425,33 +481,57 @@ void node_peers_follow(struct node *node)
     peers_overhear(node->peers, cluster_listens(node->cluster));
 }
 
-bool node_peers_join(struct node *node)
+static void step_contacts(struct node *node)
 {
+    const struct config *config = node->config;
+    const struct seed_list *seeds = seeds_list(node->seeds);
     const char *addresses[CONTACTS_MAX] = {NULL};
-    const struct config_list *join = &node->config->cluster.join;
-    const struct contacts *remembered = &node->remembered;
-    const bool member = node->identity.cluster != 0;
-    for (uint32_t i = 0; i < join->count; i++)
-        link_contact(node, join->items[i], addresses);
-    for (uint32_t i = 0; i < remembered->count; i++) {
-        if (!is_in_configuration(join, remembered->list[i].address))
-            link_contact(node, remembered->list[i].address, addresses);
-    }
-    node->contacts_us = clock_monotonic_us();
+    struct address_list wanted;
+    const uint32_t optional = list_contacts(node, &wanted);
+    link_contacts(node, &wanted, addresses);
     if (node->contact_count > 0)
         log_write(
-            LOG_LEVEL_INFO, member ? "going back to the cluster" : "joining a cluster",
+            LOG_LEVEL_INFO,
+            node->identity.cluster != 0 ? "going back to the cluster" : "joining a cluster",
             LOG_FIELDS(log_text("by", addresses[0]), log_number("addresses", node->contact_count)));
     const struct event event = {
         .kind = EVENT_JOIN,
         .join = {.contacts = node->contacts,
                  .count = node->contact_count,
                  .addresses = addresses,
-                 .founds = node->config->cluster.found,
+                 .expect = config->cluster.expect,
+                 .optional = node->contact_count == wanted.count ? optional : 0,
+                 .unresolved = seeds->unresolved,
+                 .named = seeds->named,
+                 .founds = config->cluster.found,
                  .hidden = is_hidden(node)},
     };
     turn_step(node, &event);
-    return node->contact_count > 0;
+}
+
+bool node_peers_join(struct node *node)
+{
+    const struct config_list *join = &node->config->cluster.join;
+    CHECK(node->seeds == NULL);
+    node->seeds = seeds_new(join->items, join->count, node->config->peer.listen);
+    if (node->seeds == NULL)
+        node_die(EXIT_FAILURE, "no memory", NULL);
+    node->contacts_us = clock_monotonic_us();
+    step_contacts(node);
+    return join->count > 0 || node->contact_count > 0;
+}
+
+bool node_peers_seek(struct node *node)
+{
+    if (!cluster_needs_contacts(node->cluster))
+        return false;
+    if (node->seeds == NULL)
+        (void)node_peers_join(node);
+    else if (seeds_poll(node->seeds, clock_monotonic_us() / 1000))
+        step_contacts(node);
+    else
+        return false;
+    return true;
 }
 
 void node_peers_joined(struct node *node)
@@ -459,5 +539,7 @@ void node_peers_joined(struct node *node)
     for (uint32_t i = 0; i < node->contact_count; i++)
         peers_unlink(node->peers, node->contacts[i]);
     node->contact_count = 0;
+    seeds_free(node->seeds);
+    node->seeds = NULL;
     peers_set_cluster(node->peers, node->identity.cluster);
 }

@@ -218,7 +218,7 @@ static void end_turn(struct node *node)
 static void watch_joining(struct node *node)
 {
     const struct settings *settings = system_state_settings(cluster_system(node->cluster));
-    if (settings == NULL)
+    if (settings == NULL || cluster_needs_contacts(node->cluster))
         return;
     if (node->identity.cluster == 0) {
         identity_put_cluster(node->store, settings->cluster_id);
@@ -267,7 +267,7 @@ void turn_step(struct node *node, const struct event *event)
     for (uint32_t i = 0; i < node->effects->count; i++)
         carry_out(node, &node->effects->list[i]);
     node->more = node->effects->more;
-    if (node->contact_count > 0)
+    if (node->seeds != NULL)
         watch_joining(node);
     if (identity_put_settings(&node->identity, node->store, cluster_settings(node->cluster)))
         node->wrote = true;
@@ -389,7 +389,7 @@ static bool step_due(struct node *node)
         node_found(node);
         return true;
     }
-    if (step_flush(node))
+    if (step_flush(node) || (node->tick_due && node_peers_seek(node)))
         return true;
     if (node->persisted_due) {
         node->persisted_due = false;

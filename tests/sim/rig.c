@@ -343,8 +343,10 @@ static void step(struct rig *rig, uint32_t node, const struct event *event,
                 ret_reads[(*reads)++] = *effect;
             }
         }
-        if (system_state_settings(cluster_system(it->core)) != NULL)
+        if (it->seeks && !cluster_needs_contacts(it->core)) {
+            it->seeks = false;
             memset(it->contacts, 0, sizeof it->contacts);
+        }
         next = (struct event){.kind = EVENT_CONTINUE};
     } while (rig->effects.more);
 }
@@ -374,6 +376,7 @@ static void boot(struct rig *rig, uint32_t node)
     it->boot++;
     memset(it->dialled, 0, sizeof it->dialled);
     memset(it->contacts, 0, sizeof it->contacts);
+    it->seeks = false;
     it->link_count = 0;
     memset(it->linked, 0, sizeof it->linked);
     memset(it->heard, 0, sizeof it->heard);
@@ -504,25 +507,27 @@ void rig_init_empty(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t e
     lay_out(rig, nodes, ranges, epoch_ms, 0);
 }
 
-/* Links to the addresses of the nodes that are `asked`, and steps EVENT_JOIN. */
+/* Links to the addresses of the nodes that are `asked`, and steps EVENT_JOIN with them. Only a name
+ * stands for the node's own address. */
 static void ask_contacts(struct rig *rig, uint32_t node, const bool asked[RIG_NODES_MAX],
-                         bool founds)
+                         struct event event)
 {
     uint64_t contacts[RIG_NODES_MAX];
     const char *addresses[RIG_NODES_MAX];
-    uint32_t count = 0;
     for (uint32_t i = 0; i < rig->count; i++) {
-        char *address = rig->nodes[node].contacts[i].address;
-        if (!asked[i] || i == node)
+        struct rig_contact *contact = &rig->nodes[node].contacts[i];
+        if (!asked[i] || (i == node && !event.join.named)) {
+            *contact = (struct rig_contact){.linked = 0};
             continue;
-        memcpy(address, rig->members[i].peer, sizeof rig->members[i].peer);
-        addresses[count] = address;
-        contacts[count++] = i + 1;
+        }
+        memcpy(contact->address, rig->members[i].peer, sizeof rig->members[i].peer);
+        addresses[event.join.count] = contact->address;
+        contacts[event.join.count++] = i + 1;
     }
-    const struct event event = {
-        .kind = EVENT_JOIN,
-        .join = {.contacts = contacts, .count = count, .addresses = addresses, .founds = founds},
-    };
+    event.kind = EVENT_JOIN;
+    event.join.contacts = contacts;
+    event.join.addresses = addresses;
+    rig->nodes[node].seeks = true;
     rig_event(rig, node, &event);
 }
 
@@ -540,7 +545,31 @@ void rig_start_founder(struct rig *rig, uint32_t node)
     for (uint32_t i = 0; i < rig->count; i++)
         asked[i] = rig->members[i].id != rig->members[node].id;
     start_empty(rig, node);
-    ask_contacts(rig, node, asked, true);
+    ask_contacts(rig, node, asked, (struct event){.join = {.founds = true}});
+}
+
+void rig_resolve(struct rig *rig, uint32_t node, uint32_t nodes, uint32_t expect)
+{
+    bool asked[RIG_NODES_MAX] = {false};
+    for (uint32_t i = 0; i < rig->count; i++)
+        asked[i] = (nodes >> i & 1) != 0;
+    if (rig->nodes[node].off)
+        start_empty(rig, node);
+    if (cluster_needs_contacts(rig->nodes[node].core))
+        ask_contacts(rig, node, asked,
+                     (struct event){.join = {.founds = true, .named = true, .expect = expect}});
+}
+
+/* A restarted node that needs contacts asks all whose addresses it has not forgotten. */
+static void seek(struct rig *rig, uint32_t node)
+{
+    const struct rig_node *it = &rig->nodes[node];
+    bool asked[RIG_NODES_MAX] = {false};
+    if (it->seeks || !cluster_needs_contacts(it->core))
+        return;
+    for (uint32_t i = 0; i < rig->count; i++)
+        asked[i] = !it->forgot[i];
+    ask_contacts(rig, node, asked, (struct event){0});
 }
 
 void rig_replace_disk(struct rig *rig, uint32_t node)
@@ -583,7 +612,7 @@ void rig_join(struct rig *rig, uint32_t node, uint32_t contact)
     bool asked[RIG_NODES_MAX] = {false};
     asked[contact] = true;
     start_empty(rig, node);
-    ask_contacts(rig, node, asked, false);
+    ask_contacts(rig, node, asked, (struct event){0});
 }
 
 static void letter_free(struct rig_letter *letter)
@@ -650,6 +679,7 @@ static void wake(struct rig *rig, uint32_t node)
     if (cluster_next_tick_us(it->core) <= MONOTONIC_US + rig->now_us) {
         const struct event event = {.kind = EVENT_TICK};
         it->ticks++;
+        seek(rig, node);
         rig_event(rig, node, &event);
     }
 }
@@ -796,15 +826,6 @@ static void restore_snapshot(struct rig *rig, uint32_t node, const struct disk_g
     }
 }
 
-/* One without a replica of the system group has to ask what the cluster is. */
-static void ask_others(struct rig *rig, uint32_t node)
-{
-    bool asked[RIG_NODES_MAX] = {false};
-    for (uint32_t i = 0; i < rig->count; i++)
-        asked[i] = !rig->nodes[node].forgot[i];
-    ask_contacts(rig, node, asked, false);
-}
-
 void rig_restart(struct rig *rig, uint32_t node)
 {
     struct rig_node *it = &rig->nodes[node];
@@ -828,8 +849,7 @@ void rig_restart(struct rig *rig, uint32_t node)
     }
     const struct event start = {.kind = EVENT_START};
     rig_event(rig, node, &start);
-    if (system_state_settings(cluster_system(it->core)) == NULL)
-        ask_others(rig, node);
+    seek(rig, node);
 }
 
 void rig_move(struct rig *rig, uint32_t node)

@@ -46,7 +46,8 @@ struct rig_node {
     char dialled[RIG_NODES_MAX][ADDRESS_LENGTH_MAX + 1];
     uint64_t links[LINKS_MAX]; /* the ids that it has dialled and not hung up on */
     uint32_t link_count;
-    /* Its links to addresses, until it knows the settings; the core calls the n-th one n + 1. */
+    bool seeks; /* it was given contacts, and still needs them */
+    /* Its links to addresses, while cluster_needs_contacts; the core calls the n-th one n + 1. */
     struct rig_contact {
         char address[ADDRESS_LENGTH_MAX + 1]; /* "": none */
         uint64_t linked;                      /* to which start of the node there; 0: to none */
@@ -133,6 +134,9 @@ void rig_init_empty(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t e
 void rig_found(struct rig *rig, uint32_t founders);
 /* An empty node starts that may found, and asks all others; when it has decided to, it does. */
 void rig_start_founder(struct rig *rig, uint32_t node);
+/* The same with one host name in cluster.join, which this node resolves to `nodes` (a bit for each)
+ * from now on. The node is started if it is off. */
+void rig_resolve(struct rig *rig, uint32_t node, uint32_t nodes, uint32_t expect);
 /* The node, which is off, is given this disk, and what was on its own is gone. */
 void rig_put_back(struct rig *rig, uint32_t node, const struct disk *disk);
 /* The node, which is off, gets an empty disk, and with it a new id. */

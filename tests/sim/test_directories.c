@@ -331,11 +331,9 @@ static enum rig_fate without_witness(const struct message *message)
     return message->kind == MESSAGE_WITNESS ? RIG_LOST : RIG_ARRIVES;
 }
 
-/* Members that do not know the question speak to the last start that they heard. */
-static void older_versions_count_as_having_heard_nothing(void **state)
+/* Members that do not answer speak to the last start that they heard. */
+static void restart_unanswered(void)
 {
-    (void)state;
-    begin();
     play.rig.fate = without_witness;
     rig_restart(&play.rig, 1);
     for (uint32_t ms = 0; ms < START_MUTE_MS + 200; ms += 100) {
@@ -348,7 +346,26 @@ static void older_versions_count_as_having_heard_nothing(void **state)
         rig_run(&play.rig, 100);
     }
     rig_run(&play.rig, 1000);
+}
+
+static void older_versions_count_as_having_heard_nothing(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_old(&play.rig, 3, RANGES, EPOCH_MS);
+    rig_settle(&play.rig);
+    restart_unanswered();
     assert_string_equal("ready", why_not_ready(1));
+    rig_fini(&play.rig);
+}
+
+/* The question may go to a node that has taken over the member's address. */
+static void silence_is_no_answer_once_the_level_has_risen(void **state)
+{
+    (void)state;
+    begin();
+    restart_unanswered();
+    assert_false(cluster_acts(core(1)));
     play_fini(&play);
 }
 
@@ -445,6 +462,7 @@ int main(void)
         cmocka_unit_test(all_come_back_at_once),
         cmocka_unit_test(alone_it_waits_and_says_for_what),
         cmocka_unit_test(older_versions_count_as_having_heard_nothing),
+        cmocka_unit_test(silence_is_no_answer_once_the_level_has_risen),
         cmocka_unit_test(of_two_processes_with_one_directory_the_running_one_stays),
         cmocka_unit_test(a_copy_that_is_as_new_takes_over_when_its_original_has_ended),
         cmocka_unit_test(three_empty_nodes_with_one_configuration_make_one_cluster),

@@ -518,6 +518,19 @@ static void keys_that_startup_would_reject_are_rejected(void **state)
     remove_file(key);
 }
 
+static void expect_implies_found_and_needs_join_for_several_nodes(void **state)
+{
+    (void)state;
+    struct config config;
+    assert_loads(&config, MINIMAL "cluster: { expect: 3, join: ['tcp://cairn.internal:7901'] }\n");
+    assert_int_equal(config.cluster.expect, 3);
+    assert_true(config.cluster.found);
+    config_fini(&config);
+    assert_setting_fault(
+        "cluster.expect=2",
+        "--set cluster.expect=2: is 2, so cluster.join must say where the other nodes are");
+}
+
 static void addresses_must_be_addresses(void **state)
 {
     (void)state;
@@ -617,6 +630,7 @@ int main(void)
         cmocka_unit_test(settings_override_the_file_in_their_order),
         cmocka_unit_test(a_list_can_be_emptied_by_a_setting),
         cmocka_unit_test(wrong_settings_are_named),
+        cmocka_unit_test(expect_implies_found_and_needs_join_for_several_nodes),
         cmocka_unit_test(peers_beyond_loopback_need_keys),
         cmocka_unit_test(keys_that_startup_would_reject_are_rejected),
         cmocka_unit_test(files_that_are_named_must_be_there_and_keep_their_secret),

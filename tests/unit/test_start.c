@@ -147,6 +147,48 @@ static void of_several_empty_nodes_one_founds(void **state)
     TELL(stories);
 }
 
+static void a_name_founds_only_with_the_expected_nodes(void **state)
+{
+    (void)state;
+    const struct start_view named = {
+        .founds = true, .joins = true, .named = true, .waited_ms = START_LISTEN_MS, .count = 3};
+    struct start_view early = named, unresolved = named, one = named, two = named, three = named;
+    early.waited_ms--;
+    unresolved.unresolved = true;
+    one.expect = 1;
+    two.expect = 2;
+    three.expect = 3;
+    const struct start_peer unused = {.says = START_SAYS_NOTHING, .optional = true};
+    const struct story stories[] = {
+        {"it has heard only itself", named, {OURSELVES, OURSELVES, unused}, START_WAITS, NOBODY, 0},
+        {"it is to be alone", one, {OURSELVES, unused, unused}, START_FOUNDS, 0, 0},
+        {"it has heard another", named, {OURSELVES, FOUNDS(60), unused}, START_FOUNDS, 0, 0},
+        {"it listens first", early, {OURSELVES, FOUNDS(60), unused}, START_WAITS, NOBODY, 0},
+        {"a name has no address",
+         unresolved,
+         {OURSELVES, FOUNDS(60), unused},
+         START_WAITS,
+         NOBODY,
+         0},
+        {"all are there", three, {OURSELVES, FOUNDS(60), EMPTY(10)}, START_FOUNDS, 0, 0},
+        {"one has two addresses",
+         three,
+         {OURSELVES, FOUNDS(60), FOUNDS(60)},
+         START_WAITS,
+         NOBODY,
+         0},
+        {"there are too many", two, {OURSELVES, FOUNDS(60), FOUNDS(70)}, START_WAITS, NOBODY, 0},
+        {"enough, but an address is silent",
+         two,
+         {OURSELVES, FOUNDS(60), SILENT},
+         START_WAITS,
+         2,
+         0},
+        {"one is a member", three, {OURSELVES, SILENT, HEARD(10, 0)}, START_JOINS, 0, 0},
+    };
+    TELL(stories);
+}
+
 /* --- A used one ------------------------------------------------------------------------------- */
 
 static void a_used_directory_is_compared_with_what_others_heard(void **state)
@@ -272,6 +314,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_empty_node_founds_only_where_nobody_knows_better),
         cmocka_unit_test(of_several_empty_nodes_one_founds),
+        cmocka_unit_test(a_name_founds_only_with_the_expected_nodes),
         cmocka_unit_test(a_used_directory_is_compared_with_what_others_heard),
         cmocka_unit_test(who_was_left_behind_by_a_new_cluster_stays_out),
         cmocka_unit_test(who_cannot_be_replaced_goes_on_and_says_what_is_lost),
