@@ -11,6 +11,8 @@
 #include "cluster/base/hlc.h"
 #include "node/base/clock.h"
 #include "node/routes/proof_gather.h"
+#include "node/routes/proof_text.h"
+#include "proto/proof_check.h"
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
@@ -263,6 +265,36 @@ static void a_replica_that_stays_behind_is_not_awaited_for_ever(void **state)
     assert_problem(503, "not_ready", "");
 }
 
+/* Lines are written 4096 at a time, and the check remembers as many treasures. */
+static void a_list_of_many_lines_and_treasures_is_sound(void **state)
+{
+    enum { TREASURES = 4096, LINES = 3 * TREASURES };
+    static struct proof_entry entries[LINES];
+    static struct proof_line lines[LINES];
+    const struct stage *stage = *state;
+    struct proof_news news = {.entries = entries, .won = LINES};
+    news.keys = *proofs_keys(stage->routes->proofs);
+    proof_name_make(&news.name, 1, &(struct name){"harbour"}, 1);
+    for (uint32_t i = 0; i < LINES; i++) {
+        entries[i] = (struct proof_entry){
+            .treasure = i % TREASURES,
+            .open = true,
+            .line = {.word = PROOF_WON, .place = i / TREASURES + 1, .hlc = i + 1, .seq = 1}};
+        (void)snprintf(entries[i].line.treasure.text, sizeof(struct name), "t%u", i % TREASURES);
+    }
+    struct proof_text *text = proof_text_write(&news);
+    assert_non_null(text);
+    struct proof_reader reader = {.text = text->data, .bytes = text->bytes};
+    struct proof_document document;
+    uint64_t at = 0;
+    assert_int_equal(proof_read(&reader, &document), STATUS_OK);
+    assert_int_equal(document.count, LINES);
+    assert_int_equal(proof_check_list(&document, lines, &at), PROOF_SOUND);
+    for (uint32_t i = 0; i < LINES; i++)
+        assert_memory_not_equal(lines[i].tag, (uint8_t[PROOF_TAG_BYTES]){0}, PROOF_TAG_BYTES);
+    proof_text_release(text);
+}
+
 /* Serves "/N" with a list of its own: the hunt's, frozen at epoch N. */
 static void serve_frozen(struct http_request *request, void *context)
 {
@@ -392,6 +424,7 @@ int main(void)
         TEST(a_node_may_stop_while_a_list_is_written),
         TEST(a_list_beyond_the_line_limit_is_rejected_for_good),
         TEST(a_replica_that_stays_behind_is_not_awaited_for_ever),
+        TEST(a_list_of_many_lines_and_treasures_is_sound),
         TEST(more_lists_are_served_than_are_updated_or_kept_at_once),
         TEST(an_erased_winners_receipt_is_that_of_the_list),
         TEST(a_crowd_of_phones_gets_receipts),
