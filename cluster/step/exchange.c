@@ -95,52 +95,6 @@ void exchange_part_pulled(struct cluster *cluster, uint64_t node, const struct s
     summary_parts_answer(cluster, node, place, is_wanted(summary, place) ? summary : NULL);
 }
 
-/* --- Answered --------------------------------------------------------------------------------- */
-
-/* False for epochs that cannot have ended yet, allowing HLC_MAX_OFFSET_US of clock error. */
-static bool can_be_over(const struct cluster *cluster, const struct summary *summary)
-{
-    const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
-    const uint64_t latest = hlc_from_us(cluster->now.physical_us + HLC_MAX_OFFSET_US);
-    return summary->through < epoch_of(latest, epoch_ms);
-}
-
-/* Releases the caller's reference. */
-static enum status take(struct cluster *cluster, struct summary *summary, bool whole)
-{
-    const struct settings *settings = cluster_settings(cluster);
-    enum status status = STATUS_OK;
-    if (summary->hunt_count > 0 && summary->range < settings->ranges)
-        frozen_received(cluster, summary);
-    if (summary->range < settings->ranges && can_be_over(cluster, summary))
-        status = epochs_received(cluster, summary, whole);
-    summary_release(summary);
-    return status;
-}
-
-enum status exchange_received(struct cluster *cluster, const struct summary_message *message)
-{
-    if (cluster_settings(cluster) == NULL)
-        return STATUS_OK;
-    struct summary *summary;
-    const enum status decoded = summary_decode(&summary, message->data, message->bytes);
-    if (decoded != STATUS_OK)
-        return decoded == STATUS_NO_MEMORY ? decoded : STATUS_OK;
-    return take(cluster, summary, message->whole);
-}
-
-enum status exchange_part_received(struct cluster *cluster, uint64_t node,
-                                   const struct summary_part_message *part)
-{
-    const struct settings *settings = cluster_settings(cluster);
-    if (settings == NULL || part->place.range >= settings->ranges || node == 0)
-        return STATUS_OK;
-    struct summary *summary;
-    bool whole;
-    const enum status status = summary_parts_received(cluster, node, part, &summary, &whole);
-    return status == STATUS_OK && summary != NULL ? take(cluster, summary, whole) : status;
-}
-
 /* --- Asking ----------------------------------------------------------------------------------- */
 
 /* The leader, who has it first, and every other time one of those who hold the range: whom this
@@ -272,4 +226,74 @@ void exchange_tick(struct cluster *cluster)
     cluster->exchange.pull_ms = now_ms + PULL_MS;
     summary_parts_tick(cluster);
     pull_ledgers(cluster, pull_boards(cluster));
+}
+
+/* --- Answered --------------------------------------------------------------------------------- */
+
+/* False for epochs that cannot have ended yet, allowing HLC_MAX_OFFSET_US of clock error. */
+static bool can_be_over(const struct cluster *cluster, const struct summary *summary)
+{
+    const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
+    const uint64_t latest = hlc_from_us(cluster->now.physical_us + HLC_MAX_OFFSET_US);
+    return summary->through < epoch_of(latest, epoch_ms);
+}
+
+/* The first epoch whose ledger of this range is needed here, is over, and is not known. */
+static bool first_missing(const struct cluster *cluster, uint32_t range, uint64_t *ret_epoch)
+{
+    uint64_t from, newest;
+    if (!first_unsettled(cluster, &from) || !merge_newest(cluster->boards.merge, &newest))
+        return false;
+    *ret_epoch = ledgers_unknown(cluster->settling.ledgers, range, from);
+    return *ret_epoch <= newest;
+}
+
+/* Takes a summary. When it closes the start of a longer gap, the next one is requested at once, so
+ * a node catches up by one summary per round trip. A duplicate closes nothing and requests nothing.
+ */
+static enum status take_and_continue(struct cluster *cluster, struct summary *summary, bool whole)
+{
+    uint64_t before, after;
+    const bool lacked = first_missing(cluster, summary->range, &before);
+    const enum status status = epochs_received(cluster, summary, whole);
+    if (status == STATUS_OK && lacked && first_missing(cluster, summary->range, &after) &&
+        after > before && cluster_has_room(cluster))
+        (void)exchange_ask(cluster, summary->range, after);
+    return status;
+}
+
+/* Releases the caller's reference. */
+static enum status take(struct cluster *cluster, struct summary *summary, bool whole)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    enum status status = STATUS_OK;
+    if (summary->hunt_count > 0 && summary->range < settings->ranges)
+        frozen_received(cluster, summary);
+    if (summary->range < settings->ranges && can_be_over(cluster, summary))
+        status = take_and_continue(cluster, summary, whole);
+    summary_release(summary);
+    return status;
+}
+
+enum status exchange_received(struct cluster *cluster, const struct summary_message *message)
+{
+    if (cluster_settings(cluster) == NULL)
+        return STATUS_OK;
+    struct summary *summary;
+    const enum status decoded = summary_decode(&summary, message->data, message->bytes);
+    if (decoded != STATUS_OK)
+        return decoded == STATUS_NO_MEMORY ? decoded : STATUS_OK;
+    return take(cluster, summary, message->whole);
+}
+
+enum status exchange_part_received(struct cluster *cluster, uint64_t node,
+                                   const struct summary_part_message *part)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL || part->place.range >= settings->ranges || node == 0)
+        return STATUS_OK;
+    struct summary *summary;
+    bool whole;
+    const enum status status = summary_parts_received(cluster, node, part, &summary, &whole);
+    return status == STATUS_OK && summary != NULL ? take(cluster, summary, whole) : status;
 }

@@ -87,6 +87,41 @@ static void settling_resumes_after_a_thousand_epochs(void **state)
     play_fini(&play);
 }
 
+static enum rig_fate lose_summaries(const struct message *message)
+{
+    return message->kind == MESSAGE_SUMMARY ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* Four nodes and three replicas, so that a leader lacks a range and has to pull its ledgers. */
+static void ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds(void **state)
+{
+    (void)state;
+    const uint32_t ranges = 4;
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, 4, ranges, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    rig_found(&play.rig, 3);
+    roster_add(&play, 3, 0);
+    roster_await_stable(&play);
+    play_begin(&play, play_hunt(1));
+    const uint64_t first = rig_epoch(&play.rig);
+    play.rig.fate = lose_summaries;
+    for (uint32_t epoch = 0; epoch < 100; epoch++) {
+        for (uint32_t range = 0; range < ranges; range++)
+            (void)play_react(&play, range, epoch % PLAY_EACH, &play.players[0][0], &PLAY_FIRE);
+        play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    }
+    uint64_t settled = 0;
+    (void)cluster_settled(play.rig.nodes[0].core, &settled);
+    assert_true(settled <= first);
+
+    play.rig.fate = NULL;
+    rig_run(&play.rig, 2000);
+    assert_true(cluster_settled(play.rig.nodes[0].core, &settled));
+    assert_true(settled >= first + 100);
+    play_fini(&play);
+}
+
 static void one_epoch_above_the_ledger_budget_is_settled(void **state)
 {
     (void)state;
@@ -306,6 +341,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(settling_resumes_after_an_outage_that_exceeded_the_ledger_budget),
         cmocka_unit_test(settling_resumes_after_a_thousand_epochs),
+        cmocka_unit_test(ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds),
         cmocka_unit_test(one_epoch_above_the_ledger_budget_is_settled),
         cmocka_unit_test(a_full_backlog_rejects_reactions_first),
         cmocka_unit_test(twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries),
