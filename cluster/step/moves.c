@@ -78,7 +78,7 @@ void moves_tick(struct cluster *cluster)
     const uint64_t now_ms = cluster_now_ms(cluster);
     const struct local_replica *system = cluster->system_replica;
     const bool led = system != NULL && group_leader_node(system->group) != 0;
-    if (system == NULL || led || moves->led_ms == 0)
+    if (system == NULL || (led && cluster_settings(cluster) != NULL) || moves->led_ms == 0)
         moves->led_ms = now_ms;
     if (cluster_settings(cluster) == NULL || cluster_level(cluster) < MOVES_LEVEL ||
         now_ms < moves->tell_ms)
@@ -219,11 +219,13 @@ void moves_begin(struct cluster *cluster)
 /* --- One that nobody speaks to any more ------------------------------------------------------- */
 
 /* After a start the level may not be known; but before anything of it was written, the directory
- * was marked. */
+ * was marked. A replica that was still empty at the start hears its leader, but has no address at
+ * which to answer it, whatever the level. */
 bool moves_lost(const struct cluster *cluster)
 {
     const struct moves *moves = &cluster->moves;
-    return cluster->system_replica != NULL && cluster->levels.marked >= MOVES_LEVEL &&
+    return cluster->system_replica != NULL &&
+           (cluster->levels.marked >= MOVES_LEVEL || cluster_settings(cluster) == NULL) &&
            moves->led_ms != 0 && cluster_now_ms(cluster) - moves->led_ms >= LOST_MS;
 }
 

@@ -44,8 +44,8 @@ bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, u
 bool moves_drop(struct cluster *cluster);
 void moves_turn_end(struct cluster *cluster);
 
-/* Our replica of the system group has heard of no leader for long. Nobody tells a replica that it
- * is gone, so other nodes are asked what the cluster is. */
+/* The local replica of the system group has had no leader for long, or has not brought the
+ * settings. Nobody tells a replica that it is gone, so other nodes are asked for the state. */
 bool moves_lost(const struct cluster *cluster);
 /* Whom to ask then; 0: nobody is there. */
 uint64_t moves_whom_to_ask(const struct cluster *cluster);

@@ -197,6 +197,45 @@ static void a_removed_node_is_told_so_after_its_links_were_closed(void **state)
     play_fini(&play);
 }
 
+/* Heartbeats arrive, so a new replica stores its term. */
+static enum rig_fate lose_system_snapshots(const struct message *message)
+{
+    const bool lost = message->kind == MESSAGE_SNAPSHOT &&
+                      message->snapshot.group == GROUP_SYSTEM && message->snapshot.to != 0;
+    return lost ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* It needs a snapshot, whose chunks it must acknowledge, and it knows no member's address. */
+static void a_node_restarts_with_a_system_replica_that_is_still_empty(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, 3, 2, 1000);
+    play.rig.settings.replicas = 3;
+    play.rig.snapshot_bytes = 200;
+    for (uint32_t node = 0; node < 3; node++)
+        play.rig.nodes[node].knows = MOVES_LEVEL - 1;
+    rig_found(&play.rig, 1);
+    play_begin(&play, play_hunt(1));
+    for (uint32_t i = 0; i < 5; i++)
+        play_define(&play, play_hunt(2 + i));
+    play.rig.fate = lose_system_snapshots;
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 1000);
+    rig_join(&play.rig, 2, 0);
+    for (uint32_t ms = 0; disk_find(&play.rig.nodes[1].disk, GROUP_SYSTEM) == NULL; ms += 10) {
+        assert_true(ms < ROSTER_WAIT_MS);
+        rig_run(&play.rig, 10);
+    }
+    assert_int_equal(0, disk_find(&play.rig.nodes[1].disk, GROUP_SYSTEM)->count);
+
+    rig_restart(&play.rig, 1);
+    play.rig.fate = NULL;
+    roster_await_ready(&play, 1);
+    roster_await_stable(&play);
+    play_fini(&play);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -206,6 +245,7 @@ int main(void)
         cmocka_unit_test(updates_of_members_are_proposed_many_at_a_time_up_to_a_limit),
         cmocka_unit_test(rejected_joiners_do_not_displace_links_to_members),
         cmocka_unit_test(a_removed_node_is_told_so_after_its_links_were_closed),
+        cmocka_unit_test(a_node_restarts_with_a_system_replica_that_is_still_empty),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
