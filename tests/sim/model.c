@@ -124,7 +124,9 @@ void model_close(struct model *model, uint32_t range, uint64_t stamp, uint64_t e
     CHECK(range < model->ranges);
     struct range_log *log = &model->logs[range];
     const uint64_t moved = larger(stamp, saturating_add(log->last_hlc, 1));
-    log->last_hlc = larger(moved, epoch_start(saturating_add(epoch, 1), model->epoch_ms));
+    /* A second stamp opens the next epoch. */
+    log->last_hlc =
+        larger(saturating_add(moved, 1), epoch_start(saturating_add(epoch, 1), model->epoch_ms));
 }
 
 /* Claims of this range that were settled. */
