@@ -164,7 +164,7 @@ static bool is_led(struct world *world, uint32_t range)
         const struct node *node = &world->nodes[i];
         if (node->core == NULL || faults_paused(world, node) || !cluster_serves(node->core, range))
             continue;
-        if (cluster_voters(node->core, range) == world->options.nodes && !world->moves.happen)
+        if (cluster_voters(node->core, range) == world->options.nodes)
             world->delays->grown[range] = true;
         return true;
     }
@@ -174,6 +174,8 @@ static bool is_led(struct world *world, uint32_t range)
 static void look_at_leaders(struct world *world)
 {
     struct delays *delays = world->delays;
+    if (world->moves.happen)
+        return; /* a majority of the nodes is not a quorum of each range */
     const uint64_t since_us = majority_since(world, 0);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         if (is_led(world, range) || !delays->grown[range])

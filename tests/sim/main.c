@@ -46,7 +46,7 @@ struct board {
 static const struct argp_option choices[] = {
     {"seed", 's', "S", 0, "First seed (1)", 0},
     {"seeds", 'n', "N", 0, "How many seeds, from the first up; all cores are used (1)", 0},
-    {"nodes", 'N', "N", 0, "Nodes of each cluster, up to 7, but not 2 (1)", 0},
+    {"nodes", 'N', "N", 0, "Nodes of each cluster, up to 24, but not 2 (1)", 0},
     {"seconds", 't', "S", 0, "Simulated seconds with faults (30)", 0},
     {"plain", 'p', NULL, 0,
      "Crashes, loss and slow disks only: no partitions, pauses, odd clocks, full disks, joining",
@@ -126,10 +126,11 @@ static error_t parse(int key, char *text, struct argp_state *state)
         options->exchange.nodes = (uint32_t)option_number(text, 2, EXCHANGE_NODES_MAX, state);
         return 0;
     case ARGP_KEY_END:
-        if (options->nodes == 2 ||
-            (options->nodes % 2 == 0 && (options->plain || options->level != 0)))
-            argp_error(state, "two nodes, or an even number with --plain or --level, would always "
-                              "have one that holds less than the others");
+        if (options->nodes == 2 || ((options->nodes % 2 == 0 || options->nodes > REPLICAS_MAX) &&
+                                    (options->plain || options->level != 0)))
+            argp_error(state,
+                       "--nodes cannot be 2; with --plain or --level it must be 1, 3, 5 or 7, "
+                       "because every node then holds every range");
         return 0;
     case ARGP_KEY_ARG:
         argp_error(state, "unexpected argument '%s'", text);
@@ -153,6 +154,15 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->crashes += report->crashes;
     total->joins += report->joins;
     total->disks_lost += report->disks_lost;
+    total->retired += report->retired;
+    total->left_out += report->left_out;
+    total->full_restarts += report->full_restarts;
+    total->outages += report->outages;
+    total->undialled += report->undialled;
+    total->small_caps += report->small_caps;
+    total->hunts += report->hunts;
+    total->recreated += report->recreated;
+    total->versions_max = longer(total->versions_max, report->versions_max);
     total->elections += report->elections;
     total->epochs += report->epochs;
     total->snapshots += report->snapshots;
@@ -283,6 +293,15 @@ static void print_outcomes(const struct world_report *total)
         "ranges that forgot a hunt %llu\n",
         (unsigned long long)total->corrected, (unsigned long long)total->returned,
         (unsigned long long)total->frozen, (unsigned long long)total->forgotten);
+    (void)printf(
+        "  hunts %llu (created again %llu, up to %llu versions); seeds with small caps %llu\n"
+        "  full restarts %llu, long outages %llu, machines replaced %llu, nodes left out of "
+        "an upgrade %llu, messages without a link %llu\n",
+        (unsigned long long)total->hunts, (unsigned long long)total->recreated,
+        (unsigned long long)total->versions_max, (unsigned long long)total->small_caps,
+        (unsigned long long)total->full_restarts, (unsigned long long)total->outages,
+        (unsigned long long)total->retired, (unsigned long long)total->left_out,
+        (unsigned long long)total->undialled);
     (void)printf("  longest with a majority there: a range without a leader %llu ms, an action "
                  "without an answer %llu ms\n",
                  (unsigned long long)(total->leaderless_us / 1000),

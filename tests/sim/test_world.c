@@ -6,6 +6,7 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "cluster/system/system_state.h"
 #include "cluster/values/record.h"
 #include "tests/sim/world.h"
 
@@ -129,6 +130,32 @@ static void codes_are_judged_alike_everywhere(void **state)
     }
 }
 
+/* The faults of a used cluster all occur in some worlds, and the promises hold there. */
+static void worlds_age_their_clusters(void **state)
+{
+    (void)state;
+    struct world_report sum = {0};
+    for (uint64_t seed = 1;
+         sum.recreated == 0 || sum.retired == 0 || sum.full_restarts == 0 || sum.outages == 0 ||
+         sum.small_caps == 0 || sum.outdated_events == 0 || sum.versions_max <= HUNT_VERSIONS_KEPT;
+         seed++) {
+        assert_true(seed <= 100);
+        const struct world_options options = {.seed = seed, .nodes = 4, .seconds = 20};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        sum.recreated += report.recreated;
+        sum.retired += report.retired;
+        sum.full_restarts += report.full_restarts;
+        sum.outages += report.outages;
+        sum.small_caps += report.small_caps;
+        sum.outdated_events += report.outdated_events;
+        if (report.versions_max > sum.versions_max)
+            sum.versions_max = report.versions_max;
+    }
+}
+
 static void a_seed_repeats_itself(void **state)
 {
     (void)state;
@@ -228,7 +255,8 @@ static void a_clock_that_turns_back_or_is_led_astray_is_noticed(void **state)
 {
     (void)state;
     assert_noticed(1, WORLD_TURN_BACK);
-    assert_noticed(3, WORLD_RUN_AHEAD);
+    /* Only worlds in which every node votes from the start are checked for this. */
+    assert_true(count_noticed(3, WORLD_RUN_AHEAD) > 0);
 }
 
 static void a_replica_that_went_astray_is_noticed(void **state)
@@ -275,6 +303,7 @@ static void an_event_that_is_not_told_is_noticed(void **state)
     (void)state;
     assert_noticed(3, WORLD_FORGET_EVENT);
     assert_noticed(1, WORLD_ALTER_SUM);
+    assert_noticed(1, WORLD_ALTER_PLAYER);
 }
 
 int main(void)
@@ -286,6 +315,7 @@ int main(void)
         cmocka_unit_test(a_guarded_seq_is_not_told_that_an_open_hunt_is_not_open),
         cmocka_unit_test(what_is_done_by_hand_is_done_once_and_stays),
         cmocka_unit_test(codes_are_judged_alike_everywhere),
+        cmocka_unit_test(worlds_age_their_clusters),
         cmocka_unit_test(a_seed_repeats_itself),
         cmocka_unit_test(different_seeds_are_different_worlds),
         cmocka_unit_test(a_lost_acknowledged_claim_is_noticed),

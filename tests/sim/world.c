@@ -3,7 +3,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
@@ -55,7 +54,9 @@ static void draw_climate(struct world *world)
 {
     struct rng *rng = &world->rng;
     struct world_climate *climate = &world->climate;
-    climate->ranges = draw(rng, 2, WORLD_RANGES_MAX);
+    const uint32_t nodes = world->options.nodes;
+    climate->ranges =
+        nodes <= REPLICAS_MAX ? draw(rng, 2, 4) : draw(rng, nodes / 2, WORLD_RANGES_MAX);
     climate->epoch_ms = rng_chance(rng, 1, 3) ? draw(rng, 100, 400) : draw(rng, 1000, 5000);
     climate->players_max = 4000;
     climate->tail_bytes_max = rng_chance(rng, 1, 2) ? draw(rng, 1000, 20000) : TAIL_BYTES_MAX;
@@ -69,7 +70,9 @@ static void draw_climate(struct world *world)
     climate->reply_loss_percent = rng_chance(rng, 1, 2) ? draw(rng, 1, 20) : 0;
     climate->crash_every_ms = rng_chance(rng, 3, 4) ? draw(rng, 1000, 8000) : 0;
     climate->request_every_us = draw(rng, 5000, 60000);
-    climate->redefine_every_ms = draw(rng, 2000, 10000);
+    climate->redefine_every_ms =
+        rng_chance(rng, 1, 4) ? draw(rng, 100, 1000) : draw(rng, 2000, 10000);
+    climate->hunts = rng_chance(rng, 1, 3) ? draw(rng, 3, 8) : draw(rng, 1, 2);
     climate->spread_after_ms = 1 + climate->request_every_us % 3000;
     climate->clock_offset_us_max = rng_chance(rng, 1, 2) ? 100000 : 0;
     climate->away_ms_max = rng_chance(rng, 1, 2) ? 3000 : draw(rng, 3000, 12000);
@@ -82,11 +85,7 @@ static void found_members(struct world *world)
         struct member *member = &world->members[i];
         member->id = 1000 + i;
         member->boot = 1;
-        char name[8];
-        const int length = snprintf(name, sizeof name, "n%u", (unsigned)(i + 1));
-        CHECK(name_set(&member->name, name, (size_t)length) == STATUS_OK);
-        (void)snprintf(member->http, sizeof member->http, "10.0.0.%u:80", (unsigned)(i + 1));
-        (void)snprintf(member->peer, sizeof member->peer, "tcp://10.0.0.%u:90", (unsigned)(i + 1));
+        moves_new_machine(world, i);
     }
     world->settings = (struct settings){
         .cluster_id = rng_next(&world->rng) | 1,
@@ -106,6 +105,8 @@ static void start(struct world *world)
     faults_draw(world);
     levels_draw(world);
     moves_draw(world);
+    caps_draw(world);
+    outages_draw(world);
     orders_draw(world);
     directories_draw(world);
     organiser_draw(world);
@@ -150,13 +151,15 @@ static uint64_t next_moment(const struct world *world)
     uint64_t next = earliest(net_next_us(world), clients_next_us(world));
     next = earliest(next, earliest(organiser_next_us(world), follower_next_us(world)));
     if (!world->calm) {
-        next = earliest(next, earliest(directories_next_us(world), moves_next_us(world)));
+        next = earliest(next, directories_next_us(world));
         next = earliest(next, earliest(orders_next_us(world), corrections_next_us(world)));
         next = earliest(next, hunts_next_us(world));
     }
-    if (!world->calm && !directories_hold(world))
+    if (!world->calm && !directories_hold(world)) {
         next = earliest(next, earliest(world->next_crash_us, faults_next_us(world)));
-    next = earliest(next, net_next_link_us(world));
+        next = earliest(next, outages_next_us(world));
+    }
+    next = earliest(next, earliest(links_next_us(world), moves_next_us(world)));
     for (uint32_t i = 0; i < world->options.nodes; i++)
         next = earliest(next, node_next_us(world, &world->nodes[i]));
     return next;
@@ -171,16 +174,17 @@ static void advance(struct world *world)
         world->now_us = next;
     if (!world->calm)
         directories_wake(world);
+    moves_wake(world);
     if (!world->calm) {
-        moves_wake(world);
         orders_wake(world);
         hunts_wake(world);
     }
     if (!world->calm && !directories_hold(world)) {
         maybe_crash(world);
         faults_wake(world);
+        outages_wake(world);
     }
-    net_links(world);
+    links_wake(world);
     net_deliver(world);
     clients_wake(world);
     organiser_wake(world);
@@ -232,10 +236,44 @@ static bool all_served(const struct world *world)
     return true;
 }
 
+static bool all_ready(const struct world *world)
+{
+    const char *reason;
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if (world->nodes[i].core == NULL || !cluster_ready(world->nodes[i].core, &reason))
+            return false;
+    }
+    return true;
+}
+
 static bool converged(struct world *world, uint64_t epoch)
 {
     return boards_complete(world, epoch) && play_can_read_all(world) && all_served(world) &&
-           levels_risen(world) && moves_done(world) && follower_told(world, epoch);
+           all_ready(world) && levels_risen(world) && moves_done(world) &&
+           follower_told(world, epoch);
+}
+
+static void fail_if_not_ready(struct world *world)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const char *reason = "it is down";
+        const struct cluster *core = world->nodes[i].core;
+        if (core == NULL || !cluster_ready(core, &reason))
+            world_fail(world, "liveness: n%u is not ready: %s", i + 1, reason);
+    }
+}
+
+static void fail_to_converge(struct world *world, uint64_t epoch)
+{
+    fail_if_not_ready(world);
+    const char *what = "the events are not all told";
+    if (!boards_complete(world, epoch))
+        what = "an epoch is not complete and settled on every node";
+    else if (!levels_risen(world))
+        what = "the level has not risen";
+    else if (!all_served(world) || !moves_done(world))
+        what = "replicas or leaders are not where they should be";
+    world_fail(world, "liveness: %s", what);
 }
 
 /* The faults are over: everything that was asked is answered, and an epoch that began afterwards
@@ -250,7 +288,10 @@ static void calm_down(struct world *world)
     const uint64_t until = world->now_us + CALM_US_MAX;
     while (!world->report->failed && !(clients_quiet(world) && organiser_quiet(world))) {
         if (world->now_us > until) {
-            world_fail(world, "liveness: a request is not answered %llu ms after the last fault",
+            const char *what = world->requests != NULL ? "a player's request" : "a hunt's version";
+            fail_if_not_ready(world);
+            world_fail(world, "liveness: %s is not answered %llu ms after the last fault",
+                       clients_quiet(world) ? "a command of the organiser" : what,
                        (unsigned long long)(CALM_US_MAX / 1000));
             return;
         }
@@ -260,10 +301,7 @@ static void calm_down(struct world *world)
     const uint64_t more = world->now_us + CALM_US_MAX;
     while (!world->report->failed && !converged(world, epoch)) {
         if (world->now_us > more) {
-            world_fail(world, "liveness: %s",
-                       boards_complete(world, epoch)
-                           ? "replicas or leaders are not where they should be"
-                           : "an epoch is not complete and settled on every node");
+            fail_to_converge(world, epoch);
             return;
         }
         advance(world);
@@ -303,7 +341,7 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
     rng_init(&world->rng, options->seed);
 
     start(world);
-    const uint64_t end = UINT64_C(1000000) * options->seconds;
+    const uint64_t end = UINT64_C(1000000) * options->seconds + world->outages.length_us;
     while (!ret_report->failed && world->now_us < end)
         advance(world);
     if (!ret_report->failed)

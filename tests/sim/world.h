@@ -13,7 +13,7 @@
 
 #include "cluster/values/action.h"
 
-#define WORLD_NODES_MAX 7
+#define WORLD_NODES_MAX 24
 
 /* A lie that the world is told once, so that the checks themselves can be checked: with any of them
  * a run must fail. */
@@ -37,12 +37,13 @@ enum world_mutation {
     WORLD_RUN_AHEAD,         /* a node took over the time of one that is far ahead */
     WORLD_FORGET_EVENT,      /* an event was not told */
     WORLD_ALTER_SUM,         /* a player's events add up to another score */
+    WORLD_ALTER_PLAYER,      /* an event was first told under another player's id */
     WORLD_MUTATIONS,
 };
 
 struct world_options {
     uint64_t seed;
-    uint32_t nodes;   /* odd: each holds a voter of every group */
+    uint32_t nodes;   /* even, or above REPLICAS_MAX: not every node holds every range */
     uint32_t seconds; /* simulated, with faults */
     bool trace;       /* print what happens */
     bool plain;       /* none of world_faults.c */
@@ -66,12 +67,21 @@ struct world_report {
     uint64_t crashes;
     uint64_t put_back; /* disks of nodes that went back in time */
     uint64_t disks_lost;
-    uint64_t joins;     /* nodes that were taken in by others */
-    uint64_t elections; /* leaderships of ranges that were seen */
-    uint64_t epochs;    /* complete ones */
-    uint64_t snapshots; /* taken */
-    uint64_t restored;  /* by starts */
-    uint64_t adopted;   /* from other replicas */
+    uint64_t retired;       /* machines replaced by one with another name and address */
+    uint64_t left_out;      /* nodes that the level rose without */
+    uint64_t full_restarts; /* of all nodes at once */
+    uint64_t outages;       /* of about half of the nodes, for many epochs */
+    uint64_t undialled;     /* messages dropped for lack of a link */
+    uint64_t small_caps;    /* 1: the world ran with them */
+    uint64_t hunts;         /* that were created */
+    uint64_t recreated;     /* under the id of a deleted one */
+    uint64_t versions_max;  /* of one hunt */
+    uint64_t joins;         /* nodes that were taken in by others */
+    uint64_t elections;     /* leaderships of ranges that were seen */
+    uint64_t epochs;        /* complete ones */
+    uint64_t snapshots;     /* taken */
+    uint64_t restored;      /* by starts */
+    uint64_t adopted;       /* from other replicas */
     uint64_t replays;
     uint64_t unavailable;
     uint64_t outcomes[OUTCOME_COUNT];   /* of what was acknowledged */
@@ -83,6 +93,7 @@ struct world_report {
     uint64_t corrected;                 /* by an organiser's hand */
     uint64_t returned;                  /* places of limited treasures that he voided */
     uint64_t events;                    /* that were told, some more than once */
+    uint64_t outdated_events;           /* stored under an id that an erasure replaced later */
     uint64_t frozen;                    /* boards that everybody sees on a node, at the end */
     uint64_t forgotten;                 /* deleted hunts, in each range and node */
     uint64_t changed_answers;           /* by other rules */

@@ -71,12 +71,23 @@ void check_boot(struct node *node)
     node->stamp = 0;
     node->complete_next = 0;
     memset(node->open_epochs, 0, sizeof node->open_epochs);
+    memset(node->compared, 0, sizeof node->compared);
+}
+
+/* Where most clocks have jumped, their time is the cluster's. */
+static bool most_ran_off(const struct world *world)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < world->options.nodes; i++)
+        count += world->nodes[i].ran_off;
+    return 2 * count > world->options.nodes;
 }
 
 /* Of a clock that runs well, where all can be heard from the start. */
 static bool believes_too_much(struct world *world, const struct node *node, uint64_t stamp)
 {
-    if (world->rough.grows || world->moves.happen || node->ran_off || world->options.nodes == 1)
+    if (world->rough.grows || world->moves.happen || node->ran_off || world->options.nodes == 1 ||
+        most_ran_off(world))
         return false;
     const struct now now = node_now(world, node);
     if (world_lies(world, WORLD_RUN_AHEAD))
@@ -131,6 +142,8 @@ void check_step(struct world *world, struct node *node)
     check_epochs(world, node);
     levels_check(world, node);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
+        if (cluster_range_state(node->core, range) == NULL)
+            continue;
         archive_add(world, node, range);
         check_digest(world, node, range);
         check_state_bytes(world, node, range);
@@ -452,7 +465,7 @@ void check_end(struct world *world)
     if (!world->report->failed)
         check_awards(&verdict);
     if (!world->report->failed)
-        follower_check(world, verdict.model);
+        follower_check(world, verdict.play);
     world->report->begun_anew = model_begun_anew(verdict.model);
     if (world->options.what_if && !world->report->failed)
         what_if_check(world, verdict.play);

@@ -10,6 +10,7 @@
 #define PLAYERS_PER_HUNT 24
 #define PATIENCE_US      UINT64_C(800000) /* then a client asks again */
 #define REQUESTS_MAX     200              /* open at a time */
+#define ADOPT_US         5000             /* how often the players look for new versions */
 
 /* Nodes start after the first hunts are made up. */
 static bool may_have_codes(const struct world *world)
@@ -38,14 +39,22 @@ static void want_version(struct world *world, struct played_hunt *hunt)
     hunts_freeze(world, hunt->wanted);
 }
 
+void clients_create(struct world *world, const char *name)
+{
+    CHECK(world->hunt_count < WORLD_HUNTS_MAX);
+    struct played_hunt *hunt = &world->hunts[world->hunt_count++];
+    (void)snprintf(hunt->name, sizeof hunt->name, "%.15s", name);
+    want_version(world, hunt);
+    hunt->put_us = world->now_us + rng_below(&world->rng, 1000000);
+    world->report->hunts++;
+}
+
 void clients_start(struct world *world)
 {
-    world->hunt_count = (uint32_t)rng_between(&world->rng, 1, WORLD_HUNTS_MAX);
-    for (uint32_t i = 0; i < world->hunt_count; i++) {
-        struct played_hunt *hunt = &world->hunts[i];
-        (void)snprintf(hunt->name, sizeof hunt->name, "hunt%u", (unsigned)i);
-        want_version(world, hunt);
-        hunt->put_us = rng_below(&world->rng, 1000000);
+    for (uint32_t i = 0; i < world->climate.hunts; i++) {
+        char name[16];
+        (void)snprintf(name, sizeof name, "hunt%u", (unsigned)i);
+        clients_create(world, name);
     }
     world->next_redefine_us = 1000000 + UINT64_C(1000) * world->climate.redefine_every_ms;
     if (world->options.single)
@@ -253,6 +262,17 @@ static void retry_due(struct world *world)
     }
 }
 
+/* A node that lags still has a deleted hunt under the name. */
+static bool is_of_another(const struct world *world, const struct played_hunt *hunt,
+                          uint16_t number)
+{
+    for (const struct played_hunt *other = world->hunts; other < hunt; other++) {
+        if (other->succeeded && other->number == number)
+            return true;
+    }
+    return false;
+}
+
 /* The version that is active as the players will know it: numbered, from the system group. */
 static void adopt_active(struct world *world, struct played_hunt *hunt)
 {
@@ -262,7 +282,8 @@ static void adopt_active(struct world *world, struct played_hunt *hunt)
             continue;
         const struct hunt *known = system_state_find_hunt(cluster_system(core), hunt->name);
         const struct hunt_version *active = known != NULL ? hunt_newest_active(known) : NULL;
-        if (active == NULL || active->version <= hunt->version)
+        if (active == NULL || active->version <= hunt->version ||
+            is_of_another(world, hunt, known->number))
             continue;
         uint8_t *bytes = malloc(definition_bytes(active->definition));
         CHECK(bytes != NULL);
@@ -284,6 +305,8 @@ static void adopt_active(struct world *world, struct played_hunt *hunt)
         hunt->number = known->number;
         hunt->version = active->version;
         hunt->known = true;
+        if (hunt->version > world->report->versions_max)
+            world->report->versions_max = hunt->version;
         world_trace(world, "%s: version %u is active from epoch %llu", hunt->name, active->version,
                     (unsigned long long)active->active_from_epoch);
     }
@@ -305,9 +328,20 @@ void clients_defined(struct world *world, const struct effect *effect)
     }
 }
 
+/* A node passes an upload on to the system group's leader, as far as it knows one. */
+static struct node *system_leader_of(struct world *world, struct node *asked)
+{
+    const uint64_t leader = asked->core != NULL ? cluster_system_leader(asked->core) : 0;
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if (world->nodes[i].id == leader)
+            return &world->nodes[i];
+    }
+    return asked;
+}
+
 static void put_hunt(struct world *world, struct played_hunt *hunt)
 {
-    struct node *node = any_node(world);
+    struct node *node = system_leader_of(world, any_node(world));
     hunt->put_us = world->now_us + 2 * PATIENCE_US;
     if (node->core == NULL || faults_paused(world, node))
         return;
@@ -322,9 +356,13 @@ static void put_hunt(struct world *world, struct played_hunt *hunt)
 
 static void wake_hunts(struct world *world)
 {
+    const bool adopts = world->now_us >= world->next_adopt_us;
+    if (adopts)
+        world->next_adopt_us = world->now_us + ADOPT_US;
     for (uint32_t i = 0; i < world->hunt_count; i++) {
         struct played_hunt *hunt = &world->hunts[i];
-        adopt_active(world, hunt);
+        if (adopts && !hunt->succeeded)
+            adopt_active(world, hunt);
         if (hunt->wanted != NULL && world->now_us >= hunt->put_us)
             put_hunt(world, hunt);
     }

@@ -149,9 +149,7 @@ bool organiser_answered(struct world *world, const struct node *node, uint64_t t
     /* Older programs are there; or a claim of his is pending, or he has not played; or the hunt is
      * gone. */
     const bool refused =
-        reply->status == STATUS_UNSUPPORTED ||
-        (reply->status == STATUS_OK && reply->done.status != STATUS_OK &&
-         hunts_ending(world, deeds->deed.hunt)) ||
+        reply->status == STATUS_UNSUPPORTED || hunts_ending(world, deeds->deed.hunt) ||
         (reply->status == STATUS_OK && deeds->deed.kind != RECORD_NAME &&
          (reply->done.status == STATUS_CONFLICT || reply->done.status == STATUS_NOT_FOUND));
     if (reply->status == STATUS_OK && reply->done.status == STATUS_OK) {

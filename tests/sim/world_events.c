@@ -1,9 +1,12 @@
-/* Somebody who follows the hunts of a simulated world, and asks one node after the other what has
- * happened since; now and then he remembers only the stamp up to which nothing was missing.
+/* A reader of events, which follows the hunts of a simulated world and asks one node after the
+ * other what has happened since. Now and then it keeps only the stamp up to which nothing was
+ * missing.
  *
- * Whenever he is told an event it is the same. When the faults are over he reads all again from the
- * beginning: nothing may come that he had not been told before his position. And what the events up
- * to an epoch add up to is each player's score on the board of that epoch, as the model has it. */
+ * An event is the same whenever it is read, except that an erasure replaces its player's id. No
+ * event reports that, so a reader has to read again (docs/back-ends.md). This one does when the
+ * faults are over: nothing may come that it had not been told before its position, and the events
+ * up to an epoch must add up to each player's score on the board of that epoch, as the model has
+ * it. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,10 +14,10 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
-#include "cluster/hunt/engine_events.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/sim/model.h"
 #include "tests/sim/world_internal.h"
+#include "tests/sim/world_play.h"
 
 /* Beyond those of corrections. */
 #define TOKENS (UINT64_C(1) << 41)
@@ -134,13 +137,14 @@ static void take(struct world *world, const struct hunt_event *event)
     struct world_events *events = &world->events;
     struct told_events *told = &events->told[events->hunt * WORLD_RANGES_MAX + event->range];
     const uint32_t at = find(told, event->hlc);
-    const struct told_event one = {.hlc = event->hlc,
-                                   .epoch = event->epoch,
-                                   .digest = digest_of(event),
-                                   .player = event->player,
-                                   .hunt = world->hunts[events->hunt].number,
-                                   .type = event->type,
-                                   .points = event->points};
+    struct told_event one = {.hlc = event->hlc,
+                             .epoch = event->epoch,
+                             .digest = digest_of(event),
+                             .first_player = event->player,
+                             .player = event->player,
+                             .hunt = world->hunts[events->hunt].number,
+                             .type = event->type,
+                             .points = event->points};
     if (!events->last && !events->lied && world_lies(world, WORLD_FORGET_EVENT)) {
         events->lied = true;
         told->through = event->hlc;
@@ -150,10 +154,12 @@ static void take(struct world *world, const struct hunt_event *event)
         if (told->list[at].digest != one.digest)
             world_fail(world, "event %u-%" PRIu64 " is told as another one", event->range,
                        event->hlc);
-        told->list[at] = one;
+        told->list[at].player = one.player;
     } else if (at < told->count || event->hlc <= told->through) {
         world_fail(world, "event %u-%" PRIu64 " was left out", event->range, event->hlc);
     } else {
+        if (world_lies(world, WORLD_ALTER_PLAYER))
+            one.first_player.bytes[0] ^= 1;
         add(told, &one);
     }
 }
@@ -205,7 +211,8 @@ bool follower_answered(struct world *world, const struct effect *effect)
     if (!events->waits || effect->queried.token != TOKENS + events->asked)
         return true;
     events->waits = false;
-    if (reply->status != STATUS_OK)
+    /* Some replicas of a deleted hunt have forgotten its events, and others not yet. */
+    if (reply->status != STATUS_OK || world->hunts[events->hunt].ending)
         return true;
     check_order(world, &events->readers[events->hunt], &reply->events);
     for (uint32_t i = 0; i < reply->events.count; i++)
@@ -246,13 +253,14 @@ bool follower_told(struct world *world, uint64_t epoch)
         if (!choose_end(world, epoch))
             return false;
         events->last = true;
+        events->reread_hlc = hlc_from_us(WORLD_START_US + world->now_us - HLC_MAX_OFFSET_US);
         events->waits = false;
         for (uint32_t i = 0; i < world->hunt_count; i++)
             events->readers[i] =
                 (struct reader_of_events){.done = !world->hunts[i].known || world->hunts[i].ending};
     }
     for (uint32_t i = 0; i < world->hunt_count; i++) {
-        if (!events->readers[i].done)
+        if (!events->readers[i].done && !world->hunts[i].ending)
             return false;
     }
     events->next_us = UINT64_MAX;
@@ -317,54 +325,32 @@ static struct summed add_up(const struct told_event *list, uint32_t count,
     return sum;
 }
 
-/* Somebody may have been erased since his events were read. */
-static void tell_players(struct range_state *state, uint16_t hunt, struct told_events *told)
+static void check_players(struct world *world, const struct play *play,
+                          const struct told_event *list, uint32_t count)
 {
-    static struct engine_event_place places[256];
-    const struct engine *engine = range_state_engine(state);
-    struct engine_events found = {.hunt = hunt,
-                                  .types = HUNT_EVENTS_ALL,
-                                  .before = UINT64_MAX,
-                                  .room = 256,
-                                  .places = places};
-    for (; found.through != UINT64_MAX; found.after = found.through) {
-        found.looks = UINT32_MAX;
-        engine_first_events(engine, &found);
-        for (uint32_t i = 0; i < found.count; i++) {
-            struct hunt_event_texts texts;
-            struct hunt_event event;
-            const uint32_t at = find(told, places[i].hlc);
-            engine_read_event(engine, &places[i], &texts, &event);
-            if (at < told->count && told->list[at].hlc == event.hlc)
-                told->list[at].player = event.player;
-        }
+    for (uint32_t i = 0; i < count; i++) {
+        const struct told_event *event = &list[i];
+        if (player_id_equal(&event->first_player, &event->player))
+            continue;
+        world->report->outdated_events++;
+        if (!play_erased(play, event->hunt, &event->first_player, event->hlc))
+            world_fail(world, "event %" PRIu64 " changed its player without an erasure",
+                       event->hlc);
     }
 }
 
-static void tell_all_players(struct world *world)
-{
-    for (uint32_t range = 0; range < world->settings.ranges; range++) {
-        struct range_state *state = NULL;
-        for (uint32_t i = 0; i < world->options.nodes && state == NULL; i++) {
-            if (cluster_serves(world->nodes[i].core, range))
-                state = cluster_range_state(world->nodes[i].core, range);
-        }
-        for (uint32_t i = 0; i < world->hunt_count && state != NULL; i++)
-            tell_players(state, world->hunts[i].number,
-                         &world->events.told[i * WORLD_RANGES_MAX + range]);
-    }
-}
-
-void follower_check(struct world *world, const struct model *model)
+void follower_check(struct world *world, const struct play *play)
 {
     const struct world_events *events = &world->events;
+    const struct model *model = play_model(play);
     uint32_t count;
-    tell_all_players(world);
     struct told_event *list = sort_all(events, &count);
+    check_players(world, play, list, count);
     for (uint32_t i = 0; i < model_records(model) && events->epoch > 0; i++) {
         struct told_event wanted = {0};
         model_record_at(model, i, &wanted.hunt, &wanted.player);
-        if (hunts_ending(world, wanted.hunt))
+        if (hunts_ending(world, wanted.hunt) ||
+            play_erased(play, wanted.hunt, &wanted.player, events->reread_hlc))
             continue;
         for (uint64_t back = 0; back < EPOCHS_BACK; back++) {
             const uint64_t epoch = events->epoch - back;

@@ -1,7 +1,8 @@
-/* What an organiser does with whole hunts: he tells their players something, freezes boards, and
- * deletes one of two, as after a rehearsal, while players of it still send claims.
+/* The organiser's commands for whole hunts: messages to the players, frozen boards, and deleting a
+ * hunt, as after a rehearsal, while its players still send claims. Some are created again under the
+ * same id.
  *
- * It is drawn from a stream of chance of its own, so that a seed keeps its other draws. */
+ * It is drawn from a random stream of its own, so that a seed keeps its other draws. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +19,7 @@
 static bool are_new(const struct world *world)
 {
     const uint32_t level = world->levels.founding;
-    return !world->levels.upgrades && (level == 0 || level >= 3);
+    return level == 0 || level >= 3;
 }
 
 void hunts_draw(struct world *world)
@@ -29,6 +30,7 @@ void hunts_draw(struct world *world)
     /* Whose numbers are near their end is refused by what is known of him, which is over then. */
     hunts->deletes =
         rng_chance(&hunts->rng, 1, 3) && !world->options.high && !world->options.misnumbered;
+    hunts->delete_us = rng_below(&hunts->rng, UINT64_C(700000) * world->options.seconds);
 }
 
 uint64_t hunts_next_us(const struct world *world)
@@ -139,8 +141,28 @@ static struct node *find_leader(struct world *world)
 /* Not while a version of it is on its way: that would make another hunt of its name. */
 static bool is_to_end(const struct world *world, const struct played_hunt *hunt)
 {
-    return world->whole.deletes && world->hunt_count > 1 && hunt == &world->hunts[1] &&
-           hunt->wanted == NULL && world->now_us > UINT64_C(700000) * world->options.seconds;
+    return world->whole.deletes && hunt != &world->hunts[0] && hunt->wanted == NULL &&
+           world->now_us > world->whole.delete_us;
+}
+
+/* The leader knows that it is deleted. */
+static void create_again(struct world *world, struct played_hunt *hunt)
+{
+    if (world->hunt_count == WORLD_HUNTS_MAX || !rng_chance(&world->whole.rng, 1, 2))
+        return;
+    char name[sizeof hunt->name];
+    memcpy(name, hunt->name, sizeof name);
+    world_trace(world, "%s: create again", name);
+    hunt->succeeded = true;
+    clients_create(world, name);
+    world->report->recreated++;
+}
+
+static bool is_deleted(const struct node *leader, const struct played_hunt *hunt)
+{
+    const struct system_state *system = cluster_system(leader->core);
+    return hunt->number < system_state_hunts(system) &&
+           system_state_hunt(system, hunt->number)->ended_from != 0;
 }
 
 void hunts_wake(struct world *world)
@@ -153,12 +175,19 @@ void hunts_wake(struct world *world)
     struct played_hunt *hunt = &world->hunts[at];
     struct node *leader = find_leader(world);
     char text[16];
-    if (!hunt->known || leader == NULL)
+    if (!hunt->known || hunt->succeeded || leader == NULL)
         return;
+    if (is_deleted(leader, hunt)) {
+        create_again(world, hunt);
+        return;
+    }
     const struct hunt *there = system_state_find_hunt(cluster_system(leader->core), hunt->name);
     if (there == NULL || there->number != hunt->number)
         return;
-    hunt->ending = hunt->ending || is_to_end(world, hunt);
+    if (!hunt->ending && is_to_end(world, hunt)) {
+        hunt->ending = true;
+        hunts->delete_us = world->now_us + rng_below(&hunts->rng, 10 * EVERY_US);
+    }
     const int bytes = snprintf(text, sizeof text, "%u", (unsigned)++hunts->last);
     hunts->asked =
         (struct asked_hunt){.at = at, .number = hunts->last, .token = ++world->next_token};

@@ -3,6 +3,9 @@
  *   world.c          time: who is next
  *   world_node.c     one node: stepping its core, its disk, crash and restart
  *   world_net.c      messages between nodes
+ *   world_links.c    links and contacts: whom a node can reach
+ *   world_caps.c     small internal caps and batch sizes
+ *   world_outages.c  restarts of all nodes, and long outages
  *   world_faults.c   partitions, pauses, clocks, disks, and who joins when
  *   world_levels.c   older programs, and when they are upgraded
  *   world_directories.c  a node's disk that goes back in time
@@ -26,14 +29,15 @@
 #include "cluster/base/rng.h"
 #include "cluster/base/status.h"
 #include "cluster/cluster.h"
+#include "node/turn/contacts.h"
 #include "tests/sim/delays.h"
 #include "tests/sim/disk.h"
 #include "tests/sim/generate.h"
 #include "tests/sim/mail.h"
 #include "tests/sim/world.h"
 
-#define WORLD_RANGES_MAX    4
-#define WORLD_HUNTS_MAX     2
+#define WORLD_RANGES_MAX    32
+#define WORLD_HUNTS_MAX     12 /* deleted ones included */
 #define REQUEST_ACTIONS_MAX 8
 
 /* How rough this seed's world is: drawn once. */
@@ -53,6 +57,36 @@ struct world_climate {
     uint32_t spread_after_ms;
     int32_t clock_offset_us_max;
     uint32_t features; /* of hunts */
+    uint32_t hunts;    /* at the start */
+};
+
+/* A connection that a node was told to keep, as its transport sees it. */
+struct link {
+    uint64_t peer; /* a node's id, or the placeholder of a contact */
+    bool is_contact;
+    char address[32];
+    uint32_t to;     /* the machine at that address; WORLD_NOBODY: there is none */
+    uint64_t boot;   /* of the process that accepted it; 0: it is not connected */
+    uint64_t due_us; /* when the transport notices a change */
+};
+
+#define WORLD_NOBODY UINT32_MAX
+
+/* What the transport and node/turn/ keep beside the core. */
+struct node_links {
+    struct link list[LINKS_MAX + CONTACTS_MAX];
+    uint32_t count;
+    uint64_t due_us; /* the earliest of them */
+    bool seeks;      /* its contacts are open */
+    struct heard_start {
+        uint64_t id, boot;
+    } heard[WORLD_NODES_MAX]; /* of the last process that spoke from each machine */
+    bool in_cluster;          /* on disk, as are the addresses: */
+    struct remembered_address {
+        uint64_t id;
+        char address[32];
+    } remembered[CONTACTS_REMEMBERED]; /* the newest first */
+    uint32_t remembered_count;
 };
 
 struct node {
@@ -64,6 +98,7 @@ struct node {
     uint64_t disk_free_us; /* when the last submitted turn is done */
     int64_t clock_offset_us;
     uint64_t ticked_us;
+    struct node_links links;
     bool joins;     /* world_moves.c: its disk was lost, and it founds nothing any more */
     uint32_t knows; /* world_levels.c: the highest level that its program knows; 0: the newest */
 
@@ -77,23 +112,19 @@ struct node {
 
     /* What must not fall while it runs. */
     uint64_t stamp, complete_next, open_epochs[WORLD_RANGES_MAX];
+    uint64_t compared[WORLD_RANGES_MAX]; /* world_snapshot.c: the last index */
 };
 
 struct envelope {
     struct envelope *next; /* by time */
     uint64_t at_us;
-    uint64_t from; /* the sender's id */
-    uint64_t boot; /* and which start of him */
-    uint32_t to;
+    uint64_t from;             /* the sender's id */
+    uint64_t boot;             /* and which start of it */
+    uint64_t to_node, to_boot; /* whom the sender expects there; 0: anybody */
+    bool in_cluster;
+    uint32_t sender, to; /* machines */
     uint64_t stamp;
     struct mail mail;
-};
-
-/* From one node to another, as its transport sees it. */
-struct link {
-    uint64_t boot;   /* of the other one when it was linked; 0: it is not */
-    uint64_t id;     /* the same */
-    uint64_t due_us; /* when something is noticed */
 };
 
 /* A request that a client sent and still wants answered. */
@@ -119,6 +150,7 @@ struct played_hunt {
     char name[16];
     bool known;      /* a version has been active */
     bool ending;     /* it is being deleted, or was */
+    bool succeeded;  /* a later hunt has its name */
     uint16_t number; /* once known */
     uint32_t version;
     uint32_t next_id;              /* of treasures that later versions bring */
@@ -201,6 +233,22 @@ struct world_moves {
     bool zones;        /* nodes name theirs */
     uint32_t founders; /* the others join */
     uint64_t every_us, next_us;
+    uint32_t machines;                      /* that have existed: each has its name and address */
+    uint64_t departed[2 * WORLD_NODES_MAX]; /* members that the operator has yet to remove */
+    uint32_t departed_count;
+};
+
+struct world_caps {
+    struct caps core;
+    size_t ledgers_bytes_max, backlog_bytes_max;
+    uint32_t read_bytes_max; /* of one read of a log */
+    uint32_t remembered_max; /* addresses */
+};
+
+struct world_outages {
+    struct rng rng;
+    uint64_t restart_us;           /* of all nodes; UINT64_MAX: none is to come */
+    uint64_t outage_us, length_us; /* the same; 0: there is none in this world */
 };
 
 /* What an organiser asked for, and what he was told; or what the log says of it. */
@@ -222,7 +270,7 @@ struct world_corrections {
 struct told_events {
     struct told_event {
         uint64_t hlc, epoch, digest;
-        struct player_id player;
+        struct player_id first_player, player; /* as told first, and last */
         uint16_t hunt;
         enum hunt_event_type type;
         int32_t points;
@@ -243,9 +291,10 @@ struct world_events {
         bool done; /* he has come to `until` */
     } readers[WORLD_HUNTS_MAX];
     struct told_events told[WORLD_HUNTS_MAX * WORLD_RANGES_MAX];
-    bool last;      /* all is read once more from the beginning ... */
-    uint64_t until; /* ... up to this stamp, */
-    uint64_t epoch; /* the end of this epoch; 0: nobody can ask */
+    bool last;           /* all is read once more from the beginning ... */
+    uint64_t until;      /* ... up to this stamp, */
+    uint64_t epoch;      /* the end of this epoch; 0: nobody can ask */
+    uint64_t reread_hlc; /* no clock was earlier when that began */
     bool lied;
 };
 
@@ -254,6 +303,7 @@ struct world_hunts {
     struct rng rng;
     uint64_t next_us;
     bool deletes;
+    uint64_t delete_us;             /* not before */
     uint32_t last;                  /* message */
     uint32_t told[WORLD_HUNTS_MAX]; /* the last one that was acknowledged */
     struct asked_hunt {
@@ -271,6 +321,8 @@ struct world {
     struct world_thief thief;
     struct world_directories directories;
     struct world_moves moves;
+    struct world_caps caps;
+    struct world_outages outages;
     struct world_orders orders;
     struct world_corrections corrections;
     struct world_events events;
@@ -286,7 +338,6 @@ struct world {
     struct node nodes[WORLD_NODES_MAX];
     struct effects effects;
     struct envelope *mail;
-    struct link links[WORLD_NODES_MAX][WORLD_NODES_MAX];
 
     struct played_hunt hunts[WORLD_HUNTS_MAX];
     uint32_t hunt_count;
@@ -296,7 +347,7 @@ struct world {
     uint64_t retry_us;       /* the first moment at which one of them is asked again */
     uint32_t open_requests;
     struct rng numbers; /* of misnumbered actions: a stream of its own */
-    uint64_t next_token, next_request_us, next_crash_us, next_redefine_us;
+    uint64_t next_token, next_request_us, next_crash_us, next_redefine_us, next_adopt_us;
     struct acknowledgement *acknowledgements;
     uint32_t acknowledged, acknowledged_room;
 
@@ -345,11 +396,31 @@ const struct query_reply *node_ask(struct world *world, struct node *node, struc
 void net_send(struct world *world, const struct node *from, const struct effect *effect);
 uint64_t net_next_us(const struct world *world);
 void net_deliver(struct world *world);
-/* The node has started or crashed. */
-void net_links_changed(struct world *world, uint32_t number);
-uint64_t net_next_link_us(const struct world *world);
-void net_links(struct world *world);
 void net_clear(struct world *world);
+
+/* world_links.c */
+/* The machine at an address; WORLD_NOBODY: there is none. */
+uint32_t links_machine(const struct world *world, const char *address);
+/* NULL: the node has no link to this node id or contact. */
+const struct link *links_find(const struct node *node, uint64_t peer);
+void links_dialled(struct world *world, struct node *node, uint64_t peer, const char *address);
+void links_hung_up(struct node *node, uint64_t peer);
+/* The node has started or crashed, or its machine was replaced. */
+void links_reset(struct world *world, struct node *node);
+/* EVENT_JOIN with the configured and the remembered addresses, if the core needs contacts. */
+void links_join(struct world *world, struct node *node);
+/* A turn has ended: contacts that are no longer needed are closed. */
+void links_follow(struct node *node);
+uint64_t links_next_us(const struct world *world);
+void links_wake(struct world *world);
+
+/* world_caps.c */
+void caps_draw(struct world *world);
+
+/* world_outages.c */
+void outages_draw(struct world *world);
+void outages_wake(struct world *world);
+uint64_t outages_next_us(const struct world *world);
 
 /* world_faults.c */
 void faults_draw(struct world *world);
@@ -384,7 +455,11 @@ void directories_free(struct world *world);
 /* world_moves.c */
 void moves_draw(struct world *world);
 void moves_wake(struct world *world);
+/* Gives the node a machine that has not existed before. */
+void moves_new_machine(struct world *world, uint32_t number);
 uint64_t moves_next_us(const struct world *world);
+/* The level has risen without this node. */
+bool moves_left_out(const struct world *world, const struct node *node);
 /* Replicas and leaders are where they should be. */
 bool moves_done(struct world *world);
 
@@ -403,6 +478,8 @@ void clients_wake(struct world *world);
 void clients_replied(struct world *world, struct node *node, const struct reply *reply);
 void clients_defined(struct world *world, const struct effect *effect);
 bool clients_quiet(const struct world *world);
+/* A hunt is to be created under this name. */
+void clients_create(struct world *world, const char *name);
 
 /* world_deeds.c */
 struct model;
@@ -441,7 +518,8 @@ void follower_wake(struct world *world);
 bool follower_answered(struct world *world, const struct effect *effect);
 /* All is read once more, up to the end of this epoch; or it never can be, for older programs. */
 bool follower_told(struct world *world, uint64_t epoch);
-void follower_check(struct world *world, const struct model *model);
+struct play;
+void follower_check(struct world *world, const struct play *play);
 
 /* world_hunts.c */
 void hunts_draw(struct world *world);
@@ -461,7 +539,6 @@ void check_boot(struct node *node);
 void check_end(struct world *world);
 
 /* world_what_if.c */
-struct play;
 void what_if_check(struct world *world, const struct play *played);
 
 /* world_snapshot.c */

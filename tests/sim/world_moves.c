@@ -1,11 +1,11 @@
-/* Replicas that move: in some worlds, and in all with an even number of nodes, not every node holds
- * every range. Nodes join those that
- * founded, drain and are members again, lose their disks and come back empty under their old names,
- * or stay away for so long that others take their place. When the faults end, everything must come
- * to where it should be, without an operator.
+/* Replicas that move. In some worlds, and in all with an even or a large number of nodes, not every
+ * node holds every range. Nodes join the founders, drain and are full members again, lose their
+ * disks and come back empty under their old names, give way to a machine with another name and
+ * address, or stay away for so long that others take their place. When the faults end, everything
+ * must come to where it should be; the operator only removes the machines that are gone.
  *
  * A disk is lost only while all that it held is on others too: more is not promised. It is drawn
- * from a stream of chance of its own, so that a seed keeps its other draws. */
+ * from a random stream of its own, so that a seed keeps its other draws. */
 #include <stdio.h>
 
 #include "cluster/base/check.h"
@@ -13,6 +13,20 @@
 #include "tests/sim/world_internal.h"
 
 #define ZONES 3
+
+/* How often the operator tries to remove a member that is gone, once the faults are over. */
+#define REMOVE_US 500000
+
+void moves_new_machine(struct world *world, uint32_t number)
+{
+    struct member *member = &world->members[number];
+    const unsigned machine = ++world->moves.machines;
+    char name[16];
+    const int length = snprintf(name, sizeof name, "n%u", machine);
+    CHECK(name_set(&member->name, name, (size_t)length) == STATUS_OK);
+    (void)snprintf(member->http, sizeof member->http, "10.0.0.%u:80", machine);
+    (void)snprintf(member->peer, sizeof member->peer, "tcp://10.0.0.%u:90", machine);
+}
 
 static void name_zones(struct world *world)
 {
@@ -35,17 +49,17 @@ void moves_draw(struct world *world)
     struct rng *rng = &moves->rng;
     rng_init(rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 4711);
     const bool even = world->options.nodes % 2 == 0;
-    const bool happen = rng_chance(rng, 1, 2) || even, fewer = rng_chance(rng, 3, 4);
+    const bool large = world->options.nodes > REPLICAS_MAX;
+    const bool happen = rng_chance(rng, 1, 2) || even || large, fewer = rng_chance(rng, 3, 4);
     const uint32_t replace_after_ms = (uint32_t)rng_between(rng, 500, 8000);
     moves->zones = rng_chance(rng, 1, 3);
     moves->every_us = UINT64_C(1000) * rng_between(rng, 300, 6000);
     moves->founders = world->rough.grows ? 1 : world->options.nodes;
     moves->next_us = UINT64_MAX;
-    if (!happen || world->options.plain || world->options.nodes < 3 || world->options.level != 0 ||
-        world->levels.upgrades)
+    if (!happen || world->options.plain || world->options.nodes < 3 || world->options.level != 0)
         return;
     moves->happen = true;
-    world->settings.replicas -= even;
+    world->settings.replicas = large ? 5 : world->options.nodes - even;
     if (fewer && world->settings.replicas > 3)
         world->settings.replicas -= 2;
     world->settings.replace_after_ms = replace_after_ms;
@@ -141,35 +155,119 @@ static bool all_whole(struct world *world)
 
 /* --- What operators and disks do -------------------------------------------------------------- */
 
-static void order(struct world *world, const struct node *node, enum standing standing, bool forced)
+static void order(struct world *world, uint64_t id, enum standing standing, bool forced)
 {
     struct node *leader = system_leader(world);
     if (leader == NULL || faults_paused(world, leader))
         return;
-    world_trace(world, "n%u: its standing shall be %d", node->number + 1, (int)standing);
+    world_trace(world, "node %u: its standing shall be %d", (unsigned)id, (int)standing);
     const struct event event = {
         .kind = EVENT_STANDING,
         .standing = {.token = ++world->next_token,
-                     .node = node->id,
+                     .node = id,
                      .standing = standing,
                      .forced = forced},
     };
     node_event(world, leader, &event);
 }
 
-/* It comes back empty, under a new id and the old name. */
-static void lose_disk(struct world *world, struct node *node)
+/* The node comes back empty, under a new id. */
+static void empty_disk(struct world *world, struct node *node)
 {
-    if (!all_whole(world) || node->core == NULL)
-        return;
-    node_crash(world, node);
-    world_trace(world, "n%u: its disk is lost", node->number + 1);
+    if (node->core != NULL)
+        node_crash(world, node);
+    else
+        links_reset(world, node);
     disk_fini(&node->disk);
     disk_init(&node->disk);
     node->id += 1000;
     node->joins = true;
+    node->links.in_cluster = false;
+    node->links.remembered_count = 0;
     world->members[node->number].id = node->id;
+}
+
+static bool can_lose(struct world *world, const struct node *node)
+{
+    return node->core != NULL && cluster_level(node->core) >= MOVES_LEVEL && all_whole(world);
+}
+
+/* It keeps its name and address. */
+static void lose_disk(struct world *world, struct node *node)
+{
+    if (!can_lose(world, node))
+        return;
+    world_trace(world, "n%u: its disk is lost", node->number + 1);
+    empty_disk(world, node);
     world->report->disks_lost++;
+}
+
+static void retire(struct world *world, struct node *node)
+{
+    struct world_moves *moves = &world->moves;
+    CHECK(moves->departed_count < sizeof moves->departed / sizeof moves->departed[0]);
+    world_trace(world, "n%u: another machine takes its place", node->number + 1);
+    moves->departed[moves->departed_count++] = node->id;
+    moves_new_machine(world, node->number);
+    empty_disk(world, node);
+    world->report->retired++;
+}
+
+/* The operator does not wait for the nodes that are down. Where groups need them, the level must.
+ */
+static void raise_without_the_absent(struct world *world)
+{
+    struct node *leader = system_leader(world);
+    if (!world->levels.upgrades || leader == NULL || faults_paused(world, leader))
+        return;
+    struct event event = {
+        .kind = EVENT_LEVEL,
+        .level_order = {.wish = LEVEL_RAISE, .level = cluster_level(leader->core) + 1},
+    };
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if (world->nodes[i].core == NULL)
+            event.level_order.without[event.level_order.without_count++] = world->nodes[i].id;
+    }
+    if (event.level_order.level > RULES_NEWEST || leader->knows != RULES_NEWEST)
+        return;
+    world_trace(world, "level %u without %u nodes", event.level_order.level,
+                event.level_order.without_count);
+    node_event(world, leader, &event);
+}
+
+bool moves_left_out(const struct world *world, const struct node *node)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const struct cluster *core = world->nodes[i].core;
+        if (core != NULL && system_state_left_out(cluster_system(core), node->id))
+            return true;
+    }
+    return false;
+}
+
+/* Their directories are of no use any more. */
+static void retire_left_out(struct world *world)
+{
+    for (uint32_t i = 0; i < world->options.nodes && world->levels.upgrades; i++) {
+        if (!moves_left_out(world, &world->nodes[i]))
+            continue;
+        world->report->left_out++;
+        retire(world, &world->nodes[i]);
+    }
+}
+
+/* Rejected while the member is thought to be alive, or is needed. */
+static void remove_departed(struct world *world)
+{
+    struct world_moves *moves = &world->moves;
+    const struct node *leader = system_leader(world);
+    if (moves->departed_count == 0 || leader == NULL || !cluster_system_read(leader->core))
+        return;
+    const uint64_t id = moves->departed[moves->departed_count - 1];
+    if (system_state_find_member(cluster_system(leader->core), id) == NULL)
+        moves->departed_count--;
+    else
+        order(world, id, STANDING_REMOVED, false);
 }
 
 /* For so long that it may be replaced. */
@@ -186,18 +284,31 @@ void moves_wake(struct world *world)
     struct world_moves *moves = &world->moves;
     if (world->now_us < moves->next_us)
         return;
+    retire_left_out(world);
+    remove_departed(world);
+    if (world->calm) {
+        moves->next_us = world->now_us + REMOVE_US;
+        return;
+    }
     struct node *node = &world->nodes[rng_below(&moves->rng, world->options.nodes)];
     const bool forced = rng_chance(&moves->rng, 1, 3);
-    switch (rng_below(&moves->rng, 5)) {
+    switch (rng_below(&moves->rng, 7)) {
     case 0:
     case 1:
-        order(world, node, STANDING_DRAINS, forced);
+        order(world, node->id, STANDING_DRAINS, forced);
         break;
     case 2:
-        order(world, node, STANDING_FULL, false);
+        order(world, node->id, STANDING_FULL, false);
         break;
     case 3:
         lose_disk(world, node);
+        break;
+    case 4:
+        if (moves->departed_count < WORLD_NODES_MAX && can_lose(world, node))
+            retire(world, node);
+        break;
+    case 5:
+        raise_without_the_absent(world);
         break;
     default:
         stay_away(world, node);
@@ -254,6 +365,6 @@ static bool is_even(const struct world *world, const struct system_state *system
 bool moves_done(struct world *world)
 {
     struct node *leader = system_leader(world);
-    return !world->moves.happen ||
-           (all_whole(world) && is_even(world, cluster_system(leader->core)));
+    return !world->moves.happen || (world->moves.departed_count == 0 && all_whole(world) &&
+                                    is_even(world, cluster_system(leader->core)));
 }

@@ -1,12 +1,11 @@
 /* The network between simulated nodes: it delays, reorders, loses and repeats messages. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/check.h"
 #include "tests/sim/world_internal.h"
 
-/* Who does not act does not bear its id. */
-#define STRANGER_ID 1
+/* A node that does not act yet uses a temporary id. */
+#define STRANGER_IDS (UINT64_C(1) << 40)
 
 static void envelope_free(struct envelope *envelope)
 {
@@ -23,44 +22,96 @@ static void put_in_order(struct world *world, struct envelope *envelope)
     *link = envelope;
 }
 
-static void post(struct world *world, const struct node *from, uint32_t to,
+static void post(struct world *world, const struct envelope *addressed,
                  const struct message *message)
 {
-    struct envelope *envelope = calloc(1, sizeof *envelope);
+    struct envelope *envelope = malloc(sizeof *envelope);
     CHECK(envelope != NULL);
     uint64_t delay = rng_between(&world->rng, 50, world->climate.delay_us_max);
     if (!world->calm && rng_chance(&world->rng, 1, 200))
         delay *= 50;
-    *envelope = (struct envelope){
-        .at_us = world->now_us + delay,
-        .from = cluster_acts(from->core) ? from->id : STRANGER_ID,
-        .boot = from->boot,
-        .to = to,
-        .stamp = world->effects.stamp,
-    };
+    *envelope = *addressed;
+    envelope->at_us = world->now_us + delay;
     mail_init(&envelope->mail, message);
     put_in_order(world, envelope);
 }
 
+/* False: the node has no link for it. A message to a node id names the start of that node which the
+ * sender has heard, unless the connection shows a later one. */
+static bool address_to(const struct world *world, const struct node *from,
+                       const struct effect *effect, struct envelope *envelope)
+{
+    if (effect->send.address != NULL) {
+        envelope->to = links_machine(world, effect->send.address);
+        return true;
+    }
+    const struct link *link = links_find(from, effect->send.node);
+    if (link == NULL)
+        return false;
+    envelope->to = link->to;
+    if (link->is_contact || link->to == WORLD_NOBODY)
+        return true;
+    const struct heard_start *heard = &from->links.heard[link->to];
+    envelope->to_node = link->peer;
+    if (heard->id == link->peer && link->boot <= heard->boot)
+        envelope->to_boot = heard->boot;
+    return true;
+}
+
 void net_send(struct world *world, const struct node *from, const struct effect *effect)
 {
-    const char *address = effect->send.address;
-    uint32_t to = 0;
-    while (to < world->options.nodes &&
-           (address != NULL ? strcmp(world->members[to].peer, address) != 0
-                            : world->nodes[to].id != effect->send.node))
-        to++;
+    struct envelope envelope = {
+        .from = cluster_acts(from->core) ? from->id : STRANGER_IDS + from->id,
+        .boot = from->boot,
+        .in_cluster = from->links.in_cluster,
+        .sender = from->number,
+        .stamp = world->effects.stamp,
+    };
     CHECK(mail_fits(effect->send.message));
-    /* One that lost its disk is not reached by its old id. */
-    CHECK(to < world->options.nodes || world->moves.happen);
-    if (to == world->options.nodes || faults_cut(world, from->number, to))
+    if (!address_to(world, from, effect, &envelope)) {
+        world->report->undialled++;
+        return;
+    }
+    if (envelope.to == WORLD_NOBODY || faults_cut(world, from->number, envelope.to))
         return;
     const bool faults = !world->calm;
     if (faults && rng_chance(&world->rng, world->climate.loss_percent, 100))
         return;
-    post(world, from, to, effect->send.message);
+    post(world, &envelope, effect->send.message);
     if (faults && rng_chance(&world->rng, world->climate.duplicate_percent, 100))
-        post(world, from, to, effect->send.message);
+        post(world, &envelope, effect->send.message);
+}
+
+/* As node/peers/ does: a message for another node or start is refused, and one that does not name
+ * this start counts only as a first contact. */
+static void receive(struct world *world, struct node *node, const struct envelope *envelope)
+{
+    if (envelope->in_cluster && envelope->sender != node->number && cluster_listens(node->core)) {
+        const struct event event = {
+            .kind = EVENT_OVERHEARD,
+            .overheard = {.node = envelope->from, .cluster = world->settings.cluster_id},
+        };
+        node_event(world, node, &event);
+    }
+    if ((envelope->to_node != 0 && envelope->to_node != node->id) ||
+        (envelope->to_boot != 0 && envelope->to_boot != node->boot) || world->report->failed)
+        return;
+    struct heard_start *heard = &node->links.heard[envelope->sender];
+    if (envelope->from < STRANGER_IDS) {
+        if (envelope->boot < heard->boot)
+            return;
+        *heard = (struct heard_start){envelope->from, envelope->boot};
+    }
+    if (envelope->to_boot == 0 && !message_is_first_contact(envelope->mail.message.kind))
+        return;
+    const struct event event = {
+        .kind = EVENT_MESSAGE,
+        .received = {.node = envelope->from,
+                     .boot = envelope->boot,
+                     .stamp = envelope->stamp,
+                     .message = &envelope->mail.message},
+    };
+    node_event(world, node, &event);
 }
 
 uint64_t net_next_us(const struct world *world)
@@ -80,90 +131,9 @@ void net_deliver(struct world *world)
             put_in_order(world, envelope);
             continue;
         }
-        if (node->core != NULL && !paused) {
-            const struct event event = {
-                .kind = EVENT_MESSAGE,
-                .received = {.node = envelope->from,
-                             .boot = envelope->boot,
-                             .stamp = envelope->stamp,
-                             .message = &envelope->mail.message},
-            };
-            node_event(world, node, &event);
-        }
+        if (node->core != NULL && !paused)
+            receive(world, node, envelope);
         envelope_free(envelope);
-    }
-}
-
-/* --- Links ------------------------------------------------------------------------------------ */
-
-static struct link *link_of(struct world *world, uint32_t from, uint32_t to)
-{
-    return &world->links[from][to];
-}
-
-void net_links_changed(struct world *world, uint32_t number)
-{
-    for (uint32_t other = 0; other < world->options.nodes; other++) {
-        if (other == number)
-            continue;
-        *link_of(world, number, other) = (struct link){
-            .due_us = world->now_us + rng_between(&world->rng, 100, 5000),
-        };
-        link_of(world, other, number)->due_us = world->now_us + rng_between(&world->rng, 100, 5000);
-    }
-}
-
-uint64_t net_next_link_us(const struct world *world)
-{
-    uint64_t next = UINT64_MAX;
-    for (uint32_t from = 0; from < world->options.nodes; from++) {
-        for (uint32_t to = 0; to < world->options.nodes; to++) {
-            const uint64_t due = world->links[from][to].due_us;
-            if (from != to && world->nodes[from].core != NULL && due < next)
-                next = due;
-        }
-    }
-    return next;
-}
-
-static void tell_link(struct world *world, uint32_t from, uint64_t id, enum members_link what)
-{
-    const struct event event = {
-        .kind = EVENT_LINK,
-        .link = {.node = id, .what = what},
-    };
-    if (!world->report->failed)
-        node_event(world, &world->nodes[from], &event);
-}
-
-/* The transport dials for ever, and says when a link is made, lost and refused. */
-static void look_at_link(struct world *world, uint32_t from, uint32_t to)
-{
-    struct link *link = link_of(world, from, to);
-    if (faults_paused(world, &world->nodes[from])) {
-        link->due_us = world->nodes[from].paused_until_us;
-        return;
-    }
-    const uint64_t boot = world->nodes[to].core != NULL ? world->nodes[to].boot : 0;
-    if (link->boot != 0 && link->boot != boot)
-        tell_link(world, from, link->id, MEMBERS_LINK_DOWN);
-    link->due_us = boot != 0 ? UINT64_MAX : world->now_us + rng_between(&world->rng, 50000, 150000);
-    if (boot == 0)
-        tell_link(world, from, world->nodes[to].id, MEMBERS_LINK_REFUSED);
-    else if (link->boot != boot)
-        tell_link(world, from, world->nodes[to].id, MEMBERS_LINK_UP);
-    link->boot = boot;
-    link->id = world->nodes[to].id;
-}
-
-void net_links(struct world *world)
-{
-    for (uint32_t from = 0; from < world->options.nodes; from++) {
-        for (uint32_t to = 0; to < world->options.nodes; to++) {
-            if (from != to && world->nodes[from].core != NULL &&
-                link_of(world, from, to)->due_us <= world->now_us)
-                look_at_link(world, from, to);
-        }
     }
 }
 

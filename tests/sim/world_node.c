@@ -119,11 +119,15 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         global_board_release(effect->publish.board);
         break;
     case EFFECT_DIAL:
+        links_dialled(world, node, effect->dial.node, effect->dial.address);
+        break;
     case EFFECT_HANG_UP:
-        break; /* everybody reaches everybody */
+        links_hung_up(node, effect->hang_up.node);
+        break;
     case EFFECT_NOTE:
         world_trace(world, "n%u: %s", node->number + 1, effect->note.text);
-        if (effect->note.level == NOTE_ERROR && !directories_old(world, node) && !node->joins)
+        if (effect->note.level == NOTE_ERROR && !directories_old(world, node) && !node->joins &&
+            !moves_left_out(world, node))
             world_fail(world, "node %u: %s", node->number, effect->note.text);
         break;
     }
@@ -146,6 +150,7 @@ static void end_turn(struct world *world, struct node *node)
     if (disk_submit(&node->disk, cluster_ticket(node->core), begin + sync_us))
         node->disk_free_us = begin + sync_us;
     cluster_turn_end(node->core);
+    links_follow(node);
 }
 
 /* One event and everything that follows from it within the core. */
@@ -175,7 +180,8 @@ static void answer_read(struct world *world, struct node *node, struct reads *re
     uint64_t bytes = 0;
     while (first + count <= group->count && first + count <= last) {
         bytes += group->entries[first - 1 + count].bytes;
-        if (count > 0 && bytes > reads->list[reads->count].bytes_max)
+        if (count > 0 &&
+            (bytes > reads->list[reads->count].bytes_max || bytes > world->caps.read_bytes_max))
             break;
         count++;
     }
@@ -282,24 +288,10 @@ static void restore_group(struct world *world, struct node *node, const struct d
     } while (first <= group->count && !world->report->failed);
 }
 
-/* Asks all others what the cluster is, and to be in it. */
-static void join(struct world *world, struct node *node)
-{
-    uint64_t contacts[WORLD_NODES_MAX];
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < world->options.nodes; i++) {
-        if (i != node->number)
-            contacts[count++] = world->nodes[i].id;
-    }
-    world->report->joins++;
-    const struct event event = {.kind = EVENT_JOIN, .join = {.contacts = contacts, .count = count}};
-    node_event(world, node, &event);
-}
-
 static void begin(struct world *world, struct node *node)
 {
     if (node->joins || node->number >= world->moves.founders) {
-        join(world, node);
+        links_join(world, node);
         return;
     }
     const struct event found = {
@@ -315,7 +307,7 @@ static void begin(struct world *world, struct node *node)
 void node_boot(struct world *world, struct node *node)
 {
     node->boot++;
-    net_links_changed(world, node->number);
+    links_reset(world, node);
     levels_boot(world, node);
     struct cluster_config config = {
         .node = node->id,
@@ -327,6 +319,9 @@ void node_boot(struct world *world, struct node *node)
         .level_wait_ms = world->levels.wait_ms,
         .level_marked = node->disk.level,
         .self = world->members[node->number],
+        .ledgers_bytes_max = world->caps.ledgers_bytes_max,
+        .backlog_bytes_max = world->caps.backlog_bytes_max,
+        .caps = world->caps.core,
     };
     config.index_secret = config.seed * UINT64_C(0x9e3779b97f4a7c15);
     memcpy(config.secret, &config.seed, sizeof config.seed);
@@ -348,8 +343,8 @@ void node_boot(struct world *world, struct node *node)
         return;
     const struct event start = {.kind = EVENT_START};
     node_event(world, node, &start);
-    if (system_state_settings(cluster_system(node->core)) == NULL && !world->report->failed)
-        join(world, node);
+    if (!world->report->failed)
+        links_join(world, node);
 }
 
 void node_crash(struct world *world, struct node *node)
@@ -365,7 +360,7 @@ void node_crash(struct world *world, struct node *node)
     }
     cluster_free(node->core);
     node->core = NULL;
-    net_links_changed(world, node->number);
+    links_reset(world, node);
     node->disk_free_us = 0;
     node->paused_until_us = 0;
     node->restart_us =
@@ -409,6 +404,7 @@ void node_wake(struct world *world, struct node *node)
     if (node_next_us(world, node) <= world->now_us && disk_next_us(&node->disk) > world->now_us &&
         !world->report->failed) {
         node->ticked_us = world->now_us;
+        links_join(world, node);
         const struct event event = {.kind = EVENT_TICK};
         node_event(world, node, &event);
     }

@@ -62,6 +62,12 @@ struct postponed {
     struct record record;
 };
 
+struct erasure {
+    uint16_t hunt;
+    struct player_id player, stand_in;
+    uint64_t hlc;
+};
+
 /* One range's log, and how far it is played. */
 struct reading {
     uint32_t range;
@@ -69,7 +75,7 @@ struct reading {
     uint64_t applied, index; /* the next to play */
     uint64_t open_epoch, settle_next;
     uint32_t rules;
-    struct learned_version learned[8];
+    struct learned_version learned[2 * WORLD_HUNTS_MAX];
     uint32_t learned_count;
     uint32_t newest_learned[HUNTS_MAX];
     uint32_t awarded[WORLD_HUNTS_MAX][TREASURE_NUMBERS_MAX]; /* as settled here */
@@ -91,7 +97,9 @@ struct play {
     size_t correction_count, correction_room;
     struct returned_place *returned;
     size_t returned_count, returned_room;
-    struct resolved_version resolved[512];
+    struct erasure *erasures;
+    size_t erasure_count, erasure_room;
+    struct resolved_version resolved[2048];
     uint32_t resolved_count;
     struct effective *effective;
     size_t effective_count, effective_room;
@@ -196,7 +204,7 @@ static void play_learn(struct play *play, struct reading *reading, const struct 
     if (reading->newest_learned[record->hunt] >= record->version)
         return;
     reading->newest_learned[record->hunt] = record->version;
-    CHECK(reading->learned_count < 8);
+    CHECK(reading->learned_count < sizeof reading->learned / sizeof reading->learned[0]);
     struct definition *definition = NULL;
     CHECK(definition_decode(&definition, record->body, record->body_bytes) == STATUS_OK);
     if (play->change != NULL && play->change->hunt == record->hunt)
@@ -442,10 +450,16 @@ static void erase(struct play *play, const struct reading *reading, const struct
     if (model_player(play->model, deed->hunt, other, &page))
         return;
     model_erase(play->model, deed, other);
-    if (model_player(play->model, deed->hunt, other, &page))
-        note_effective(play, reading, 0);
-    else if (ours)
-        postpone(play, reading, record);
+    if (!model_player(play->model, deed->hunt, other, &page)) {
+        if (ours)
+            postpone(play, reading, record);
+        return;
+    }
+    note_effective(play, reading, 0);
+    play->erasures =
+        grow(play->erasures, play->erasure_count, &play->erasure_room, sizeof *play->erasures);
+    play->erasures[play->erasure_count++] = (struct erasure){
+        deed->hunt, deed->player, *other, model_last_hlc(play->model, reading->range)};
 }
 
 static void play_deed(struct play *play, const struct reading *reading, const struct record *record)
@@ -746,13 +760,14 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
 }
 
 /* What a node never had, because it began behind another one's snapshot, is in the archive. */
-static const struct log_entry *entry_at(const struct world *world, const struct reading *reading)
+static const struct log_entry *entry_at(const struct world *world, const struct reading *reading,
+                                        uint64_t index)
 {
-    const struct log_entry *entry = &reading->log->entries[reading->index - 1];
+    const struct log_entry *entry = &reading->log->entries[index - 1];
     if (entry->data != NULL)
         return entry;
-    CHECK(reading->index <= world->archive_count[reading->range]);
-    return &world->archive[reading->range][reading->index - 1];
+    CHECK(index <= world->archive_count[reading->range]);
+    return &world->archive[reading->range][index - 1];
 }
 
 /* Plays on until the end or a settlement that must wait; false: nothing could be played. */
@@ -760,7 +775,7 @@ static bool play_on(struct play *play, struct reading *reading)
 {
     bool any = false;
     while (reading->index <= reading->applied && reading->index <= reading->log->count) {
-        const struct log_entry *entry = entry_at(play->world, reading);
+        const struct log_entry *entry = entry_at(play->world, reading, reading->index);
         struct record record;
         if (entry->type == ENTRY_COMMAND &&
             !lies_drop(play->world, reading->range, reading->index)) {
@@ -827,14 +842,13 @@ static void open_log(struct play *play, uint32_t range)
 {
     struct world *world = play->world;
     const struct node *best = best_reader(world, range);
-    play->readings[range] = (struct reading){
-        .range = range,
-        .log = disk_find(&best->disk, range),
-        .applied = readable(best, range),
-        .index = 1,
-        .open_epoch = world->settings.first_epoch,
-        .settle_next = world->settings.first_epoch,
-    };
+    struct reading *reading = &play->readings[range];
+    reading->range = range;
+    reading->log = disk_find(&best->disk, range);
+    reading->applied = readable(best, range);
+    reading->index = 1;
+    reading->open_epoch = world->settings.first_epoch;
+    reading->settle_next = world->settings.first_epoch;
 }
 
 int occurrence_compare(const void *left, const void *right)
@@ -897,16 +911,15 @@ void play_free(struct play *play)
     free(play->corrections);
     free(play->returned);
     free(play->effective);
+    free(play->erasures);
     free(play->postponed);
     free(play);
 }
 
 const struct log_entry *play_entry(const struct play *play, uint32_t range, uint64_t index)
 {
-    struct reading at = play->readings[range];
-    const bool there = index < at.index;
-    at.index = index;
-    return there ? entry_at(play->world, &at) : NULL;
+    const struct reading *reading = &play->readings[range];
+    return index < reading->index ? entry_at(play->world, reading, index) : NULL;
 }
 
 struct model *play_model(const struct play *play)
@@ -918,6 +931,18 @@ const struct occurrence *play_occurrences(const struct play *play, size_t *ret_c
 {
     *ret_count = play->count;
     return play->list;
+}
+
+bool play_erased(const struct play *play, uint16_t hunt, const struct player_id *player,
+                 uint64_t after_hlc)
+{
+    for (size_t i = 0; i < play->erasure_count; i++) {
+        const struct erasure *each = &play->erasures[i];
+        if (each->hunt == hunt && each->hlc > after_hlc &&
+            (player_id_equal(&each->player, player) || player_id_equal(&each->stand_in, player)))
+            return true;
+    }
+    return false;
 }
 
 uint32_t play_awarded(const struct play *play, uint16_t hunt, uint16_t treasure)

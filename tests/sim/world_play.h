@@ -59,4 +59,8 @@ uint32_t play_awarded(const struct play *play, uint16_t hunt, uint16_t treasure)
 /* What the logs say of corrections. */
 const struct ordered_correction *play_corrections(const struct play *play, size_t *ret_count);
 
+/* Whether an erasure after this stamp took the id from a player, or gave it to one. */
+bool play_erased(const struct play *play, uint16_t hunt, const struct player_id *player,
+                 uint64_t after_hlc);
+
 #endif

@@ -142,8 +142,10 @@ void check_state_bytes(struct world *world, struct node *node, uint32_t range)
     struct cluster_snapshot own;
     /* A state is cut by one snapshot at a time. */
     if (state == NULL || index == 0 || index % COMPARE_EVERY != 0 ||
-        !cluster_snapshot(node->core, range, &own) || own.under_way)
+        index == node->compared[range] || !cluster_snapshot(node->core, range, &own) ||
+        own.under_way)
         return;
+    node->compared[range] = index;
     const struct group_base base = {
         .index = index,
         .term = 1,

@@ -1,0 +1,65 @@
+/* Small internal caps and batch sizes. A third of the worlds lower about half of them, so that a
+ * few players reach the paths that otherwise take a large or old cluster.
+ *
+ * It is drawn from a random stream of its own, so that a seed keeps its other draws. */
+#include "tests/sim/world_internal.h"
+
+/* 0: the default. */
+static uint32_t draw(struct rng *rng, uint32_t low, uint32_t high)
+{
+    const uint32_t value = (uint32_t)rng_between(rng, low, high);
+    return rng_chance(rng, 1, 2) ? value : 0;
+}
+
+static void draw_core(struct rng *rng, uint32_t ranges, struct caps *caps)
+{
+    caps->step_effects = draw(rng, 4, 32);
+    caps->turn_bytes = draw(rng, 100, 2000);
+    caps->entry_actions = draw(rng, 1, 4);
+    caps->waiting_actions = draw(rng, 4, 16);
+    caps->forwards = draw(rng, 4, 16);
+    caps->message_actions = draw(rng, 1, 3);
+    caps->player_commands = draw(rng, 1, 1);
+    caps->queries = draw(rng, 1, 2);
+    caps->query_looks = draw(rng, 8 * ranges, 32 * ranges);
+    caps->summary_pulls = draw(rng, 1, 3);
+    caps->ledger_fills = draw(rng, 1, 3);
+    caps->system_copy_chunks = draw(rng, 1, 3);
+    caps->stream_window = draw(rng, 1, 2);
+    caps->plan_steps = draw(rng, 1, 2);
+    caps->moves = draw(rng, 1, 2);
+}
+
+static void trace(const struct world *world)
+{
+    const struct world_caps *caps = &world->caps;
+    const struct caps *core = &caps->core;
+    world_trace(
+        world,
+        "caps: effects %u, turn %u, entry %u, waiting %u, forwards %u, message %u, commands %u, "
+        "queries %u, looks %u, pulls %u, fills %u, chunks %u, window %u, steps %u, "
+        "moves %u, ledgers %zu, backlog %zu, read %u, addresses %u",
+        core->step_effects, core->turn_bytes, core->entry_actions, core->waiting_actions,
+        core->forwards, core->message_actions, core->player_commands, core->queries,
+        core->query_looks, core->summary_pulls, core->ledger_fills, core->system_copy_chunks,
+        core->stream_window, core->plan_steps, core->moves, caps->ledgers_bytes_max,
+        caps->backlog_bytes_max, caps->read_bytes_max, caps->remembered_max);
+}
+
+void caps_draw(struct world *world)
+{
+    struct world_caps *caps = &world->caps;
+    struct rng rng;
+    rng_init(&rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 2121);
+    *caps =
+        (struct world_caps){.read_bytes_max = UINT32_MAX, .remembered_max = CONTACTS_REMEMBERED};
+    if (!rng_chance(&rng, 1, 3) || world->options.plain)
+        return;
+    world->report->small_caps = 1;
+    draw_core(&rng, world->settings.ranges, &caps->core);
+    caps->ledgers_bytes_max = (size_t)world->settings.ranges * draw(&rng, 500, 4000);
+    caps->backlog_bytes_max = draw(&rng, 1000, 8000);
+    caps->read_bytes_max = caps_or(draw(&rng, 1, 500), caps->read_bytes_max);
+    caps->remembered_max = caps_or(draw(&rng, 1, 4), caps->remembered_max);
+    trace(world);
+}
