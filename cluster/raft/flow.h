@@ -38,9 +38,9 @@ struct flow {
     struct flow_peer {
         uint64_t node;
         uint64_t sent_ms;       /* of the newest batch */
-        uint64_t round_trip_ms; /* the shortest since it was idle; 0: not measured */
-        uint64_t acked_bytes;   /* decays with the time constant round_trip_ms + FLOW_QUEUE_MS */
-        uint64_t acked_ms;
+        uint64_t acked_ms;      /* of the newest acknowledgement */
+        uint64_t round_trip_ms; /* without our own queue; 0: not measured */
+        uint32_t window_bytes;
         uint32_t batch_count;
         struct flow_batch batches[FLOW_BATCHES_MAX];
     } peers[NODES_MAX];

@@ -64,6 +64,7 @@ bool group_next_committed(struct group *group, const struct group_turn *turn, ui
     /* What leaves the tail now stays in memory until the next turn. */
     apply_skip_internal(group);
     apply_evict(group);
+    lag_watch_own(group);
     apply_read_log(group, turn);
     return found;
 }
@@ -99,14 +100,16 @@ void apply_read_log(struct group *group, const struct group_turn *turn)
 {
     if (group->reading || !group_room(group, turn, 1))
         return;
-    uint64_t first, last, send_first, send_last;
+    uint64_t first = 0, last = 0, send_first = 0, send_last = 0;
+    uint32_t bytes_max = LOG_READ_BYTES_MAX, send_bytes_max = 0;
     const bool applying = apply_wants(group, &first, &last);
-    const bool sending = send_wants(group, &send_first, &send_last);
+    const bool sending = send_wants(group, &send_first, &send_last, &send_bytes_max);
     if (!applying && !sending)
         return;
     if (sending && (!applying || group->send_reads_next)) {
         first = send_first;
         last = send_last;
+        bytes_max = send_bytes_max;
         group->send_reads_next = false;
     } else {
         group->send_reads_next = true;
@@ -120,7 +123,7 @@ void apply_read_log(struct group *group, const struct group_turn *turn)
     effect->group = group->config.group;
     effect->read_log.first = first;
     effect->read_log.last = last;
-    effect->read_log.bytes_max = LOG_READ_BYTES_MAX;
+    effect->read_log.bytes_max = bytes_max;
 }
 
 /* Keeps what is to be applied next. */

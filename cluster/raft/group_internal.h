@@ -6,6 +6,7 @@
  *   group_submit.c   new entries, changes of the configuration, handing over
  *   group_durable.c  what is written, and what of it is on disk
  *   group_send.c     messages out, with their entries
+ *   group_follower.c a leader's record of each follower; who is behind
  *   group_apply.c    committed entries, and reading the log back
  *   group_compact.c  what a snapshot replaces
  *   group_adopt.c    a snapshot that another replica took
@@ -33,6 +34,9 @@
 #define GROUP_GRID_MS  10
 #define GROUP_QUIET_MS (GROUP_HEARTBEAT_MS / 2)
 
+/* A replica that hears nothing from its leader for longer has lost contact. */
+#define GROUP_CONTACT_MS (UINT64_C(2) * GROUP_ELECTION_MS)
+
 /* Entries that wait for the disk or for the other replicas; bytes are bounded by twice the tail. */
 #define GROUP_PENDING_ENTRIES_MAX 4096
 
@@ -54,6 +58,28 @@ struct log_part {
     uint64_t first;
     uint32_t count;
     const struct log_entry *entries;
+};
+
+/* A replica's lag, measured in time: how long it takes to reach an index that its leader had. */
+struct lag {
+    uint64_t target, target_ms;
+    bool behind;
+};
+
+/* What a leader knows of another replica. */
+struct follower {
+    uint64_t replica;  /* 0: a free place */
+    uint64_t heard_ms; /* when it answered last */
+    uint64_t known_ms; /* since when we lead it */
+    struct lag lag;
+
+    /* The run: entries after `from` are sent in order, each once, until the follower rejects
+     * something. `next` is the AppendEntries that continues it; its count is what libraft has
+     * asked for and is not sent yet. */
+    bool running;
+    bool heartbeat_due;
+    uint64_t from;
+    struct held_message next;
 };
 
 struct group {
@@ -85,13 +111,14 @@ struct group {
     uint64_t elected_index; /* last index of the log when we were elected */
     uint64_t elected_ms;
     uint64_t beaten_ms; /* the last heartbeat of ours */
-    struct {
-        uint64_t replica, ms;
-    } heard[REPLICA_SET_MAX];     /* when another replica answered last */
+    struct follower followers[REPLICA_SET_MAX];
     uint64_t leader, leader_term; /* who sent entries in which term */
     uint64_t leader_heard_ms;     /* and when the last time */
     uint64_t leader_node;         /* and from where */
     bool leader_gone;             /* its node is said to be dead */
+    uint64_t leader_index;        /* what this replica must reach to be in sync */
+    uint64_t contact_until_ms;    /* it leads, or has heard its leader, lately enough until then */
+    struct lag lag;               /* our own */
     uint64_t commit, applied;
     uint64_t applied_bytes;              /* payload, since the start */
     struct group_base base;              /* the snapshot's; index 0: none */
@@ -172,12 +199,22 @@ bool durable_has_room(const struct group *group, uint64_t bytes, uint64_t entrie
 /* group_send.c */
 void send_hold(struct group *group, const struct group_message *message, uint64_t node);
 void send_flush(struct group *group, const struct group_turn *turn);
-/* A replica has answered. */
-void send_heard(struct group *group, uint64_t replica);
+/* A follower on this node has answered, in our term and not late. */
+void send_answered(struct group *group, const struct group_message *result, uint64_t node);
 /* Reading that a waiting AppendEntries needs: false when none does. */
-bool send_wants(const struct group *group, uint64_t *ret_first, uint64_t *ret_last);
+bool send_wants(const struct group *group, uint64_t *ret_first, uint64_t *ret_last,
+                uint32_t *ret_bytes_max);
 /* Our own node, once the configuration tells; 0 before. */
 uint64_t send_own_node(const struct group *group);
+
+/* group_follower.c */
+/* Makes the record where there is none. */
+struct follower *follower_of(struct group *group, uint64_t replica);
+void followers_elected(struct group *group);
+void lag_watch_followers(struct group *group);
+/* An AppendEntries of the present leader has come; before leader_term is updated. */
+void lag_heard_leader(struct group *group, const struct group_message *append);
+void lag_watch_own(struct group *group);
 
 /* group_apply.c */
 void apply_skip_internal(struct group *group);

@@ -9,6 +9,7 @@ struct group *group_new(const struct group_config *config)
     CHECK(config->replica > 0);
     CHECK(config->replica < RAFT_NUMBER_LIMIT);
     CHECK(config->tail_bytes_max > 0);
+    CHECK(config->flow != NULL);
     struct group *group = calloc(1, sizeof *group);
     if (group == NULL)
         return NULL;
@@ -57,6 +58,7 @@ void group_leave(struct group *group, const struct group_turn *turn)
         return;
     apply_skip_internal(group);
     apply_evict(group);
+    lag_watch_own(group);
     send_flush(group, turn);
     apply_read_log(group, turn);
     CHECK(group->applied <= group->commit);
@@ -330,6 +332,7 @@ void group_tick(struct group *group, const struct group_turn *turn)
     }
     if (!group->broken)
         compact_more(group, turn);
+    lag_watch_followers(group);
     group_leave(group, turn);
 }
 
@@ -385,7 +388,7 @@ static uint64_t known_leader(const struct group *group)
     if (group->role == GROUP_LEADER)
         return group->config.replica;
     /* A learner never gives its leader up by itself. */
-    if (group->now_ms - group->leader_heard_ms > UINT64_C(2) * GROUP_ELECTION_MS)
+    if (group->now_ms - group->leader_heard_ms > GROUP_CONTACT_MS)
         return 0;
     return group->leader_term == libraft_term(group) ? group->leader : 0;
 }

@@ -240,6 +240,7 @@ static void absorb(struct group *group, const struct group_turn *turn,
         group->elected_index = group->terms.last_index;
         group->elected_ms = group->now_ms;
         memset(group->stranded, 0, sizeof group->stranded);
+        followers_elected(group);
     }
     if (update->flags & (RAFT_UPDATE_MESSAGES))
         absorb_messages(group, update);

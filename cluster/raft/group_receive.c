@@ -235,6 +235,7 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
         return false;
     if (message->term == group->leader_term && message->from != group->leader)
         return false;
+    lag_heard_leader(group, message);
     group->leader_term = message->term;
     group->leader = message->from;
     group->leader_node = node;
@@ -266,7 +267,9 @@ void group_receive(struct group *group, const struct group_turn *turn,
     const uint64_t node = sender_node(group, message);
     bool ok = node != 0 && message_ok(group, message);
     if (ok && message->type == GROUP_APPEND_RESULT) {
-        send_heard(group, message->from);
+        follower_of(group, message->from)->heard_ms = group->now_ms;
+        if (message->term == libraft_term(group) && !is_late(group, message))
+            send_answered(group, message, node);
         /* One that has nothing agrees with whatever follows nothing. */
         if (message->append_result.rejected == 0 && message->append_result.last_index > 0)
             compact_reach(group, message->from);

@@ -3,6 +3,9 @@
 #include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
+/* What an entry costs on the link besides its payload, roughly. */
+#define ENTRY_OVERHEAD_BYTES 16
+
 uint64_t send_own_node(const struct group *group)
 {
     const struct replica *own = replica_set_find(&group->replicas, group->config.replica);
@@ -16,42 +19,11 @@ static bool waits_for_own_disk(const struct group *group, const struct group_mes
            libraft_open_change(group) > group->durable_index;
 }
 
-uint64_t group_heard_ms(const struct group *group, uint64_t replica)
+/* A follower that does not answer gets heartbeats only: the entries follow when it is back. */
+static bool is_away(const struct group *group, const struct follower *follower)
 {
-    if (group_role(group) != GROUP_LEADER)
-        return 0;
-    for (uint32_t i = 0; i < REPLICA_SET_MAX; i++) {
-        if (group->heard[i].replica == replica)
-            return group->heard[i].ms;
-    }
-    return 0;
-}
-
-void send_heard(struct group *group, uint64_t replica)
-{
-    uint32_t oldest = 0;
-    for (uint32_t i = 0; i < REPLICA_SET_MAX; i++) {
-        if (group->heard[i].replica == replica) {
-            group->heard[i].ms = group->now_ms;
-            return;
-        }
-        if (group->heard[i].ms < group->heard[oldest].ms)
-            oldest = i;
-    }
-    group->heard[oldest].replica = replica;
-    group->heard[oldest].ms = group->now_ms;
-}
-
-/* libraft sends whom it does not hear up to a thousand entries with every heartbeat, for as long as
- * it takes. By this time it waits for an answer before it goes on, so that a heartbeat without
- * entries is as good: the entries follow when it was answered. */
-static bool is_away(const struct group *group, uint64_t replica)
-{
-    uint64_t last_ms = group->elected_ms;
-    for (uint32_t i = 0; i < REPLICA_SET_MAX; i++) {
-        if (group->heard[i].replica == replica && group->heard[i].ms > last_ms)
-            last_ms = group->heard[i].ms;
-    }
+    const uint64_t last_ms =
+        follower->heard_ms > group->elected_ms ? follower->heard_ms : group->elected_ms;
     return group->now_ms - last_ms >= GROUP_ELECTION_MS;
 }
 
@@ -66,7 +38,7 @@ void send_hold(struct group *group, const struct group_message *message, uint64_
     if (message->type == GROUP_APPEND && compact_too_much(group, message))
         compact_strand(group, message->to);
     if (message->type == GROUP_APPEND &&
-        (is_away(group, message->to) || group_stranded(group, message->to)))
+        (is_away(group, follower_of(group, message->to)) || group_stranded(group, message->to)))
         held.message.append.count = 0;
     outbox_add(&group->outbox, &held);
 }
@@ -124,13 +96,14 @@ static bool entry_to_send(const struct group *group, const struct group_turn *tu
     return true;
 }
 
-/* As many of the message's next entries as are at hand and fit into one message. */
+/* As many of the message's next entries as are at hand and fit into one message. The last one may
+ * exceed `room`. */
 static uint32_t gather(const struct group *group, const struct group_turn *turn,
-                       const struct group_message *message, struct log_entry *list)
+                       const struct group_message *message, uint32_t room, struct log_entry *list,
+                       uint32_t *ret_cost)
 {
-    uint32_t count = 0;
-    size_t bytes = 0;
-    while (count < message->append.count) {
+    uint32_t count = 0, bytes = 0, cost = 0;
+    while (count < message->append.count && cost < room) {
         const uint64_t index = message->append.previous_index + 1 + count;
         struct log_entry *entry = &list[count];
         if (!entry_to_send(group, turn, index, entry))
@@ -138,16 +111,123 @@ static uint32_t gather(const struct group *group, const struct group_turn *turn,
         bytes += entry->bytes;
         if (count > 0 && bytes > GROUP_APPEND_BYTES_MAX)
             break;
+        cost += entry->bytes + ENTRY_OVERHEAD_BYTES;
         count++;
     }
+    *ret_cost = cost;
     return count;
 }
 
-enum send_result {
-    SEND_DONE,
-    SEND_WAITS,   /* for the log */
-    SEND_NO_ROOM, /* in this call's effects */
-};
+/* --- Runs: see "Flow control" in group.h ------------------------------------------------------ */
+
+static bool is_running(const struct group *group, const struct follower *follower)
+{
+    return follower->running && !expired(group, &follower->next.message);
+}
+
+/* The last entry that libraft has asked to send. */
+static uint64_t run_end(const struct follower *follower)
+{
+    return follower->next.message.append.previous_index + follower->next.message.append.count;
+}
+
+static void end_run(struct group *group, struct follower *follower)
+{
+    if (follower->running)
+        flow_lost(group->config.flow, follower->next.node, group->config.group);
+    follower->running = false;
+}
+
+/* An AppendEntries that begins within the run extends it, and what it repeats is not sent again:
+ * the heartbeat in its place names the last entry sent, so the follower rejects that if it lacks
+ * something. Any other one begins a new run. */
+static struct follower *take_append(struct group *group, const struct held_message *held)
+{
+    struct follower *follower = follower_of(group, held->message.to);
+    struct group_message *next = &follower->next.message;
+    const uint64_t previous = held->message.append.previous_index;
+    const uint64_t last = previous + held->message.append.count;
+    follower->heartbeat_due = true;
+    if (is_running(group, follower) && !group_stranded(group, follower->replica) &&
+        previous >= follower->from && previous <= run_end(follower)) {
+        if (last > run_end(follower))
+            next->append.count = (uint32_t)(last - next->append.previous_index);
+        next->append.commit = held->message.append.commit;
+        return follower;
+    }
+    end_run(group, follower);
+    follower->running = true;
+    follower->from = previous;
+    follower->next = *held;
+    return follower;
+}
+
+void send_answered(struct group *group, const struct group_message *result, uint64_t node)
+{
+    struct follower *follower = follower_of(group, result->from);
+    struct group_message *next = &follower->next.message;
+    const uint64_t sent = next->append.previous_index;
+    const uint64_t rejected = result->append_result.rejected;
+    const uint64_t last = result->append_result.last_index;
+    if (rejected > 0) {
+        if (rejected <= sent) /* else it is of an earlier run */
+            end_run(group, follower);
+        return;
+    }
+    flow_acked(group->config.flow, node, group->config.group, last, group->now_ms);
+    if (!follower->running || last <= sent)
+        return;
+    /* An earlier run has brought it more. */
+    next->append.count = run_end(follower) > last ? (uint32_t)(run_end(follower) - last) : 0;
+    next->append.previous_index = last;
+    next->append.previous_term = terms_of(&group->terms, last);
+    if (next->append.previous_term == 0)
+        end_run(group, follower);
+}
+
+/* A new leader may not know yet what is committed. */
+static bool is_backlog(const struct group *group, const struct follower *follower)
+{
+    const uint64_t index = follower->next.message.append.previous_index + 1;
+    return index <= group->commit || index <= group->elected_index;
+}
+
+/* Bytes of the run that may be sent now. */
+static uint32_t allowance(const struct group *group, const struct follower *follower)
+{
+    if (follower->next.message.append.count == 0 || is_away(group, follower))
+        return 0;
+    return is_backlog(group, follower)
+               ? flow_room(group->config.flow, follower->next.node, group->now_ms)
+               : UINT32_MAX;
+}
+
+/* One message with entries of the run. False: they must be read from the log first. */
+static bool send_batch(struct group *group, const struct group_turn *turn,
+                       struct follower *follower, uint32_t room)
+{
+    struct group_message batch = follower->next.message;
+    if (batch.append.count > GROUP_APPEND_ENTRIES_MAX)
+        batch.append.count = GROUP_APPEND_ENTRIES_MAX;
+    struct log_entry *list = arena_take(turn->arena, batch.append.count * sizeof *list);
+    uint32_t cost = 0;
+    const uint32_t count = gather(group, turn, &batch, room, list, &cost);
+    if (count == 0)
+        return false;
+    emit(group, turn, &follower->next, list, count);
+    if (is_backlog(group, follower))
+        flow_sent(group->config.flow, follower->next.node,
+                  &(struct flow_batch){.group = group->config.group,
+                                       .bytes = cost,
+                                       .last = batch.append.previous_index + count,
+                                       .sent_ms = group->now_ms});
+    struct group_message *next = &follower->next.message;
+    next->append.previous_index += count;
+    next->append.previous_term = list[count - 1].term;
+    next->append.count -= count;
+    follower->heartbeat_due = false;
+    return true;
+}
 
 /* One place is kept for READ_LOG. */
 static bool has_room(const struct group *group, const struct group_turn *turn)
@@ -155,96 +235,82 @@ static bool has_room(const struct group *group, const struct group_turn *turn)
     return group_room(group, turn, 2);
 }
 
-/* Sends the entries in as many messages as they need; what is left stays in *held. */
-static enum send_result send_entries(struct group *group, const struct group_turn *turn,
-                                     struct held_message *held)
+/* Sends what the run allows, else the heartbeat that is due. False: no room in this call's
+ * effects. */
+static bool send_run(struct group *group, const struct group_turn *turn, struct follower *follower)
 {
-    struct group_message *message = &held->message;
-    while (message->append.count > 0) {
-        if (!has_room(group, turn))
-            return SEND_NO_ROOM;
-        struct log_entry *list = arena_take(turn->arena, message->append.count * sizeof *list);
-        const uint32_t count = gather(group, turn, message, list);
-        if (count == 0)
-            return SEND_WAITS;
-        emit(group, turn, held, list, count);
-        message->append.previous_index += count;
-        message->append.previous_term = list[count - 1].term;
-        message->append.count -= count;
+    if (!is_running(group, follower)) {
+        end_run(group, follower);
+        return true;
     }
-    return SEND_DONE;
-}
-
-static enum send_result send_one(struct group *group, const struct group_turn *turn,
-                                 struct held_message *held)
-{
-    if (held->message.type == GROUP_APPEND && held->message.append.count > 0)
-        return send_entries(group, turn, held);
-    if (!has_room(group, turn))
-        return SEND_NO_ROOM;
-    emit(group, turn, held, NULL, 0);
-    return SEND_DONE;
-}
-
-/* Peers for whom a message waits for the log: a later one must not overtake it, or the follower
- * would reject it and the leader begin anew. */
-struct waiting {
-    uint64_t peers[OUTBOX_MAX];
-    uint32_t count;
-};
-
-static bool is_waiting(const struct waiting *waiting, uint64_t peer)
-{
-    for (uint32_t i = 0; i < waiting->count; i++) {
-        if (waiting->peers[i] == peer)
+    for (uint32_t room; (room = allowance(group, follower)) > 0;) {
+        if (!has_room(group, turn))
+            return false;
+        if (!send_batch(group, turn, follower, room))
             return true;
     }
-    return false;
+    if (!follower->heartbeat_due)
+        return true;
+    if (!has_room(group, turn))
+        return false;
+    emit(group, turn, &follower->next, NULL, 0);
+    follower->heartbeat_due = false;
+    return true;
 }
 
-void send_flush(struct group *group, const struct group_turn *turn)
+/* Messages that wait for the disk no longer. False: no room in this call's effects. */
+static bool send_outbox(struct group *group, const struct group_turn *turn)
 {
-    struct waiting waiting = {.count = 0};
-    group->sends_left = false;
     uint32_t i = 0;
     while (i < group->outbox.count) {
-        struct held_message *held = &group->outbox.list[i];
+        const struct held_message *held = &group->outbox.list[i];
         if (expired(group, &held->message)) {
             outbox_remove(&group->outbox, i);
             continue;
         }
-        if (held->after_ticket > group->durable_ticket || is_waiting(&waiting, held->message.to)) {
+        if (held->after_ticket > group->durable_ticket) {
             i++;
             continue;
         }
-        const enum send_result result = send_one(group, turn, held);
-        if (result == SEND_NO_ROOM) {
-            group->sends_left = true;
-            return;
-        }
-        if (result == SEND_DONE) {
-            outbox_remove(&group->outbox, i);
-        } else {
-            waiting.peers[waiting.count++] = held->message.to;
-            i++;
-        }
+        if (!has_room(group, turn))
+            return false;
+        bool sent = true;
+        if (held->message.type == GROUP_APPEND)
+            sent = send_run(group, turn, take_append(group, held));
+        else
+            emit(group, turn, held, NULL, 0);
+        outbox_remove(&group->outbox, i);
+        if (!sent)
+            return false;
     }
+    return true;
 }
 
-bool send_wants(const struct group *group, uint64_t *ret_first, uint64_t *ret_last)
+void send_flush(struct group *group, const struct group_turn *turn)
 {
-    for (uint32_t i = 0; i < group->outbox.count; i++) {
-        const struct held_message *held = &group->outbox.list[i];
-        const struct group_message *message = &held->message;
-        if (message->type != GROUP_APPEND || message->append.count == 0 ||
-            held->after_ticket > group->durable_ticket || expired(group, message))
+    bool sent = send_outbox(group, turn);
+    for (uint32_t i = 0; sent && i < REPLICA_SET_MAX; i++) {
+        if (group->followers[i].running)
+            sent = send_run(group, turn, &group->followers[i]);
+    }
+    group->sends_left = !sent;
+}
+
+bool send_wants(const struct group *group, uint64_t *ret_first, uint64_t *ret_last,
+                uint32_t *ret_bytes_max)
+{
+    for (uint32_t i = 0; group->role == GROUP_LEADER && i < REPLICA_SET_MAX; i++) {
+        const struct follower *follower = &group->followers[i];
+        const uint64_t first = follower->next.message.append.previous_index + 1;
+        if (!is_running(group, follower) || first >= group->tail.first)
             continue;
-        const uint64_t first = message->append.previous_index + 1;
-        if (first >= group->tail.first)
+        const uint32_t room = allowance(group, follower);
+        if (room == 0)
             continue;
-        const uint64_t last = message->append.previous_index + message->append.count;
         *ret_first = first;
-        *ret_last = last < group->tail.first ? last : group->tail.first - 1;
+        *ret_last =
+            run_end(follower) < group->tail.first ? run_end(follower) : group->tail.first - 1;
+        *ret_bytes_max = room < LOG_READ_BYTES_MAX ? room : LOG_READ_BYTES_MAX;
         return true;
     }
     return false;

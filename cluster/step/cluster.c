@@ -440,7 +440,8 @@ uint64_t cluster_applied(const struct cluster *cluster, uint32_t range)
     return found != NULL ? group_applied(found) : 0;
 }
 
-static bool group_caught_up(const struct group *group)
+/* The replica has a leader, and can serve or follow it. */
+static bool is_led(const struct group *group)
 {
     struct group_view view;
     group_view(group, &view);
@@ -449,13 +450,35 @@ static bool group_caught_up(const struct group *group)
     /* What founds a group is applied before it is on disk; a cluster that a power cut could still
      * undo is not ready. */
     const bool founded = view.durable_index > 0;
-    return view.leader != 0 && !view.broken && view.applied_index == view.commit_index && takes &&
-           founded;
+    return view.leader != 0 && takes && founded;
 }
 
 bool cluster_system_read(const struct cluster *cluster)
 {
-    return cluster->system_replica == NULL || group_caught_up(cluster->system_replica->group);
+    if (cluster->system_replica == NULL)
+        return true;
+    const struct group *group = cluster->system_replica->group;
+    struct group_view view;
+    group_view(group, &view);
+    return is_led(group) && group_in_sync(group) && view.applied_index == view.commit_index;
+}
+
+/* Why the replicas on this node are not ready; NULL: they are. */
+static const char *replicas_reason(const struct cluster *cluster)
+{
+    const char *reason = NULL;
+    for (uint32_t i = cluster->slot_count + 1; i-- > 0;) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica == NULL)
+            continue;
+        if (!is_led(replica->group))
+            return replica->number == GROUP_SYSTEM
+                       ? "reading the system group's log, or it has no leader"
+                       : "reading the log, or a range has no leader";
+        if (!group_in_sync(replica->group))
+            reason = "catching up: replicas on this node are behind their leaders";
+    }
+    return reason;
 }
 
 bool cluster_ready(const struct cluster *cluster, const char **ret_reason)
@@ -475,14 +498,10 @@ bool cluster_ready(const struct cluster *cluster, const char **ret_reason)
     if (cluster_settings(cluster) == NULL)
         return false;
     const char *apart = cluster->clocks.apart_reason;
-    *ret_reason = apart[0] != '\0' ? apart : "reading the system group's log, or it has no leader";
-    if (cluster->system_replica != NULL && !group_caught_up(cluster->system_replica->group))
+    const char *replicas = replicas_reason(cluster);
+    if (replicas != NULL) {
+        *ret_reason = apart[0] != '\0' ? apart : replicas;
         return false;
-    *ret_reason = apart[0] != '\0' ? apart : "reading the log, or a range has no leader";
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        const struct slot *slot = cluster->slots[i];
-        if (slot != NULL && !group_caught_up(slot->replica.group))
-            return false;
     }
     *ret_reason = "stopping";
     if (cluster->stopping)

@@ -150,6 +150,7 @@ enum status groups_add(struct cluster *cluster, uint32_t number, uint64_t replic
         .seed = (uint32_t)hash_bytes(seeds, sizeof seeds),
         .tail_bytes_max = cluster->config.tail_bytes_max,
         .whole_log_max = cluster->config.tail_bytes_max / WHOLE_LOG_PART,
+        .flow = &cluster->flow,
     };
     struct group *group = group_new(&config);
     if (group == NULL)

@@ -23,8 +23,10 @@
 #include "cluster/step/state.h"
 #include "cluster/step/state_writer.h"
 
-/* What is not taken is sent again after so long. */
-#define AGAIN_MS 250
+/* What is not taken is sent again after a timeout between these. It follows the pace of the
+ * receiver, or a slow link would fill with duplicates. */
+#define AGAIN_MS     250
+#define AGAIN_MS_MAX 2000
 /* A receiver that takes nothing for so long is given up, and it is another one's turn. */
 #define PATIENCE_MS 10000
 /* Nothing is begun for so long then: the group may take a snapshot of its own. */
@@ -144,6 +146,7 @@ static void begin(struct cluster *cluster, const struct local_replica *ours,
         .base = base,
         .writer = writer,
         .moved_ms = cluster_now_ms(cluster),
+        .timeout_ms = AGAIN_MS,
         .in_turn = stream->in_turn,
         .order = stream->order,
     };
@@ -186,6 +189,11 @@ static bool leads_still(const struct cluster *cluster)
     return group_role(group) == GROUP_LEADER && group_term(group) == cluster->stream.term;
 }
 
+static void set_timeout(struct stream *stream, uint64_t ms)
+{
+    stream->timeout_ms = ms < AGAIN_MS ? AGAIN_MS : ms > AGAIN_MS_MAX ? AGAIN_MS_MAX : ms;
+}
+
 void stream_tick(struct cluster *cluster)
 {
     struct stream *stream = &cluster->stream;
@@ -201,8 +209,12 @@ void stream_tick(struct cluster *cluster)
         stream->order.after_ms = now_ms + PAUSE_MS;
         give_up(cluster, "it is not taken");
     }
-    if (stream->active && stream->sent > stream->taken && now_ms - stream->sent_ms >= AGAIN_MS)
+    if (stream->active && stream->sent > stream->taken &&
+        now_ms - stream->sent_ms >= stream->timeout_ms &&
+        now_ms - stream->moved_ms >= stream->timeout_ms) {
         stream->sent = stream->taken;
+        set_timeout(stream, 2 * stream->timeout_ms);
+    }
     if (!stream->active && !cluster->stopping && now_ms >= stream->order.after_ms)
         look_for_one(cluster);
 }
@@ -290,6 +302,7 @@ void stream_taken(struct cluster *cluster, uint64_t node,
     forget_chunks(stream, message->chunks);
     if (stream->sent < stream->taken)
         stream->sent = stream->taken;
+    set_timeout(stream, 3 * (cluster_now_ms(cluster) - stream->moved_ms));
     stream->moved_ms = cluster_now_ms(cluster);
 }
 

@@ -30,6 +30,7 @@ struct stream {
     } window[STREAM_WINDOW]; /* by number */
     uint32_t taken, sent, made;
     uint64_t moved_ms, sent_ms; /* when the receiver took one, and we sent one */
+    uint64_t timeout_ms;        /* without either, chunks are sent again */
     struct stream_order {
         uint64_t after_ms; /* none is begun before */
         uint32_t begun;    /* so far */

@@ -40,6 +40,7 @@ void group_world_fini(struct group_world *world)
 {
     for (uint64_t i = 0; i < WORLD_NODES; i++) {
         group_free(world->nodes[i].group);
+        free(world->nodes[i].flow);
         group_disk_fini(&world->nodes[i].disk);
     }
     for (size_t i = 0; i < world->packet_count; i++)
@@ -429,12 +430,16 @@ static struct group_world_node *begin_life(struct group_world *world, uint64_t n
     CHECK(number < WORLD_NODES);
     struct group_world_node *node = &world->nodes[number];
     CHECK(node->group == NULL);
+    free(node->flow);
+    node->flow = calloc(1, sizeof *node->flow);
+    CHECK(node->flow != NULL);
     const struct group_config config = {
         .group = WORLD_GROUP,
         .replica = number,
         .seed = (uint32_t)rng_next(&world->rng),
         .tail_bytes_max = node->tail_bytes_max,
         .whole_log_max = node->whole_log_max,
+        .flow = node->flow,
     };
     node->group = group_new(&config);
     CHECK(node->group != NULL);

@@ -28,6 +28,7 @@ struct packet {
 
 struct group_world_node {
     struct group *group; /* NULL: down */
+    struct flow *flow;
     struct group_disk disk;
     uint64_t ticket;
     uint64_t applied, last_value;

@@ -231,8 +231,9 @@ static struct group_base base_at(uint64_t index)
 static enum status start(uint64_t index, uint64_t first, uint32_t count,
                          struct group_view *ret_view)
 {
+    static struct flow flow;
     const struct group_config config = {
-        .group = GROUP, .replica = 1, .seed = 1, .tail_bytes_max = 4096};
+        .group = GROUP, .replica = 1, .seed = 1, .tail_bytes_max = 4096, .flow = &flow};
     struct group *group = group_new(&config);
     struct effects *effects = calloc(1, sizeof *effects);
     assert_non_null(effects);

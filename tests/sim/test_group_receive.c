@@ -42,8 +42,10 @@ static void persist(uint64_t ticket)
 
 static void new_group(void)
 {
+    static struct flow flow;
+    flow.count = 0;
     const struct group_config config = {
-        .group = GROUP, .replica = 1, .seed = 5, .tail_bytes_max = 4096};
+        .group = GROUP, .replica = 1, .seed = 5, .tail_bytes_max = 4096, .flow = &flow};
     group_free(group);
     group = group_new(&config);
     assert_non_null(group);

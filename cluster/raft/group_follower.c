@@ -1,0 +1,111 @@
+/* A leader's record of each follower, and how far a replica is behind. */
+#include "cluster/raft/group_internal.h"
+
+/* REPLICA_SET_MAX: there is none. */
+static uint32_t place_of(const struct group *group, uint64_t replica)
+{
+    uint32_t at = 0;
+    while (at < REPLICA_SET_MAX && group->followers[at].replica != replica)
+        at++;
+    return at;
+}
+
+/* To lose a record is as harmless as to lose messages. */
+struct follower *follower_of(struct group *group, uint64_t replica)
+{
+    uint32_t at = place_of(group, replica);
+    if (at < REPLICA_SET_MAX)
+        return &group->followers[at];
+    at = 0;
+    while (at + 1 < REPLICA_SET_MAX &&
+           replica_set_find(&group->replicas, group->followers[at].replica) != NULL)
+        at++;
+    group->followers[at] = (struct follower){.replica = replica, .known_ms = group->now_ms};
+    return &group->followers[at];
+}
+
+void followers_elected(struct group *group)
+{
+    for (uint32_t i = 0; i < REPLICA_SET_MAX; i++) {
+        struct follower *follower = &group->followers[i];
+        *follower = (struct follower){
+            .replica = follower->replica,
+            .heard_ms = follower->heard_ms,
+            .known_ms = group->now_ms,
+        };
+    }
+}
+
+uint64_t group_heard_ms(const struct group *group, uint64_t replica)
+{
+    const uint32_t at = place_of(group, replica);
+    return group_role(group) == GROUP_LEADER && at < REPLICA_SET_MAX ? group->followers[at].heard_ms
+                                                                     : 0;
+}
+
+/* --- Lag -------------------------------------------------------------------------------------- */
+
+/* The replica has come to `reached`, and its leader to `goal`. */
+static void lag_update(struct lag *lag, uint64_t reached, uint64_t goal, uint64_t now_ms)
+{
+    const uint64_t waited_ms = now_ms - lag->target_ms;
+    if (reached < lag->target && reached < goal) {
+        lag->behind |= waited_ms >= GROUP_LAGGING_MS;
+        return;
+    }
+    if (waited_ms < GROUP_SYNCED_MS || reached >= goal)
+        lag->behind = false;
+    lag->target = goal;
+    lag->target_ms = now_ms;
+}
+
+void lag_watch_followers(struct group *group)
+{
+    for (uint32_t i = 0; group->role == GROUP_LEADER && i < group->replicas.count; i++) {
+        const uint64_t replica = group->replicas.list[i].number;
+        if (replica != group->config.replica)
+            lag_update(&follower_of(group, replica)->lag, libraft_match(group, replica),
+                       group->commit, group->now_ms);
+    }
+}
+
+bool group_lags(const struct group *group, uint64_t replica)
+{
+    const uint32_t at = place_of(group, replica);
+    if (group_role(group) != GROUP_LEADER || at == REPLICA_SET_MAX)
+        return false;
+    const struct follower *follower = &group->followers[at];
+    return follower->lag.behind || (group->now_ms - follower->heard_ms >= GROUP_LAGGING_MS &&
+                                    group->now_ms - follower->known_ms >= GROUP_LAGGING_MS);
+}
+
+void lag_heard_leader(struct group *group, const struct group_message *append)
+{
+    /* A leader that has restarted does not know the commit index yet, but begins with the end of
+     * its log. */
+    const uint64_t index = append->append.commit > append->append.previous_index
+                               ? append->append.commit
+                               : append->append.previous_index;
+    if (append->term != group->leader_term || index > group->leader_index)
+        group->leader_index = index;
+    if (group->now_ms >= group->contact_until_ms)
+        group->lag =
+            (struct lag){.behind = true, .target = group->leader_index, .target_ms = group->now_ms};
+    group->contact_until_ms = group->now_ms + GROUP_CONTACT_MS;
+}
+
+void lag_watch_own(struct group *group)
+{
+    if (group->role == GROUP_LEADER) {
+        group->leader_index = group->commit;
+        group->contact_until_ms = group->now_ms + GROUP_CONTACT_MS;
+    }
+    const uint64_t reached =
+        group->applied < group->durable_index ? group->applied : group->durable_index;
+    lag_update(&group->lag, reached, group->leader_index, group->now_ms);
+}
+
+bool group_in_sync(const struct group *group)
+{
+    return !group->broken && group->now_ms < group->contact_until_ms && !group->lag.behind;
+}
