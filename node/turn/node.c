@@ -205,7 +205,7 @@ void node_close(struct node *node)
 {
     if (node == NULL)
         return;
-    peers_close(node->peers);
+    node_peers_close(node);
     disk_space_stop(node->disk_space);
     archive_stop(node->archive);      /* or the next would wait for it */
     snapshots_close(node->snapshots); /* its thread reports to the inbox, and uses the store */
