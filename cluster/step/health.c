@@ -1,13 +1,15 @@
 /* How well the ranges are kept, as far as this node knows: how many replicas can answer for each,
  * and which have lost their majority. */
+#include "cluster/step/health.h"
+
 #include "cluster/step/groups.h"
 #include "cluster/step/membership.h"
 #include "cluster/step/state.h"
 
 /* The voters of a group, as its replica here knows them. Where there is none here, those that came
  * first: one that is to go votes until the others can do without it, and they may never. */
-static uint32_t voters_of(const struct cluster *cluster, uint32_t place,
-                          uint64_t nodes[REPLICA_SET_MAX])
+uint32_t health_voters(const struct cluster *cluster, uint32_t place,
+                       uint64_t nodes[REPLICA_SET_MAX])
 {
     const bool system = place == cluster_settings(cluster)->ranges;
     const struct group *group = groups_find(cluster, system ? GROUP_SYSTEM : place);
@@ -44,7 +46,7 @@ static void look_at_range(const struct cluster *cluster, uint32_t range,
                           struct cluster_health *health)
 {
     uint64_t nodes[REPLICA_SET_MAX];
-    const uint32_t voters = voters_of(cluster, range, nodes);
+    const uint32_t voters = health_voters(cluster, range, nodes);
     uint32_t copies = 0;
     for (uint32_t i = 0; i < voters; i++)
         copies += !membership_gone(cluster, nodes[i]);
@@ -85,7 +87,7 @@ bool cluster_can_spare(const struct cluster *cluster, const uint64_t *nodes, uin
 {
     for (uint32_t place = 0; place <= cluster_settings(cluster)->ranges; place++) {
         uint64_t voters[REPLICA_SET_MAX];
-        const uint32_t voter_count = voters_of(cluster, place, voters);
+        const uint32_t voter_count = health_voters(cluster, place, voters);
         uint32_t spared = 0, left = 0;
         for (uint32_t i = 0; i < voter_count; i++) {
             if (is_among(voters[i], nodes, count))

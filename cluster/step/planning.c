@@ -11,6 +11,7 @@
  * Where something should move and does not for long, the log says what it waits for. */
 #include "cluster/step/planning.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -171,33 +172,36 @@ static void note_step(struct placement *planned, const struct plan_step *step)
 
 /* --- What it waits for ------------------------------------------------------------------------ */
 
-static void tell_wait(struct cluster *cluster, const struct plan_wait *wait)
+static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
 {
     const struct member *member = system_state_find_member(cluster->system, wait->node);
     const char *name = member != NULL ? member->name.text : "that is unknown here";
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     const uint32_t group = wait->place == ranges ? GROUP_SYSTEM : wait->place;
+    char *text = cluster->planning.waits_for;
+    const size_t room = sizeof cluster->planning.waits_for;
     switch (wait->obstacle) {
     case PLAN_FREE:
+        text[0] = '\0';
         return;
     case PLAN_AWAY:
-        cluster_note(cluster, NOTE_WARNING,
-                     "replicas are to move, and wait for node %s: it is away, and may come back",
-                     name);
+        (void)snprintf(text, room,
+                       "replicas are to move, and wait for node %s: it is away, and may come back",
+                       name);
         return;
     case PLAN_BUSY:
-        cluster_note(cluster, NOTE_WARNING,
-                     "replicas are to move, and wait for others that do not arrive, first for %s",
-                     cluster_group_name(cluster, group));
+        (void)snprintf(text, room,
+                       "replicas are to move, and wait for others that do not arrive, first for %s",
+                       cluster_group_name(cluster, group));
         return;
     case PLAN_UNLED:
-        cluster_note(cluster, NOTE_WARNING,
-                     "replicas of %s are to move, and wait until it has a leader",
-                     cluster_group_name(cluster, group));
+        (void)snprintf(text, room, "replicas of %s are to move, and wait until it has a leader",
+                       cluster_group_name(cluster, group));
         return;
     case PLAN_CROWDED:
-        cluster_note(cluster, NOTE_WARNING,
-                     "node %s drains, and waits for other nodes that can hold its replicas", name);
+        (void)snprintf(text, room,
+                       "node %s drains, and waits for other nodes that can hold its replicas",
+                       name);
         return;
     }
     UNREACHABLE();
@@ -222,15 +226,26 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
     planning->next_ms = now_ms + PLAN_MS;
     if (planning->seen != seen || planning->tell_ms == 0) {
         planning->seen = seen;
-        planning->tell_ms = now_ms + WAITS_MS;
+        planning->tell_ms = planning->look_ms = now_ms + WAITS_MS;
+        planning->waits_for[0] = '\0';
     }
-    if (now_ms < planning->tell_ms || cluster_level(cluster) < MOVES_LEVEL ||
+    if (now_ms < planning->look_ms || cluster_level(cluster) < MOVES_LEVEL ||
         replicas < MOVED_REPLICAS_MIN)
         return;
     struct plan_wait found;
     plan_waits(placement, nodes, replicas, &found);
-    planning->tell_ms = now_ms + (found.obstacle == PLAN_FREE ? WAITS_MS : WAITS_AGAIN_MS);
-    tell_wait(cluster, &found);
+    /* The last moves of a plan hold up no others, and may stand still all the same. */
+    for (uint32_t place = 0; found.obstacle == PLAN_FREE && place < placement->group_count;
+         place++) {
+        if (placement_staying(placement, place) < placement->groups[place].count)
+            found = (struct plan_wait){.obstacle = PLAN_BUSY, .place = place};
+    }
+    describe_wait(cluster, &found);
+    planning->look_ms = now_ms + (found.obstacle == PLAN_FREE ? WAITS_MS : PLAN_MS);
+    if (found.obstacle == PLAN_FREE || now_ms < planning->tell_ms)
+        return;
+    planning->tell_ms = now_ms + WAITS_AGAIN_MS;
+    cluster_note(cluster, NOTE_WARNING, "%s", planning->waits_for);
 }
 
 /* --- All of it -------------------------------------------------------------------------------- */
@@ -247,6 +262,8 @@ static bool plans(struct cluster *cluster)
             planning->led_ms[range] = cluster_now_ms(cluster);
         planning->tell_ms = 0;
     }
+    if (!leads)
+        planning->waits_for[0] = '\0';
     planning->leads = leads;
     return leads;
 }

@@ -24,6 +24,8 @@ struct planning {
     uint64_t next_ms;            /* when the plan is looked at next */
     uint64_t seen;               /* how the placement was at the last look */
     uint64_t tell_ms;            /* when it is told what the plan waits for, if it does */
+    uint64_t look_ms;            /* when that is worked out again */
+    char waits_for[192]; /* a sentence; "": no move is stalled, or this node does not plan */
 };
 
 void planning_tick(struct cluster *cluster);

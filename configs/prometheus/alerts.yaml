@@ -34,6 +34,25 @@ groups:
           description: Its /readyz says why.
           runbook: docs/operations.md#is-it-well
 
+      # cairn_warning has one series for each cause that /readyz can warn of.
+      - alert: CairnJoinStalled
+        expr: cairn_warning{cause="join_stalled"} == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} cannot join its cluster"
+          description: Its /readyz says whether it is rejected, or which address does not answer.
+          runbook: docs/operations.md#is-it-well
+
+      - alert: CairnTwoClusters
+        expr: cairn_warning{cause="other_cluster"} == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Nodes of another cluster take {{ $labels.instance }} for a member
+          description: Both may be accepting claims. After a restore, stop the old nodes and empty their data directories.
+          runbook: docs/operations.md#backups
+
       - alert: CairnNodeTooOld
         expr: |
           cairn_build_info
@@ -67,6 +86,43 @@ groups:
           description: One more failure may stop them.
           runbook: docs/operations.md#a-node-died
 
+      # As above, only when all nodes say so.
+      - alert: CairnSystemGroupWithoutQuorum
+        expr: min by (job) (cairn_warning{cause="system_no_quorum"} and on (job, instance) cairn_ranges) == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The system group has no quorum
+          description: No node can join, and no hunt can be changed or paused. /readyz names the nodes to start.
+          runbook: docs/operations.md#most-nodes-are-gone
+
+      - alert: CairnReplicaNotRunning
+        expr: cairn_warning{cause=~"replica_not_started|replica_failed"} == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Replicas on {{ $labels.instance }} do not run: {{ $labels.cause }}"
+          description: Its /readyz names the ranges, and the nodes that they wait for.
+          runbook: docs/operations.md#is-it-well
+
+      - alert: CairnVoterLagging
+        expr: cairn_warning{cause="voter_lagging"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A voter lags behind in groups that {{ $labels.instance }} leads
+          description: The leader's /readyz names the node. One more failure may stop claims until it has caught up.
+          runbook: docs/operations.md#is-it-well
+
+      - alert: CairnMovesStalled
+        expr: max by (job) (cairn_warning{cause="moves_stalled"}) == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: A drain or a rebalance makes no progress
+          description: The /readyz of the system group's leader says what it waits for.
+          runbook: docs/operations.md#is-it-well
+
       # --- Epochs ---
       - alert: CairnBoardsLate
         expr: cairn_epoch_lag_seconds > 3 * cairn_epoch_length_seconds
@@ -83,7 +139,17 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Limited treasures have been undecided for {{ $value }} epochs
-          description: Their claims stay pending. All ranges must have reported an epoch before it is settled.
+          description: Their claims stay pending. All ranges must have reported an epoch before it is settled; /readyz names those that have not.
+          runbook: docs/operations.md#boards-or-winners-are-late
+
+      # Also where only some nodes stall, or copies have diverged; then the alert above may stay silent.
+      - alert: CairnSettlingStalled
+        expr: cairn_warning{cause="settling_stalled"} == 1 unless on (job) (min by (job) (cairn_settle_lag_epochs) > 3)
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: Settling has stalled on {{ $labels.instance }}
+          description: Its /readyz names the ranges whose summary, ledger or result is missing.
           runbook: docs/operations.md#boards-or-winners-are-late
 
       # --- Disks ---

@@ -278,6 +278,8 @@ static void show_warnings(const json_t *status)
     json_t *warning;
     json_array_foreach(json_object_get(status, "warnings"), i, warning)
     {
+        if (json_equal(warning, json_object_get(status, "reason")))
+            continue; /* it stands in the first line */
         show_line("warning", json_string_value(warning), "");
         (void)fputc('\n', stdout);
     }

@@ -910,6 +910,12 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: The list would have more than 1 048 576 lines (`list_too_long`). Read the awards page by page instead.
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesSilent" }
@@ -1990,7 +1996,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "503": { $ref: "#/components/responses/Unavailable" }
+        "503": { $ref: "#/components/responses/NotReady" }
   /metrics:
     get:
       operationId: getMetrics
@@ -2160,6 +2166,13 @@ components:
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
+    NotReady:
+      description: |
+        The node does not serve (`not_ready`): `detail` says why, and `warnings` has what else it knows. Or one of the
+        reasons that every path has.
+      headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
+      content:
+        application/problem+json: { schema: { $ref: "#/components/schemas/NotReadyProblem" } }
     RangesSilent:
       description: |
         The ranges in `missing_ranges` have had no leader that answers, for three seconds (`no_leader`); or one of the
@@ -2236,6 +2249,7 @@ components:
         - invalid_key
         - invalid_name
         - length_required
+        - list_too_long
         - loopback_only
         - malformed
         - malformed_chunks
@@ -2309,6 +2323,12 @@ components:
     RetryableProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       required: [retryable]
+      unevaluatedProperties: false
+    NotReadyProblem:
+      allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
+      required: [retryable]
+      properties:
+        warnings: { $ref: "#/components/schemas/Warnings" }
       unevaluatedProperties: false
     RangesProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -3341,12 +3361,14 @@ components:
       required: [status, warnings]
       properties:
         status: { const: ready }
-        warnings:
-          type: array
-          items: { type: string, minLength: 1 }
-          description: |
-            What an operator should see to although the node serves, a sentence each: ranges without a majority or with
-            fewer copies than wanted, a disk that is nearly full, a clock that is not synchronised or was set.
+        warnings: { $ref: "#/components/schemas/Warnings" }
+    Warnings:
+      type: array
+      items: { type: string, minLength: 1 }
+      description: |
+        What an operator should see to, a sentence each: groups without a majority or a leader, copies that are missing,
+        lag or have not started, stalled settling, moves or joining, another cluster, a disk that is nearly full, a wrong
+        clock, a certificate that expires. The metric `cairn_warning` has their causes.
 x-protobuf: |
   // The public messages of Cairn. Field and enum numbers are never reused.
   // No message contains itself, directly or not.

@@ -2,6 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "cluster/base/check.h"
 #include "node/routes/routes_internal.h"
 
@@ -364,6 +366,26 @@ static void reply_ready(struct http_request *request, const struct concerns *con
     routes_reply(request, &text);
 }
 
+/* The most specific cause is the detail; all warnings go along. */
+static void refuse_not_ready(struct http_request *request, const struct concerns *concerns,
+                             const char *reason)
+{
+    json_t *warnings = json_array();
+    for (int kind = 0; kind < CONCERN_COUNT; kind++) {
+        if (concerns->text[kind][0] != '\0')
+            (void)json_array_append_new(warnings, json_string(concerns->text[kind]));
+    }
+    if (concerns->text[CONCERN_MAJORITY][0] != '\0')
+        reason = concerns->text[CONCERN_MAJORITY];
+    else if (concerns->text[CONCERN_JOINING][0] != '\0')
+        reason = concerns->text[CONCERN_JOINING];
+    json_t *members = warnings != NULL ? json_pack("{s:o}", "warnings", warnings) : NULL;
+    http_reply_problem(
+        request, &(struct http_problem){
+                     .status = 503, .code = "not_ready", .detail = reason, .members = members});
+    json_decref(members);
+}
+
 void routes_get_ready(const struct call *call)
 {
     const char *reason = NULL;
@@ -372,8 +394,5 @@ void routes_get_ready(const struct call *call)
     if (cluster_ready(node_cluster(call->routes->node), &reason))
         reply_ready(call->request, &concerns);
     else
-        routes_refuse(call->request, 503, "not_ready", NULL,
-                      concerns.text[CONCERN_MAJORITY][0] != '\0'  ? concerns.text[CONCERN_MAJORITY]
-                      : concerns.text[CONCERN_JOINING][0] != '\0' ? concerns.text[CONCERN_JOINING]
-                                                                  : reason);
+        refuse_not_ready(call->request, &concerns, reason);
 }

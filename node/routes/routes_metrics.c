@@ -178,15 +178,20 @@ static void write_dropped(const struct page *page, const struct peers_measures *
 {
     const struct metrics_label full = {"reason", "full"};
     const struct metrics_label stale = {"reason", "stale"};
+    const struct metrics_label no_link = {"reason", "no_link"};
     metrics_text_family(page->text, "cairn_peer_dropped_total", METRICS_COUNTER,
-                        "Pieces for other nodes that were dropped: their queue was full, or they "
-                        "had waited too long.");
+                        "Pieces for other nodes that were dropped: their queue was full, they "
+                        "had waited too long, or there was no link.");
     metrics_text_number(page->text, &full, peers->dropped_full);
     metrics_text_number(page->text, &stale, peers->dropped_stale);
+    metrics_text_number(page->text, &no_link, peers->dropped_unlinked);
+    counter(page, "cairn_peer_connections_dropped_total", peers->connections_dropped,
+            "Incoming peer connections that were closed because they broke the protocol, stalled "
+            "or exceeded a limit.");
     counter(
         page, "cairn_messages_dropped_total", page->metrics->messages_dropped,
         "Messages of the core, to other nodes or from them, that were not passed on: no link, a "
-        "full queue, or a core that was busy.");
+        "full queue, a core that was busy, a wrong address or an unknown kind.");
 }
 
 static void write_peers(const struct page *page)
@@ -238,6 +243,12 @@ static void write_health(const struct page *page)
     struct concerns concerns;
     cluster_health(node_cluster(page->node), &health);
     node_concerns(page->node, &concerns);
+    metrics_text_family(page->text, "cairn_warning", METRICS_GAUGE,
+                        "1 while /readyz warns of this cause, with the details; else 0.");
+    for (int kind = 0; kind < CONCERN_COUNT; kind++) {
+        const struct metrics_label cause = {"cause", concern_cause((enum concern_kind)kind)};
+        metrics_text_number(page->text, &cause, concerns.text[kind][0] != '\0');
+    }
     gauge(page, "cairn_range_copies_wanted", health.copies_wanted,
           "How many voting replicas each range should have on nodes that are there.");
     gauge(page, "cairn_range_copies_least", health.copies_least,

@@ -19,6 +19,7 @@
 #include "node/store/snapshots.h"
 #include "node/store/store.h"
 #include "node/turn/admission.h"
+#include "node/turn/concerns.h"
 
 #define NODE_REQUEST_MS 10000
 
@@ -164,21 +165,7 @@ MUST_USE bool node_hold_backup(struct node *node);
 const struct snapshots *node_snapshot_files(const struct node *node);
 struct store *node_store(const struct node *node);
 
-/* What an operator should know now, a sentence each; "": nothing. */
-enum concern_kind {
-    CONCERN_MAJORITY, /* ranges take no claims, and whom they wait for */
-    CONCERN_COPIES,   /* ranges have fewer than wanted */
-    CONCERN_DISK,
-    CONCERN_UNSYNCHRONISED, /* the machine's clock is */
-    CONCERN_CLOCK_SET,      /* by much, while this node runs */
-    CONCERN_JOINING,        /* nobody takes this node in */
-    CONCERN_CERTIFICATE,    /* of HTTPS: it ends soon, or has ended */
-    CONCERN_COUNT,
-};
-#define CONCERN_BYTES 256
-struct concerns {
-    char text[CONCERN_COUNT][CONCERN_BYTES];
-};
+/* What an operator should know now. */
 void node_concerns(const struct node *node, struct concerns *ret_concerns);
 
 /* When the certificate ends that HTTPS is served with, since 1970; 0: there is none. */

@@ -1,9 +1,7 @@
 /* What an operator should know of this node now, as sentences: told on pages, and in the log when
  * it begins, each minute while it lasts, and when it is over. */
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 #include <time.h>
 
 #include "node/base/certificate.h"
@@ -12,8 +10,11 @@
 #define LOOK_US  UINT64_C(1000000)
 #define AGAIN_US UINT64_C(60000000)
 
-/* So long a node may take to come in before anybody is told. */
+/* A start or a join may take this long before it counts as stalled. */
 #define JOINING_US UINT64_C(3000000)
+
+/* Another cluster is reported for this long after its last message. */
+#define OTHER_CLUSTER_MS 30000
 
 /* Who renews by a timer does it a month before the end: by now that has failed. */
 #define CERTIFICATE_SOON_S (UINT64_C(14) * 86400)
@@ -21,79 +22,23 @@
 /* A wall clock further from ours than this was set by somebody, or is broken. */
 #define CLOCK_SET_US INT64_C(1000000)
 
-PRINTF_LIKE(2, 3) static void add(char text[CONCERN_BYTES], const char *format, ...)
-{
-    const size_t used = strlen(text);
-    va_list arguments;
-    va_start(arguments, format);
-    (void)vsnprintf(text + used, CONCERN_BYTES - used, format, arguments);
-    va_end(arguments);
-}
-
-/* "0-3, 7" */
-static void add_ranges(char text[CONCERN_BYTES], const bool listed[RANGES_MAX])
-{
-    const char *separator = "";
-    for (uint32_t from = 0, to; from < RANGES_MAX; from = to) {
-        to = from + 1;
-        if (!listed[from])
-            continue;
-        while (to < RANGES_MAX && listed[to])
-            to++;
-        add(text, to == from + 1 ? "%s%" PRIu32 : "%s%" PRIu32 "-%" PRIu32, separator, from,
-            to - 1);
-        separator = ", ";
-    }
-}
-
-/* "n1 or n3" */
-static void add_nodes(char text[CONCERN_BYTES], const struct system_state *system,
-                      const struct cluster_health *health)
-{
-    for (uint32_t i = 0; i < health->missing_count; i++) {
-        const struct member *member = system_state_find_member(system, health->missing[i]);
-        add(text, "%s%s",
-            i == 0                           ? ""
-            : i + 1 == health->missing_count ? " or "
-                                             : ", ",
-            member != NULL ? member->name.text : "a node that is unknown here");
-    }
-}
-
-static void look_at_ranges(const struct node *node, struct concerns *concerns)
-{
-    struct cluster_health health;
-    cluster_health(node->cluster, &health);
-    if (health.ranges_stalled > 0) {
-        char *text = concerns->text[CONCERN_MAJORITY];
-        add(text, "ranges ");
-        add_ranges(text, health.stalled);
-        add(text, " have no majority: their claims are refused until ");
-        add_nodes(text, cluster_system(node->cluster), &health);
-        add(text, " is back");
-    }
-    if (health.ranges_short > 0)
-        add(concerns->text[CONCERN_COPIES],
-            "%" PRIu32 " ranges have fewer copies than wanted: %" PRIu32 " of %" PRIu32
-            "; more nodes, or those that are gone, would mend it",
-            health.ranges_short, health.copies_least, health.copies_wanted);
-}
-
 static void look_at_clock(const struct node *node, struct concerns *concerns)
 {
     struct clock clock = node->clock; /* looking at it does not move it */
     struct clock_reading reading;
     clock_read(&clock, &reading);
     if (!reading.synchronised)
-        add(concerns->text[CONCERN_UNSYNCHRONISED],
+        concern_add(
+            concerns->text[CONCERN_UNSYNCHRONISED],
             "the machine's clock is not synchronised: awards say that it may be off by 16 s");
     const int64_t ahead_us = clock_behind_us(&clock, &reading);
     if (ahead_us > CLOCK_SET_US || ahead_us < -CLOCK_SET_US)
-        add(concerns->text[CONCERN_CLOCK_SET],
-            "the machine's clock was set %s by %" PRId64 " s while this node ran; the node follows "
-            "by a hundredth of the time that passes, and a restart takes it over at once",
-            ahead_us > 0 ? "forward" : "back",
-            (ahead_us > 0 ? ahead_us : -ahead_us) / INT64_C(1000000));
+        concern_add(concerns->text[CONCERN_CLOCK_SET],
+                    "the machine's clock was set %s by %" PRId64
+                    " s while this node ran; the node follows "
+                    "by a hundredth of the time that passes, and a restart takes it over at once",
+                    ahead_us > 0 ? "forward" : "back",
+                    (ahead_us > 0 ? ahead_us : -ahead_us) / INT64_C(1000000));
 }
 
 void node_set_certificate_end(struct node *node, uint64_t end_s)
@@ -114,11 +59,12 @@ static void look_at_certificate(const struct node *node, char text[CONCERN_BYTES
     if (end_s == 0 || end_s > now_s + CERTIFICATE_SOON_S)
         return;
     certificate_day(day, end_s);
-    add(text,
-        end_s > now_s ? "the certificate of HTTPS ends on %s: renew it and send SIGHUP"
-                      : "the certificate of HTTPS ended on %s, and clients refuse it: renew it and "
-                        "send SIGHUP",
-        day);
+    concern_add(text,
+                end_s > now_s
+                    ? "the certificate of HTTPS ends on %s: renew it and send SIGHUP"
+                    : "the certificate of HTTPS ended on %s, and clients refuse it: renew it and "
+                      "send SIGHUP",
+                day);
 }
 
 /* Why nobody takes this node in. Who cannot open what it sends does not answer. */
@@ -133,37 +79,70 @@ static void look_at_joining(const struct node *node, char text[CONCERN_BYTES])
         const char *address = peers_address(node->peers, node->contacts[i]);
         const char *separator = text[0] == '\0' ? "" : "; ";
         if (trouble != NULL)
-            add(text, "%snobody answers at %s: %s", separator, address, trouble);
+            concern_add(text, "%snobody answers at %s: %s", separator, address, trouble);
         else if (measures.received == 0)
-            add(text,
+            concern_add(
+                text,
                 "%s%s takes connections and answers nothing: is it in a cluster, and has it the "
                 "same peer.keys?",
                 separator, address);
     }
 }
 
-void node_concerns(const struct node *node, struct concerns *ret_concerns)
+/* After a restore, nodes of the old cluster that still run call the address of this one. */
+static void look_at_other_cluster(const struct node *node, char text[CONCERN_BYTES])
 {
-    *ret_concerns = (struct concerns){0};
-    if (node->disk_full)
-        add(ret_concerns->text[CONCERN_DISK],
-            "the disk is nearly full: claims and hunts are refused");
-    look_at_clock(node, ret_concerns);
-    look_at_certificate(node, ret_concerns->text[CONCERN_CERTIFICATE]);
-    if (node->living && !cluster_stays_out(node->cluster))
-        look_at_ranges(node, ret_concerns);
-    if (!cluster_stays_out(node->cluster))
-        look_at_joining(node, ret_concerns->text[CONCERN_JOINING]);
+    struct peers_measures measures;
+    peers_measure(node->peers, &measures);
+    if (measures.other_cluster_ms == 0 ||
+        clock_monotonic_us() / 1000 - measures.other_cluster_ms >= OTHER_CLUSTER_MS)
+        return;
+    concern_add(text,
+                "a node of another cluster, at %s, takes this node's address for a member's: two "
+                "clusters may be accepting claims. After a restore, stop the old nodes and start "
+                "them with empty data directories",
+                measures.other_cluster_from);
 }
 
-/* Few copies are said once: a node that is alone on purpose is no news. The disk has lines of its
- * own, with its figures. */
+static void look_at_cluster(const struct node *node, struct concerns *concerns)
+{
+    const struct system_state *system = cluster_system(node->cluster);
+    if (node->living) {
+        struct cluster_health health;
+        cluster_health(node->cluster, &health);
+        concerns_add_health(concerns, system, &health);
+    }
+    if (clock_monotonic_us() - node->metrics.started.monotonic_us < JOINING_US)
+        return;
+    struct cluster_stalls stalls;
+    cluster_stalls(node->cluster, &stalls);
+    concerns_add_stalls(concerns, system, &stalls);
+    look_at_joining(node, concerns->text[CONCERN_JOINING]);
+}
+
+void node_concerns(const struct node *node, struct concerns *ret_concerns)
+{
+    for (int kind = 0; kind < CONCERN_COUNT; kind++)
+        ret_concerns->text[kind][0] = '\0';
+    if (node->disk_full)
+        concern_add(ret_concerns->text[CONCERN_DISK],
+                    "the disk is nearly full: claims and hunts are refused");
+    look_at_clock(node, ret_concerns);
+    look_at_certificate(node, ret_concerns->text[CONCERN_CERTIFICATE]);
+    look_at_other_cluster(node, ret_concerns->text[CONCERN_OTHER_CLUSTER]);
+    if (!cluster_stays_out(node->cluster))
+        look_at_cluster(node, ret_concerns);
+}
+
+/* Few copies are said once: a node that is alone on purpose is no news. The disk and moves have
+ * lines of their own. */
 static void tell(struct told_concern *told, enum concern_kind kind, const char *text,
                  uint64_t now_us)
 {
     const bool is_there = *text != '\0';
-    const bool repeats = kind == CONCERN_MAJORITY || kind == CONCERN_JOINING;
-    if (kind == CONCERN_DISK || (!is_there && told->since_us == 0))
+    const bool repeats = kind != CONCERN_COPIES && kind != CONCERN_UNSYNCHRONISED &&
+                         kind != CONCERN_CLOCK_SET && kind != CONCERN_CERTIFICATE;
+    if (kind == CONCERN_DISK || kind == CONCERN_MOVES || (!is_there && told->since_us == 0))
         return;
     if (!is_there) {
         log_write(LOG_LEVEL_INFO, "this is over", LOG_FIELDS(log_text("what", told->text)));

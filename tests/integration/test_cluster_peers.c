@@ -199,6 +199,14 @@ static void a_node_of_another_cluster_that_calls_is_refused(void **state)
     trio_run(trio, QUIET_MS);
     assert_int_equal(process_count_said(ours, "why=other_cluster"), 1);
     assert_true(refused_for(trio, (uint32_t)(ours - trio->nodes.list), "other_cluster") > 1);
+    wait_until_said(trio, ours, "two clusters may be accepting claims");
+    struct link link;
+    link_init(&link);
+    assert_non_null(strstr(http_ask(&link, ours->port, "GET", "/readyz", "").body,
+                           "a node of another cluster, at 127."));
+    assert_non_null(strstr(http_ask(&link, ours->port, "GET", "/metrics", "").body,
+                           "cairn_warning{cause=\"other_cluster\"} 1"));
+    link_fini(&link);
     nodes_wait_whole(&trio->nodes);
     process_fini(&others[1]);
     process_fini(&others[0]);

@@ -223,3 +223,59 @@ tests:
         exp_samples:
           - { labels: '{alertname="CairnShedding"}', value: 1 }
           - { labels: '{alertname="CairnPeersRefused", reason="other_key"}', value: 1 }
+
+  - name: a stall is reported with its cause, unless it passes
+    interval: 15s
+    input_series:
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="join_stalled"}', values: "0+0x10 1+0x100" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="join_stalled"}', values: "1+0x3 0+0x107" }
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="other_cluster"}', values: "0+0x10 1+0x100" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="other_cluster"}', values: "1+0x3 0+0x107" }
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="replica_not_started"}', values: "0+0x10 1+0x100" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="replica_not_started"}', values: "1+0x3 0+0x107" }
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="replica_failed"}', values: "0+0x10 1+0x100" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="replica_failed"}', values: "1+0x3 0+0x107" }
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="voter_lagging"}', values: "0+0x10 1+0x100" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="voter_lagging"}', values: "1+0x3 0+0x107" }
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="moves_stalled"}', values: "0+0x10 1+0x100" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="moves_stalled"}', values: "1+0x3 0+0x107" }
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="settling_stalled"}', values: "0+0x10 1+0x100" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="settling_stalled"}', values: "1+0x3 0+0x107" }
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS{alertstate="firing", instance="n2"}[20m])', eval_time: 20m }
+      - expr: count by (alertname, instance, cause, severity) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="CairnJoinStalled", instance="n1", cause="join_stalled", severity="warning"}', value: 1 }
+          - { labels: '{alertname="CairnTwoClusters", instance="n1", cause="other_cluster", severity="critical"}', value: 1 }
+          - { labels: '{alertname="CairnReplicaNotRunning", instance="n1", cause="replica_not_started", severity="warning"}', value: 1 }
+          - { labels: '{alertname="CairnReplicaNotRunning", instance="n1", cause="replica_failed", severity="warning"}', value: 1 }
+          - { labels: '{alertname="CairnVoterLagging", instance="n1", cause="voter_lagging", severity="warning"}', value: 1 }
+          - { labels: '{alertname="CairnSettlingStalled", instance="n1", cause="settling_stalled", severity="warning"}', value: 1 }
+          - { labels: '{alertname="CairnMovesStalled", severity="warning"}', value: 1 }
+
+  - name: the system group has no quorum when all members say so; a node that waits to join has no say
+    interval: 15s
+    input_series:
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="system_no_quorum"}', values: "1+0x40" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="system_no_quorum"}', values: "0+0x20 1+0x19" }
+      - { series: 'cairn_warning{job="cairn", instance="n3", cause="system_no_quorum"}', values: "0+0x40" }
+      - { series: 'cairn_ranges{job="cairn", instance="n1"}', values: "16+0x40" }
+      - { series: 'cairn_ranges{job="cairn", instance="n2"}', values: "16+0x40" }
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 4m }
+      - expr: count by (alertname, severity) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="CairnSystemGroupWithoutQuorum", severity="critical"}', value: 1 }
+
+  - name: settling that is late everywhere is one alert
+    interval: 15s
+    input_series:
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="settling_stalled"}', values: "1+0x40" }
+      - { series: 'cairn_settle_lag_epochs{job="cairn", instance="n1"}', values: "4+1x40" }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="CairnSettlingLate"}', value: 1 }

@@ -115,6 +115,9 @@ static void a_node_that_stops_is_healthy_but_not_ready(void **state)
     get(stage, "/healthz");
     assert_get_refused(stage, "/readyz", 503, "not_ready", "");
     assert_non_null(strstr(reply.head, "Retry-After: 1"));
+    (void)snprintf(stage->node.concerns.text[CONCERN_DISK], CONCERN_BYTES, "%s", "it is full");
+    assert_get_refused(stage, "/readyz", 503, "not_ready", "");
+    assert_non_null(strstr(reply.body, "\"warnings\":[\"it is full\"]"));
 }
 
 /* --- Hunts ------------------------------------------------------------------------------------ */

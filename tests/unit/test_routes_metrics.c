@@ -54,6 +54,15 @@ static void the_page_says_who_and_since_when(void **state)
     assert_true(page_value(page, "cairn_start_time_seconds") >= STAGE_START_US / 1e6);
 }
 
+static void warnings_are_shown_by_cause(void **state)
+{
+    struct stage *stage = *state;
+    concern_add(stage->node.concerns.text[CONCERN_VOTER_LAGS], "it lags");
+    const char *page = scrape(stage);
+    page_assert(page, "cairn_warning{cause=\"voter_lagging\"}", 1);
+    page_assert(page, "cairn_warning{cause=\"join_stalled\"}", 0);
+}
+
 static void requests_are_counted_by_class(void **state)
 {
     struct stage *stage = *state;
@@ -299,6 +308,7 @@ int main(void)
         METRICS_TEST(the_page_is_text_of_version_0_0_4),
         METRICS_TEST(other_methods_are_refused),
         METRICS_TEST(the_page_says_who_and_since_when),
+        METRICS_TEST(warnings_are_shown_by_cause),
         METRICS_TEST(requests_are_counted_by_class),
         METRICS_TEST(bodies_are_timed_whether_good_or_bad_and_shed_requests_are_counted),
         METRICS_TEST(players_receipts_and_pending_claims_are_added_up_over_the_ranges),

@@ -1,0 +1,65 @@
+/* cluster/stalls.h -- Reasons why the cluster cannot make progress, as far as this node knows.
+ *
+ * Each stall names the groups and nodes that it concerns; node/turn/concerns.h puts it into
+ * words. Ranges without a quorum are in cluster_health. Read on the event-loop thread, between
+ * steps. */
+#ifndef CAIRN_CLUSTER_STALLS_H
+#define CAIRN_CLUSTER_STALLS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/base/bounds.h"
+
+struct cluster;
+
+enum stall_kind {
+    STALL_SYSTEM_QUORUM,  /* the system group has none; nodes: its voters that are gone */
+    STALL_NO_LEADER,      /* for seconds, although a quorum is alive; nodes: the live voters */
+    STALL_NOT_STARTED,    /* replicas here wait to hear from other voters; nodes: those voters */
+    STALL_REPLICA_FAILED, /* replicas here have stopped after an error */
+    STALL_VOTER_LAGS,     /* in groups that are led here; nodes: the live voters that lag */
+    STALL_SETTLING,       /* see settling_cause */
+    STALL_COUNT,
+};
+
+struct stall {
+    bool present;
+    bool system; /* it concerns the system group */
+    uint32_t range_count;
+    bool ranges[RANGES_MAX];
+    uint32_t node_count;
+    uint64_t nodes[NODES_MAX];
+};
+
+/* What the ranges of STALL_SETTLING have to do with it. */
+enum settling_cause {
+    SETTLING_DIVERGED,   /* no ranges: nodes disagree, and settling has stopped for good */
+    SETTLING_NO_SUMMARY, /* they do not report the ends of epochs to this node */
+    SETTLING_NO_LEDGER,  /* a range that is led here lacks their ledgers */
+    SETTLING_NOT_LOGGED, /* their replicas here have no result; no ranges: it is others' ranges */
+};
+
+/* Why a node that asks to join is not a member yet. */
+enum join_stall {
+    JOIN_STALL_NONE,
+    JOIN_STALL_STARTING,   /* its start waits for others, as to found a cluster: join_detail */
+    JOIN_STALL_REJECTED,   /* join_detail */
+    JOIN_STALL_TRANSFER,   /* the cluster's state has come in part */
+    JOIN_STALL_UNANSWERED, /* it was neither admitted nor rejected */
+};
+
+/* Texts are valid until the next step. */
+struct cluster_stalls {
+    struct stall list[STALL_COUNT];
+    enum settling_cause settling_cause;
+    uint64_t unsettled_epochs; /* STALL_SETTLING */
+    enum join_stall join;
+    const char *join_detail;
+    const char *moves; /* at the system group's leader, what moves wait for; "": nothing */
+};
+
+/* Some of them are normal in the first seconds after a start. */
+void cluster_stalls(const struct cluster *cluster, struct cluster_stalls *ret_stalls);
+
+#endif

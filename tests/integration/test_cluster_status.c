@@ -1,0 +1,43 @@
+/* What nodes report about ranges that they hold no replica of. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/lib/process_fleet.h"
+
+static bool all_nodes_name_the_same_leaders(struct fleet *fleet)
+{
+    json_t *first = fleet_get(fleet, 0, "/v1/cluster");
+    const json_t *expected = json_object_get(first, "ranges");
+    bool same = json_array_size(expected) > 0;
+    for (uint32_t node = 1; node < fleet->count; node++) {
+        json_t *other = fleet_get(fleet, node, "/v1/cluster");
+        const json_t *ranges = json_object_get(other, "ranges");
+        for (size_t i = 0; i < json_array_size(expected); i++)
+            same &= json_equal(json_object_get(json_array_get(expected, i), "leader"),
+                               json_object_get(json_array_get(ranges, i), "leader")) != 0;
+        json_decref(other);
+    }
+    json_decref(first);
+    return same;
+}
+
+/* No claim is forwarded, so no node learns a route. */
+static void five_idle_nodes_name_the_leader_of_every_range(void **state)
+{
+    struct fleet *fleet = *state;
+    fleet_found(fleet, 5, "ranges: 8");
+    fleet_await(fleet, "replicas to spread", fleet_is_balanced);
+    fleet_await(fleet, "all nodes to name the same leaders", all_nodes_name_the_same_leaders);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(five_idle_nodes_name_the_leader_of_every_range, fleet_setup,
+                                        fleet_teardown),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
