@@ -1,6 +1,5 @@
 #include "node/peers/seeds.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -39,7 +38,9 @@ static bool add(struct seed_list *list, const char *address)
     }
     if (list->count == SEEDS_MAX)
         return false;
-    (void)snprintf(list->addresses[list->count++], sizeof list->addresses[0], "%s", address);
+    const size_t length = strnlen(address, ADDRESS_LENGTH_MAX);
+    memcpy(list->addresses[list->count], address, length);
+    list->addresses[list->count++][length] = '\0';
     return true;
 }
 
