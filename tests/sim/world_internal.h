@@ -338,6 +338,8 @@ struct world {
     struct node nodes[WORLD_NODES_MAX];
     struct effects effects;
     struct envelope *mail;
+    uint64_t sent_ms;
+    uint32_t sent; /* messages, in that millisecond */
 
     struct played_hunt hunts[WORLD_HUNTS_MAX];
     uint32_t hunt_count;

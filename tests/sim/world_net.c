@@ -7,6 +7,9 @@
 /* A node that does not act yet uses a temporary id. */
 #define STRANGER_IDS (UINT64_C(1) << 40)
 
+/* More messages than this in a millisecond are a storm: each one causes several others. */
+#define SENT_PER_NODE_MAX 500
+
 static void envelope_free(struct envelope *envelope)
 {
     mail_fini(&envelope->mail);
@@ -34,6 +37,16 @@ static void post(struct world *world, const struct envelope *addressed,
     envelope->at_us = world->now_us + delay;
     mail_init(&envelope->mail, message);
     put_in_order(world, envelope);
+}
+
+static void count_sent(struct world *world)
+{
+    if (world->sent_ms != world->now_us / 1000) {
+        world->sent_ms = world->now_us / 1000;
+        world->sent = 0;
+    }
+    if (++world->sent > SENT_PER_NODE_MAX * world->options.nodes)
+        world_fail(world, "a message storm: %u within a millisecond", world->sent);
 }
 
 /* False: the node has no link for it. A message to a node id names the start of that node which the
@@ -74,6 +87,7 @@ void net_send(struct world *world, const struct node *from, const struct effect 
     }
     if (envelope.to == WORLD_NOBODY || faults_cut(world, from->number, envelope.to))
         return;
+    count_sent(world);
     const bool faults = !world->calm;
     if (faults && rng_chance(&world->rng, world->climate.loss_percent, 100))
         return;
@@ -121,7 +135,7 @@ uint64_t net_next_us(const struct world *world)
 
 void net_deliver(struct world *world)
 {
-    while (world->mail != NULL && world->mail->at_us <= world->now_us) {
+    while (world->mail != NULL && world->mail->at_us <= world->now_us && !world->report->failed) {
         struct envelope *envelope = world->mail;
         world->mail = envelope->next;
         struct node *node = &world->nodes[envelope->to];
