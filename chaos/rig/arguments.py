@@ -5,7 +5,7 @@ import re
 import sys
 from pathlib import Path
 
-CHANGEABLE = ("seconds", "rate", "players")  # of a scenario
+CHANGEABLE = ("seconds", "rate", "players", "aged")  # of a scenario
 BUGS = ("forget", "pardon")  # that the judge must find
 ENDS = ("Exit code: 0 every promise held, 1 one was broken or the run proves little, 2 wrong usage, "
         "3 the run could not take place, 77 it proves little since this machine was busy with other "

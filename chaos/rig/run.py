@@ -12,6 +12,7 @@ from failure import Failure
 from faults import KINDS, MIX
 from faults.injector import Injector
 from faults.scarcity import remove_leftovers
+from play.ageing import FULL_LEVEL, Ageing, Facts, differences, level_of
 from play.game import NOISE, Game, Rules
 from play.hunt import make_plain
 from redis_cluster.cluster import DOORS, Doors, RedisCluster, programs_are_there
@@ -40,6 +41,7 @@ class Options:
 class Run:
     def __init__(self, scenario: Scenario, options: Options) -> None:
         self.scenario, self.options = scenario, options
+        self.facts = Facts({}, {})  # of the ageing
 
     def say(self, text: str) -> None:
         if not self.options.quiet:
@@ -70,6 +72,19 @@ class Run:
             "stuck": game.stuck, "clock_moved_ms": moved_ms(), **more},
             indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
 
+    def _age(self, cluster: Cluster) -> None:
+        self.say("ageing the cluster")
+        nodes = cluster.members_now
+        ageing = Ageing(nodes[0], self.facts)
+        ageing.first_hunts()
+        if len(nodes) >= 3 and level_of(nodes[0]) >= FULL_LEVEL:
+            cluster.wait_even()
+            cluster.replace_disk(nodes[1])
+            nodes[1].wait_ready()
+            cluster.wait_whole()
+            cluster.wait_even()
+        ageing.later_hunts()
+
     def _break(self, cluster: Cluster, game: Game, steps: list[Step], system: str) -> None:
         """While they play."""
         injector = Injector(cluster, steps, self.say)
@@ -78,6 +93,8 @@ class Run:
         finally:
             injector.finish()
         injector.look_for_fallen()
+        lost = [] if game.stuck else [
+            sentence for node in cluster.members_now for sentence in differences(node, self.facts)]
         backup = self.options.folder / "backup.cairn"
         if self.options.archive:
             game.attempt(partial(cluster.back_up, backup))
@@ -87,7 +104,7 @@ class Run:
         if backup.exists():
             game.attempt(lambda: replayed.update(cluster.replay(backup, self.options.folder / "archive")))
         self._leave(game, {"faults": [fault.told() for fault in injector.faults], "system": system,
-                           "fallen": injector.fallen, "exits": exits, "replayed": replayed})
+                           "fallen": injector.fallen, "exits": exits, "replayed": replayed, "aged_lost": lost})
 
     def run(self) -> None:
         """Starts a cluster, and breaks it."""
@@ -103,6 +120,8 @@ class Run:
                      upgrades=any(kind.needs_earlier for kind in kinds),
                      joiners=settings["joiners"],
                      archives=folder / "archive" if self.options.archive else None) as cluster:
+            if settings["aged"]:
+                self._age(cluster)
             cluster.wait_spread()
             game = self._game(list(cluster.nodes), HUNT, settings)
             game.put_hunt(NOISE, 1, new=False)
@@ -120,7 +139,7 @@ class Run:
         if strange:
             raise Failure(f"only {', '.join(sorted(ALIKE))} can be done to Redis, not "
                           f"{', '.join(sorted(strange))}")
-        settings = {**self.scenario.settings, "nodes": 2 * DOORS, "reactions": 0, "organiser": 0}
+        settings = {**self.scenario.settings, "nodes": 2 * DOORS, "reactions": 0, "organiser": 0, "aged": 0}
         self._begin(f"a Redis Cluster of {settings['nodes']} nodes")
         programs = replace(self.options.programs, node=Path("redis-server"))
         with RedisCluster(self.options.folder, programs, settings["nodes"], settings) as cluster, Doors(
@@ -137,7 +156,7 @@ class Run:
                 raise Failure(f"{server.url} shows no cluster")
         view = servers[0].page("/v1/cluster")
         settings = {**self.scenario.settings, "epoch_ms": view["epoch_ms"],
-                    "ranges": len(view["ranges"]), "nodes": len(servers)}
+                    "ranges": len(view["ranges"]), "nodes": len(servers), "aged": 0}
         if servers[0].page(f"/v1/hunts/{hunt}") is not None:
             raise Failure(f"there is a hunt {hunt}, whose players are not known here: give --hunt "
                           "another name")

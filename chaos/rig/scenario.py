@@ -2,12 +2,12 @@
 
     # a comment
     title Whoever leads the most ranges is killed, and started again
-    nodes 3
     seconds 30
     kill busiest from 4 every 7 for 1..3
 
-`joiners 3`: so many more nodes are there, and come in by the fault `join`. `organiser 1`: somebody
-bans, corrects, names and pauses meanwhile.
+The cluster has five nodes (`nodes 3`: three) and is aged before the first fault (`aged 0`: it is
+new). `joiners 3`: so many more nodes are there, and come in by the fault `join`.
+`organiser 1`: somebody bans, corrects, names and pauses meanwhile.
 
 A fault is its kind, whom it hits (any, busiest, all, two, others, n2), and then, in seconds: `from`
 its first time, `every` so many again until `until` (or near the end), each `for` so long. `a..b` is
@@ -21,7 +21,8 @@ from pathlib import Path
 from failure import Failure
 
 SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (20, 900), "rate": (10, 5000),
-            "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64)}
+            "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64),
+            "aged": (0, 1)}
 WHOM = ("any", "busiest", "all", "two", "others")
 RANDOM = "random"
 NODES_MAX = 9
@@ -52,8 +53,8 @@ class Scenario:
     name: str
     title: str = ""
     settings: dict[str, int] = field(default_factory=lambda: {
-        "nodes": 3, "joiners": 0, "seconds": 30, "players": 150, "rate": 200, "reactions": 15, "epoch_ms": 1000,
-        "ranges": 16, "organiser": 0})
+        "nodes": 5, "joiners": 0, "seconds": 30, "players": 150, "rate": 200, "reactions": 15, "epoch_ms": 1000,
+        "ranges": 16, "organiser": 0, "aged": 1})
     lines: list[Line] = field(default_factory=list)
 
     def set(self, name: str, value: str) -> None:

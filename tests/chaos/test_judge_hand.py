@@ -16,7 +16,8 @@ HERE = Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent.parent / "chaos" / "rig"))
 sys.dont_write_bytecode = True
 
-from judge.evidence import Evidence, read  # pylint: disable=wrong-import-position
+from judge import erasures  # pylint: disable=wrong-import-position
+from judge.evidence import Evidence, gather, read
 from judge.findings import Findings
 from judge.hand import Hand
 from judge.replay import Replay
@@ -58,6 +59,14 @@ class Copy:
 
     def order(self, what: str) -> Json:
         return next(body for body in self.bodies("hand") if body["what"] == what and body["status"] == 200)
+
+    def erasure(self) -> Json:
+        return next(body for body in self.bodies("erasure") if body["acknowledged"])
+
+    def under_aliases(self, lists: list[list[Json]]) -> list[tuple[Json, Json]]:
+        """The entries that name an erased record, each with its erasure."""
+        erasures = {body["alias"]: body for body in self.bodies("erasure")}
+        return [(one, erasures[one["player"]]) for entries in lists for one in entries if one["player"] in erasures]
 
     def held(self, why: str) -> list[Json]:
         """Answers that an action was not judged."""
@@ -104,7 +113,8 @@ def a_score_lacks_what_was_given(made: Copy) -> None:
 
 @breaks("exact")
 def somebody_is_told_that_he_is_banned_and_is_not(made: Copy) -> None:
-    player = made.held("banned")[0]["player"]
+    erased = {body["player"] for body in made.bodies("erasure")}
+    player = next(line["player"] for line in made.held("banned") if line["player"] not in erased)
     page = next(page for page in made.bodies("corrections") if page["player"] == player)
     page["corrections"] = [one for one in page["corrections"] if one["type"] not in ("banned", "unbanned")]
 
@@ -136,10 +146,52 @@ def a_name_is_gone(made: Copy) -> None:
 
 
 @breaks("exact")
-def somebody_who_is_forgotten_has_a_page(made: Copy) -> None:
-    player = made.order("erase")["player"]
+def an_erased_record_keeps_its_name(made: Copy) -> None:
+    alias = made.erasure()["alias"]
+    next(body for body in made.bodies("player") if body["player"] == alias)["name"] = "Anna"
+
+
+@breaks("exact")
+def the_new_player_under_an_erased_id_inherits_points(made: Copy) -> None:
+    player = made.erasure()["player"]
     page = next(body for body in made.bodies("player") if body["player"] == player)
-    page["last_seq"] = "2"
+    page["score"] = str(int(page["score"]) + 10)
+
+
+@breaks("kept")
+def an_acknowledged_erasure_is_not_done(made: Copy) -> None:
+    erasure = made.erasure()
+    erasure["alias"] = erasure["player"]
+
+
+@breaks("kept")
+def an_erasure_loses_receipts(made: Copy) -> None:
+    erasure = made.erasure()
+    del erasure["receipts"][erasure["alias"]][1:]
+
+
+@breaks("exact")
+def boards_keep_an_erased_id(made: Copy) -> None:
+    for entry, erasure in made.under_aliases([board["entries"] for board in made.bodies("board")]):
+        entry["player"] = erasure["player"]
+
+
+@breaks("exact")
+def boards_keep_an_erased_name(made: Copy) -> None:
+    for entry, _ in made.under_aliases([board["entries"] for board in made.bodies("board")]):
+        entry["name"] = "Anna"
+
+
+@breaks("exact")
+def awards_keep_an_erased_id(made: Copy) -> None:
+    for winner, erasure in made.under_aliases([one["winners"] for one in made.bodies("awards")[-1]["awards"]]):
+        winner["player"] = erasure["player"]
+
+
+@breaks("kept")
+def a_correction_of_an_erased_player_is_gone(made: Copy) -> None:
+    alias = made.erasure()["alias"]
+    next(page for page in made.bodies("corrections") if page["player"] == alias)["corrections"].pop()
 
 
 @breaks("kept")
@@ -176,6 +228,28 @@ class Judge(unittest.TestCase):
                 found = {one["promise"] for one in verdict["findings"]}
                 self.assertEqual(verdict["verdict"], "broken")
                 self.assertIn(promise, found, str(verdict["findings"][:2]))
+
+    def test_an_action_may_be_judged_before_an_erasure_and_again_after_it(self) -> None:
+        """Its first answer was lost, so only the alias's receipt shows it."""
+        made = Copy()
+        erasure = made.erasure()
+        last = erasure["receipts"][erasure["alias"]][-1]
+        lost = next(line for line in made.evidence.history if line["result"].get("hlc") == last["hlc"])
+        del lost["result"]
+        history = erasures.split(made.evidence, Findings()).history
+        action = gather(history)[erasure["alias"], lost["seq"]]
+        self.assertEqual((action.first["hlc"], action.invoked_us), (last["hlc"], lost["invoked_us"]))
+
+    def test_a_run_that_corrects_no_erased_player_proves_little(self) -> None:
+        hand = Hand(GOOD, Findings())
+        self.assertEqual(hand.proves_little(), [])
+        hand.corrections = [one for one in hand.corrections if one.player not in hand.erased]
+        self.assertEqual(hand.proves_little(), ["no erased player was corrected"])
+
+    def test_the_history_of_an_aged_cluster_must_stay(self) -> None:
+        made = Copy()
+        made.evidence.run["aged_lost"] = ["at n1, a page differs"]
+        self.assertEqual([one["promise"] for one in judge(made.evidence)["findings"]], ["kept"])
 
     def test_a_try_without_an_answer_may_be_carried_out_late(self) -> None:
         """Points were given at the second try, and taken back; then the first one came through."""

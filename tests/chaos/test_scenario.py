@@ -53,8 +53,8 @@ class Scenarios(unittest.TestCase):
                 ("kill any from soon", "'from soon' is no time"),
                 ("kill any from 3 from 4", "is there twice"),
                 ("kill from 3", "kill hits one of any"),
-                ("kill n4 from 3", "there is no node n4"),
-                ("joiners 2\njoin n6 from 3", "there is no node n6"),
+                ("kill n6 from 3", "there is no node n6"),
+                ("joiners 2\njoin n8 from 3", "there is no node n8"),
                 ("nodes 6\njoiners 4", "there are at most 9 nodes")):
             with self.subTest(text), self.assertRaises(Failure) as raised:
                 parse(text)

@@ -13,7 +13,7 @@ from faults.programs import Downgrade, Upgrade
 from faults.regions import RegionDown
 from faults.scarcity import (Descriptors, Flood, Garbage, Memory, PeerGarbage, SlowClients,
                              Starved)
-from faults.sizes import Drain, Join
+from faults.sizes import Drain, Join, Replace
 
 KINDS: dict[str, type[Fault]] = {
     # processes
@@ -70,8 +70,9 @@ KINDS: dict[str, type[Fault]] = {
     # sizes
     "drain": Drain,
     "join": Join,
+    "replace": Replace,
 }
 
 # What `random` may be: all but what belongs into a story of its own.
 MIX = sorted(set(KINDS) - {"clone", "downgrade", "drain", "flipped-bit", "join", "lost-directory",
-                         "old-directory", "region-down", "upgrade"})
+                         "old-directory", "region-down", "replace", "upgrade"})

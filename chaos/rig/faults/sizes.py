@@ -3,6 +3,7 @@ They go on beside other faults, which may hit the same nodes."""
 
 import threading
 import time
+from functools import partial
 from typing import Any, Callable
 
 from asking import ask
@@ -79,6 +80,26 @@ class Join(Resize):
         waited_for = {node.name for node in self.nodes}
         self.wait("new nodes to hold ranges", lambda: self._took_some(waited_for))
         return f"held ranges after {self.passed_s:.1f} s"
+
+
+class Replace(Resize):
+    """The node loses its disk and starts with an empty one, as a new member in the old one's place."""
+
+    def _leads(self, node: Node) -> bool:
+        return bool(node.says_ready() and self.cluster.members().get(node.name, {}).get("leads"))
+
+    def begin(self) -> None:
+        """No other fault may stop or start it until it is a member again."""
+        for node in self.nodes:
+            self.cluster.troubled.add(node.name)
+            self.cluster.replace_disk(node)
+        super().begin()
+
+    def go_through(self) -> str:
+        for node in self.nodes:
+            self.wait(f"{node.name} to lead ranges again", partial(self._leads, node))
+            self.cluster.troubled.discard(node.name)
+        return f"replaced, and led ranges after {self.passed_s:.1f} s"
 
 
 class Drain(Resize):

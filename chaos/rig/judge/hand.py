@@ -6,12 +6,11 @@ knows from the lists of corrections where each of them stands in its range's log
 from dataclasses import dataclass, replace
 from typing import Any, Iterable
 
+from judge import erasures
+from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json
 from judge.findings import Findings
 from judge.rules import Hunt
-
-# By so much a node's clock may be off before it leads nothing.
-OFF_US = 250000
 
 # A try that had no answer may lie somewhere on its way, and be carried out behind another one that had.
 LATE_US = 30000000
@@ -103,7 +102,7 @@ class Hand:
                        one.get("key", ""), one.get("points", 0), int(one.get("seq", 0)))
             for page in evidence.shown("corrections") for one in page["body"]["corrections"]]
         self.pauses = self._pauses()
-        self.erased = {one.body["player"]: one for one in self.orders if one.what == "erase" and one.done}
+        self.erased = {one.alias: one for one in erasures.read(evidence)}
         self.names = {one.body["player"]: one for one in self.orders if one.what == "name" and one.done}
         self.versions = [Hunt.read(evidence.run["hunt"], self.epoch_ms)]
         self._check_versions([page["body"] for page in evidence.shown("version")])
@@ -116,7 +115,12 @@ class Hand:
 
     def proves_little(self) -> list[str]:
         done = self.counts()
-        return [f"by hand only {sum(done.values())} things were done"] if sum(done.values()) < ORDERS else []
+        if sum(done.values()) < ORDERS:
+            return [f"by hand only {sum(done.values())} things were done"]
+        if not any(one.player in self.erased and one.at_us > self.erased[one.player].asked_us
+                   for one in self.corrections):
+            return ["no erased player was corrected"]
+        return []
 
     # --- Orders -----------------------------------------------------------------------------------
 
@@ -234,13 +238,17 @@ class Hand:
         if told not in may:
             self.findings.add("exact", f"player {player[:8]} is called {told}, not {given}")
 
-    def check_erased(self, player: str, shown: bool, name: str | None, until_us: int) -> None:
-        """shown: under his own id."""
-        order = self.erased[player]
-        if shown and order.told_us + OFF_US < until_us or not shown and order.asked_us - OFF_US >= until_us:
-            self.findings.add("exact", f"player {player[:8]} is forgotten, and a board does not show it")
-        if not shown and name is not None:
-            self.findings.add("exact", f"player {player[:8]} is forgotten, and still called {name}")
+    def check_erased(self, alias: str, identified: bool, name: str | None, until_us: int) -> None:
+        """identified: the record is shown under the id that it had before."""
+        erasure = self.erased[alias]
+        if identified and erasure.told_us + OFF_US < until_us:
+            self.findings.add("exact", f"player {erasure.player[:8]} is erased, and still on a later board")
+        if not identified and erasure.asked_us - OFF_US >= until_us:
+            self.findings.add("final", f"the erasure of player {erasure.player[:8]} changed an earlier board")
+        if identified:
+            self.check_name(alias, name, until_us)
+        elif name is not None:
+            self.findings.add("exact", f"player {erasure.player[:8]} is erased, and still called {name}")
 
     # --- What everybody sees ----------------------------------------------------------------------
 

@@ -9,6 +9,7 @@ wrong."""
 
 from typing import Any
 
+from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json
 from judge.findings import Findings
 from judge.hand import Correction, Hand
@@ -26,13 +27,13 @@ class Replay:
         self.hunt = hand.versions[0]  # what no pause moves
         self.players: dict[str, Player] = {}
         self.members: dict[int, list[Player]] = {}  # by range
-        self.reacted: list[tuple[int, str, str]] = []  # epoch, to, emoji: not settled yet
+        self.reacted: list[tuple[int, str, str, bool]] = []  # epoch, to, emoji, for certain: not settled yet
         self.awarded: dict[int, dict[str, int]] = {}  # after each epoch
         self.winners: dict[str, list[Json]] = {one.id: [] for one in self.hunt.treasures
                                                if one.supply}
         self.returned: dict[str, list[int]] = {}  # epochs in which wins were voided, by treasure
         self.epochs: dict[int, list[tuple[int, Action | Correction | Json]]] = {}  # by stamp
-        self.aliases: dict[str, str] = {}  # whom boards show in place of somebody who is forgotten
+        self.erased = {one.player: one for one in hand.erased.values()}  # by the old id
         self.outcomes: dict[str, int] = {}
         for action in actions.values():
             if action.answers and "hlc" in action.first:
@@ -135,7 +136,11 @@ class Replay:
         self.outcomes[ruling.outcome] = self.outcomes.get(ruling.outcome, 0) + 1
         write_down(self.hunt, player, action.sent, int(action.first["hlc"]), epoch, ruling)
         if ruling.outcome == "reacted":
-            self.reacted.append((epoch, action.sent["to"], action.sent["emoji"]))
+            self.reacted.append((epoch, action.sent["to"], action.sent["emoji"], True))
+            # It reaches whichever record has the id when its epoch is settled.
+            erasure = self.erased.get(action.sent["to"])
+            if erasure is not None and epoch * self.epoch_ms * 1000 < erasure.told_us + OFF_US:
+                self.reacted.append((epoch, erasure.alias, action.sent["emoji"], False))
 
     # --- What was done by hand --------------------------------------------------------------------
 
@@ -213,12 +218,12 @@ class Replay:
     def deliver(self, epoch: int) -> None:
         """Who had no record when the epoch ended may or may not have been known in time."""
         waiting = []
-        for sent, to, emoji in self.reacted:
+        for sent, to, emoji, sure in self.reacted:
             player = self.players.get(to)
             if player is None:
-                waiting.append((sent, to, emoji))
+                waiting.append((sent, to, emoji, sure))
             else:
-                player.given.append((sent, emoji, player.first_epoch <= sent))
+                player.given.append((sent, emoji, sure and player.first_epoch <= sent))
         self.reacted = waiting
 
     # --- Boards -----------------------------------------------------------------------------------
@@ -228,18 +233,22 @@ class Replay:
                 for player in self.members.get(number, ())
                 if player.score(settled) > 0 and player.id not in self.wrong and not player.banned}
 
+    def record_of(self, entry: Json) -> str:
+        """An erased player's old id stands for the alias, unless the entry is the new player's."""
+        id: str = entry["player"]
+        if id not in self.erased or (id in self.players and any(
+                claim.hlc == int(entry["hlc"]) for claim in self.players[id].claims)):
+            return id
+        return self.erased[id].alias
+
     def shown(self, epoch: int, entry: Json) -> Player | None:
-        """Who that is. Somebody who is forgotten is still there, without a name and under another id."""
+        """The player of a board's entry, whose id and name are checked."""
         ends_us = (epoch + 1) * self.epoch_ms * 1000
-        name = entry.get("name")
-        if entry["player"] not in self.players and entry["player"] not in self.aliases:
-            self.aliases.update({entry["player"]: id for id in self.hand.erased if id in self.players and
-                                 self.players[id].score_hlc(epoch) == int(entry.get("hlc", 0))})
-        id = self.aliases.get(entry["player"], entry["player"])
+        id = self.record_of(entry)
         if id in self.hand.erased:
-            self.hand.check_erased(id, id == entry["player"], name, ends_us)
+            self.hand.check_erased(id, id != entry["player"], entry.get("name"), ends_us)
         else:
-            self.hand.check_name(id, name, ends_us)
+            self.hand.check_name(id, entry.get("name"), ends_us)
         return self.players.get(id)
 
     def board(self, epoch: int, board: Json) -> None:
@@ -273,7 +282,7 @@ class Replay:
                               f"not {count}")
         order = sorted(board["entries"], key=lambda one: (
             -int(one["score"]), int(one["hlc"]),
-            self.players[self.aliases.get(one["player"], one["player"])].range, one["player"]))
+            self.players[self.record_of(one)].range, one["player"]))
         rank = 0
         for at, entry in enumerate(order):
             if self.hunt.ties_first or at == 0 or entry["score"] != order[at - 1]["score"]:
@@ -289,7 +298,9 @@ class Replay:
         """When nothing more is done by hand: who is banned, and what was voided."""
         for treasure in page["awards"]:
             for winner in treasure["winners"]:
-                player = self.players[winner["player"]]
+                player = self.players.get(winner["player"])
+                if player is None:
+                    continue  # `awards` has reported it
                 claim = next((one for one in player.claims if one.hlc == int(winner["hlc"])), None)
                 if claim is not None and (claim.voided, player.banned) != (winner.get("voided", False), winner.get("banned", False)):
                     self.findings.add("exact", f"a winner of {treasure['treasure']} is marked wrongly",
@@ -309,16 +320,15 @@ class Replay:
 
     def page(self, page: Json) -> None:
         """A player's page, when nothing of his waits to be settled."""
-        if page["player"] in self.hand.erased:
-            if page["last_seq"] != "0" or "name" in page or page["score"] != "0":
-                self.findings.add("exact", "somebody who is forgotten has a page", page=page)
-            return
         player = self.players.get(page["player"])
         if player is None:
             self.findings.add("exact", "a page for somebody who never played", page=page)
             return
         settled = int(page.get("settled_through_epoch", -1))
-        self.hand.check_name(player.id, page.get("name"), 1 << 62)
+        if player.id in self.hand.erased:
+            self.hand.check_erased(player.id, False, page.get("name"), 1 << 62)
+        else:
+            self.hand.check_name(player.id, page.get("name"), 1 << 62)
         right: dict[str, Any] = {"score": str(player.score(settled)), "banned": player.banned,
                                  "last_seq": str(max(player.seqs))}
         for state in ("found", "pending", "won", "lost"):

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from judge import answers, hand as by_hand, views
+from judge import answers, erasures, hand as by_hand, views
 from judge.evidence import Action, Evidence, Json, gather
 from judge.findings import BROKEN, PROMISES, Findings
 from judge.replay import Replay
@@ -90,6 +90,7 @@ def was_forgotten(action: Action) -> bool:
 
 def judge(evidence: Evidence) -> dict[str, Any]:
     findings = Findings()
+    evidence = erasures.split(evidence, findings)
     actions = gather(evidence.history)
     boards = views.check(evidence, findings)
     moved_ms = abs(evidence.run["clock_moved_ms"])

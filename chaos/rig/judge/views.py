@@ -91,6 +91,8 @@ def check_ends(run: Json, findings: Findings) -> None:
         findings.add("alive", f"{one['node']} ended by itself with {one['code']}", says=one["says"])
     for sentence in run["stuck"]:
         findings.add("back", sentence)
+    for sentence in run.get("aged_lost", []):
+        findings.add("kept", f"the history from before the run has changed: {sentence}")
     for node, code in run["exits"].items():
         if code != 0:
             findings.add("alive", f"{node} was told to stop, and ended with {code}")

@@ -78,13 +78,14 @@ class After:
             if batch:
                 time.sleep(PAUSE_S)
 
-    def run(self, history: list[Json]) -> list[Json]:
-        """Lines for the history."""
+    def run(self, history: list[Json], erased: set[str]) -> list[Json]:
+        """Lines for the history. What an erased player was answered is not sent again: it would be
+        judged anew."""
         self._send_all([line for line in history if "result" not in line], "unanswered")
         last: dict[str, int] = {}
         for line in history:
             last[line["player"]] = max(line["seq"], last.get(line["player"], 0))
-        known = [line for line in history if "result" in line and (
+        known = [line for line in history if "result" in line and line["player"] not in erased and (
             line["result"]["outcome"] in ("found", "pending")
             or line["seq"] > last[line["player"]] - RECENT)]
         self._send_all(known, "again")

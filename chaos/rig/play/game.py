@@ -109,21 +109,19 @@ class Game:
                 healed = self.attempt(mend)
                 self.healed_us = now_us()
                 healed = healed and self.attempt(organiser.finish)
-                self.history += organiser.guests
-                healed = healed and self.ask_again(organiser.erased)
+                healed = healed and self.ask_again(set(organiser.erased))
                 watch.stop()
-                watch.collect(sorted({line["player"] for line in self.history}) if healed else [],
-                              now_us() // 1000 // self.epoch_ms - 1)
                 if self.by_hand and healed:
-                    organiser.collect()
+                    self.attempt(partial(organiser.collect, self.history))
+                players = {line["player"] for line in self.history} | set(organiser.aliases.values())
+                watch.collect(sorted(players) if healed else [], now_us() // 1000 // self.epoch_ms - 1)
                 self.late = watch.late.seen
         finally:
             load.close()
 
-    def ask_again(self, but: set[str]) -> bool:
-        """but: players who are forgotten; whoever came with their ids would be new."""
+    def ask_again(self, erased: set[str]) -> bool:
         after = After(self._running(), self.rules.hunt)
-        self.attempt(partial(after.run, [line for line in self.history if line["player"] not in but]))
+        self.attempt(partial(after.run, self.history, erased))
         self.history += after.lines
         return self.attempt(self.wait_settled)
 

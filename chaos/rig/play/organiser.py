@@ -1,11 +1,11 @@
-"""Whoever runs the hunt, while things break: players are banned, given points, voided, named and
-forgotten; the hunt is paused and goes on; everybody is told something. He asks any node, and again
-until one answers, as docs/event-day.md says. What he asked for and was told is evidence, too."""
+"""The organiser of the hunt, while things break: players are banned, given points, voided, named and
+erased; the hunt is paused and resumed; everybody gets a message. Requests go to any node and are
+retried until one answers, as docs/event-day.md says. Requests and answers are evidence, too."""
 
 import random
 import threading
 import time
-import uuid
+from functools import partial
 from typing import Any, Callable
 
 from asking import ask
@@ -13,6 +13,7 @@ from clock import now_us
 from failure import Failure
 from play.watch import Watch
 from stage.server import Server
+from waiting import wait_for
 
 Json = dict[str, Any]
 
@@ -21,6 +22,8 @@ EACH_S = (0.1, 0.5)
 PAUSE_S = (1.0, 2.0)
 PAUSES = 2
 PAUSES_END = 0.5  # of the time that is played: boards are frozen later, at a time that stays then
+ERASURES_BEGIN = 0.2  # of that time: by then most players are on the board
+ERASED_SHARE = 0.2  # of the players, at most
 AGAIN_S = 0.1
 MOMENT_US = 1000000
 WAIT_S = 3.0
@@ -31,23 +34,26 @@ NAMES = ("Anna", "Zo\u00eb", "\u5fc3", "=1+1", "\u0639\u0644\u064a", "Mia \U0001
 
 
 class Organiser:
-    """with Organiser(...) as organiser: he works from `start` to `finish`."""
+    """with Organiser(...) as organiser: it works from `start` to `finish`."""
 
     def __init__(self, nodes: Callable[[], list[Server]], hunt: str, seed: int, seconds: int,
                  watch: Watch) -> None:
         self.nodes, self.hunt, self.watch = nodes, hunt, watch
         self.chance = random.Random(f"hand {seed}")
         self.pauses_until = time.monotonic() + PAUSES_END * seconds
+        self.erasures_from = time.monotonic() + ERASURES_BEGIN * seconds
         self.pauses = 0
         self.paused = False
         self.resumes_us = 0
-        self.players: list[str] = []
+        self.players: list[str] = []  # on the board, aliases of erased players included
+        self.regulars: set[str] = set()  # on the board before the first erasure, so no aliases
         self.banned: list[str] = []
         self.adjusted: list[tuple[str, str]] = []
         self.named: set[str] = set()
         self.touched: set[str] = set()  # to whom something was done, or was asked for
-        self.erased: set[str] = set()
-        self.guests: list[Json] = []  # lines for the history: he plays these himself
+        self.retried: set[str] = set()  # an earlier try of an order about them may still arrive
+        self.erased: dict[str, Json] = {}  # by player: erasures that were done, or may have been
+        self.aliases: dict[str, str] = {}  # by player: the id that the erased record has now
         self.undone: list[Json] = []  # asked for, and nobody has said whether it is done
         self.over = threading.Event()
         self.thread: threading.Thread | None = None
@@ -87,6 +93,7 @@ class Organiser:
             told = self._ask(order["method"], f"/v1/hunts/{self.hunt}{order['path']}", order.get("body"))
             if told is not None:
                 break
+            self.retried.add(order.get("player", ""))
             if time.monotonic() > until or (self.over.is_set() and patience_s < PATIENCE_S):
                 self.undone.append(order)
                 return None
@@ -112,26 +119,43 @@ class Organiser:
         self.touched.add(player)
         return self.order(what, method, f"/players/{player}{rest}", body, player=player, **more)
 
-    # --- What he does -----------------------------------------------------------------------------
+    # --- Actions ----------------------------------------------------------------------------------
 
     def _somebody(self) -> str:
         return self.chance.choice(self.players)
 
+    def _awards(self) -> list[Json]:
+        told = self._ask("GET", f"/v1/hunts/{self.hunt}/awards?limit=1000")
+        return list(told[1].value.get("awards", [])) if told is not None else []
+
+    def _finders(self, treasure: str) -> list[Json]:
+        """All pages; none if one is not answered."""
+        finders: list[Json] = []
+        cursor = ""
+        while True:
+            told = self._ask("GET", f"/v1/hunts/{self.hunt}/treasures/{treasure}/finders?limit=1000{cursor}")
+            if told is None or told[1].status != 200:
+                return []
+            finders += told[1].value["finders"]
+            if "next_cursor" not in told[1].value:
+                return finders
+            cursor = f"&cursor={told[1].value['next_cursor']}"
+
     def _why(self) -> Json:
         return {"reason": self.chance.choice(("two phones", "storm", "")), "by": "desk"}
 
-    def ban(self) -> None:
-        player = self._somebody()
+    def ban(self, player: str = "") -> None:
+        player = player or self._somebody()
         if self.of_player("ban", "PUT", player, "/ban", self._why()):
             self.banned.append(player)
 
     def unban(self) -> None:
-        if self.banned:
-            self.of_player("unban", "DELETE", self.banned.pop(0), "/ban")
+        if self.banned and (player := self._record(self.banned.pop(0))):
+            self.of_player("unban", "DELETE", player, "/ban")
 
-    def adjust(self) -> None:
+    def adjust(self, player: str = "") -> None:
         """The same again is the same."""
-        player, key = self._somebody(), self.chance.choice(list(POINTS))
+        player, key = player or self._somebody(), self.chance.choice(list(POINTS))
         for _ in range(self.chance.randint(1, 2)):
             if self.of_player("adjust", "PUT", player, f"/adjustments/{key}",
                               {"points": POINTS[key], **self._why()}, key=key, points=POINTS[key]):
@@ -139,28 +163,26 @@ class Organiser:
 
     def withdraw(self) -> None:
         if self.adjusted:
-            player, key = self.adjusted.pop(0)
-            self.of_player("withdraw", "DELETE", player, f"/adjustments/{key}", key=key, points=POINTS[key])
+            adjusted, key = self.adjusted.pop(0)
+            if player := self._record(adjusted):
+                self.of_player("withdraw", "DELETE", player, f"/adjustments/{key}", key=key, points=POINTS[key])
 
     def void(self) -> None:
-        """A find, or a win, of a treasure that is drawn. What is pending is refused. Among the finders may be
-        somebody who is forgotten, under another id."""
-        told = self._ask("GET", f"/v1/hunts/{self.hunt}/awards?limit=1000")
-        awards = told[1].value.get("awards", []) if told is not None else []
-        names = ["gate", "bell", *[one["treasure"] for one in awards if one["winners"]][-6:]]
-        told = self._ask("GET", f"/v1/hunts/{self.hunt}/treasures/{self.chance.choice(names)}/finders?limit=200")
-        finders = told[1].value.get("finders", []) if told is not None else []
-        good = [one for one in finders if one["player"] in self.players and not one.get("voided")
-                and one["outcome"] in ("found", "won")]
+        """A find, or a win, of a treasure that is drawn. What is pending is refused."""
+        names = ["gate", "bell", *[one["treasure"] for one in self._awards() if one["winners"]][-6:]]
+        good = [one for one in self._finders(self.chance.choice(names)) if one["player"] in self.players
+                and not one.get("voided") and one["outcome"] in ("found", "won")]
         if good:
-            one = self.chance.choice(good)
-            self.of_player("void", "PUT", one["player"], f"/actions/{one['seq']}/void", self._why(),
-                           seq=int(one["seq"]))
+            self._void(self.chance.choice(good))
 
-    def name(self) -> None:
-        """Each once: an earlier try may still be under way."""
-        player = self._somebody()
-        if player not in self.named:
+    def _void(self, find: Json) -> None:
+        self.of_player("void", "PUT", find["player"], f"/actions/{find['seq']}/void", self._why(),
+                       seq=int(find["seq"]))
+
+    def name(self, player: str = "") -> None:
+        """Each once: an earlier try may still be under way. An erased record stays without a name."""
+        player = player or self._somebody()
+        if player in self.regulars and player not in self.named:
             self.named.add(player)
             name = self.chance.choice(NAMES)
             self.of_player("name", "PUT", player, "/name", {"name": name}, name=name)
@@ -183,54 +205,101 @@ class Organiser:
         extends = self.chance.random() < 0.6
         self.order("resume", "DELETE", f"/pause?extend={str(extends).lower()}", extends=extends)
 
-    def forget(self) -> None:
-        """Somebody whom he plays himself, so that it is known what was before: he finds the gate, is
-        named, and is forgotten."""
-        if time.monotonic() < self.pauses_until:
-            return
-        guest = str(uuid.UUID(int=self.chance.getrandbits(128), version=4))
-        for seq in (1, 2):
-            if not self._play(guest, seq):
-                return
-        self.of_player("name", "PUT", guest, "/name", {"name": "Guest"}, name="Guest")
-        self.erased.add(guest)
-        self.of_player("erase", "DELETE", guest, "")
+    # --- Erasures ---------------------------------------------------------------------------------
 
-    def _play(self, guest: str, seq: int) -> bool:
-        """Asks until it is answered; a claim that was judged is not judged again."""
-        line: Json = {"player": guest, "seq": seq, "x": 0, "y": 0, "time_ms": now_us() // 1000}
-        invoked = now_us()
-        until = time.monotonic() + PATIENCE_S / 2
-        while time.monotonic() < until:
-            told = self._ask("POST", "/hunt", {"hunt": self.hunt, "claims": [line]})
-            result = told[1].value["results"][0] if told is not None and told[1].status == 200 else None
-            if result is not None and result["outcome"] != "unavailable":
-                self.guests.append({**line, "node": told[0].http if told else "", "invoked_us": invoked,
-                                    "returned_us": now_us(), "result": result})
-                return True
-            time.sleep(AGAIN_S)
-        self.guests.append({**line, "invoked_us": invoked})
-        return False
+    def erase(self) -> None:
+        """A player who goes on playing. The request is sent once, since a retry could erase the new
+        player who has the id by then. The stamp of a find identifies the record afterwards."""
+        if time.monotonic() < self.erasures_from or len(self.erased) >= ERASED_SHARE * len(self.regulars):
+            return
+        candidates = self.regulars - self.retried - set(self.erased)
+        finds = [one for one in self._finders("gate") if one["player"] in candidates]
+        if not finds:
+            return
+        winners = {one["player"] for award in self._awards() for one in award["winners"]}
+        preferred = self.chance.choice((winners, self.touched))
+        find = self.chance.choice([one for one in finds if one["player"] in preferred] or finds)
+        player = find["player"]
+        self.name(player)
+        if player in self.retried:
+            return
+        order: Json = {"what": "erase", "player": player, "tries": 1, "asked_us": now_us()}
+        told = self._ask("DELETE", f"/v1/hunts/{self.hunt}/players/{player}")
+        if told is not None:
+            self.watch.note(told[0], "hand", {**order, "status": told[1].status, "answer": told[1].value},
+                            order["asked_us"])
+            if told[1].status != 200:
+                return
+            order["told_us"] = now_us()
+        self.erased[player] = {**order, "acknowledged": told is not None, "find": find}
+        self.players = [one for one in self.players if one != player]
+
+    def _owner(self, player: str, finders: list[Json]) -> str | None:
+        """The id that the erased player's find is listed under."""
+        find = self.erased[player]["find"]
+        return next((one["player"] for one in finders if (one["hlc"], one["range"]) == (find["hlc"], find["range"])), None)
+
+    def _find_aliases(self) -> list[str]:
+        """Returns the erased players whose alias has just become known."""
+        waiting = [player for player in self.erased if player not in self.aliases]
+        finders = self._finders("gate") if waiting else []
+        found = {player: alias for player in waiting if (alias := self._owner(player, finders)) and alias != player}
+        for player, alias in found.items():
+            self.erased[player].setdefault("told_us", now_us())
+            self.touched |= {player, alias}
+        self.aliases |= found
+        return list(found)
+
+    def _correct_erased(self) -> None:
+        """Each gets a correction at once. Later ones come as for anybody on the board."""
+        for player in self._find_aliases():
+            alias = self.aliases[player]
+            self.chance.choice((partial(self.adjust, alias), partial(self.ban, alias), partial(
+                self._void, {**self.erased[player]["find"], "player": alias})))()
+
+    def _record(self, player: str) -> str | None:
+        """The id of the record that a player had; None: not known yet."""
+        return self.aliases.get(player) if player in self.erased else player
+
+    def _receipts(self, player: str, seqs: set[int]) -> list[Json]:
+        path = f"/v1/hunts/{self.hunt}/players/{player}/actions"
+        told = [wait_for("a receipt", partial(self._ask, "GET", f"{path}/{seq}")) for seq in sorted(seqs)]
+        return [one[1].value for one in told if one is not None and one[1].status == 200]
+
+    def _collect_erasures(self, history: list[Json]) -> None:
+        """What judge/erasures.py reads."""
+        self._find_aliases()
+        finders = wait_for("the finders", partial(self._finders, "gate")) if self.erased else []
+        for player, order in self.erased.items():
+            asked, alias = now_us(), self._owner(player, finders)
+            seqs = {line["seq"] for line in history if line["player"] == player}
+            receipts = {one: self._receipts(one, seqs) for one in {player, alias or player}}
+            self.watch.note(self.nodes()[0], "erasure",
+                            {"told_us": asked, **order, "alias": alias, "receipts": receipts}, asked)
 
     # --- While they play --------------------------------------------------------------------------
 
     def _look(self) -> None:
-        """Who is on a board later may be somebody who is forgotten, under another id."""
-        if self.erased:
-            return
+        """The new player under an erased id is left alone, so that each order is about one record."""
         told = self._ask("GET", f"/v1/hunts/{self.hunt}/leaderboard?limit=1000")
         if told is not None and told[1].status == 200:
-            known = {one["player"] for one in told[1].value["entries"]}
-            self.players = sorted(known - {one["player"] for one in self.guests}) or self.players
+            shown = {one["player"] for one in told[1].value["entries"]}
+            self.players = sorted(shown - set(self.erased)) or self.players
+            if not self.erased:
+                self.regulars |= shown
 
     def _work(self) -> None:
-        verbs = ([self.adjust] * 4 + [self.ban] * 3 + [self.void] * 4 + [self.unban] * 2
-                 + [self.withdraw] * 2 + [self.name] * 2 + [self.tell, self.pause] + [self.forget] * 2)
+        weights: dict[Callable[[], None], int] = {
+            self.adjust: 4, self.void: 4, self.ban: 3, self.erase: 3, self.unban: 2, self.withdraw: 2, self.name: 2,
+            self.tell: 1, self.pause: 3}
         self.over.wait(FIRST_S)
         while not self.over.wait(self.chance.uniform(*EACH_S)):
             self._look()
             if self.players:
-                self.chance.choice(verbs)()
+                self.chance.choices(list(weights), list(weights.values()))[0]()
+            if not self.aliases:
+                self.erase()  # every run needs one
+            self._correct_erased()
 
     def finish(self) -> None:
         """When all nodes run again: what nobody has answered is asked for until somebody does, and the
@@ -243,8 +312,9 @@ class Organiser:
         if self.paused:
             self.resume()
 
-    def collect(self) -> None:
+    def collect(self, history: list[Json]) -> None:
         """What nodes know of it in the end."""
+        self._collect_erasures(history)
         nodes = self.nodes()
         for at, player in enumerate(sorted(self.touched)):
             self.watch.look(nodes[at % len(nodes)], "corrections",

@@ -2,6 +2,7 @@
 
 import base64
 import json
+import shutil
 import subprocess
 from dataclasses import replace
 from pathlib import Path
@@ -119,6 +120,13 @@ class Cluster:
         """It starts empty, and asks members for the cluster."""
         node.configure({"join": [other.place.peer for other in self.members_now]}, self.key)
         self.outside.discard(node.name)
+        node.start()
+
+    @staticmethod
+    def replace_disk(node: Node) -> None:
+        """It is killed and starts empty under its old name, which makes it a new member."""
+        node.kill()
+        shutil.rmtree(node.data)
         node.start()
 
     def clone(self, node: Node, name: str) -> Node:
