@@ -332,6 +332,7 @@ cairn_library(cairn_process SYSTEM
     LINKS cairn_cluster cairn_test PkgConfig::JANSSON
     SOURCES
         tests/lib/process.c
+        tests/lib/process_aged.c
         tests/lib/process_http.c
         tests/lib/process_players.c
         tests/lib/process_load.c
@@ -346,6 +347,7 @@ cairn_library(cairn_process SYSTEM
 
 cairn_integration_test(bad_clients cairn_process)
 cairn_integration_test(bad_input cairn_process cairn_bad)
+cairn_integration_test(cluster_aged cairn_process)
 cairn_integration_test(cluster_behind cairn_process)
 cairn_integration_test(cluster_hunts cairn_process)
 cairn_integration_test(cluster_kill cairn_process)

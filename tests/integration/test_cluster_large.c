@@ -22,13 +22,10 @@ static void all_nodes_are_ready_and_all_ranges_led_after_a_full_restart(void **s
     load_put_hunt(&fleet->list[0]);
     fleet_play(fleet, 300);
 
-    for (uint32_t i = 0; i < nodes; i++)
-        process_kill(&fleet->list[i]);
+    fleet_kill_all(fleet);
     const uint64_t start_ms = process_now_ms();
-    for (uint32_t i = nodes; i-- > 0;)
-        fleet_launch(fleet, i);
-    for (uint32_t i = 0; i < nodes; i++)
-        process_wait_ready(&fleet->list[i]);
+    fleet_launch_all(fleet);
+    fleet_wait_all_ready(fleet);
     fleet_await(fleet, "leaders", fleet_is_led);
     const uint64_t took_ms = process_now_ms() - start_ms;
     print_message("%u nodes are ready and all ranges led after %llu ms; the target is %d ms\n",

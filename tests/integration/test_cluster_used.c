@@ -1,49 +1,16 @@
-/* Clusters of real processes that have been used: they have many hunts and versions, nodes without
- * a replica of the system group, and former members. */
+/* Clusters of real processes whose members were removed or have failed. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/lib/folder.h"
 #include "tests/lib/process_fleet.h"
 
 #define SETTINGS "ranges: 8, epoch_ms: 400, players_max: 20000"
-#define PLAY_MS  300
-
-static void a_cluster_with_many_hunts_grows_restarts_and_replaces_a_disk(void **state)
-{
-    struct fleet *fleet = *state;
-    fleet_found(fleet, 3, SETTINGS);
-    load_put_hunt(&fleet->list[0]);
-    fleet_put_hunts(fleet, 6, 2);
-    fleet_play(fleet, PLAY_MS);
-    fleet_add(fleet, SETTINGS);
-    fleet_add(fleet, SETTINGS);
-    fleet_await(fleet, "balance", fleet_is_balanced);
-    fleet_play(fleet, PLAY_MS);
-
-    for (uint32_t i = 0; i < fleet->count; i++)
-        process_kill(&fleet->list[i]);
-    for (uint32_t i = 0; i < fleet->count; i++)
-        fleet_launch(fleet, i);
-    for (uint32_t i = 0; i < fleet->count; i++)
-        process_wait_ready(&fleet->list[i]);
-    fleet_play(fleet, PLAY_MS);
-
-    struct process *last = &fleet->list[4];
-    process_kill(last);
-    assert_int_equal(folder_remove(process_path(last, "data")), 0);
-    fleet_launch(fleet, 4);
-    process_wait_ready(last);
-    fleet_play(fleet, PLAY_MS);
-    fleet_compare(fleet, 4);
-}
 
 static bool has_only_links_to_members(struct fleet *fleet)
 {
@@ -67,8 +34,7 @@ static void links_to_removed_members_are_closed(void **state)
     for (uint32_t number = 3; number < 6; number++) {
         char target[64];
         fleet_add(fleet, settings);
-        process_signal(&fleet->list[number], SIGTERM);
-        assert_int_equal(process_wait(&fleet->list[number], PROCESS_WAIT_MS), 0);
+        fleet_stop(fleet, number);
         (void)snprintf(target, sizeof target, "/v1/cluster/nodes/%s", fleet->names[number]);
         json_decref(fleet_ask(fleet, 0, "DELETE", target, "", 200));
     }
@@ -110,9 +76,6 @@ static void the_level_is_not_raised_without_nodes_that_a_quorum_needs(void **sta
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            a_cluster_with_many_hunts_grows_restarts_and_replaces_a_disk, fleet_setup,
-            fleet_teardown),
         cmocka_unit_test_setup_teardown(links_to_removed_members_are_closed, fleet_setup,
                                         fleet_teardown),
         cmocka_unit_test_setup_teardown(the_level_is_not_raised_without_nodes_that_a_quorum_needs,

@@ -1,5 +1,5 @@
-/* Five nodes of an earlier release are upgraded one by one. Two of them have no replica of the
- * system group, and each node must be ready before the next is stopped.
+/* The aged cluster of an earlier release is upgraded node by node, under load. Two nodes have no
+ * replica of the system group, and each node must be ready before the next is stopped.
  *
  * CAIRN_FIRST_RELEASE and CAIRN_LEVEL_5_RELEASE: their cairnd, which tests/earlier/build makes;
  * without it a test is skipped. */
@@ -12,10 +12,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "tests/lib/process_fleet.h"
+#include "tests/lib/process_aged.h"
 
-#define SETTINGS "ranges: 8, epoch_ms: 400, players_max: 20000"
-#define PLAY_MS  200
+#define PLAY_MS 200
 
 static void use_release(struct fleet *fleet, const char *variable)
 {
@@ -24,75 +23,73 @@ static void use_release(struct fleet *fleet, const char *variable)
         skip();
 }
 
-static bool has_three_voters(struct fleet *fleet)
+/* From n5 down to n1; then a new node joins. */
+static void upgrade_remaining(struct fleet *fleet)
 {
-    json_t *cluster = fleet_get(fleet, 0, "/v1/cluster");
-    const json_t *ranges = json_object_get(cluster, "ranges");
-    bool all = true;
-    for (size_t i = 0; i < json_array_size(ranges); i++)
-        all &= json_array_size(json_object_get(json_array_get(ranges, i), "voters")) == 3;
-    json_decref(cluster);
-    return all;
-}
-
-/* The first three hold the system group. */
-static void found_five(struct fleet *fleet)
-{
-    fleet_found(fleet, 3, SETTINGS);
-    fleet_await(fleet, "three voters", has_three_voters);
-    fleet_add(fleet, SETTINGS);
-    fleet_add(fleet, SETTINGS);
-    load_put_hunt(&fleet->list[0]);
-}
-
-static void upgrade_backwards_from(struct fleet *fleet, uint32_t first)
-{
-    for (uint32_t number = first + 1; number-- > 0;) {
+    for (uint32_t number = AGED_NODES; number-- > 0;) {
+        if (fleet->list[number].program == NULL)
+            continue;
+        fleet_begin_load(fleet, PLAY_MS);
         fleet_restart_as(fleet, number, NULL);
-        fleet_play(fleet, PLAY_MS);
     }
     fleet->program = NULL;
-    fleet_add(fleet, SETTINGS);
-    fleet_play(fleet, PLAY_MS);
-    fleet_compare(fleet, fleet->count - 1);
+    fleet_add(fleet, AGED_SETTINGS);
 }
 
 static void the_first_release_is_upgraded_beginning_with_nodes_without_replicas(void **state)
 {
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_FIRST_RELEASE");
-    found_five(fleet);
-    fleet_put_hunts(fleet, 4, 1);
-    fleet_play(fleet, PLAY_MS);
-    upgrade_backwards_from(fleet, 4);
+    aged_build(fleet, AGED_FIXED_REPLICAS);
+    upgrade_remaining(fleet);
+    aged_check(fleet, AGED_NODES);
 }
 
-/* With this many hunts the release cannot restart the last two nodes. */
-static void level_5_is_upgraded_while_two_nodes_are_stuck(void **state)
+/* With this many hunts the release cannot restart the two nodes without the system group. */
+static void upgrade_while_two_nodes_are_stuck(struct fleet *fleet)
 {
-    struct fleet *fleet = *state;
-    use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
-    found_five(fleet);
-    fleet_await(fleet, "balance", fleet_is_balanced);
-    fleet_put_hunts(fleet, 6, 2);
-    fleet_play(fleet, PLAY_MS);
-    for (uint32_t i = 0; i < 5; i++)
-        process_kill(&fleet->list[i]);
-    for (uint32_t i = 0; i < 5; i++)
-        fleet_launch(fleet, i);
-    process_await_said(&fleet->list[4], "going back to the cluster");
-    for (uint32_t number = 3; number < 5; number++) {
+    aged_reset(fleet);
+    for (uint32_t number = 0; number < AGED_NODES; number++) {
+        if (aged_holds_system_group(fleet, number))
+            continue;
+        process_await_said(&fleet->list[number], "going back to the cluster");
         process_kill(&fleet->list[number]);
         fleet->list[number].program = NULL;
         fleet_launch(fleet, number);
     }
-    for (uint32_t i = 0; i < 5; i++)
-        process_wait_ready(&fleet->list[i]);
+    fleet_wait_all_ready(fleet);
 
     /* Until the level rises, a node can go back. */
-    fleet_restart_as(fleet, 2, NULL);
-    fleet_restart_as(fleet, 2, fleet->program);
-    upgrade_backwards_from(fleet, 2);
+    const uint32_t holder = aged_find_node(fleet, true);
+    fleet_begin_load(fleet, PLAY_MS);
+    fleet_restart_as(fleet, holder, NULL);
+    fleet_restart_as(fleet, holder, fleet->program);
+    upgrade_remaining(fleet);
+    aged_check(fleet, AGED_NODES);
+}
+
+static bool has_left_level_5(struct fleet *fleet)
+{
+    json_t *page = fleet_get(fleet, 0, "/v1/cluster/level");
+    const bool left = json_u64(page, "level") > 5;
+    json_decref(page);
+    return left;
+}
+
+static void level_5_is_upgraded_both_running_and_stuck(void **state)
+{
+    struct fleet *fleet = *state;
+    use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
+    const char *const release = fleet->program;
+    aged_build(fleet, AGED_REPLACED_NODE);
+    upgrade_remaining(fleet);
+    fleet_begin_load(fleet, PLAY_MS);
+    json_decref(fleet_ask(fleet, 0, "POST", "/v1/cluster/level/raise", "", 200));
+    fleet_await(fleet, "the next level", has_left_level_5);
+    aged_check(fleet, aged_find_node(fleet, false));
+
+    fleet->program = release;
+    upgrade_while_two_nodes_are_stuck(fleet);
 }
 
 int main(void)
@@ -101,7 +98,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             the_first_release_is_upgraded_beginning_with_nodes_without_replicas, fleet_setup,
             fleet_teardown),
-        cmocka_unit_test_setup_teardown(level_5_is_upgraded_while_two_nodes_are_stuck, fleet_setup,
+        cmocka_unit_test_setup_teardown(level_5_is_upgraded_both_running_and_stuck, fleet_setup,
                                         fleet_teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

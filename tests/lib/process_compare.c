@@ -249,6 +249,16 @@ static json_t *wait_board(struct compare *compare)
     }
 }
 
+static const json_t *find_field(const json_t *hunts)
+{
+    for (size_t i = 0; i < json_array_size(hunts); i++) {
+        if (strcmp(json_text_of(json_array_get(hunts, i), "hunt"), "field") == 0)
+            return json_array_get(hunts, i);
+    }
+    fail_msg("the epoch does not list the hunt: %s", json_dumps(hunts, 0));
+    return NULL;
+}
+
 static void compare_board(struct compare *compare, char ret_digest[DIGEST_BYTES])
 {
     char target[64];
@@ -258,7 +268,7 @@ static void compare_board(struct compare *compare, char ret_digest[DIGEST_BYTES]
     assert_int_equal(strlen(ret_digest), DIGEST_BYTES - 1);
     (void)snprintf(target, sizeof target, "/v1/epochs/%s", json_text_of(board, "epoch"));
     json_t *epoch = ask(compare, "GET", target, "");
-    const json_t *hunt = json_array_get(json_object_get(epoch, "hunts"), 0);
+    const json_t *hunt = find_field(json_object_get(epoch, "hunts"));
     assert_string_equal(json_text_of(epoch, "state"), "complete");
     assert_string_equal(json_text_of(hunt, "digest"), ret_digest);
     assert_int_equal(json_u64(hunt, "players"), json_u64(board, "players"));

@@ -13,6 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "tests/lib/folder.h"
 #include "tests/lib/process_compare.h"
 
 #define FIRST_PORT 7900
@@ -48,6 +49,49 @@ int fleet_teardown(void **state)
     return 0;
 }
 
+/* --- Load ------------------------------------------------------------------------------------- */
+
+/* The newest nodes; returns how many. */
+static uint32_t load_targets(struct fleet *fleet, struct process *ret_nodes[LOAD_NODES_MAX])
+{
+    const uint32_t count = fleet->count < LOAD_NODES_MAX ? fleet->count : LOAD_NODES_MAX;
+    for (uint32_t i = 0; i < count; i++)
+        ret_nodes[i] = &fleet->list[fleet->count - 1 - i];
+    return count;
+}
+
+void fleet_begin_load(struct fleet *fleet, uint64_t ms)
+{
+    struct process *nodes[LOAD_NODES_MAX];
+    const uint32_t count = load_targets(fleet, nodes);
+    fleet->under_load = true;
+    load_run_at(&fleet->load, nodes, count, ms);
+}
+
+void fleet_play(struct fleet *fleet, uint64_t ms)
+{
+    struct process *nodes[LOAD_NODES_MAX];
+    const uint32_t count = load_targets(fleet, nodes);
+    fleet_begin_load(fleet, ms);
+    load_finish_at(&fleet->load, nodes, count);
+    fleet->under_load = false;
+}
+
+void fleet_compare(struct fleet *fleet, uint32_t number)
+{
+    char digest[DIGEST_BYTES];
+    compare_all(&fleet->players, &fleet->list[number], digest);
+}
+
+/* Under load, the players claim until the descriptor is readable. The caller then waits for it. */
+static void play_until_readable(struct fleet *fleet, int fd)
+{
+    const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
+    struct pollfd wait = {.fd = fd, .events = POLLIN};
+    while (fleet->under_load && poll(&wait, 1, 0) == 0 && process_now_ms() < until)
+        fleet_begin_load(fleet, AGAIN_MS);
+}
+
 /* --- Nodes ------------------------------------------------------------------------------------ */
 
 void fleet_launch(struct fleet *fleet, uint32_t number)
@@ -55,7 +99,57 @@ void fleet_launch(struct fleet *fleet, uint32_t number)
     char listen[64];
     (void)snprintf(listen, sizeof listen, "--set=peer.listen=%s:%u", fleet->host,
                    (unsigned)(FIRST_PORT + number));
-    process_launch(&fleet->list[number], (const char *const[]){listen, NULL});
+    process_launch(&fleet->list[number], (const char *const[]){listen, fleet->option, NULL});
+}
+
+void fleet_wait_ready(struct fleet *fleet, uint32_t number)
+{
+    play_until_readable(fleet, fleet->list[number].out);
+    process_wait_ready(&fleet->list[number]);
+}
+
+void fleet_launch_all(struct fleet *fleet)
+{
+    for (uint32_t i = fleet->count; i-- > 0;)
+        fleet_launch(fleet, i);
+}
+
+void fleet_wait_all_ready(struct fleet *fleet)
+{
+    for (uint32_t i = 0; i < fleet->count; i++)
+        fleet_wait_ready(fleet, i);
+}
+
+void fleet_kill_all(struct fleet *fleet)
+{
+    for (uint32_t i = 0; i < fleet->count; i++) {
+        if (fleet->list[i].pid != 0)
+            process_kill(&fleet->list[i]);
+    }
+}
+
+void fleet_stop(struct fleet *fleet, uint32_t number)
+{
+    struct process *process = &fleet->list[number];
+    process_signal(process, SIGTERM);
+    play_until_readable(fleet, process->end);
+    assert_int_equal(process_wait(process, PROCESS_WAIT_MS), 0);
+}
+
+void fleet_wipe(struct fleet *fleet, uint32_t number)
+{
+    struct process *process = &fleet->list[number];
+    if (process->pid != 0)
+        process_kill(process);
+    assert_int_equal(folder_remove(process_path(process, "data")), 0);
+}
+
+void fleet_replace_disk(struct fleet *fleet, uint32_t number)
+{
+    fleet_wipe(fleet, number);
+    fleet_launch(fleet, number);
+    fleet_wait_ready(fleet, number);
+    fleet_await(fleet, "balance", fleet_is_balanced);
 }
 
 static void launch_new(struct fleet *fleet, const char *settings)
@@ -79,7 +173,7 @@ static void launch_new(struct fleet *fleet, const char *settings)
 void fleet_add(struct fleet *fleet, const char *settings)
 {
     launch_new(fleet, settings);
-    process_wait_ready(&fleet->list[fleet->count - 1]);
+    fleet_wait_ready(fleet, fleet->count - 1);
 }
 
 void fleet_found(struct fleet *fleet, uint32_t nodes, const char *settings)
@@ -93,12 +187,10 @@ void fleet_found(struct fleet *fleet, uint32_t nodes, const char *settings)
 
 void fleet_restart_as(struct fleet *fleet, uint32_t number, const char *program)
 {
-    struct process *process = &fleet->list[number];
-    process_signal(process, SIGTERM);
-    assert_int_equal(process_wait(process, PROCESS_WAIT_MS), 0);
-    process->program = program;
+    fleet_stop(fleet, number);
+    fleet->list[number].program = program;
     fleet_launch(fleet, number);
-    process_wait_ready(process);
+    fleet_wait_ready(fleet, number);
 }
 
 /* --- Asking ----------------------------------------------------------------------------------- */
@@ -137,7 +229,10 @@ void fleet_await(struct fleet *fleet, const char *what, bool (*condition)(struct
     while (!condition(fleet)) {
         if (process_now_ms() > until)
             fail_msg("gave up waiting for %s; n1 said: %s", what, process_said(&fleet->list[0]));
-        (void)poll(NULL, 0, AGAIN_MS);
+        if (fleet->under_load)
+            fleet_begin_load(fleet, AGAIN_MS);
+        else
+            (void)poll(NULL, 0, AGAIN_MS);
     }
 }
 
@@ -177,36 +272,4 @@ bool fleet_is_led(struct fleet *fleet)
         json_decref(cluster);
     }
     return count == ranges;
-}
-
-/* --- Using it --------------------------------------------------------------------------------- */
-
-void fleet_put_hunts(struct fleet *fleet, uint32_t hunts, uint32_t versions)
-{
-    for (uint32_t i = 0; i < hunts * versions; i++) {
-        char target[32], body[256];
-        (void)snprintf(target, sizeof target, "/v1/hunts/h%u", (unsigned)(i % hunts));
-        (void)snprintf(body, sizeof body,
-                       "{\"hunt\":\"h%u\",\"plane\":\"flat\",\"treasures\":[{\"id\":\"a\","
-                       "\"at\":{\"x\":%u,\"y\":0},\"radius\":10,\"points\":1}]}",
-                       (unsigned)(i % hunts), (unsigned)i);
-        json_decref(fleet_ask(fleet, 0, "PUT", target, body, 200));
-    }
-}
-
-void fleet_play(struct fleet *fleet, uint64_t ms)
-{
-    struct process *nodes[LOAD_NODES_MAX];
-    const uint32_t count = fleet->count < LOAD_NODES_MAX ? fleet->count : LOAD_NODES_MAX;
-    for (uint32_t i = 0; i < count; i++)
-        nodes[i] = &fleet->list[fleet->count - 1 - i];
-    load_run_at(&fleet->load, nodes, count, ms);
-    load_finish_at(&fleet->load, nodes, count);
-    fleet->load.finishing = false;
-}
-
-void fleet_compare(struct fleet *fleet, uint32_t number)
-{
-    char digest[DIGEST_BYTES];
-    compare_all(&fleet->players, &fleet->list[number], digest);
 }

@@ -21,6 +21,8 @@ struct fleet {
     uint32_t count;
     char host[32];
     const char *program; /* of nodes that are added from now on; NULL: this build's. Borrowed */
+    const char *option;  /* one more argument of every start; NULL: none. Borrowed */
+    bool under_load;     /* the players claim during every wait; requests stay in flight after it */
     struct rng rng;
     struct players players;
     struct load load;
@@ -37,6 +39,18 @@ void fleet_add(struct fleet *fleet, const char *settings);
 
 /* Starts a node at its address; does not wait. */
 void fleet_launch(struct fleet *fleet, uint32_t number);
+void fleet_wait_ready(struct fleet *fleet, uint32_t number);
+/* The same for every node. */
+void fleet_launch_all(struct fleet *fleet);
+void fleet_wait_all_ready(struct fleet *fleet);
+/* kill -9 of every node that runs. */
+void fleet_kill_all(struct fleet *fleet);
+/* Stops the node with SIGTERM. */
+void fleet_stop(struct fleet *fleet, uint32_t number);
+/* Kills the node if it runs, and deletes its data directory. */
+void fleet_wipe(struct fleet *fleet, uint32_t number);
+/* Wipes the node and starts it under its old name; waits until it has its share again. */
+void fleet_replace_disk(struct fleet *fleet, uint32_t number);
 /* Stops the node with SIGTERM, starts it as `program` (NULL: this build's), and waits until it is
  * ready. */
 void fleet_restart_as(struct fleet *fleet, uint32_t number, const char *program);
@@ -54,11 +68,10 @@ bool fleet_is_balanced(struct fleet *fleet);
 /* Every range has a node that says that it leads it. */
 bool fleet_is_led(struct fleet *fleet);
 
-/* Uploads so many versions of each of so many small hunts. */
-void fleet_put_hunts(struct fleet *fleet, uint32_t hunts, uint32_t versions);
-
 /* The players claim at the running nodes, until every claim is acknowledged. */
 void fleet_play(struct fleet *fleet, uint64_t ms);
+/* The same, but requests stay in flight, and `under_load` is set until the next fleet_play(). */
+void fleet_begin_load(struct fleet *fleet, uint64_t ms);
 /* The node tells everything that was acknowledged. */
 void fleet_compare(struct fleet *fleet, uint32_t number);
 
