@@ -240,6 +240,18 @@ class Judge(unittest.TestCase):
         action = gather(history)[erasure["alias"], lost["seq"]]
         self.assertEqual((action.first["hlc"], action.invoked_us), (last["hlc"], lost["invoked_us"]))
 
+    def test_a_late_try_of_a_paused_action_may_use_up_the_rate(self) -> None:
+        held = next(line for line in GOOD.history if line["result"].get("why") == "paused")
+        sent = {**held, "seq": held["seq"] + 1, "result": {**held["result"], "outcome": "rate_limited"}}
+        del sent["result"]["why"]
+        for took_us, right in ((3000000, True), (1000, False)):
+            findings = Findings()
+            actions = gather([{**held, "invoked_us": held["returned_us"] - took_us}])
+            replay = Replay(GOOD, actions, Hand(GOOD, Findings()), findings)
+            replay.replay(replay.first)
+            replay.step(replay.first, gather([sent])[sent["player"], sent["seq"]])
+            self.assertEqual(findings.total == 0, right, str(findings.examples))
+
     def test_a_run_that_corrects_no_erased_player_proves_little(self) -> None:
         hand = Hand(GOOD, Findings())
         self.assertEqual(hand.proves_little(), [])

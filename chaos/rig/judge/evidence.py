@@ -12,6 +12,8 @@ from typing import Any
 
 Json = dict[str, Any]
 
+RETRIED_US = 1000000  # an answer that took longer may be that of a second try
+
 
 @dataclass
 class Evidence:
@@ -38,6 +40,12 @@ class Action:
     @property
     def first(self) -> Json:
         return self.answers[0]["result"]  # type: ignore[no-any-return]
+
+
+def may_be_judged_late(line: Json) -> bool:
+    """A ban or a pause rejected it, which uses no seq, and an earlier try may have arrived after
+    that ended."""
+    return "why" in line.get("result", {}) and int(line["returned_us"]) - int(line["invoked_us"]) > RETRIED_US
 
 
 def read_lines(path: Path) -> list[Json]:

@@ -10,9 +10,9 @@ wrong."""
 from typing import Any
 
 from judge.erasures import OFF_US
-from judge.evidence import Action, Evidence, Json
+from judge.evidence import Action, Evidence, Json, may_be_judged_late
 from judge.findings import Findings
-from judge.hand import Correction, Hand
+from judge.hand import LATE_US, Correction, Hand
 from judge.rules import Claim, Player, Ruling, View, brings, judge, write_down
 
 # Of a stored answer: what may have become of a claim since.
@@ -35,6 +35,7 @@ class Replay:
         self.epochs: dict[int, list[tuple[int, Action | Correction | Json]]] = {}  # by stamp
         self.erased = {one.player: one for one in hand.erased.values()}  # by the old id
         self.outcomes: dict[str, int] = {}
+        self.late_until: dict[str, int] = {}  # by player: a late try may take a token of `rate` until then
         for action in actions.values():
             if action.answers and "hlc" in action.first:
                 self.enter(int(action.first["hlc"]), action)
@@ -116,6 +117,9 @@ class Replay:
                     self.settled[player.range] = settled
                     self.accept(epoch, player, action, ruling)
                     return
+        if answer["outcome"] == "rate_limited" and int(answer["hlc"]) >> 12 < self.late_until.get(player.id, 0):
+            self.accept(epoch, player, action, Ruling("rate_limited", rule=3))
+            return
         self.wrong.add(player.id)
         told = f"{answer['outcome']} {answer.get('treasure', '')}".rstrip()
         self.findings.add("exact", f"player {player.id[:8]} was told {told}, {answer['points']} points "
@@ -144,8 +148,13 @@ class Replay:
 
     # --- What was done by hand --------------------------------------------------------------------
 
-    def hold(self, line: Json) -> None:
-        """An answer that his action was not judged."""
+    def hold(self, epoch: int, line: Json) -> None:
+        """An answer that the action was not judged. If a late try was, a find has left a receipt;
+        other outcomes show only in what follows."""
+        if may_be_judged_late(line):
+            self.late_until[line["player"]] = int(line["returned_us"]) + LATE_US
+            if "emoji" in line:
+                self.reacted.append((epoch, line["to"], line["emoji"], False))
         player = self.players.get(line["player"])
         if line["result"]["why"] == "paused":
             self.hand.check_pause(line)
@@ -366,7 +375,7 @@ class Replay:
             elif isinstance(what, Correction):
                 self.correct(epoch, what)
             else:
-                self.hold(what)
+                self.hold(epoch, what)
 
     def run(self, boards: dict[int, Json], awards: list[Json], pages: list[Json]) -> None:
         for epoch in range(self.first, self.last + 1):

@@ -6,8 +6,10 @@ from typing import Any
 
 from clock import now_us
 from failure import Failure
-from asking import ask
+from asking import Answer, ask
+from judge.evidence import may_be_judged_late
 from stage.server import Server
+from waiting import wait_for
 
 Json = dict[str, Any]
 
@@ -78,10 +80,23 @@ class After:
             if batch:
                 time.sleep(PAUSE_S)
 
+    def _ask_receipt(self, line: Json, node: Server) -> None:
+        def known() -> Answer | None:
+            answer = node.get(f"/v1/hunts/{self.hunt}/players/{line['player']}/actions/{line['seq']}")
+            return answer if answer is not None and answer.status < 500 else None
+
+        answer = wait_for("a receipt", known)
+        if answer is not None and answer.status == 200:
+            self.lines.append({**line, "node": node.http, "returned_us": now_us(), "phase": "receipt",
+                               "result": {**answer.value, "replayed": True}})
+
     def run(self, history: list[Json], erased: set[str]) -> list[Json]:
         """Lines for the history. What an erased player was answered is not sent again: it would be
         judged anew."""
         self._send_all([line for line in history if "result" not in line], "unanswered")
+        for turn, line in enumerate(history):
+            if may_be_judged_late(line) and line["player"] not in erased:
+                self._ask_receipt(line, self.nodes[turn % len(self.nodes)])
         last: dict[str, int] = {}
         for line in history:
             last[line["player"]] = max(line["seq"], last.get(line["player"], 0))

@@ -321,6 +321,7 @@ class Organiser:
                             f"/v1/hunts/{self.hunt}/players/{player}/corrections?consistent=true", WAIT_S)
         for node in nodes:
             self.watch.look(node, "hunts", "/v1/hunts", WAIT_S)
-        version = 1
-        while self.watch.look(nodes[0], "version", f"/v1/hunts/{self.hunt}?version={version}", WAIT_S):
-            version += 1
+        # A cancelled version leaves a gap in the numbers.
+        newest = wait_for("the hunt", partial(nodes[0].page, f"/v1/hunts/{self.hunt}"))["version"]
+        for version in range(1, int(newest) + 1):
+            self.watch.look(nodes[0], "version", f"/v1/hunts/{self.hunt}?version={version}", WAIT_S)
