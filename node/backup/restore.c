@@ -16,6 +16,7 @@
 #include "node/base/log.h"
 #include "node/recover/leftover.h"
 #include "node/recover/rebuild.h"
+#include "node/turn/restore_marker.h"
 
 #define PATH_BYTES 4096
 
@@ -91,16 +92,22 @@ static int open_directory(struct restoring *restoring)
     if (is_of_other_user(directory->data))
         return fail(restoring, STATUS_CONFLICT, what,
                     "root would write what the node cannot read: run this as the node's user");
-    if (directory_make(directory->data) != STATUS_OK)
+    const bool was_marked = restore_marker_is_set(directory->data);
+    if (directory_make(directory->data) != STATUS_OK ||
+        restore_marker_set(directory->data) != STATUS_OK)
         return fail(restoring, STATUS_IO, what, strerror(errno));
     enum status status = open_store(directory, &store_error);
+    if (status == STATUS_CONFLICT && !was_marked)
+        restore_marker_clear(directory->data);
     if (status != STATUS_OK)
         return fail(restoring, status, what,
                     status == STATUS_CONFLICT ? "a process uses it" : store_error.text);
     status = identity_look(&directory->identity, directory->store);
-    if (status == STATUS_OK && directory->identity.cluster != 0)
+    if (status == STATUS_OK && directory->identity.cluster != 0) {
+        restore_marker_clear(directory->data);
         return fail(restoring, STATUS_CONFLICT, what,
                     "it belongs to a cluster already: name an empty one, or move it away");
+    }
     if (status == STATUS_OK)
         status = identity_load(&directory->identity, directory->store, false, physical_us());
     if (status != STATUS_OK)
@@ -141,6 +148,7 @@ static int write_cluster(struct restoring *restoring, uint64_t cluster)
     if (status != STATUS_OK)
         return fail(restoring, status, "the new cluster cannot be written; it can be run again",
                     status == STATUS_FULL ? "the disk is full" : status_name(status));
+    restore_marker_clear(restoring->directory.data);
     rebuild_await_epoch(recovery_settings(restoring->recovery));
     backup_write_time(&restoring->told.head, time);
     (void)printf("restored as cluster %016" PRIx64 ", as cluster %016" PRIx64 " was on %s. Start "
@@ -153,13 +161,14 @@ static int write_cluster(struct restoring *restoring, uint64_t cluster)
 static int restore(struct restoring *restoring)
 {
     uint64_t cluster;
+    /* The directory comes first, so that it is marked whatever is wrong with the file. */
+    const int code = open_directory(restoring);
+    if (code != 0)
+        return code;
     restoring->fd = open(restoring->file, O_RDONLY | O_CLOEXEC);
     if (restoring->fd < 0)
         return fail(restoring, errno == ENOENT ? STATUS_NOT_FOUND : STATUS_IO,
                     "cannot open the backup", strerror(errno));
-    const int code = open_directory(restoring);
-    if (code != 0)
-        return code;
     enum status status = identity_random(&cluster);
     if (status == STATUS_OK)
         status = read_file(restoring, cluster);

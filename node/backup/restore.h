@@ -2,7 +2,8 @@
  *
  * It is written to this node's data directory, which must be empty or not be there, with a new id:
  * the old cluster may run, and knows nothing of it. This node is its only member; others join it.
- * Killed before the end, nothing is there yet, and it can be run again. */
+ * If it fails or is killed, it can be run again; until it has completed, no node starts with the
+ * directory (node/turn/restore_marker.h). */
 #ifndef CAIRN_NODE_BACKUP_RESTORE_H
 #define CAIRN_NODE_BACKUP_RESTORE_H
 

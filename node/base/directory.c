@@ -10,19 +10,25 @@
 
 #define PATH_BYTES 4096
 
-/* The name of a new directory is durable only when the one above it is. Some file systems cannot
- * sync a directory (EINVAL), and one that may not be read cannot be opened for it. */
+/* Some file systems cannot sync a directory (EINVAL), and one that may not be read cannot be opened
+ * for it. */
+enum status directory_sync(const char *path)
+{
+    const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd < 0)
+        return errno == EACCES ? STATUS_OK : STATUS_IO;
+    const int failure = fsync(fd) == 0 ? 0 : errno;
+    (void)close(fd);
+    errno = failure;
+    return failure == 0 || failure == EINVAL ? STATUS_OK : STATUS_IO;
+}
+
+/* The name of a new directory is durable only when the one above it is. */
 static bool sync_above(const char *path)
 {
     char above[PATH_BYTES + 4];
     (void)snprintf(above, sizeof above, "%s/..", path);
-    const int fd = open(above, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (fd < 0)
-        return errno == EACCES;
-    const int failure = fsync(fd) == 0 ? 0 : errno;
-    (void)close(fd);
-    errno = failure;
-    return failure == 0 || failure == EINVAL;
+    return directory_sync(above) == STATUS_OK;
 }
 
 /* Its own name is synced even if it was there: whoever made it may have died before. */

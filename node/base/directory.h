@@ -8,4 +8,7 @@
  * STATUS_IO: errno says why. Any thread. */
 MUST_USE enum status directory_make(const char *path);
 
+/* Makes the names in the directory durable. STATUS_IO: errno says why. Any thread. */
+MUST_USE enum status directory_sync(const char *path);
+
 #endif

@@ -15,6 +15,7 @@
 #include "node/base/address.h"
 #include "node/base/directory.h"
 #include "node/turn/node_parts.h"
+#include "node/turn/restore_marker.h"
 
 /* A node that starts so long after the newest stamp in its logs has a clock that is more likely
  * wrong than right, and stamps never run backwards again. */
@@ -116,6 +117,23 @@ static enum status load_identity(struct node *node, int *ret_exit_code)
                          log_text("status", status_name(status)), log_text("why", error.text)));
     *ret_exit_code = EXIT_DISK;
     return status;
+}
+
+static enum status check_restore(const struct node *node, int *ret_exit_code)
+{
+    const char *data = node->config->node.data;
+    if (!restore_marker_is_set(data))
+        return STATUS_OK;
+    if (node->identity.cluster != 0) {
+        restore_marker_clear(data);
+        return STATUS_OK;
+    }
+    log_write(LOG_LEVEL_ERROR,
+              "a restore into this data directory did not complete: run cairnd --restore again, or "
+              "empty the directory to start without the backup",
+              LOG_FIELDS(log_text("data", data)));
+    *ret_exit_code = EXIT_CONFIGURATION;
+    return STATUS_CONFLICT;
 }
 
 /* Any text was taken while zones did nothing. */
@@ -316,6 +334,8 @@ enum status node_open(struct node *node, const struct node_settings *settings, i
     enum status status = open_store(node, ret_exit_code);
     if (status == STATUS_OK)
         status = load_identity(node, ret_exit_code);
+    if (status == STATUS_OK)
+        status = check_restore(node, ret_exit_code);
     if (status == STATUS_OK && settings->known != NULL && settings->known->count > 0 &&
         node->identity.cluster == 0) {
         node->remembered = *settings->known;

@@ -44,9 +44,18 @@ def back_up(port, file):
     return json.loads(said)
 
 
+def a_failed_restore_keeps_the_node_from_founding(folder, file):
+    with Node(os.path.join(BIN, "cairnd"), folder, ["--restore", file + ".typo"], ready=False) as node:
+        assert node.process.wait(60) == 78
+    with Node(os.path.join(BIN, "cairnd"), folder, ready=False) as node:
+        assert node.process.wait(60) == 78
+        assert "run cairnd --restore again" in node.complaint()
+
+
 def restore(file, answers):
     """A new cluster of it tells the same."""
     with tempfile.TemporaryDirectory(prefix="cairn-restored-") as folder:
+        a_failed_restore_keeps_the_node_from_founding(folder, file)
         with Node(os.path.join(BIN, "cairnd"), folder, ["--restore", file], ready=False) as node:
             code = node.process.wait(60)
             said = node.process.stdout.read().decode()
@@ -59,6 +68,7 @@ def restore(file, answers):
         with Node(os.path.join(BIN, "cairnd"), folder, ["--restore", file], ready=False) as node:
             assert node.process.wait(60) == 78
             assert "belongs to a cluster already" in node.complaint()
+        assert not os.path.exists(folder + "/data/restore-incomplete")
 
 
 def last_backup(node):

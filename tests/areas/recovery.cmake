@@ -1,0 +1,1 @@
+cairn_more_sources(cairn_node node/turn/restore_marker.c)
