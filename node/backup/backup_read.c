@@ -7,6 +7,7 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/raft/group.h"
+#include "node/turn/identity.h"
 
 struct reading {
     struct backup_reader file;
@@ -178,6 +179,22 @@ enum status backup_read(int fd, const struct recovery_config *config, uint64_t n
     }
     explain(&reading, status);
     recovery_free(reading.recovery);
+    return status;
+}
+
+enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
+                          struct backup_told *ret_told)
+{
+    struct recovery_config config = {.cluster = 1,
+                                     .self = {.id = 1, .boot = 1, .name = {.text = "verify"}}};
+    struct recovery *recovery = NULL;
+    *ret_told = (struct backup_told){.why = ""};
+    enum status status = identity_random(&config.index_secret);
+    if (status == STATUS_OK)
+        status = backup_read(fd, &config, now_us, &recovery, ret_told);
+    if (status == STATUS_OK)
+        *ret_players = recovery_players(recovery);
+    recovery_free(recovery);
     return status;
 }
 

@@ -22,6 +22,10 @@ struct backup_told {
 MUST_USE enum status backup_read(int fd, const struct recovery_config *config, uint64_t now_us,
                                  struct recovery **ret_recovery, struct backup_told *ret_told);
 
+/* Does all that a restore does but write, and counts the players. Fails as backup_read does. */
+MUST_USE enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
+                                   struct backup_told *ret_told);
+
 /* "2026-03-01 12:20:20 UTC": the end of the backup's epoch. */
 #define BACKUP_TIME_BYTES 32
 void backup_write_time(const struct backup_head *head, char ret_text[BACKUP_TIME_BYTES]);

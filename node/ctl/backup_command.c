@@ -18,7 +18,6 @@
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 #include "node/base/unfinished.h"
-#include "node/turn/identity.h"
 
 #define RATE_MB 32
 
@@ -435,8 +434,7 @@ static bool copy_all(struct backup *backup)
         if (!copy_group(backup, range))
             return false;
     }
-    return written(backup, backup_writer_part(&backup->file, &end)) &&
-           written(backup, fsync(backup->file.fd) == 0 ? STATUS_OK : STATUS_IO);
+    return written(backup, backup_writer_part(&backup->file, &end));
 }
 
 /* --- The commands ----------------------------------------------------------------------------- */
@@ -505,33 +503,31 @@ static void note_whole(struct backup *backup)
     json_decref(answer.json);
 }
 
-/* The file is made before anybody is asked, so that it is this backup's, and is gone when that
- * fails or is interrupted. After a power cut it lacks its end, which whoever reads it says. */
+static bool refuse_file(struct backup *backup)
+{
+    (void)snprintf(backup->why, sizeof backup->why, "%s: %s", backup->arguments->words[0],
+                   errno == EEXIST ? "there is a file already, and it stays" : strerror(errno));
+    return give_up(backup, backup->why);
+}
+
+/* The file is opened first, so that a bad path fails before the cluster is asked. */
 static int make(struct backup *backup)
 {
     const char *path = backup->arguments->words[0];
-    backup->file.fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (backup->file.fd < 0) {
-        (void)snprintf(backup->why, sizeof backup->why, "%s: %s", path,
-                       errno == EEXIST ? "there is a file already, and it stays" : strerror(errno));
-        struct ctl_answer answer = ctl_problem(backup->why);
-        return ctl_finish(backup->ctl, &answer, show_made);
-    }
-    unfinished_begin(path);
-    const bool made = copy_anew(backup);
+    struct unfinished file;
+    bool made = unfinished_open(&file, path, 0600) || refuse_file(backup);
+    backup->file.fd = file.fd;
+    made = made && copy_anew(backup) && (unfinished_publish(&file) || refuse_file(backup));
+    unfinished_close(&file);
     if (backup->shows)
         (void)fputs("\r\033[K", stderr);
-    const bool closed = close(backup->file.fd) == 0;
     struct ctl_answer answer = backup->failure;
-    if (made && closed) {
+    if (made) {
         json_decref(answer.json);
         answer = (struct ctl_answer){.ok = true, .json = describe(path, &backup->head)};
         (void)json_object_set_new(answer.json, "bytes",
                                   json_integer((json_int_t)backup->file.bytes));
-    } else {
-        (void)unlink(path);
     }
-    unfinished_end();
     if (answer.ok)
         note_whole(backup);
     return ctl_finish(backup->ctl, &answer, show_made);
@@ -540,17 +536,14 @@ static int make(struct backup *backup)
 static struct ctl_answer verify(const char *path)
 {
     char why[800];
-    struct recovery_config config = {.cluster = 1, .self = {.id = 1, .boot = 1}};
-    struct recovery *recovery = NULL;
+    uint64_t players = 0;
     struct backup_told told = {.why = ""};
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
         (void)snprintf(why, sizeof why, "%s: %s", path, strerror(errno));
         return ctl_problem(why);
     }
-    enum status status = identity_random(&config.index_secret);
-    if (status == STATUS_OK)
-        status = backup_read(fd, &config, clock_us(CLOCK_REALTIME), &recovery, &told);
+    const enum status status = backup_verify(fd, clock_us(CLOCK_REALTIME), &players, &told);
     (void)close(fd);
     if (status != STATUS_OK) {
         (void)snprintf(why, sizeof why, "%s: %s", path,
@@ -558,10 +551,8 @@ static struct ctl_answer verify(const char *path)
         return ctl_problem(why);
     }
     struct ctl_answer answer = {.ok = true, .json = describe(path, &told.head)};
-    (void)json_object_set_new(answer.json, "players",
-                              json_integer((json_int_t)recovery_players(recovery)));
+    (void)json_object_set_new(answer.json, "players", json_integer((json_int_t)players));
     (void)json_object_set_new(answer.json, "boards_compared", json_integer(told.compared));
-    recovery_free(recovery);
     return answer;
 }
 

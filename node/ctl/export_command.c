@@ -1,7 +1,6 @@
 /* All results of a hunt as tables for spreadsheets: who plays, who found what, who won. The files
  * are there when all of them are whole, and take no other's place. */
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -37,6 +36,7 @@ struct tables {
     struct ctl *ctl;
     const char *hunt;
     char paths[TABLES][PATH_BYTES];
+    struct unfinished files[TABLES];
     FILE *streams[TABLES]; /* NULL: not made */
     struct csv_file csv[TABLES];
     long long lines[TABLES];
@@ -178,19 +178,14 @@ static bool make_files(struct tables *tables, const struct ctl_arguments *argume
         char *path = tables->paths[table];
         const int used = snprintf(path, PATH_BYTES, "%s/%s", folder, names[table]);
         errno = ENAMETOOLONG;
-        const int fd = used > 0 && used < PATH_BYTES
-                           ? open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666)
-                           : -1;
-        tables->streams[table] = fd >= 0 ? fdopen(fd, "w") : NULL;
-        if (fd >= 0 && tables->streams[table] == NULL)
-            (void)unlink(path);
+        if (used > 0 && used < PATH_BYTES && unfinished_open(&tables->files[table], path, 0666))
+            tables->streams[table] = unfinished_stream(&tables->files[table]);
         if (tables->streams[table] == NULL) {
             (void)snprintf(ret_why, why_bytes, "%.400s: %s", path,
                            errno == EEXIST ? "it is there already, and nothing is written over"
                                            : strerror(errno));
             return false;
         }
-        unfinished_begin(path);
         csv_begin(&tables->csv[table], tables->streams[table],
                   arguments->separator != '\0' ? arguments->separator : ',', heads[table]);
     }
@@ -207,11 +202,16 @@ static bool end_files(struct tables *tables, bool keeps)
         const bool failed = ferror(stream) != 0;
         keeps = fclose(stream) == 0 && !failed && keeps;
     }
-    for (enum table table = PLAYERS; table < TABLES && !keeps; table++) {
-        if (tables->streams[table] != NULL)
-            (void)unlink(tables->paths[table]);
+    enum table published = PLAYERS;
+    while (keeps && published < TABLES) {
+        keeps = unfinished_publish(&tables->files[published]);
+        published += keeps;
     }
-    unfinished_end();
+    for (enum table table = PLAYERS; table < TABLES; table++) {
+        if (!keeps && table < published)
+            (void)unlink(tables->paths[table]);
+        unfinished_close(&tables->files[table]);
+    }
     return keeps;
 }
 

@@ -99,10 +99,11 @@ static int open_and_judge(const struct joined *joined, const struct against_opti
     return code;
 }
 
-static int fail_file(const char *why)
+static int fail_file(void)
 {
     char sentence[600];
-    (void)snprintf(sentence, sizeof sentence, "%.400s: %s", differences, why);
+    (void)snprintf(sentence, sizeof sentence, "%.400s: %s", differences,
+                   errno == EEXIST ? "there is a file already, and it stays" : strerror(errno));
     return replay_fail(sentence);
 }
 
@@ -110,23 +111,17 @@ static int fail_file(const char *why)
 static int write_differences(const struct joined *joined, struct against_options *options)
 {
     bool judged = false;
-    const int fd = open(differences, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (fd < 0)
-        return fail_file(errno == EEXIST ? "there is a file already, and it stays"
-                                         : strerror(errno));
-    unfinished_begin(differences);
+    struct unfinished file;
+    if (!unfinished_open(&file, differences, 0600))
+        return fail_file();
     (void)signal(SIGPIPE, SIG_IGN); /* who reads the report no further still gets the file */
-    options->all = fdopen(fd, "w");
+    options->all = unfinished_stream(&file);
     CHECK(options->all != NULL);
     int code = open_and_judge(joined, options, &judged);
     const bool written = ferror(options->all) == 0;
-    if (fclose(options->all) != 0 || !written) {
-        code = fail_file(strerror(errno));
-        judged = false;
-    }
-    if (!judged)
-        (void)unlink(differences);
-    unfinished_end();
+    if (fclose(options->all) != 0 || !written || (judged && !unfinished_publish(&file)))
+        code = fail_file();
+    unfinished_close(&file);
     return code;
 }
 

@@ -1,10 +1,8 @@
 /* An earlier state of the whole cluster, as a backup: each group is replayed to the end of the
  * epoch, and its state then is the snapshot in the file, so restoring it does not take longer than
- * restoring any other. The file has another name until it was read as a restore reads it. */
+ * restoring any other. The file gets its name only after it was read as a restore reads it. */
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
-#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,9 +22,6 @@
 #include "node/turn/identity.h"
 
 enum { KEY_OUT = 512 };
-
-#define PARTIAL    ".partial"
-#define PATH_BYTES 4096
 
 /* What was asked for. */
 static int64_t until_ms;
@@ -254,66 +249,39 @@ static bool write_all(struct until *until)
         if (!write_group(until, range))
             return false;
     }
-    return written(until, backup_writer_part(&until->file, &end)) &&
-           written(until, fsync(until->file.fd) == 0 ? STATUS_OK : STATUS_IO);
+    return written(until, backup_writer_part(&until->file, &end));
 }
 
 /* As a restore does. */
 static bool verify(struct until *until, uint64_t *ret_players)
 {
-    struct recovery_config config = {.cluster = 1, .self = {.id = 1, .boot = 1}};
-    struct recovery *recovery = NULL;
-    struct backup_told told = {.why = ""};
-    const enum status status =
-        backup_read(until->file.fd, &config, physical_us(), &recovery, &told);
-    if (status == STATUS_OK)
-        *ret_players = recovery_players(recovery);
-    else
+    struct backup_told told;
+    const enum status status = backup_verify(until->file.fd, physical_us(), ret_players, &told);
+    if (status != STATUS_OK)
         (void)snprintf(until->why, sizeof until->why, "what was written cannot be restored: %s",
                        told.why[0] != '\0' ? told.why : status_name(status));
-    recovery_free(recovery);
     return status == STATUS_OK;
 }
 
-/* The directory's own entry is to outlive a power cut, too. */
-static enum status sync_directory(const char *path)
+static bool refuse_file(struct until *until)
 {
-    char copy[PATH_BYTES];
-    (void)snprintf(copy, sizeof copy, "%s", path);
-    const int fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    const bool synced = fd >= 0 && fsync(fd) == 0;
-    if (fd >= 0)
-        (void)close(fd);
-    return synced ? STATUS_OK : STATUS_IO;
-}
-
-static bool refuse_existing(struct until *until, const char *path, const char *more)
-{
-    (void)snprintf(until->why, sizeof until->why, "%s: %s%s", path,
-                   errno == EEXIST ? "there is a file already, and it stays" : strerror(errno),
-                   errno == EEXIST ? more : "");
+    (void)snprintf(until->why, sizeof until->why, "%s: %s", out,
+                   errno == EEXIST ? "there is a file already, and it stays" : strerror(errno));
     return false;
 }
 
-/* Never over a file that came in the meantime; where the file system has no links it can only be
- * looked for. */
-static bool put_in_place(struct until *until, const char *partial)
+static bool make(struct until *until, uint64_t *ret_players)
 {
-    if (link(partial, out) != 0) {
-        const bool linkless = errno != EEXIST && access(out, F_OK) != 0;
-        if (!linkless || rename(partial, out) != 0)
-            return refuse_existing(until, out, "");
-    }
-    return written(until, sync_directory(out));
-}
-
-static bool make(struct until *until, const char *partial, uint64_t *ret_players)
-{
+    struct unfinished file;
+    if (!unfinished_open(&file, out, 0600))
+        return refuse_file(until);
+    until->file.fd = file.fd;
     until->chunk = malloc(SNAPSHOT_CHUNK_BYTES_MAX);
     const bool made = written(until, until->chunk != NULL ? STATUS_OK : STATUS_NO_MEMORY) &&
                       write_all(until) && verify(until, ret_players) &&
-                      put_in_place(until, partial);
+                      (unfinished_publish(&file) || refuse_file(until));
     free(until->chunk);
+    unfinished_close(&file);
     return made;
 }
 
@@ -355,25 +323,8 @@ static void print(const struct until *until, uint64_t players, bool json)
 
 static int write_out(struct until *until, bool json)
 {
-    char partial[PATH_BYTES];
     uint64_t players = 0;
-    (void)snprintf(partial, sizeof partial, "%s" PARTIAL, out);
-    if (access(out, F_OK) == 0) {
-        errno = EEXIST;
-        (void)refuse_existing(until, out, "");
-        return replay_fail(until->why);
-    }
-    until->file.fd = open(partial, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (until->file.fd < 0) {
-        (void)refuse_existing(until, partial, ": if nobody is writing it, remove it");
-        return replay_fail(until->why);
-    }
-    unfinished_begin(partial);
-    const bool made = make(until, partial, &players);
-    (void)unlink(partial);
-    unfinished_end();
-    (void)close(until->file.fd);
-    if (!made)
+    if (!make(until, &players))
         return replay_fail(until->why);
     print(until, players, json);
     return EXIT_SUCCESS;
@@ -432,7 +383,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         replay_choose(&mode_until, state);
         return 0;
     case KEY_OUT:
-        if (strlen(text) + sizeof PARTIAL > PATH_BYTES)
+        if (strlen(text) >= PATH_MAX)
             argp_error(state, "--out is too long");
         out = text;
         return 0;

@@ -180,12 +180,12 @@ def the_cluster_hears_of_a_whole_one(file):
 
 
 def one_that_is_interrupted_leaves_no_file(file):
-    for ending in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+    for ending in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGKILL):
         with Cluster({"n1": [group("system", 5), group("0", 8)]}) as cluster:
             cluster.goes_on.clear()
             process = cluster.back_up(file)
             assert cluster.copying.wait(60)
-            assert os.path.exists(file)
+            assert not os.path.exists(file)
             process.send_signal(ending)
             code, said = finish(process)
             assert code == -ending, (code, said)
