@@ -238,6 +238,13 @@ uint32_t engine_left(const struct engine *engine, uint16_t hunt, uint16_t treasu
 uint32_t engine_awarded_list(const struct engine *engine, struct engine_awarded *list,
                              uint32_t room);
 
+/* For a recovery that has lost voids: only this many of a treasure's awards count as returned. */
+void engine_limit_returned(struct engine *engine, uint16_t hunt, uint16_t treasure,
+                           uint32_t returned);
+
+/* The first epoch in which a version of the hunt judged here; UINT64_MAX: none has. */
+uint64_t engine_first_epoch(const struct engine *engine, uint16_t hunt);
+
 /* Claims that wait for their epoch. */
 uint32_t engine_pending(const struct engine *engine);
 

@@ -383,6 +383,26 @@ uint32_t engine_awarded_list(const struct engine *engine, struct engine_awarded 
     return count <= room ? list_awarded(engine, list) : count;
 }
 
+void engine_limit_returned(struct engine *engine, uint16_t hunt, uint16_t treasure,
+                           uint32_t returned)
+{
+    struct hunt_state *found = engine_hunt(engine, hunt);
+    if (found != NULL && treasure < found->names_count && found->returned[treasure] > returned)
+        found->returned[treasure] = returned;
+}
+
+uint64_t engine_first_epoch(const struct engine *engine, uint16_t hunt)
+{
+    const struct hunt_state *found = engine_hunt(engine, hunt);
+    uint64_t first = UINT64_MAX;
+    for (uint16_t number = 0; found != NULL && number < found->names_count; number++) {
+        const uint64_t plus_1 = found->first_epoch_plus_1[number];
+        if (plus_1 != 0 && plus_1 - 1 < first)
+            first = plus_1 - 1;
+    }
+    return first;
+}
+
 uint32_t engine_pending(const struct engine *engine)
 {
     return claims_count(&engine->claims);

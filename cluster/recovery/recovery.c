@@ -23,6 +23,7 @@ struct recovery *recovery_new(const struct recovery_config *config)
         return NULL;
     recovery->config = *config;
     recovery->reads = RECOVERY_PLACES;
+    recovery->unreadable = RECOVERY_PLACES;
     arena_init(&recovery->arena);
     return recovery;
 }
@@ -35,6 +36,9 @@ void recovery_free(struct recovery *recovery)
     for (uint32_t range = 0; range < RANGES_MAX; range++)
         range_state_free(recovery->ranges[range]);
     system_state_free(recovery->system);
+    for (uint32_t i = 0; i < recovery->conflict_count; i++)
+        free(recovery->conflicts[i].winners);
+    free(recovery->conflicts);
     arena_fini(&recovery->arena);
     free(recovery);
 }
@@ -52,6 +56,11 @@ static enum status agree(struct recovery *recovery, const struct settings *setti
     if (recovery->settings.ranges == 0)
         recovery->settings = *settings;
     return settings_equal(&recovery->settings, settings) ? STATUS_OK : STATUS_CORRUPT;
+}
+
+enum status recovery_stored_settings(struct recovery *recovery, const struct settings *settings)
+{
+    return agree(recovery, settings);
 }
 
 /* It has nothing of an epoch that is left out. */
@@ -319,8 +328,10 @@ static enum status fill_up(struct recovery *recovery)
         const uint32_t own = range_state_rules(recovery->ranges[range]);
         rules = own > rules ? own : rules;
     }
-    if (recovery->system != NULL && system_state_settings(recovery->system) != NULL)
+    if (recovery->system != NULL && system_state_settings(recovery->system) != NULL) {
+        system_recover_level(recovery->system, rules);
         return STATUS_OK;
+    }
     system_state_free(recovery->system);
     recovery->system = system_recover_new(&recovery->settings, rules);
     return recovery->system != NULL ? STATUS_OK : STATUS_NO_MEMORY;
@@ -332,8 +343,47 @@ static void go_behind(struct recovery *recovery, const struct recovery_log *abov
     for (uint32_t place = 0; place < RECOVERY_PLACES; place++) {
         struct recovered_log *log = &recovery->logs[place];
         log->index = (above[place].index > log->index ? above[place].index : log->index) + 1;
+        /* libraft takes a snapshot at index 1 for entry 1, and never sends it to a new replica. */
+        if (log->index == 1)
+            log->index++;
         log->term = (above[place].term > log->term ? above[place].term : log->term) + 1;
     }
+}
+
+/* Builds a group's snapshot and reads it as a starting node would. */
+static enum status read_back(struct recovery *recovery, uint32_t place, uint8_t *chunk)
+{
+    struct group_base base;
+    struct snapshot_writer *writer;
+    enum status status = recovery_snapshot(recovery, place, &base, &writer);
+    if (status != STATUS_OK)
+        return status;
+    bool ended = false;
+    status = state_reader_begin(&recovery->reader, group_at(place), recovery->config.index_secret);
+    while (status == STATUS_OK && !ended) {
+        const uint32_t bytes = snapshot_next(writer, chunk);
+        if (bytes > 0)
+            status = state_reader_take(&recovery->reader, chunk, bytes, &ended);
+        else
+            status = snapshot_failed(writer) ? STATUS_NO_MEMORY : STATUS_CORRUPT;
+    }
+    state_reader_end(&recovery->reader);
+    recovery_snapshot_end(recovery, place, writer);
+    if (status == STATUS_CORRUPT)
+        recovery->unreadable = place;
+    return status;
+}
+
+static enum status read_back_all(struct recovery *recovery)
+{
+    uint8_t *chunk = malloc(SNAPSHOT_CHUNK_BYTES_MAX);
+    if (chunk == NULL)
+        return STATUS_NO_MEMORY;
+    enum status status = read_back(recovery, RECOVERY_SYSTEM, chunk);
+    for (uint32_t range = 0; range < recovery->settings.ranges && status == STATUS_OK; range++)
+        status = read_back(recovery, range, chunk);
+    free(chunk);
+    return status;
 }
 
 enum status recovery_finish(struct recovery *recovery,
@@ -345,15 +395,23 @@ enum status recovery_finish(struct recovery *recovery,
         status = recovery_hunts(recovery);
     if (status == STATUS_OK)
         status = recovery_settle(recovery);
+    if (status == STATUS_OK)
+        status = recovery_find_conflicts(recovery);
     if (status != STATUS_OK)
         return status;
+    recovery_pauses(recovery);
     go_behind(recovery, above);
     recovery->settings.cluster_id = recovery->config.cluster;
     recovery->settings.first_epoch = recovery->first_epoch;
     system_recover_found(recovery->system, &recovery->settings, &recovery->config.self,
                          highest_replica(recovery));
     system_recover_backed_up(recovery->system, recovery->config.last_epoch);
-    return STATUS_OK;
+    return read_back_all(recovery);
+}
+
+uint32_t recovery_unreadable(const struct recovery *recovery)
+{
+    return recovery->unreadable;
 }
 
 bool recovery_contradicts(const struct recovery *recovery)

@@ -6,7 +6,8 @@
  * known to be committed may be an acknowledged claim, and a claim that nobody was told of does no
  * harm. Then the groups are made to fit each other again, since one may lack what others have
  * heard of it already:
- *   - versions of hunts that one range knows are known to all, and to the system group;
+ *   - a hunt that one group has deleted is deleted in all (recovery_deleted.c);
+ *   - versions of hunts, and pauses, that one group knows are known to all;
  *   - every epoch up to the last stamp is closed and settled, by what is left (recovery_settle.c),
  *     and what was kept of them goes, or it would be taken for divergence;
  *   - ranges of which nothing is left begin empty.
@@ -27,6 +28,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
+#include "cluster/hunt/engine.h"
 #include "cluster/raft/group_base.h"
 #include "cluster/snapshot/snapshot.h"
 #include "cluster/values/log_entry.h"
@@ -90,6 +92,11 @@ struct recovery_config {
 struct recovery *recovery_new(const struct recovery_config *config);
 void recovery_free(struct recovery *recovery);
 
+/* The settings as a data directory has stored them. STATUS_CORRUPT: they differ from those that are
+ * known already. */
+MUST_USE enum status recovery_stored_settings(struct recovery *recovery,
+                                              const struct settings *settings);
+
 /* A chunk of a group's snapshot, in order, and then its entries; first the system group's, where it
  * is left. STATUS_CORRUPT: it is no log of ours; STATUS_NOT_FOUND: nothing tells the cluster's
  * settings, without which a range that has no snapshot cannot be read; STATUS_NO_MEMORY. */
@@ -123,10 +130,26 @@ uint64_t recovery_stamp(const struct recovery *recovery, uint32_t range);
 /* Players of all ranges, once for each hunt. */
 uint64_t recovery_players(const struct recovery *recovery);
 
-/* Makes the new cluster's states; `above` is the choice's. STATUS_NOT_FOUND, as above;
- * STATUS_NO_MEMORY. */
+/* Makes the new cluster's states, and checks that a node can read the snapshot of each; `above` is
+ * the choice's. STATUS_NOT_FOUND, as above; STATUS_CORRUPT; STATUS_NO_MEMORY. */
 MUST_USE enum status recovery_finish(struct recovery *recovery,
                                      const struct recovery_log above[RECOVERY_PLACES]);
+
+/* The place whose snapshot failed that check; RECOVERY_PLACES: none did. */
+uint32_t recovery_unreadable(const struct recovery *recovery);
+
+/* A limited treasure of which an award was voided, as some range knows, and stands again because
+ * the void itself is lost. It is not awarded again until enough of its awards are voided. */
+struct recovery_conflict {
+    uint16_t hunt, treasure;
+    struct name hunt_id, treasure_id;
+    uint32_t lost_voids;
+    uint32_t winner_count;
+    struct engine_award *winners; /* that stand, by rising place */
+};
+/* The recovery's, by rising (hunt, treasure). After recovery_finish. */
+const struct recovery_conflict *recovery_conflicts(const struct recovery *recovery,
+                                                   uint32_t *ret_count);
 
 /* Ledgers contradicted each other: nobody has won what was pending. After recovery_finish. */
 bool recovery_contradicts(const struct recovery *recovery);

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
-#include "cluster/ranges/range_pauses.h"
 #include "cluster/ranges/range_recover.h"
 #include "cluster/recovery/recovery_parts.h"
 #include "cluster/system/system_recover.h"
@@ -52,7 +51,7 @@ static enum status tell_system(struct recovery *recovery)
     for (uint16_t hunt = 0; hunt < HUNTS_MAX && status == STATUS_OK; hunt++) {
         struct system_known known = {.number = hunt};
         find_version(recovery, &known);
-        if (known.version == 0 && hunt >= system_state_hunts(recovery->system))
+        if (known.version == 0)
             continue;
         find_names(recovery, &known, names);
         status = system_recover_hunt(recovery->system, &known);
@@ -79,22 +78,13 @@ static void cancel_undecided(struct recovery *recovery)
     }
 }
 
-/* The newest pause of each hunt that any range has taken. */
-static void tell_pauses(struct recovery *recovery)
+static void tell_entered(struct recovery *recovery)
 {
     const uint16_t hunts = (uint16_t)system_state_hunts(recovery->system);
-    for (uint16_t hunt = 0; hunt < hunts; hunt++) {
-        uint32_t newest = 0;
-        uint64_t since_us = 0;
-        for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
-            uint64_t us;
-            const uint32_t number = range_recover_pause(recovery->ranges[range], hunt, &us);
-            if (number <= newest)
-                continue;
-            newest = number;
-            since_us = us;
-        }
-        system_recover_pause(recovery->system, hunt, newest, since_us);
+    for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
+        const struct engine *engine = range_state_engine(recovery->ranges[range]);
+        for (uint16_t hunt = 0; hunt < hunts; hunt++)
+            system_recover_entered(recovery->system, hunt, range, engine_entered(engine, hunt));
     }
 }
 
@@ -172,36 +162,31 @@ static enum status teach_hunt(struct recovery *recovery, uint32_t range, const s
         if (version->version > learned)
             status = teach(recovery, range, hunt, version, version->version >= first);
     }
-    return status;
+    if (status != STATUS_OK || hunt_newest_active(hunt) == NULL)
+        return status;
+    return range_recover_names(recovery->ranges[range], hunt->number, &hunt->names);
 }
 
-/* A pause that lasts holds in all ranges. */
-static enum status pause_hunt(struct recovery *recovery, uint32_t range, const struct hunt *hunt)
+static enum status teach_range(struct recovery *recovery, uint32_t range)
 {
-    const struct hunt_pause *pause = &hunt->pause;
-    if (pause->number <= range_state_pause(recovery->ranges[range], hunt->number) ||
-        pause->until_epoch != RECORD_NO_EPOCH)
-        return STATUS_OK;
-    uint8_t body[sizeof(uint64_t)];
-    struct record record = range_pause_record(hunt->number, pause->number, pause->since_us, body);
-    return recovery_apply(recovery, range, &record);
+    enum status status = resolve_learned(recovery, range);
+    for (uint32_t i = 0; i < system_state_hunts(recovery->system) && status == STATUS_OK; i++)
+        status = teach_hunt(recovery, range, system_state_hunt(recovery->system, i));
+    return status;
 }
 
 enum status recovery_hunts(struct recovery *recovery)
 {
-    enum status status = tell_system(recovery);
+    enum status status = recovery_drop_deleted(recovery);
+    if (status == STATUS_OK)
+        status = tell_system(recovery);
+    if (status == STATUS_OK)
+        status = recovery_drop_namesakes(recovery);
     if (status != STATUS_OK)
         return status;
     cancel_undecided(recovery);
-    tell_pauses(recovery);
-    for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
-        status = resolve_learned(recovery, range);
-        for (uint32_t i = 0; i < system_state_hunts(recovery->system) && status == STATUS_OK; i++)
-            status = teach_hunt(recovery, range, system_state_hunt(recovery->system, i));
-        for (uint32_t i = 0; i < system_state_hunts(recovery->system) && status == STATUS_OK; i++)
-            status = pause_hunt(recovery, range, system_state_hunt(recovery->system, i));
-        if (status != STATUS_OK)
-            return status;
-    }
-    return STATUS_OK;
+    tell_entered(recovery);
+    for (uint32_t range = 0; range < recovery->settings.ranges && status == STATUS_OK; range++)
+        status = teach_range(recovery, range);
+    return status;
 }

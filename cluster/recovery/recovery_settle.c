@@ -73,6 +73,18 @@ static enum status make_room(struct deciding *deciding)
     return STATUS_OK;
 }
 
+/* Another hunt may have the number of a deleted one, and must not inherit its claims and voids. */
+static void strip_hunts(struct ledger *ledger, uint64_t dropped)
+{
+    struct ledger_hunt *hunts = (struct ledger_hunt *)(uintptr_t)ledger->hunts; /* in our block */
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < ledger->hunt_count; i++) {
+        if ((dropped >> hunts[i].hunt & 1) == 0)
+            hunts[kept++] = hunts[i];
+    }
+    ledger->hunt_count = kept;
+}
+
 static enum status add_ledger(struct deciding *deciding, const struct summary *summary)
 {
     enum status status = make_room(deciding);
@@ -81,6 +93,7 @@ static enum status add_ledger(struct deciding *deciding, const struct summary *s
         status = summary_ledger(summary, &ledger);
     if (status != STATUS_OK)
         return status;
+    strip_hunts(ledger, deciding->recovery->dropped[summary->range]);
     deciding->blocks[deciding->count] = ledger;
     deciding->ledgers[deciding->count++] = (struct settle_ledger){
         .epoch = summary->from,

@@ -19,6 +19,12 @@ struct system_state *system_recover_new(const struct settings *settings, uint32_
     return state;
 }
 
+void system_recover_level(struct system_state *state, uint32_t level)
+{
+    if (level > state->rules)
+        state->rules = level;
+}
+
 /* What nobody knows the name of any more still has its number. */
 static void name_lost(struct name *name, uint32_t number)
 {
@@ -58,6 +64,24 @@ static void drop_version(struct hunt *hunt, uint32_t at)
             (hunt->version_count - at) * sizeof hunt->versions[0]);
 }
 
+void system_recover_delete(struct system_state *state, uint16_t number)
+{
+    CHECK(number < state->hunt_count);
+    struct hunt *hunt = state->hunts[number];
+    while (hunt->version_count > 0)
+        drop_version(hunt, hunt->version_count - 1);
+    /* When it ended is not known, and does not matter once it is freed. */
+    const uint64_t ended_from = hunt->ended_from != 0 ? hunt->ended_from : 1;
+    *hunt = (struct hunt){
+        .number = number,
+        .name = hunt->name,
+        .newest = hunt->newest,
+        .pause = {hunt->pause.number, hunt->pause.since_us, ended_from},
+        .ended_from = ended_from,
+        .freed = true,
+    };
+}
+
 /* The version is newer than all that are active here. */
 static enum status enter_version(struct hunt *hunt, const struct system_known *known)
 {
@@ -68,6 +92,9 @@ static enum status enter_version(struct hunt *hunt, const struct system_known *k
     while (hunt->version_count > 0 &&
            hunt->versions[hunt->version_count - 1].version >= known->version)
         drop_version(hunt, hunt->version_count - 1);
+    /* Only the newest version may be undecided. */
+    if (hunt_undecided(hunt) != NULL)
+        hunt->versions[hunt->version_count - 1].state = VERSION_CANCELLED;
     if (hunt->version_count == HUNT_VERSIONS_KEPT)
         drop_version(hunt, 0);
     const struct hunt_version *before = hunt_newest_active(hunt);
@@ -86,37 +113,47 @@ static enum status enter_version(struct hunt *hunt, const struct system_known *k
     return STATUS_OK;
 }
 
-/* A hunt of which nothing but this is known. */
-static enum status enter_hunt(struct system_state *state, const struct system_known *known,
+/* Enters a hunt that only ranges know into a slot that is new or freed. */
+static enum status enter_hunt(struct hunt *hunt, const struct system_known *known,
                               const struct name *name)
 {
-    CHECK(state->hunt_count < HUNTS_MAX);
-    struct hunt *hunt = calloc(1, sizeof *hunt);
-    if (hunt == NULL)
-        return STATUS_NO_MEMORY;
-    hunt->number = (uint16_t)state->hunt_count;
-    hunt->name = *name;
+    *hunt = (struct hunt){.number = hunt->number, .name = *name, .pause = hunt->pause};
     take_names(&hunt->names, known);
     const enum status status = enter_version(hunt, known);
-    if (status != STATUS_OK) {
-        free(hunt);
-        return status;
-    }
-    hunt->versions[0].definition->hunt = *name;
-    state->hunts[state->hunt_count++] = hunt;
-    return STATUS_OK;
+    if (status == STATUS_OK)
+        hunt->versions[0].definition->hunt = *name;
+    return status;
 }
 
-/* Hunts are found by their place, so one that no range knows needs something that stands there. */
-static enum status fill_up(struct system_state *state, const struct system_known *known)
+/* Hunts are found by their number, so one that no range knows leaves a free slot. Before level 3
+ * there are none, and a hunt that never became active stands in. */
+static enum status leave_gap(struct system_state *state, struct hunt *hunt,
+                             const struct system_known *known)
+{
+    struct name name;
+    name_lost(&name, hunt->number);
+    if (state->rules >= 3) {
+        hunt->name = name;
+        system_recover_delete(state, hunt->number);
+        return STATUS_OK;
+    }
+    const enum status status = enter_hunt(hunt, known, &name);
+    if (status == STATUS_OK)
+        hunt->versions[0].state = VERSION_CANCELLED;
+    return status;
+}
+
+static enum status append_hunt(struct system_state *state, const struct system_known *known)
 {
     enum status status = STATUS_OK;
-    while (status == STATUS_OK && state->hunt_count < known->number) {
-        struct name name;
-        name_lost(&name, state->hunt_count);
-        status = enter_hunt(state, known, &name);
-        if (status == STATUS_OK)
-            state->hunts[state->hunt_count - 1]->versions[0].state = VERSION_CANCELLED;
+    while (status == STATUS_OK && state->hunt_count <= known->number) {
+        struct hunt *hunt = calloc(1, sizeof *hunt);
+        if (hunt == NULL)
+            return STATUS_NO_MEMORY;
+        hunt->number = (uint16_t)state->hunt_count;
+        state->hunts[state->hunt_count++] = hunt;
+        status = hunt->number < known->number ? leave_gap(state, hunt, known)
+                                              : enter_hunt(hunt, known, &known->definition->hunt);
     }
     return status;
 }
@@ -124,36 +161,33 @@ static enum status fill_up(struct system_state *state, const struct system_known
 enum status system_recover_hunt(struct system_state *state, const struct system_known *known)
 {
     CHECK(known->number < HUNTS_MAX);
-    if (known->number >= state->hunt_count) {
-        if (known->version == 0)
-            return STATUS_OK;
-        const enum status status = fill_up(state, known);
-        return status == STATUS_OK ? enter_hunt(state, known, &known->definition->hunt) : status;
-    }
+    CHECK(known->version != 0);
+    if (known->number >= state->hunt_count)
+        return append_hunt(state, known);
     struct hunt *hunt = state->hunts[known->number];
-    /* The range is older than the hunt's end. */
     if (hunt->freed)
-        return STATUS_OK;
+        return enter_hunt(hunt, known, &known->definition->hunt);
     take_names(&hunt->names, known);
     const struct hunt_version *active = hunt_newest_active(hunt);
     const uint32_t newest = active != NULL ? active->version : 0;
     return known->version > newest ? enter_version(hunt, known) : STATUS_OK;
 }
 
-void system_recover_pause(struct system_state *state, uint16_t hunt, uint32_t number,
-                          uint64_t since_us)
+void system_recover_pause(struct system_state *state, uint16_t hunt, const struct hunt_pause *pause)
 {
     CHECK(hunt < state->hunt_count);
-    const struct hunt *known = state->hunts[hunt];
-    struct hunt_pause *pause = &state->hunts[hunt]->pause;
-    if (number > pause->number)
-        *pause = (struct hunt_pause){number, since_us, RECORD_NO_EPOCH};
-    for (uint32_t i = 0; i < known->version_count && pause->number != 0; i++) {
-        const struct hunt_version *version = &known->versions[i];
-        if (version->state == VERSION_ACTIVE && version->definition->resumes >= pause->number &&
-            pause->until_epoch == RECORD_NO_EPOCH)
-            pause->until_epoch = version->active_from_epoch;
-    }
+    state->hunts[hunt]->pause = *pause;
+}
+
+void system_recover_entered(struct system_state *state, uint16_t number, uint32_t range,
+                            uint32_t entered)
+{
+    CHECK(number < state->hunt_count);
+    CHECK(range < state->settings.ranges);
+    struct hunt *hunt = state->hunts[number];
+    const struct entrance *entrance = hunt_entrance(hunt);
+    if (entrance != NULL && entrance->max != 0 && entered > hunt->places[range])
+        hunt->places[range] = entered;
 }
 
 void system_recover_found(struct system_state *state, const struct settings *settings,

@@ -144,7 +144,11 @@ static enum status make_states(struct reading *reading, const struct recovery_co
     const struct settings *settings = recovery_settings(reading->recovery);
     if (settings->ranges != head->ranges || settings->epoch_ms != head->epoch_ms)
         return refuse(reading, "its head is of another cluster");
-    return judge(reading, recovery_finish(reading->recovery, above));
+    const enum status finished = recovery_finish(reading->recovery, above);
+    reading->place = recovery_unreadable(reading->recovery);
+    if (reading->place != RECOVERY_PLACES)
+        return refuse(reading, "a node could not start with the snapshot that is built from it");
+    return judge(reading, finished);
 }
 
 /* Where the group can be named it is: that is where to look in the cluster. */

@@ -123,6 +123,16 @@ void leftover_close(struct leftover *leftover)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
+enum status leftover_tell_settings(const struct leftover *leftover, struct recovery *recovery)
+{
+    const struct settings *settings = &leftover->identity.settings;
+    const enum status status =
+        settings->ranges != 0 ? recovery_stored_settings(recovery, settings) : STATUS_OK;
+    return status == STATUS_OK
+               ? status
+               : refuse(leftover, status, "its settings differ from those of another directory");
+}
+
 struct reading {
     struct leftover *leftover;
     enum leftover_part part;

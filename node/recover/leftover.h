@@ -25,6 +25,10 @@ MUST_USE enum status leftover_open(struct leftover *leftover, const char *data,
 /* Accepts a zeroed one. */
 void leftover_close(struct leftover *leftover);
 
+/* Hands over the cluster's settings, if the directory has stored them. A failure is logged. */
+MUST_USE enum status leftover_tell_settings(const struct leftover *leftover,
+                                            struct recovery *recovery);
+
 /* Which groups are read. */
 enum leftover_part {
     LEFTOVER_SYSTEM,   /* the system group */

@@ -120,6 +120,8 @@ static enum status read_all(struct work *work)
     work->recovery = recovery_new(&core);
     if (work->recovery == NULL)
         return STATUS_NO_MEMORY;
+    for (uint32_t i = 0; i < work->count && status == STATUS_OK; i++)
+        status = leftover_tell_settings(&work->list[i], work->recovery);
     for (int part = 0; part < LEFTOVER_PARTS; part++) {
         for (uint32_t i = 0; i < work->count && status == STATUS_OK; i++)
             status = leftover_read(&work->list[i], (enum leftover_part)part, &work->choice, i,
@@ -229,6 +231,52 @@ static void report(const struct work *work)
     (void)fflush(stdout);
 }
 
+static void report_conflict(const struct recovery_conflict *conflict)
+{
+    char player[PLAYER_TEXT_LENGTH + 1];
+    (void)printf("conflict: treasure %s of hunt %s has more winners than it should, because %u "
+                 "void%s lost. Its winners are:\n",
+                 conflict->treasure_id.text, conflict->hunt_id.text, (unsigned)conflict->lost_voids,
+                 conflict->lost_voids == 1 ? " was" : "s were");
+    for (uint32_t i = 0; i < conflict->winner_count; i++) {
+        const struct engine_award *award = &conflict->winners[i];
+        player_id_format(player, &award->player);
+        (void)printf("  place %-4u player %s seq %u\n", (unsigned)award->place, player,
+                     (unsigned)award->seq);
+    }
+    (void)printf("After the recovery, repeat each lost void: cairnctl void %s PLAYER SEQ\n",
+                 conflict->hunt_id.text);
+}
+
+/* Builds the new cluster in memory, so that every problem is known before the operator confirms.
+ * 0: it can be written. */
+static int build(struct work *work)
+{
+    const enum status status = recovery_finish(work->recovery, work->choice.above);
+    const uint32_t unreadable = recovery_unreadable(work->recovery);
+    if (unreadable != RECOVERY_PLACES) {
+        log_write(LOG_LEVEL_ERROR,
+                  "a node could not start with the recovered state; nothing was changed. Try "
+                  "without the oldest --with directory, or restore a backup",
+                  LOG_FIELDS(unreadable == RECOVERY_SYSTEM ? log_text("group", "system")
+                                                           : log_number("group", unreadable)));
+        return EXIT_DISK;
+    }
+    if (status != STATUS_OK)
+        return fail("the new cluster cannot be made of what is left", status);
+    if (recovery_contradicts(work->recovery))
+        log_write(LOG_LEVEL_WARNING,
+                  "what ranges say of limited treasures contradicts itself: claims that waited for "
+                  "their epoch have not won",
+                  NULL);
+    uint32_t count;
+    const struct recovery_conflict *conflicts = recovery_conflicts(work->recovery, &count);
+    for (uint32_t i = 0; i < count; i++)
+        report_conflict(&conflicts[i]);
+    (void)fflush(stdout);
+    return 0;
+}
+
 /* --- The operator's word ---------------------------------------------------------------------- */
 
 static bool has_name(const char *list, const char *name, size_t length)
@@ -279,15 +327,7 @@ static bool is_confirmed(const struct work *work)
 
 static int do_it(struct work *work)
 {
-    enum status status = recovery_finish(work->recovery, work->choice.above);
-    if (status != STATUS_OK)
-        return fail("the new cluster cannot be made of what is left", status);
-    if (recovery_contradicts(work->recovery))
-        log_write(LOG_LEVEL_WARNING,
-                  "what ranges say of limited treasures contradicts itself: claims that waited for "
-                  "their epoch have not won",
-                  NULL);
-    status = rebuild(&work->list[0], &work->news, work->recovery, work->cluster);
+    const enum status status = rebuild(&work->list[0], &work->news, work->recovery, work->cluster);
     if (status != STATUS_OK)
         return fail(status == STATUS_FULL
                         ? "the disk is full: nothing was changed, and it can be run again"
@@ -350,7 +390,12 @@ static int work_on(struct work *work)
                    "them.");
         return EXIT_SUCCESS;
     }
+    if (recovery_settings(work->recovery) == NULL)
+        return fail("nothing that is left tells the cluster's settings", STATUS_NOT_FOUND);
     report(work);
+    const int code = build(work);
+    if (code != 0)
+        return code;
     warn_of_living(work);
     return is_confirmed(work) ? do_it(work) : EXIT_USAGE;
 }

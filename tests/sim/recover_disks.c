@@ -51,6 +51,9 @@ static void read_group(struct recovery *recovery, const struct disk *disk,
 static void read_all(struct recovery *recovery, const struct recover_disk *left, uint32_t count,
                      const struct recovery_choice *choice)
 {
+    for (uint32_t i = 0; i < count; i++)
+        CHECK(left[i].settings == NULL ||
+              recovery_stored_settings(recovery, left[i].settings) == STATUS_OK);
     for (int pass = 0; pass < 2; pass++) {
         for (uint32_t i = 0; i < count; i++) {
             for (uint32_t j = 0; j < left[i].disk->group_count; j++) {
@@ -103,7 +106,7 @@ static void write_group(struct recovery *recovery, uint32_t place, struct disk *
     disk_add(disk, &effect);
 }
 
-static void write_all(struct recovery *recovery, struct disk *disk)
+void recover_write(struct recovery *recovery, struct disk *disk)
 {
     const uint32_t ranges = recovery_settings(recovery)->ranges;
     for (uint32_t i = 0; i <= ranges; i++)
@@ -142,19 +145,28 @@ bool recover_is_needless(const struct recover_disk *left, uint32_t count,
     return needless;
 }
 
-enum recovery_verdict recover_disks(const struct recover_disk *left, uint32_t count,
-                                    const struct recovery_config *config, struct disk *disk)
+struct recovery *recover_build(const struct recover_disk *left, uint32_t count,
+                               const struct recovery_config *config)
 {
     const struct recovery_choice choice = choose(left, count);
-    if (choice.verdict != RECOVERY_POSSIBLE)
-        return choice.verdict;
+    CHECK(choice.verdict == RECOVERY_POSSIBLE);
     struct recovery *recovery = recovery_new(config);
     CHECK(recovery != NULL);
     read_all(recovery, left, count, &choice);
     CHECK(recovery_finish(recovery, choice.above) == STATUS_OK);
-    write_all(recovery, disk);
+    return recovery;
+}
+
+enum recovery_verdict recover_disks(const struct recover_disk *left, uint32_t count,
+                                    const struct recovery_config *config, struct disk *disk)
+{
+    const enum recovery_verdict verdict = choose(left, count).verdict;
+    if (verdict != RECOVERY_POSSIBLE)
+        return verdict;
+    struct recovery *recovery = recover_build(left, count, config);
+    recover_write(recovery, disk);
     recovery_free(recovery);
-    return choice.verdict;
+    return verdict;
 }
 
 void recover_boards(const struct recover_disk *left, const struct recovery_config *config,

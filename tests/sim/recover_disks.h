@@ -9,6 +9,7 @@
 struct recover_disk {
     const struct disk *disk;
     uint64_t cluster, node, made_of;
+    const struct settings *settings; /* that the directory has stored; NULL: none */
 };
 
 /* What the disk says of itself; the caller's to free. */
@@ -18,6 +19,12 @@ struct recovery_directory *recover_look(const struct recover_disk *disk);
  * first disk's node. Where the verdict is another one, *disk is as it was. */
 enum recovery_verdict recover_disks(const struct recover_disk *left, uint32_t count,
                                     const struct recovery_config *config, struct disk *disk);
+
+/* The two halves of that, for disks that can be put together. The recovery is finished, and the
+ * caller's. */
+struct recovery *recover_build(const struct recover_disk *left, uint32_t count,
+                               const struct recovery_config *config);
+void recover_write(struct recovery *recovery, struct disk *disk);
 
 /* Whether --recover would say that these nodes only need to be started. */
 bool recover_is_needless(const struct recover_disk *left, uint32_t count,

@@ -1,0 +1,104 @@
+/* Limited treasures with too many winners, because a void was lost.
+ *
+ * A void is logged in the winner's range only; the other ranges just count the award as returned.
+ * If the winner's range survives only in a copy from before the void, the award stands again while
+ * its place may have gone to another player. Nothing tells which award it was, so all are reported.
+ *
+ * The count of returned awards is lowered to the voids that are left. Otherwise the treasure could
+ * be won once more, and again when the organiser repeats the void. */
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "cluster/recovery/recovery_parts.h"
+
+#define AWARDS_READ 256
+
+/* The awards of a treasure that stand in a range; `list` may be NULL. Returns their number. */
+static uint32_t list_standing(const struct engine *engine, const struct engine_awarded *of,
+                              struct engine_award *list)
+{
+    struct engine_award read[AWARDS_READ];
+    struct engine_award_position after = {.treasure = of->treasure};
+    uint32_t standing = 0;
+    for (uint32_t count = AWARDS_READ; count == AWARDS_READ;) {
+        count = engine_awards(engine, of->hunt, after, read, AWARDS_READ);
+        for (uint32_t i = 0; i < count; i++) {
+            if (read[i].treasure != of->treasure)
+                return standing;
+            if (!read[i].voided && list != NULL)
+                list[standing] = read[i];
+            standing += !read[i].voided;
+            after.place = read[i].place;
+        }
+    }
+    return standing;
+}
+
+static uint32_t list_all_standing(const struct recovery *recovery, const struct engine_awarded *of,
+                                  struct engine_award *list)
+{
+    uint32_t standing = 0;
+    for (uint32_t range = 0; range < recovery->settings.ranges; range++)
+        standing += list_standing(range_state_engine(recovery->ranges[range]), of,
+                                  list != NULL ? list + standing : NULL);
+    return standing;
+}
+
+static int by_place(const void *left, const void *right)
+{
+    const struct engine_award *a = left, *b = right;
+    return (a->place > b->place) - (a->place < b->place);
+}
+
+static enum status check_treasure(struct recovery *recovery, const struct engine_awarded *of)
+{
+    const struct hunt *hunt = system_state_hunt(recovery->system, of->hunt);
+    CHECK(hunt != NULL); /* ranges have dropped all others */
+    const uint32_t standing = list_all_standing(recovery, of, NULL);
+    const uint32_t returned = of->awarded > standing ? of->awarded - standing : 0;
+    if (of->returned <= returned || hunt->ended_from != 0)
+        return STATUS_OK;
+    struct engine_award *winners = calloc((size_t)standing + 1, sizeof *winners);
+    if (winners == NULL)
+        return STATUS_NO_MEMORY;
+    (void)list_all_standing(recovery, of, winners);
+    qsort(winners, standing, sizeof *winners, by_place);
+    recovery->conflicts[recovery->conflict_count++] = (struct recovery_conflict){
+        .hunt = of->hunt,
+        .treasure = of->treasure,
+        .hunt_id = hunt->name,
+        .treasure_id = hunt->names.names[of->treasure],
+        .lost_voids = of->returned - returned,
+        .winner_count = standing,
+        .winners = winners,
+    };
+    for (uint32_t range = 0; range < recovery->settings.ranges; range++)
+        engine_limit_returned(range_state_engine(recovery->ranges[range]), of->hunt, of->treasure,
+                              returned);
+    return STATUS_OK;
+}
+
+enum status recovery_find_conflicts(struct recovery *recovery)
+{
+    /* All ranges have been told the same counts. */
+    const struct engine *engine = range_state_engine(recovery->ranges[0]);
+    const uint32_t count = engine_awarded_list(engine, NULL, 0);
+    struct engine_awarded *list = calloc((size_t)count + 1, sizeof *list);
+    recovery->conflicts = calloc((size_t)count + 1, sizeof *recovery->conflicts);
+    enum status status = list != NULL && recovery->conflicts != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    if (status == STATUS_OK)
+        (void)engine_awarded_list(engine, list, count);
+    for (uint32_t i = 0; i < count && status == STATUS_OK; i++) {
+        if (list[i].returned > 0)
+            status = check_treasure(recovery, &list[i]);
+    }
+    free(list);
+    return status;
+}
+
+const struct recovery_conflict *recovery_conflicts(const struct recovery *recovery,
+                                                   uint32_t *ret_count)
+{
+    *ret_count = recovery->conflict_count;
+    return recovery->conflicts;
+}
