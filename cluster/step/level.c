@@ -29,8 +29,11 @@
 /* One that we do not listen to is asked, or told why, so often. */
 #define ASK_MS 50
 
-/* One that has joined but not said what it knows is taken for an older program after this long. */
+/* A node that keeps sending messages for this long without saying what it knows is taken for an
+ * older program. A gap between two messages counts for GAP_MS at most: either side may have been
+ * paused, or the link down. */
 #define SILENT_MS 2000
+#define GAP_MS    500
 
 /* What an operator should look at is said again after this long. */
 #define NOTE_MS 60000
@@ -58,17 +61,21 @@ static const struct level_peer *find_peer(const struct cluster *cluster, uint64_
     return at < levels->peer_count ? &levels->peers[at] : NULL;
 }
 
-/* Where there is no place left, one goes that is no member. */
+/* A full table evicts the non-member that was heard least recently. */
 static struct level_peer *place_for(struct cluster *cluster)
 {
     struct levels *levels = &cluster->levels;
     if (levels->peer_count < LEVEL_PEERS_MAX)
         return &levels->peers[levels->peer_count++];
-    uint32_t at = 0;
-    while (system_state_find_member(cluster->system, levels->peers[at].node) != NULL)
-        at++;
-    CHECK(at < LEVEL_PEERS_MAX);
-    return &levels->peers[at];
+    struct level_peer *oldest = NULL;
+    for (uint32_t i = 0; i < LEVEL_PEERS_MAX; i++) {
+        struct level_peer *peer = &levels->peers[i];
+        if ((oldest == NULL || peer->heard_ms < oldest->heard_ms) &&
+            system_state_find_member(cluster->system, peer->node) == NULL)
+            oldest = peer;
+    }
+    CHECK(oldest != NULL);
+    return oldest;
 }
 
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot)
@@ -85,7 +92,17 @@ struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t 
         .known = RULES_FIRST,
         .marked = RULES_FIRST,
         .since_ms = cluster_now_ms(cluster),
+        .heard_ms = cluster_now_ms(cluster),
     };
+    return peer;
+}
+
+static struct level_peer *note_active(struct cluster *cluster, uint64_t node, uint64_t boot)
+{
+    struct level_peer *peer = level_heard(cluster, node, boot);
+    const uint64_t gap_ms = cluster_now_ms(cluster) - peer->heard_ms;
+    peer->active_ms += gap_ms < GAP_MS ? gap_ms : GAP_MS;
+    peer->heard_ms += gap_ms;
     return peer;
 }
 
@@ -205,6 +222,7 @@ static void hear_order(struct cluster *cluster, const struct level_order *order)
     if (order->stamp <= cluster->levels.order.stamp)
         return;
     cluster->levels.order = *order;
+    cluster->levels.continues = false;
     cluster->levels.tell_ms = 0;
 }
 
@@ -250,9 +268,9 @@ static void note_older(struct cluster *cluster, uint64_t node, uint32_t known)
 }
 
 /* It has had time to say what it knows, and has not. */
-static bool is_older(const struct cluster *cluster, const struct level_peer *peer)
+static bool is_older(const struct level_peer *peer)
 {
-    return peer->known > RULES_FIRST || cluster_now_ms(cluster) - peer->since_ms >= SILENT_MS;
+    return peer->known > RULES_FIRST || peer->active_ms >= SILENT_MS;
 }
 
 /* Whether messages that may change a state come from this node, and go to it. */
@@ -266,7 +284,7 @@ static bool is_heard(const struct cluster *cluster, uint64_t node)
 bool level_takes(struct cluster *cluster, const struct event *event)
 {
     const enum message_kind kind = event->received.message->kind;
-    struct level_peer *peer = level_heard(cluster, event->received.node, event->received.boot);
+    struct level_peer *peer = note_active(cluster, event->received.node, event->received.boot);
     if (cluster_level(cluster) == RULES_FIRST)
         return true;
     if (peer->boot != event->received.boot)
@@ -274,7 +292,7 @@ bool level_takes(struct cluster *cluster, const struct event *event)
     if (is_heard(cluster, peer->node))
         return true;
     tell_soon(cluster, peer);
-    if (is_older(cluster, peer) && !system_state_left_out(cluster->system, peer->node))
+    if (is_older(peer) && !system_state_left_out(cluster->system, peer->node))
         note_older(cluster, peer->node, peer->known);
     /* Who asks to be entered is answered; who refuses us may be heard. */
     return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED;
@@ -287,10 +305,10 @@ enum status level_admits(struct cluster *cluster, const struct member *member)
         return STATUS_OK;
     if (system_state_left_out(cluster->system, member->id))
         return STATUS_CONFLICT;
-    const struct level_peer *peer = level_heard(cluster, member->id, member->boot);
+    const struct level_peer *peer = note_active(cluster, member->id, member->boot);
     if (peer->known >= level)
         return STATUS_OK;
-    if (!is_older(cluster, peer))
+    if (!is_older(peer))
         return STATUS_NOT_FOUND;
     note_older(cluster, member->id, peer->known);
     /* The first programs know no other reason. */
@@ -360,6 +378,12 @@ static bool is_named(const struct level_order *order, uint64_t node)
     return false;
 }
 
+/* It does not know the level, or died before it marked its directory. */
+static bool holds_back(const struct cluster *cluster, const struct level_peer *said, uint32_t next)
+{
+    return said->known < next || (said->marked < next && membership_gone(cluster, said->node));
+}
+
 /* Exclusion is permanent, so it must not cost any group its quorum. The route checks this too, but
  * nodes may fail between the order and the LEVEL record. */
 static bool can_exclude(const struct cluster *cluster, uint32_t next)
@@ -368,7 +392,7 @@ static bool can_exclude(const struct cluster *cluster, uint32_t next)
     uint32_t count = 0;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
-        if (said.known < next && is_named(&cluster->levels.order, said.node))
+        if (holds_back(cluster, &said, next) && is_named(&cluster->levels.order, said.node))
             nodes[count++] = said.node;
     }
     return cluster_can_spare(cluster, nodes, count);
@@ -380,8 +404,8 @@ static bool counts(const struct cluster *cluster, const struct level_peer *said,
     const struct level_order *order = &cluster->levels.order;
     if (system_state_left_out(cluster->system, said->node))
         return false;
-    return said->known >= next || order->wish != LEVEL_RAISE || order->level != next ||
-           !is_named(order, said->node) || !can_exclude(cluster, next);
+    return order->wish != LEVEL_RAISE || order->level != next || !is_named(order, said->node) ||
+           !holds_back(cluster, said, next) || !can_exclude(cluster, next);
 }
 
 /* Until when the last restart holds it back, in our monotonic time. */
@@ -495,12 +519,30 @@ static void lead(struct cluster *cluster)
         log_level(cluster, mark);
 }
 
+/* An order names one level, so that it cannot hurry a later upgrade. The node that took it repeats
+ * it for each further level that all members know already. */
+static void continue_raising(struct cluster *cluster)
+{
+    struct levels *levels = &cluster->levels;
+    const uint32_t next = cluster_level(cluster) + 1;
+    uint64_t lacking[NODES_MAX];
+    if (!levels->continues || levels->order.level >= next)
+        return;
+    levels->continues = false;
+    if (next > known_here(cluster) || list_lacking(cluster, next, false, lacking) > 0)
+        return;
+    struct level_order order = levels->order;
+    order.level = next;
+    level_ordered(cluster, &order);
+}
+
 void level_tick(struct cluster *cluster)
 {
     if (cluster->levels.started_ms == 0)
         cluster->levels.started_ms = cluster_now_ms(cluster);
     if (known_here(cluster) == RULES_FIRST || cluster_settings(cluster) == NULL)
         return;
+    continue_raising(cluster);
     if (cluster_level(cluster) < known_here(cluster))
         lead(cluster);
     tell_all(cluster);
@@ -513,6 +555,7 @@ void level_ordered(struct cluster *cluster, const struct level_order *order)
     const uint64_t before = cluster->levels.order.stamp;
     newest.stamp = now > before ? now : before + 1;
     hear_order(cluster, &newest);
+    cluster->levels.continues = newest.wish == LEVEL_RAISE;
 }
 
 void level_begin(struct cluster *cluster)

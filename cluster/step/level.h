@@ -17,8 +17,10 @@ struct event;
 struct level_peer {
     uint64_t node, boot;
     uint32_t known, marked;
-    uint64_t since_ms; /* when this start was first heard of */
-    uint64_t tell_ms;  /* it is not told out of turn before */
+    uint64_t since_ms;  /* when this start was first heard of */
+    uint64_t heard_ms;  /* its latest message, other than gossip */
+    uint64_t active_ms; /* how long it has been sending such messages, without its pauses */
+    uint64_t tell_ms;   /* it is not told out of turn before */
 };
 
 /* Members, and some that are none yet. */
@@ -35,6 +37,7 @@ struct levels {
     uint64_t note_ms; /* nothing is noted of older programs before */
     bool left_out;    /* we were told that we do not count any more */
     struct level_order order;
+    bool continues; /* the order is a RAISE that this node took, and repeats for further levels */
     uint32_t peer_count;
     struct level_peer peers[LEVEL_PEERS_MAX];
 };

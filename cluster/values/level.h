@@ -22,7 +22,7 @@ struct level_order {
     uint32_t level;    /* RAISE: which level; it says nothing of later ones */
     uint64_t until_us; /* HOLD: physical time, or LEVEL_HELD_FOR_EVER */
     uint32_t without_count;
-    uint64_t without[NODES_MAX]; /* RAISE: members that do not count, where they do not know it */
+    uint64_t without[NODES_MAX]; /* RAISE: members to exclude if they hold the level back */
 };
 
 #endif

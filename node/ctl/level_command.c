@@ -35,6 +35,10 @@ void ctl_print_level(const json_t *level)
         print_until(level);
     } else if (strcmp(waits, "marks") == 0) {
         (void)fputs("comes as soon as all data directories are marked", stdout);
+        if (json_array_size(nodes) > 0) {
+            (void)fputs("; waiting for ", stdout);
+            print_list(stdout, nodes);
+        }
     }
     if (held) {
         (void)fputs(strcmp(waits, "operator") == 0 ? "is held back" : "; an operator holds it back",

@@ -88,7 +88,7 @@ static void raise_level(struct trio *trio)
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
     for (uint32_t number = 0; number < CLUSTER_NODES;) {
         json_t *level = nodes_get(&trio->nodes, number, "/v1/cluster/level", NULL);
-        number += json_u64(level, "level") == 2;
+        number += json_u64(level, "level") >= 2;
         json_decref(level);
         assert_true(process_now_ms() < until);
         trio_run(trio, 20);
@@ -230,7 +230,7 @@ static void wait_for_level_2(const struct process *process)
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
     for (bool risen = false; !risen;) {
         json_t *level = ask(process, "GET", "/v1/cluster/level", "");
-        risen = json_u64(level, "level") == 2;
+        risen = json_u64(level, "level") >= 2;
         json_decref(level);
         assert_true(process_now_ms() < until);
     }

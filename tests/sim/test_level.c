@@ -6,6 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "cluster/step/level.h"
 #include "tests/sim/play.h"
 #include "tests/sim/recover_disks.h"
 
@@ -444,6 +445,138 @@ static void an_excluded_node_is_no_reason_to_refuse_a_recovery(void **state)
     play_fini(&play);
 }
 
+static bool is_left_out(const struct play *play, uint32_t node)
+{
+    return system_state_left_out(cluster_system(play->rig.nodes[0].core),
+                                 play->rig.members[node].id);
+}
+
+/* All nodes are upgraded, and the level would not rise by itself within a test. */
+static void begin_upgraded(struct play *play)
+{
+    begin(play);
+    play->rig.level_wait_ms = 100 * WAIT_MS;
+    upgrade_all(play);
+    rig_run(&play->rig, 1100);
+}
+
+static void one_order_raises_the_level_as_far_as_all_nodes_know(void **state)
+{
+    (void)state;
+    struct play play;
+    begin_upgraded(&play);
+    order(&play, 1, &(struct level_order){.wish = LEVEL_RAISE, .level = 2});
+    run_until_level(&play, RULES_NEWEST);
+    play_on(&play);
+    play_fini(&play);
+}
+
+static void an_order_does_not_raise_the_level_after_a_later_upgrade(void **state)
+{
+    (void)state;
+    struct play play;
+    begin_upgraded(&play);
+    run_program(&play, 2, 4);
+    order(&play, 1, &(struct level_order){.wish = LEVEL_RAISE, .level = 2});
+    run_until_level(&play, 4);
+    rig_run(&play.rig, 100);
+    run_program(&play, 2, 0);
+    rig_run(&play.rig, WAIT_MS);
+    assert_int_equal(level_of(&play, 1), 4);
+    assert_int_equal(view_of(&play, 1).waits, LEVEL_WAITS_FOR_REST);
+    play_fini(&play);
+}
+
+static void a_member_that_died_after_its_upgrade_is_excluded_on_request(void **state)
+{
+    (void)state;
+    struct play play;
+    begin_upgraded(&play);
+    rig_off(&play.rig, 2);
+    rig_run(&play.rig, WAIT_MS);
+    order(&play, 0, &(struct level_order){.wish = LEVEL_RAISE, .level = 2});
+    rig_run(&play.rig, WAIT_MS);
+    assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_MARKS);
+    raise_without(&play, 2);
+    run_until_level(&play, RULES_NEWEST);
+    assert_true(is_left_out(&play, 2));
+    play_on(&play);
+    play_fini(&play);
+}
+
+static void an_upgraded_member_that_a_quorum_needs_is_not_excluded(void **state)
+{
+    (void)state;
+    struct play play;
+    begin_upgraded(&play);
+    rig_off(&play.rig, 1);
+    rig_off(&play.rig, 2);
+    rig_run(&play.rig, 2 * WAIT_MS);
+    raise_without(&play, 2);
+    rig_run(&play.rig, 100);
+    assert_int_equal(view_of(&play, 0).count, NODES);
+    play_fini(&play);
+}
+
+static enum rig_fate lose_levels(const struct message *message)
+{
+    return message->kind == MESSAGE_LEVEL ? RIG_LOST : RIG_ARRIVES;
+}
+
+static void a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program(void **state)
+{
+    (void)state;
+    struct rig rig;
+    rig_init_alone(&rig, 2, 3, 1, EPOCH_MS);
+    rig_settle(&rig);
+    rig.fate = lose_levels;
+    rig_join(&rig, 1, 0);
+    rig_run(&rig, 700);
+    rig.nodes[1].mute = true;
+    rig_run(&rig, 3000);
+    /* Its first JOIN after the pause arrives before it has said what it knows. */
+    rig.nodes[1].mute = false;
+    rig_run(&rig, 300);
+    rig.fate = NULL;
+    rig_run(&rig, 2000);
+    assert_int_equal(system_state_members(cluster_system(rig.nodes[0].core)), 2);
+    assert_string_equal(rig.error, "");
+    assert_null(strstr(rig.warning, "is not listened to"));
+    rig_fini(&rig);
+}
+
+/* A node that is no member says what it knows, as one does that asks to join. */
+static void hear_stranger(struct rig *rig, uint64_t id)
+{
+    const struct level_order none = {0};
+    const struct message message = {
+        .kind = MESSAGE_LEVEL,
+        .level = {.node = id, .boot = 1, .known = RULES_NEWEST, .marked = 1, .order = &none}};
+    rig_event(rig, 0,
+              &(struct event){.kind = EVENT_MESSAGE,
+                              .received = {.node = id, .boot = 1, .message = &message}});
+}
+
+static void a_full_table_of_peers_keeps_the_members_and_the_latest_joiners(void **state)
+{
+    (void)state;
+    struct play play;
+    play_init(&play, NODES, RANGES, EPOCH_MS, 2);
+    const struct cluster *core = play.rig.nodes[0].core;
+    const uint64_t first = 9000, end = first + 2 * LEVEL_PEERS_MAX;
+    for (uint64_t id = first; id < end; id++) {
+        hear_stranger(&play.rig, id);
+        rig_run(&play.rig, 1);
+        for (uint32_t node = 1; node < NODES; node++)
+            assert_int_equal(level_shared(core, play.rig.members[node].id), RULES_NEWEST);
+    }
+    assert_int_equal(level_shared(core, first), RULES_FIRST);
+    for (uint64_t id = end - NODES_MAX; id < end; id++)
+        assert_int_equal(level_shared(core, id), RULES_NEWEST);
+    play_on(&play);
+    play_fini(&play);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -459,6 +592,12 @@ int main(void)
         cmocka_unit_test(a_new_node_must_know_the_level),
         cmocka_unit_test(a_node_that_a_quorum_needs_is_not_excluded),
         cmocka_unit_test(an_excluded_node_is_no_reason_to_refuse_a_recovery),
+        cmocka_unit_test(one_order_raises_the_level_as_far_as_all_nodes_know),
+        cmocka_unit_test(an_order_does_not_raise_the_level_after_a_later_upgrade),
+        cmocka_unit_test(a_member_that_died_after_its_upgrade_is_excluded_on_request),
+        cmocka_unit_test(an_upgraded_member_that_a_quorum_needs_is_not_excluded),
+        cmocka_unit_test(a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program),
+        cmocka_unit_test(a_full_table_of_peers_keeps_the_members_and_the_latest_joiners),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
