@@ -655,6 +655,23 @@ uint32_t range_state_learned(const struct range_state *state, uint16_t hunt)
     return hunt < HUNTS_MAX ? state->learned[hunt] : 0;
 }
 
+const struct name *range_state_hunt_id(const struct range_state *state, uint16_t hunt)
+{
+    for (uint32_t i = state->coming_count; i-- > 0;) {
+        const struct coming *coming = &state->coming[i];
+        if (coming->hunt != hunt)
+            continue;
+        const bool deleted = coming->definition->ends && coming->promise == PROMISE_NONE;
+        return deleted ? NULL : &coming->definition->hunt;
+    }
+    return hunt < HUNTS_MAX && state->judging[hunt] != NULL ? &state->judging[hunt]->hunt : NULL;
+}
+
+bool range_state_hunt_ended(const struct range_state *state, uint16_t hunt)
+{
+    return range_state_learned(state, hunt) != 0 && range_state_hunt_id(state, hunt) == NULL;
+}
+
 uint32_t range_state_pause(const struct range_state *state, uint16_t hunt)
 {
     return hunt < HUNTS_MAX ? state->pauses.newest[hunt].number : 0;

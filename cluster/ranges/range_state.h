@@ -83,6 +83,11 @@ bool range_state_unresolved(const struct range_state *state, uint32_t at,
 /* The newest version of a hunt that was learned; 0: none. */
 uint32_t range_state_learned(const struct range_state *state, uint16_t hunt);
 
+/* The id of the hunt that has this number here; NULL: none has, or its deletion is resolved. */
+const struct name *range_state_hunt_id(const struct range_state *state, uint16_t hunt);
+/* The number was in use, and no version will judge under it unless a new one is learned. */
+bool range_state_hunt_ended(const struct range_state *state, uint16_t hunt);
+
 /* The number of the newest pause of a hunt that this range has taken; 0: none. */
 uint32_t range_state_pause(const struct range_state *state, uint16_t hunt);
 /* A bit for each hunt that is paused here. */

@@ -1,6 +1,6 @@
 /* A range without a leader takes no claims, and it may stay so: then what its replicas know is all
  * there is. They answer once it has lasted longer than any change of leaders, and name the moment
- * up to which they knew everything. */
+ * up to which they knew everything. The same is tracked for the system state (hunt_numbers.h). */
 #include "cluster/step/behind.h"
 
 #include "cluster/base/hlc.h"
@@ -8,6 +8,8 @@
 #include "cluster/step/groups.h"
 #include "cluster/step/membership.h"
 #include "cluster/step/state.h"
+#include "cluster/step/system.h"
+#include "cluster/step/system_copy.h"
 
 /* No change of leaders takes so long. */
 #define BEHIND_AFTER_MS 3000
@@ -15,14 +17,51 @@
 /* A follower believes in its leader for up to two election time-outs after the last word. */
 #define BELIEF_MS (3 * GROUP_ELECTION_MS)
 
-/* Where no replica is here, or only one that was taken out of its group, leaders say so themselves;
- * what answers to claims told may be old. */
-static bool is_led(const struct cluster *cluster, uint32_t range)
+/* A node whose link to the system group has come back needs this long to catch up with it. */
+#define CATCH_UP_MS 1000
+
+/* The process was paused, so all that it believes about leaders may be old. */
+static bool was_paused(const struct cluster *cluster)
 {
-    const uint64_t leader =
-        cluster_slot(cluster, range) != NULL ? cluster_range_leader(cluster, range) : 0;
-    return (leader != 0 && !membership_gone(cluster, leader)) ||
-           membership_hint(cluster, range) != 0;
+    const uint64_t tick_ms = cluster->behind.tick_ms;
+    return tick_ms != 0 && cluster_now_ms(cluster) - tick_ms >= BEHIND_AFTER_MS &&
+           system_state_members(cluster->system) > 1;
+}
+
+static bool reaches_system_quorum(const struct cluster *cluster)
+{
+    const struct placed *placed =
+        &system_state_placement(cluster->system)->groups[cluster_settings(cluster)->ranges];
+    uint32_t reached = 0;
+    for (uint32_t i = 0; i < placed->count; i++)
+        reached += !membership_gone(cluster, placed->list[i].node);
+    return 2 * reached > placed->count;
+}
+
+/* A node without a system replica is not told that its copy is current: it only gets no newer one.
+ * The first copy after a boot is current. */
+static bool follows_system(const struct cluster *cluster)
+{
+    const struct behind *behind = &cluster->behind;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (was_paused(cluster) || now_ms < behind->pause_due_ms ||
+        (now_ms < behind->quorum_due_ms && !system_leads(cluster)))
+        return false;
+    if (system_is_ours(cluster))
+        return cluster_system_read(cluster);
+    return behind->system_ms == 0 || !system_copy_coming(cluster);
+}
+
+static void watch_system(struct cluster *cluster)
+{
+    struct behind *behind = &cluster->behind;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (follows_system(cluster))
+        behind->system_ms = now_ms;
+    if (was_paused(cluster))
+        behind->pause_due_ms = now_ms + CATCH_UP_MS;
+    if (behind->system_ms != 0 && !reaches_system_quorum(cluster))
+        behind->quorum_due_ms = now_ms + CATCH_UP_MS;
 }
 
 void behind_tick(struct cluster *cluster)
@@ -32,10 +71,36 @@ void behind_tick(struct cluster *cluster)
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (behind->since_ms == 0)
         behind->since_ms = now_ms;
-    for (uint32_t range = 0; settings != NULL && range < settings->ranges; range++) {
-        if (is_led(cluster, range))
-            behind->led[range] = (struct led){now_ms, cluster->now.physical_us};
+    if (settings == NULL)
+        return;
+    watch_system(cluster);
+    for (uint32_t range = 0; range < settings->ranges; range++) {
+        if (cluster_range_live_leader(cluster, range) == 0)
+            continue;
+        if (behind_cut_off(cluster, range))
+            behind->reconnected_ms = now_ms;
+        behind->led[range] = (struct led){now_ms, cluster->now.physical_us};
     }
+    behind->tick_ms = now_ms;
+}
+
+bool behind_system_within(const struct cluster *cluster, uint64_t ms)
+{
+    const uint64_t system_ms = cluster->behind.system_ms;
+    return (system_ms != 0 && cluster_now_ms(cluster) - system_ms < ms) || follows_system(cluster);
+}
+
+bool behind_cut_off(const struct cluster *cluster, uint32_t range)
+{
+    const uint64_t led_ms = cluster->behind.led[range].ms;
+    return led_ms == 0 || cluster_now_ms(cluster) - led_ms >= BEHIND_AFTER_MS;
+}
+
+bool behind_reconnected(const struct cluster *cluster)
+{
+    const uint64_t reconnected_ms = cluster->behind.reconnected_ms;
+    return was_paused(cluster) ||
+           (reconnected_ms != 0 && cluster_now_ms(cluster) - reconnected_ms < BEHIND_AFTER_MS);
 }
 
 /* Not in this start: then the last stamp that was applied tells, or the newest board. */

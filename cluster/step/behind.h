@@ -3,6 +3,7 @@
 #ifndef CAIRN_CLUSTER_STEP_BEHIND_H
 #define CAIRN_CLUSTER_STEP_BEHIND_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
@@ -16,9 +17,21 @@ struct behind {
         uint64_t ms; /* monotonic */
         uint64_t us; /* physical */
     } led[RANGES_MAX];
+    uint64_t tick_ms;        /* the latest tick */
+    uint64_t reconnected_ms; /* a range that this node was cut off from had a leader again */
+    uint64_t system_ms;      /* the system state was last current */
+    /* It does not count as current before these: after a pause, and after a partition. */
+    uint64_t pause_due_ms, quorum_due_ms;
 };
 
 void behind_tick(struct cluster *cluster);
+
+/* The system state is current, or was less than `ms` ago. The settings must be known. */
+bool behind_system_within(const struct cluster *cluster, uint64_t ms);
+/* No leader of the range has been known for longer than an election takes, or since the boot. */
+bool behind_cut_off(const struct cluster *cluster, uint32_t range);
+/* That has just ended for some range. */
+bool behind_reconnected(const struct cluster *cluster);
 
 /* Of two moments since when something may be missing; 0: nothing is. */
 uint64_t behind_earlier(uint64_t a, uint64_t b);

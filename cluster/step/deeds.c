@@ -145,6 +145,11 @@ static bool may_log(struct cluster *cluster, struct slot *slot, struct waiting_d
 {
     struct deed *deed = &waiting->deed;
     const struct engine *engine = range_state_engine(slot->state);
+    /* The asker resolved the hunt's id before it learned of the deletion; the client retries. */
+    if (range_state_hunt_ended(slot->state, deed->hunt)) {
+        finish(cluster, waiting, &(struct deed_done){.status = STATUS_NOT_LEADER});
+        return false;
+    }
     enum entering entering = ENTERING_GOES;
     if (deed->kind == RECORD_ENTER)
         entering = entering_look(cluster, slot, deed);
@@ -280,7 +285,7 @@ void deeds_answered(struct cluster *cluster, uint64_t node, const struct deed_do
 /* NULL: too many wait, or no memory. */
 static struct waiting_deed *add(struct cluster *cluster, const struct deed *deed)
 {
-    if (cluster->deeds.count == DEEDS_MAX)
+    if (cluster->deeds.count >= caps_or(cluster->config.caps.player_commands, DEEDS_MAX))
         return NULL;
     struct waiting_deed *waiting = calloc(1, sizeof *waiting);
     if (waiting == NULL)

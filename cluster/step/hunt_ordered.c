@@ -5,12 +5,35 @@
 #include "cluster/step/rollout.h"
 #include "cluster/step/state.h"
 
+/* DELETE applies only to a hunt with an active version, and only DELETE makes the ranges drop what
+ * they learned of it. So a cancelled hunt first gets a placeholder version, which never opens. If
+ * the leader fails in between, the placeholder is listed, and the repeated order deletes it. */
+static void delete_cancelled(struct cluster *cluster, uint64_t token, const struct hunt *hunt)
+{
+    const struct definition *cancelled = hunt->versions[hunt->version_count - 1].definition;
+    struct treasure treasure = {.id = hunt->names.names[0], .radius = RADIUS_MIN};
+    const struct definition placeholder = {
+        .hunt = hunt->name,
+        .plane = cancelled != NULL ? cancelled->plane : PLANE_FLAT,
+        .has_opens_at = true,
+        .opens_at_ms = MOMENT_MS_MAX,
+        .treasure_count = 1,
+        .treasures = &treasure,
+    };
+    rollout_define_then_delete(cluster, token, &placeholder);
+}
+
 void hunt_ordered(struct cluster *cluster, const struct hunt_order *order)
 {
     const uint8_t extends = order->extends;
     struct record record = {.hunt = order->hunt};
     if (cluster_level(cluster) < ORDERS_LEVEL) {
         rollout_refuse(cluster, order->token, STATUS_UNSUPPORTED);
+        return;
+    }
+    const struct hunt *hunt = system_state_hunt(cluster->system, order->hunt);
+    if (order->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {
+        delete_cancelled(cluster, order->token, hunt);
         return;
     }
     switch (order->kind) {

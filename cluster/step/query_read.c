@@ -264,13 +264,20 @@ static bool has_come_so_far(const struct cluster *cluster, const struct ask_mess
     UNREACHABLE();
 }
 
+/* An asker that has missed a hunt's deletion must not pass an empty answer off as that of the hunt
+ * which has the id now. */
+static bool is_of_ended_hunt(const struct slot *slot, const struct ask_message *ask)
+{
+    return ask->kind != ASK_SETTLED && range_state_hunt_ended(slot->state, ask->hunt);
+}
+
 /* What has happened each replica can tell: it may lag behind its leader, and says how far it is. */
 static bool speaks_for(const struct cluster *cluster, const struct ask_message *ask, uint32_t range)
 {
     const struct slot *slot = cluster_slot(cluster, range);
     const bool reads =
         ask->kind == ASK_EVENTS ? slot != NULL && slot->state != NULL : query_reads(cluster, range);
-    return reads && has_come_so_far(cluster, ask, range);
+    return reads && !is_of_ended_hunt(slot, ask) && has_come_so_far(cluster, ask, range);
 }
 
 void query_read(struct cluster *cluster, const struct ask_message *ask,

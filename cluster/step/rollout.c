@@ -82,12 +82,9 @@ static const uint8_t *encode_definition(struct cluster *cluster,
 uint64_t rollout_submit(struct cluster *cluster, uint64_t token, const struct record *record)
 {
     struct defining *defining = free_defining(cluster);
-    if (cluster->stopping || !system_leads(cluster) || cluster_settings(cluster) == NULL) {
+    if (cluster->stopping || !system_leads(cluster) || cluster_settings(cluster) == NULL ||
+        defining == NULL) {
         rollout_refuse(cluster, token, STATUS_NOT_LEADER);
-        return 0;
-    }
-    if (defining == NULL) {
-        rollout_refuse(cluster, token, STATUS_CONFLICT);
         return 0;
     }
     uint64_t index;
@@ -107,13 +104,37 @@ uint64_t rollout_submit(struct cluster *cluster, uint64_t token, const struct re
     return index;
 }
 
+static uint64_t submit_definition(struct cluster *cluster, uint64_t token,
+                                  const struct definition *definition)
+{
+    struct record record = {.kind = RECORD_DEFINE};
+    record.body = encode_definition(cluster, definition, &record.body_bytes);
+    return rollout_submit(cluster, token, &record);
+}
+
 void rollout_define(struct cluster *cluster, const struct event *event)
 {
-    struct record record = {
-        .kind = RECORD_DEFINE,
-    };
-    record.body = encode_definition(cluster, event->define.definition, &record.body_bytes);
-    rollout_submit(cluster, event->define.token, &record);
+    (void)submit_definition(cluster, event->define.token, event->define.definition);
+}
+
+void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
+                                const struct definition *definition)
+{
+    struct defining *defining = free_defining(cluster); /* the one that the proposal takes */
+    if (submit_definition(cluster, token, definition) != 0)
+        defining->deletes = true;
+}
+
+static void submit_deletions(struct cluster *cluster)
+{
+    for (uint32_t i = 0; i < DEFINING_MAX && cluster_has_room(cluster); i++) {
+        struct defining *defining = &cluster->rollout.defining[i];
+        if (!defining->in_use || !defining->delete_due)
+            continue;
+        defining->in_use = false;
+        const struct record record = {.kind = RECORD_DELETE, .hunt = defining->hunt};
+        (void)rollout_submit(cluster, defining->token, &record);
+    }
 }
 
 /* The ranges whose promise for this version is not in. */
@@ -145,8 +166,12 @@ static void reply_decided(struct cluster *cluster, const struct system_change *c
     }
     for (uint32_t i = 0; i < DEFINING_MAX; i++) {
         struct defining *defining = &cluster->rollout.defining[i];
-        if (defining->in_use && defining->applied && defining->kind != RECORD_PAUSE &&
-            defining->hunt == change->hunt && defining->version == change->version)
+        if (!defining->in_use || !defining->applied || defining->kind == RECORD_PAUSE ||
+            defining->hunt != change->hunt || defining->version != change->version)
+            continue;
+        if (defining->deletes && version->state == VERSION_ACTIVE)
+            defining->delete_due = true;
+        else
             reply_defined(cluster, defining, &what);
     }
 }
@@ -300,9 +325,10 @@ static void settle_learned(struct cluster *cluster, struct slot *slot,
     }
 }
 
+/* RESOLVE goes first: a range that has learned a re-created hunt then knows that the old one ended.
+ */
 void rollout_tick_range(struct cluster *cluster, struct slot *slot)
 {
-    learn_new(cluster, slot);
     const uint64_t now_ms = cluster_now_ms(cluster);
     const bool reports_due = now_ms >= slot->reports_due_ms;
     struct range_learned learned;
@@ -317,6 +343,7 @@ void rollout_tick_range(struct cluster *cluster, struct slot *slot)
         slot->reports_due_ms = now_ms + REPORT_MS;
     else if (!any)
         slot->reports_due_ms = 0; /* the next one is told at once */
+    learn_new(cluster, slot);
 }
 
 /* The gathering of one hunt's undecided version; made when first needed. */
@@ -442,6 +469,7 @@ void rollout_tick(struct cluster *cluster)
     if (cluster_settings(cluster) == NULL || !system_leads(cluster))
         return;
     reply_paused(cluster);
+    submit_deletions(cluster);
     hunt_ordered_tick(cluster);
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         if (!cluster_has_room(cluster))

@@ -20,12 +20,15 @@ struct defining {
     uint64_t token;
     uint64_t index, term;  /* of the record */
     bool extends;          /* RESUME: the hunt's times are to move by the pause */
+    bool deletes;          /* DEFINE: the hunt is to be deleted once this version is active ... */
+    bool delete_due;       /* ... which it is */
     enum record_kind kind; /* once applied */
     uint16_t hunt;
     uint32_t version;
     uint64_t since_ms;
 };
 
+/* Orders that may wait at a time; one more gets STATUS_NOT_LEADER, which clients retry. */
 #define DEFINING_MAX 64
 
 /* The system group's leader gathers the ranges' promises for one undecided version. */
@@ -56,6 +59,9 @@ struct slot_rollout {
 void rollout_free(struct cluster *cluster);
 
 void rollout_define(struct cluster *cluster, const struct event *event);
+/* The answer is that of the deletion, or of the version if that fails. */
+void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
+                                const struct definition *definition);
 /* Logs what an operator wants of the system group, and answers with DEFINED when it is applied.
  * Returns the record's index; 0: it was rejected. */
 uint64_t rollout_submit(struct cluster *cluster, uint64_t token, const struct record *record);

@@ -22,6 +22,12 @@ bool hunt_paused(const struct hunt *hunt, uint64_t epoch)
     return hunt->pause.number != 0 && epoch < hunt->pause.until_epoch;
 }
 
+bool hunt_cancelled(const struct hunt *hunt)
+{
+    return hunt->ended_from == 0 && hunt->version_count > 0 && hunt_newest_active(hunt) == NULL &&
+           hunt_undecided(hunt) == NULL;
+}
+
 /* Nobody has ended its newest pause. */
 static bool lasts(const struct hunt *hunt)
 {

@@ -110,6 +110,9 @@ bool system_state_has_room(const struct system_state *state);
 /* One that is deleted is not found. */
 const struct hunt *system_state_find_hunt(const struct system_state *state, const char *name);
 
+/* Every upload of the hunt was cancelled. It keeps its number until it is deleted. */
+bool hunt_cancelled(const struct hunt *hunt);
+
 /* Whether the hunt is paused in this epoch, as far as is known. */
 bool hunt_paused(const struct hunt *hunt, uint64_t epoch);
 

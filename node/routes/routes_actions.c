@@ -36,9 +36,29 @@ static bool any_old_token(const struct result *results, uint32_t count)
     return false;
 }
 
+/* A range had no version of a hunt that should have had one by then: the hunt was deleted, and its
+ * id may be another hunt's. The `not_open` would be final for the client. */
+static bool any_of_ended_hunt(const struct waiting *waiting, const struct result *results,
+                              uint32_t count)
+{
+    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
+    for (uint32_t i = 0; i < count; i++) {
+        if (results[i].outcome == OUTCOME_NOT_OPEN && results[i].definition_version == 0 &&
+            (hunt == NULL || hunt->ended_from != 0 || !name_equal(&hunt->name, &waiting->name) ||
+             hunt_active_in(hunt, results[i].epoch) != NULL))
+            return true;
+    }
+    return false;
+}
+
 static void reply_results(const struct waiting *waiting, const struct result *results,
                           uint32_t count)
 {
+    if (any_of_ended_hunt(waiting, results, count)) {
+        routes_refuse_stale(waiting->request);
+        return;
+    }
     if (any_old_token(results, count)) {
         routes_refuse_token(waiting->request);
         return;
@@ -108,6 +128,15 @@ static bool admit(const struct call *call)
     return routes_admit_backend(call) && routes_admit_load(call) && routes_admit_growth(call);
 }
 
+static bool admit_writes(const struct call *call, const struct request_actions *actions)
+{
+    for (uint32_t i = 0; i < actions->count; i++) {
+        if (!routes_admit_write(call, &actions->list[i].player))
+            return false;
+    }
+    return true;
+}
+
 /* The actions of a body that was read as far as this. False: it was refused. */
 static bool take_actions(const struct call *call, const struct wire_request *wire,
                          enum status status, const struct request_fault *fault,
@@ -121,7 +150,8 @@ static bool take_actions(const struct call *call, const struct wire_request *wir
         wire->names_hunt ? routes_find_hunt(call, &wire->hunt) : routes_path_hunt(call);
     if (hunt == NULL || !read_actions(call, wire, hunt, ret_actions))
         return false;
-    const bool admitted = routes_admit_actions(call, hunt, ret_actions);
+    const bool admitted =
+        routes_admit_actions(call, hunt, ret_actions) && admit_writes(call, ret_actions);
     if (!admitted)
         free(ret_actions->list);
     return admitted;
@@ -131,8 +161,12 @@ static bool take_actions(const struct call *call, const struct wire_request *wir
 static void judge(const struct call *call, const struct request_actions *actions)
 {
     struct waiting *waiting = routes_wait(call);
-    if (waiting != NULL)
+    if (waiting != NULL) {
+        const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+        waiting->hunt = actions->list[0].hunt;
+        waiting->name = system_state_hunt(system, waiting->hunt)->name;
         node_actions(call->routes->node, actions->list, actions->count, judged, waiting);
+    }
     free(actions->list);
 }
 

@@ -10,6 +10,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt_numbers.h"
 #include "node/base/log.h"
 #include "node/base/token_file.h"
 #include "node/config/config.h"
@@ -215,15 +216,33 @@ void routes_refuse_unknown_hunt(const struct call *call)
         routes_refuse_leaderless(call->request);
 }
 
+void routes_refuse_stale(struct http_request *request)
+{
+    routes_refuse(request, 503, "unavailable", NULL,
+                  "this node's view of the hunt may be out of date; it is safe to retry");
+}
+
+bool routes_admit_write(const struct call *call, const struct player_id *player)
+{
+    if (cluster_may_hold_write(node_cluster(call->routes->node), player))
+        return true;
+    routes_refuse_stale(call->request);
+    return false;
+}
+
 const struct hunt *routes_find_hunt(const struct call *call, const struct name *name)
 {
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
     if (routes_settings(call) == NULL)
         return NULL;
     const struct hunt *hunt = system_state_find_hunt(system, name->text);
-    if (hunt == NULL)
+    if (hunt == NULL || hunt_cancelled(hunt))
         routes_refuse_unknown_hunt(call);
-    return hunt;
+    else if (!cluster_hunt_outdated(node_cluster(call->routes->node), hunt))
+        return hunt;
+    else if (!routes_pass_on(call, routes_system_node(call)))
+        routes_refuse_leaderless(call->request);
+    return NULL;
 }
 
 const struct hunt *routes_path_hunt(const struct call *call)

@@ -57,6 +57,23 @@ static void refuse_faults(struct http_request *request, const struct hunt_faults
     json_decref(members);
 }
 
+/* Cancelled hunts are in no list, so they are named here. */
+static void explain_no_room(const struct system_state *system, struct definition_faults *faults)
+{
+    definition_fault(faults, "hunt",
+                     "the cluster has %d hunts already, and can have no more; one that is "
+                     "deleted makes room after %d epochs",
+                     HUNTS_MAX, BOARDS_KEPT + 2);
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        const struct hunt *hunt = system_state_hunt(system, i);
+        if (hunt_cancelled(hunt))
+            definition_fault(faults, "hunt",
+                             "the upload of `%s` was cancelled, and it still counts as a hunt: "
+                             "delete it to make room",
+                             hunt->name.text);
+    }
+}
+
 /* Whether this cluster could take the definition now; false, with faults: it could not. */
 static bool check_definition(const struct call *call, const struct hunt_file *file,
                              const struct definition *definition, struct hunt_faults *faults)
@@ -67,10 +84,7 @@ static bool check_definition(const struct call *call, const struct hunt_file *fi
     system_state_check(system, definition, &found);
     if (system_state_find_hunt(system, definition->hunt.text) == NULL &&
         !system_state_has_room(system))
-        definition_fault(&found, "hunt",
-                         "the cluster has %d hunts already, and can have no more; one that is "
-                         "deleted makes room after %d epochs",
-                         HUNTS_MAX, BOARDS_KEPT + 2);
+        explain_no_room(system, &found);
     hunt_file_add(file, &found, faults);
     return found.count == 0;
 }

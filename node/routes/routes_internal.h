@@ -151,8 +151,12 @@ bool routes_hunt_name(const struct call *call, struct name *ret_name);
 /* This node does not know the hunt. It may have been put a moment ago at another one, so the leader
  * of the system group answers the request; 404 where that is this node. */
 void routes_refuse_unknown_hunt(const struct call *call);
-/* The hunt of that name, or of the path; NULL: it is not known here, and the request is answered.
- */
+/* 503: the hunt's number may be stale (cluster/hunt_numbers.h). */
+void routes_refuse_stale(struct http_request *request);
+/* The same, and false, where a write for this player must not wait for a leader. */
+bool routes_admit_write(const struct call *call, const struct player_id *player);
+/* The hunt of that name, or of the path; NULL: it is not known here, or may be outdated, and the
+ * request is answered or passed on. */
 const struct hunt *routes_find_hunt(const struct call *call, const struct name *name);
 const struct hunt *routes_path_hunt(const struct call *call);
 /* The player's id, in the path's segment `at`. */
@@ -338,6 +342,7 @@ struct waiting {
     uint16_t treasure; /* of a list; LIST_CURSOR_PLAYERS: it is one of players */
     const char *field; /* the parameter that names the epoch; NULL: none does */
     bool removes;      /* a node, for good */
+    bool forced;       /* a drain */
     bool frozen;       /* what was done by hand since is not told */
     bool brief;        /* of a player's page: who is no friend of his sees what the board shows */
     bool unranked;     /* his own page while the board is frozen */

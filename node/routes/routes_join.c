@@ -7,6 +7,7 @@
 #include <sodium.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt_numbers.h"
 #include "node/hunts/player_name.h"
 #include "node/routes/routes_internal.h"
 
@@ -147,6 +148,9 @@ static void refuse_entry(struct http_request *request, enum status done)
     case STATUS_FULL:
         routes_refuse(request, 422, "full", NULL, "the cluster has as many players as it may hold");
         return;
+    case STATUS_NOT_LEADER:
+        routes_refuse_stale(request);
+        return;
     default:
         routes_refuse(request, 503, "not_ready", NULL, "the hunt is not everywhere yet");
     }
@@ -173,10 +177,14 @@ static const struct player_keys *open_entrance(const struct call *call, const st
 {
     const struct entrance *entrance = hunt_entrance(hunt);
     const struct player_keys *keys = routes_player_keys(call);
-    if (entrance == NULL)
+    const bool right =
+        entrance != NULL && sodium_memcmp(entrance->code.text, code->text, sizeof code->text) == 0;
+    if (!right && !cluster_system_current(node_cluster(call->routes->node)))
+        routes_refuse_stale(call->request);
+    else if (entrance == NULL)
         routes_refuse(call->request, 403, "no_join", "hunt",
                       "nobody lets himself into this hunt: its players come through its app");
-    else if (sodium_memcmp(entrance->code.text, code->text, sizeof code->text) != 0)
+    else if (!right)
         routes_refuse(call->request, 403, "wrong_code", "code", "this is not the hunt's code");
     else if (keys == NULL)
         routes_refuse(call->request, 503, "not_ready", NULL, "the cluster has no secret yet");
@@ -192,17 +200,19 @@ void routes_join_hunt(const struct call *call)
         return;
     const struct hunt *hunt = routes_path_hunt(call);
     const struct player_keys *keys = hunt != NULL ? open_entrance(call, hunt, &wanted.code) : NULL;
-    struct waiting *waiting = keys != NULL && routes_admit_growth(call) ? routes_wait(call) : NULL;
-    if (waiting == NULL)
+    if (keys == NULL || !routes_admit_growth(call))
         return;
     struct deed deed = {.kind = RECORD_ENTER, .hunt = hunt->number};
     deed.player = player_of_key(keys, &hunt->name, wanted.key);
+    sodium_memzero(wanted.key, sizeof wanted.key);
+    struct waiting *waiting = routes_admit_write(call, &deed.player) ? routes_wait(call) : NULL;
+    if (waiting == NULL)
+        return;
     deed.bytes = ENTER_NAME_AT + (uint32_t)strlen(wanted.name.text);
     memcpy(deed.body + ENTER_NAME_AT, wanted.name.text, deed.bytes - ENTER_NAME_AT);
     waiting->hunt = hunt->number;
     waiting->name = hunt->name;
     waiting->player = deed.player;
-    sodium_memzero(wanted.key, sizeof wanted.key);
     node_do(call->routes->node, &deed, entered, waiting);
 }
 
@@ -247,7 +257,9 @@ void routes_renew_token(const struct call *call)
         return;
     }
     const struct hunt *hunt = routes_path_hunt(call);
-    struct waiting *waiting = hunt != NULL && routes_admit_growth(call) ? routes_wait(call) : NULL;
+    if (hunt == NULL || !routes_admit_growth(call) || !routes_admit_write(call, &deed.player))
+        return;
+    struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
         return;
     waiting->hunt = hunt->number;

@@ -93,6 +93,8 @@ static void named(void *context, const struct query_reply *reply)
     const enum status done = reply->status == STATUS_OK ? reply->done.status : STATUS_OK;
     if (request != NULL && reply->status != STATUS_OK)
         routes_refuse_deed(request, reply->status);
+    else if (request != NULL && done == STATUS_NOT_LEADER)
+        routes_refuse_stale(request);
     else if (request != NULL && done == STATUS_CONFLICT)
         routes_refuse_token(request);
     else if (request != NULL && done == STATUS_FULL)
@@ -108,7 +110,8 @@ static void named(void *context, const struct query_reply *reply)
 }
 
 /* The hunt, where `what` can be done to a player of it; NULL: answered. */
-static const struct hunt *find_hunt(const struct call *call, const char *what)
+static const struct hunt *find_hunt(const struct call *call, const char *what,
+                                    const struct player_id *player)
 {
     if (routes_settings(call) == NULL)
         return NULL;
@@ -117,7 +120,8 @@ static const struct hunt *find_hunt(const struct call *call, const char *what)
         return NULL;
     }
     const struct hunt *hunt = routes_path_hunt(call);
-    return hunt != NULL && routes_admit_growth(call) ? hunt : NULL;
+    return hunt != NULL && routes_admit_growth(call) && routes_admit_write(call, player) ? hunt
+                                                                                         : NULL;
 }
 
 void routes_put_name(const struct call *call)
@@ -127,7 +131,7 @@ void routes_put_name(const struct call *call)
     if (!routes_admit_load(call) || (!routes_is_player(call) && !routes_admit_reader(call)) ||
         !routes_path_player(call, 4, &deed.player) || !take_name(call, &name))
         return;
-    const struct hunt *hunt = find_hunt(call, "A player's name");
+    const struct hunt *hunt = find_hunt(call, "A player's name", &deed.player);
     if (hunt == NULL || !routes_take_own(call, hunt, &deed.player, &deed.generation))
         return;
     if (routes_is_player(call) && deed.generation == 0) {
@@ -199,7 +203,7 @@ void routes_erase_player(const struct call *call)
     if (!routes_admit_load(call) || !routes_admit_admin(call) ||
         !routes_path_player(call, 4, &deed.player))
         return;
-    const struct hunt *hunt = find_hunt(call, "Erasing a player");
+    const struct hunt *hunt = find_hunt(call, "Erasing a player", &deed.player);
     uint8_t tag[PROOF_TAG_BYTES];
     const bool tagged = hunt != NULL && routes_player_tag(call, hunt, &deed.player, tag);
     struct waiting *waiting = hunt != NULL ? routes_wait(call) : NULL;

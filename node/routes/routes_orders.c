@@ -159,16 +159,21 @@ static void resumed(void *context, const struct effect *defined)
 
 /* --- Orders ----------------------------------------------------------------------------------- */
 
+/* False: answered. */
+static bool admit_orders(const struct call *call)
+{
+    if (!routes_admit_admin(call) || routes_settings(call) == NULL)
+        return false;
+    if (cluster_level(node_cluster(call->routes->node)) >= ORDERS_LEVEL)
+        return true;
+    routes_refuse_level(call, NULL, "This", ORDERS_LEVEL);
+    return false;
+}
+
 /* An administrator's order for a hunt that is there, on the node that takes it. NULL: answered. */
 static const struct hunt *admit(const struct call *call)
 {
-    if (!routes_admit_admin(call) || routes_settings(call) == NULL)
-        return NULL;
-    if (cluster_level(node_cluster(call->routes->node)) < ORDERS_LEVEL) {
-        routes_refuse_level(call, NULL, "This", ORDERS_LEVEL);
-        return NULL;
-    }
-    const struct hunt *hunt = routes_path_hunt(call);
+    const struct hunt *hunt = admit_orders(call) ? routes_path_hunt(call) : NULL;
     if (hunt == NULL)
         return NULL;
     if (routes_pass_on(call, routes_system_node(call)))
@@ -341,7 +346,14 @@ static void deleted(void *context, const struct effect *defined)
 
 void routes_delete_hunt(const struct call *call)
 {
-    const struct hunt *hunt = admit(call);
+    if (!admit_orders(call))
+        return;
+    const struct hunt *hunt = system_state_find_hunt(
+        cluster_system(node_cluster(call->routes->node)), call->path->segments[2]);
+    if (hunt == NULL || !hunt_cancelled(hunt))
+        hunt = admit(call);
+    else if (routes_pass_on(call, routes_system_node(call)) || !routes_admit_growth(call))
+        return;
     if (hunt != NULL)
         order(call, hunt, &(struct hunt_order){.kind = HUNT_DELETE}, deleted);
 }

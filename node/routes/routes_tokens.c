@@ -41,16 +41,31 @@ void routes_refuse_token(struct http_request *request)
     routes_challenge(request, "the player's token is not his, or not any more");
 }
 
+/* The token is for an earlier hunt of this id, or for a later one that this node has not heard of.
+ * The system group's leader knows which. */
+static void refuse_other_number(const struct call *call)
+{
+    const uint64_t node = routes_system_node(call);
+    if (node == 0 && cluster_system_read(node_cluster(call->routes->node)))
+        routes_refuse_token(call->request);
+    else if (!routes_pass_on(call, node))
+        routes_refuse_leaderless(call->request);
+}
+
 bool routes_take_token(const struct call *call, const struct hunt *hunt,
                        struct player_token *ret_token)
 {
     const char *text = token_of(call->request);
     const struct player_keys *keys = routes_player_keys(call);
+    const bool issued = text != NULL && keys != NULL &&
+                        player_token_read(ret_token, text) == STATUS_OK &&
+                        player_token_holds(keys, &hunt->name, ret_token);
+    if (issued && ret_token->hunt == hunt->number)
+        return true;
     if (text == NULL)
         routes_challenge(call->request, "players of this hunt come with their token");
-    else if (keys != NULL && player_token_read(ret_token, text) == STATUS_OK &&
-             ret_token->hunt == hunt->number && player_token_holds(keys, &hunt->name, ret_token))
-        return true;
+    else if (issued)
+        refuse_other_number(call);
     else
         routes_refuse_token(call->request);
     return false;

@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "cluster/hunt_numbers.h"
 #include "tests/sim/play.h"
 
 #define EPOCH_MS 1000
@@ -154,6 +155,200 @@ static void its_place_is_for_another_hunt(void **state)
     play_fini(&play);
 }
 
+/* --- Cancelled hunts -------------------------------------------------------------------------- */
+
+static void await_defined(uint32_t count)
+{
+    for (uint32_t ms = 0; play.rig.defined_count < count; ms++) {
+        assert_true(ms < 12000);
+        rig_run(&play.rig, 1);
+    }
+}
+
+static struct definition *hunt_named(const char *id)
+{
+    struct definition *definition = play_hunt(1);
+    assert_int_equal(name_set(&definition->hunt, id, strlen(id)), STATUS_OK);
+    return definition;
+}
+
+static void a_hunt_whose_first_upload_was_cancelled_can_be_deleted(void **state)
+{
+    (void)state;
+    play_init(&play, 3, RANGES, 200, 2);
+    const uint16_t number = PLAY_HUNT + 1;
+    struct definition *definition = hunt_named("park");
+    play.rig.silent_group = 1;
+    rig_define(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), ++play.token, definition);
+    definition_free(definition);
+    await_defined(play.rig.defined_count + 1);
+    assert_int_equal(play.rig.defined.status, STATUS_NOT_FOUND);
+    /* Like any deletion, it needs all ranges. */
+    assert_int_equal(delete_hunt(number)->status, STATUS_NOT_FOUND);
+    play.rig.silent_group = RIG_NO_GROUP;
+    rig_settle(&play.rig);
+    assert_true(hunt_cancelled(system_state_hunt(system_of(0), number)));
+    assert_non_null(engine_treasure_id(play_engine(&play, 0, 0), number, PLAY_OWN));
+
+    assert_int_equal(delete_hunt(number)->status, STATUS_OK);
+    for (uint32_t ms = 0; !system_state_hunt(system_of(0), number)->freed; ms++) {
+        assert_true(ms < 10000);
+        rig_run(&play.rig, 1);
+    }
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_null(engine_treasure_id(play_engine(&play, 0, range), number, PLAY_OWN));
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+/* --- Nodes that have missed a deletion -------------------------------------------------------- */
+
+static const struct query_reply *await_answer(void)
+{
+    for (uint32_t ms = 0; play.rig.answer_token != play.token; ms++) {
+        assert_true(ms < 8000);
+        rig_run(&play.rig, 1);
+    }
+    return &play.rig.answer;
+}
+
+static void assert_old_number_is_rejected(void)
+{
+    const struct deed deeds[] = {
+        play_erasure(&play.players[0][0], &play.players[0][PLAY_EACH - 1]),
+        play_naming(&play.players[0][0], "Anna"),
+        {.kind = RECORD_ENTER, .player = play.players[0][0], .bytes = ENTER_NAME_AT},
+        {.kind = RECORD_RENEW, .player = play.players[0][0], .bytes = RENEW_BYTES},
+    };
+    const uint32_t follower = (rig_leader(&play.rig, 0) + 1) % 3;
+    for (uint32_t i = 0; i < sizeof deeds / sizeof deeds[0]; i++) {
+        play_ask_deed(&play, follower, &deeds[i]);
+        assert_int_equal(await_answer()->done.status, STATUS_NOT_LEADER);
+    }
+    rig_ask(&play.rig, follower,
+            &(struct query){.kind = QUERY_AWARDS, .token = ++play.token, .limit = 10});
+    assert_int_equal(await_answer()->status, STATUS_NOT_LEADER);
+}
+
+static void ranges_reject_the_number_of_a_deleted_hunt(void **state)
+{
+    (void)state;
+    play_init(&play, 3, RANGES, EPOCH_MS, 2);
+    play_claim_everywhere(&play, 0, 5, PLAY_OWN);
+    assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
+    play_define(&play, play_hunt(2));
+    assert_true(players_left() > 0);
+    assert_old_number_is_rejected();
+    run_until_forgotten();
+    assert_old_number_is_rejected();
+    play_fini(&play);
+}
+
+static bool is_outdated(uint32_t node)
+{
+    const struct hunt *hunt = system_state_find_hunt(system_of(node), "harbour");
+    assert_non_null(hunt);
+    return cluster_hunt_outdated(play.rig.nodes[node].core, hunt);
+}
+
+static bool may_hold_write(uint32_t node)
+{
+    return cluster_may_hold_write(play.rig.nodes[node].core, &play.players[0][0]);
+}
+
+/* It leads nothing, so that versions are rolled out without it. */
+static uint32_t make_follower(void)
+{
+    rig_off(&play.rig, 2);
+    rig_settle(&play.rig);
+    rig_restart(&play.rig, 2);
+    rig_settle(&play.rig);
+    return 2;
+}
+
+static void a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id(void **state)
+{
+    (void)state;
+    play_init(&play, 3, RANGES, EPOCH_MS, 2);
+    const uint32_t node = make_follower();
+    play.rig.nodes[node].deaf_to = GROUP_SYSTEM;
+    play_define(&play, play_hunt(3));
+    rig_run(&play.rig, 100);
+    assert_false(is_outdated(node));
+    assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
+    play_define(&play, play_hunt(2));
+    rig_run(&play.rig, 100);
+    assert_true(is_outdated(node));
+    play.rig.nodes[node].deaf_to = RIG_NO_GROUP;
+    rig_settle(&play.rig);
+    rig_run(&play.rig, 500);
+    assert_false(is_outdated(node));
+    play_fini(&play);
+}
+
+static void cut_off(uint32_t node, bool cut)
+{
+    play.rig.nodes[node].deaf = cut;
+    play.rig.nodes[node].mute = cut;
+}
+
+/* In time for the earliest moment at which another hunt could get the number. */
+static void assert_lease_expires_before_reuse(uint32_t node)
+{
+    cut_off(node, true);
+    assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
+    rig_run(&play.rig, 4000);
+    assert_true(may_hold_write(node));
+    while (may_hold_write(node)) {
+        assert_false(system_state_hunt(system_of(0), PLAY_HUNT)->freed);
+        rig_run(&play.rig, 10);
+    }
+    assert_false(cluster_system_current(play.rig.nodes[node].core));
+    /* Reads are still answered from what it has, and say since when it is behind. */
+    assert_false(is_outdated(node));
+    cut_off(node, false);
+    for (uint32_t ms = 0; system_state_find_hunt(system_of(node), "harbour") != NULL; ms++) {
+        assert_true(ms < 20000);
+        assert_true(!may_hold_write(node) || is_outdated(node));
+        rig_run(&play.rig, 1);
+    }
+}
+
+static void a_partitioned_node_stops_using_a_number_before_it_can_be_reused(void **state)
+{
+    (void)state;
+    play_init(&play, 3, RANGES, EPOCH_MS, 2);
+    assert_lease_expires_before_reuse(make_follower());
+    play_fini(&play);
+}
+
+static void so_does_a_node_without_replicas(void **state)
+{
+    (void)state;
+    rig_init_beside(&play.rig, 3, 1, EPOCH_MS);
+    play_begin(&play, play_hunt(2));
+    rig_join(&play.rig, 3, 0);
+    rig_settle(&play.rig);
+    assert_false(is_outdated(3));
+    assert_true(may_hold_write(3));
+    rig_run(&play.rig, 2000);
+    assert_lease_expires_before_reuse(3);
+    play_fini(&play);
+}
+
+static void numbers_stay_usable_while_only_the_system_group_is_down(void **state)
+{
+    (void)state;
+    play_init(&play, 3, RANGES, EPOCH_MS, 2);
+    play.rig.silent_group = GROUP_SYSTEM;
+    for (uint32_t ms = 0; ms < BOARDS_KEPT * EPOCH_MS; ms += 100) {
+        rig_run(&play.rig, 100);
+        for (uint32_t node = 0; node < 3; node++)
+            assert_true(may_hold_write(node) && !is_outdated(node));
+    }
+    play_fini(&play);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -161,6 +356,12 @@ int main(void)
         cmocka_unit_test(its_id_is_free_at_once_and_answers_nothing_of_it),
         cmocka_unit_test(it_goes_whoever_fails_meanwhile),
         cmocka_unit_test(its_place_is_for_another_hunt),
+        cmocka_unit_test(a_hunt_whose_first_upload_was_cancelled_can_be_deleted),
+        cmocka_unit_test(ranges_reject_the_number_of_a_deleted_hunt),
+        cmocka_unit_test(a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id),
+        cmocka_unit_test(a_partitioned_node_stops_using_a_number_before_it_can_be_reused),
+        cmocka_unit_test(so_does_a_node_without_replicas),
+        cmocka_unit_test(numbers_stay_usable_while_only_the_system_group_is_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,2 @@
+cairn_more_sources(cairn_cluster cluster/step/hunt_numbers.c)
+cairn_integration_test(cluster_stale cairn_process)
