@@ -210,6 +210,13 @@ static enum status adjust(const struct work *work)
     return STATUS_OK;
 }
 
+static bool has_all_adjustments(const struct work *work)
+{
+    uint32_t count;
+    (void)find_adjustment(work, &count);
+    return work->asked->kind == CORRECTION_ADJUST && count == ADJUSTMENTS_MAX;
+}
+
 static enum status withdraw(const struct work *work)
 {
     uint32_t count;
@@ -281,6 +288,7 @@ void engine_correct(struct engine *engine, const struct correction *correction,
         return;
     ret_corrected->known = true;
     ret_corrected->status = carry_out(&work);
+    ret_corrected->range_full = ret_corrected->status == STATUS_FULL && !has_all_adjustments(&work);
     ret_corrected->score = work.player->score;
     if (work.player->banned)
         ret_corrected->since = banned_since(engine, work.player);

@@ -2,9 +2,6 @@
 
 #include <stdlib.h>
 
-/* Nobody waits for an answer for so long: a leader that stands still is none any more. */
-#define CLOSES_MAX 16
-
 static void free_retired(struct retired *retired)
 {
     engine_free(retired->engine);
@@ -54,7 +51,7 @@ void range_ended_closed(struct range_ended *ended, bool snapshot_open)
         struct retired *retired = *link;
         if (!snapshot_open)
             engine_strip(retired->engine);
-        if (++retired->closes < CLOSES_MAX || snapshot_open) {
+        if (++retired->closes < RANGE_ENDED_CLOSES_MAX || snapshot_open) {
             link = &retired->next;
             continue;
         }

@@ -21,6 +21,9 @@ struct retired {
     uint32_t closes; /* of epochs since then */
 };
 
+/* A retired engine is freed after so many closed epochs; no result waits that long. */
+#define RANGE_ENDED_CLOSES_MAX 16
+
 struct range_ended {
     uint64_t from[HUNTS_MAX]; /* epochs; 0: it has not ended */
     struct retired *retired;

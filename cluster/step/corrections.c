@@ -12,9 +12,6 @@
 #include "cluster/step/query.h"
 #include "cluster/step/state.h"
 
-/* Of one range at a time. */
-#define WAITING_MAX 1000
-
 static void refuse(struct cluster *cluster, uint64_t token, enum status status)
 {
     query_answer(cluster, token, query_new_reply(cluster, status));
@@ -65,9 +62,10 @@ void corrections_ordered(struct cluster *cluster, const struct event *event)
     uint32_t count = 0;
     for (; *link != NULL; link = &(*link)->next)
         count++;
-    struct waiting_correction *waiting = count < WAITING_MAX ? malloc(sizeof *waiting) : NULL;
+    struct waiting_correction *waiting =
+        count < CORRECTIONS_WAITING_MAX ? malloc(sizeof *waiting) : NULL;
     if (waiting == NULL) {
-        refuse(cluster, event->correct.token, STATUS_NOT_LEADER);
+        refuse(cluster, event->correct.token, STATUS_FULL);
         return;
     }
     *waiting = (struct waiting_correction){.token = event->correct.token,

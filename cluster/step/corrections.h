@@ -12,6 +12,9 @@ struct cluster;
 struct event;
 struct slot;
 
+/* Of one range at a time; one more gets STATUS_FULL. */
+#define CORRECTIONS_WAITING_MAX 1000
+
 /* One that is not answered yet. */
 struct waiting_correction {
     struct waiting_correction *next;

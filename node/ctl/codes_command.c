@@ -76,8 +76,7 @@ static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
         print_json(hunt);
         return 0;
     }
-    (void)json_dumpf(hunt, stdout, JSON_INDENT(2) | JSON_REAL_PRECISION(15));
-    (void)fputc('\n', stdout);
+    print_hunt_file(hunt);
     return 0;
 }
 

@@ -36,19 +36,13 @@ int ctl_hunts(struct ctl *ctl, const struct ctl_arguments *arguments)
     return ctl_finish(ctl, &answer, show_hunts);
 }
 
-/* Get: the same for people and programs, only not on one line, so that it can be edited and put. */
-
-static void show_hunt(const json_t *hunt)
-{
-    (void)json_dumpf(hunt, stdout, JSON_INDENT(2) | JSON_REAL_PRECISION(15));
-    (void)fputc('\n', stdout);
-}
+/* Get: the same for people and programs, but indented, so that it can be edited and put. */
 
 int ctl_get_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     struct ctl_answer answer =
         ctl_get_at(ctl, "/v1/hunts/{}", (const char *const[]){arguments->words[0], NULL});
-    return ctl_finish(ctl, &answer, show_hunt);
+    return ctl_finish(ctl, &answer, print_hunt_file);
 }
 
 /* Put. */

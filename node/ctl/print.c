@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/bounds.h"
 #include "node/hunts/hunt_json.h"
 
 const char *print_text(const json_t *object, const char *key)
@@ -84,6 +85,24 @@ void print_json(const json_t *object)
     (void)json_dumpf(object, stdout, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
     (void)fputc('\n', stdout);
     (void)fflush(stdout);
+}
+
+/* Including the final newline. */
+static bool fits_hunt_file(const json_t *hunt, size_t flags)
+{
+    return json_dumpb(hunt, NULL, 0, flags) < HUNT_FILE_BYTES_MAX;
+}
+
+void print_hunt_file(const json_t *hunt)
+{
+    const size_t indented = JSON_INDENT(2) | JSON_REAL_PRECISION(HUNT_JSON_DIGITS);
+    const size_t compact = JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS);
+    (void)json_dumpf(hunt, stdout, fits_hunt_file(hunt, indented) ? indented : compact);
+    (void)fputc('\n', stdout);
+    if (!fits_hunt_file(hunt, compact))
+        (void)fputs("warning: as JSON this hunt exceeds 1 MiB, the limit of `hunts put`: edit the "
+                    "file that it was uploaded from, or shorten it\n",
+                    stderr);
 }
 
 /* Sheets. */

@@ -21,6 +21,10 @@ void print_list(FILE *file, const json_t *list);
 /* The object on one line of stdout. */
 void print_json(const json_t *object);
 
+/* A hunt on stdout, as a file that can be put again: indented, or on one line where that would
+ * exceed the limit for hunt files. Warns on stderr if it exceeds the limit even so. */
+void print_hunt_file(const json_t *hunt);
+
 /* A table that is printed when all of it is known, each column as wide as it needs to be. What runs
  * out of memory is remembered and said when printing. */
 

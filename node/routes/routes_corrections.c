@@ -15,6 +15,10 @@
 
 static const char what[] = "correcting players by hand";
 
+static const char range_full[] =
+    "the table of corrections of this player's range is full: its size "
+    "follows cluster.players_max, and deleting a hunt makes room";
+
 /* One that the node will answer. */
 struct ordered {
     struct http_request *request; /* NULL: the server is closed */
@@ -50,10 +54,12 @@ static void refuse(const struct ordered *ordered, const struct engine_corrected 
     else if (corrected->status == STATUS_CONFLICT)
         routes_refuse(request, 409, "conflict", "points",
                       "this key was used for other points: withdraw them first");
-    else if (ordered->correction.kind == CORRECTION_ADJUST)
+    else if (!corrected->range_full)
         routes_refuse(request, 409, "full", "key", "a player has at most 64 adjustments");
+    else if (ordered->correction.kind == CORRECTION_ADJUST)
+        routes_refuse(request, 409, "full", "key", range_full);
     else
-        routes_refuse(request, 503, "no_memory", NULL, "the range has no room for one more");
+        routes_refuse(request, 503, "no_memory", NULL, range_full);
 }
 
 static void write_ban(struct json_text *text, const struct engine_corrected *corrected)
@@ -126,6 +132,9 @@ static void decided(void *context, const struct query_reply *answer)
     const struct call call = {.routes = ordered->routes, .request = ordered->request};
     if (ordered->request != NULL && answer->status == STATUS_UNSUPPORTED)
         routes_refuse_level(&call, NULL, what, CORRECTIONS_LEVEL);
+    else if (ordered->request != NULL && answer->status == STATUS_FULL)
+        routes_refuse(ordered->request, 503, "overloaded", NULL,
+                      "too many corrections wait for this player's range");
     else if (ordered->request != NULL && answer->status != STATUS_OK)
         routes_refuse_leaderless(ordered->request);
     else if (ordered->request != NULL && answer->corrected.status != STATUS_OK)

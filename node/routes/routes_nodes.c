@@ -49,10 +49,21 @@ static bool admit(const struct call *call, struct name *ret_name)
 static void refuse_few(const struct waiting *waiting)
 {
     const uint32_t replicas = system_state_settings(system_of(waiting->routes))->replicas;
+    const uint32_t members = system_state_members(system_of(waiting->routes));
     char detail[320];
     if (replicas == 1)
         (void)snprintf(detail, sizeof detail,
                        "cluster.replicas is 1: the only voting copy of a range cannot move");
+    else if (members <= 2)
+        (void)snprintf(detail, sizeof detail,
+                       "only one other node is left, and a range never shrinks to one voter. To go "
+                       "on with one node, take a backup (cairnctl backup) and restore it there "
+                       "(cairnd --restore). A node that never had a vote needs no drain: stop it, "
+                       "and remove it");
+    else if (waiting->forced)
+        (void)snprintf(detail, sizeof detail,
+                       "fewer than two other nodes are running and not drained, so nobody could "
+                       "take over what it leads: start, undrain or add a node first");
     else
         (void)snprintf(
             detail, sizeof detail,
@@ -187,6 +198,7 @@ static void order(const struct call *call, enum standing standing, bool forced)
     if (waiting == NULL)
         return;
     waiting->name = name;
+    waiting->forced = forced;
     waiting->removes = standing == STANDING_REMOVED;
     node_order_standing(call->routes->node, &given, decided, waiting);
 }

@@ -93,6 +93,39 @@ static void points_are_given_and_taken_back_under_a_key(void **state)
     assert_problem(400, "wrong_type", "points");
 }
 
+/* Adjusts a new player's score under new keys until one is rejected; returns how many were not. */
+static unsigned adjust_until_full(struct stage *stage, unsigned number)
+{
+    char player[40], path[160];
+    (void)snprintf(player, sizeof player, "00000000-0000-4000-8000-%012u", number);
+    claim_at(stage, player, 1, 0, 0);
+    for (unsigned count = 0;; count++) {
+        (void)snprintf(path, sizeof path, PLAYERS "%s/adjustments/k%u", player, count);
+        change(stage, "PUT", path, "{\"points\":1}");
+        if (reply.status != 200)
+            return count;
+    }
+}
+
+static int open_one_range(void **state)
+{
+    stage_ranges = 1;
+    const int status = open_harbour(state);
+    stage_ranges = STAGE_RANGES;
+    return status;
+}
+
+static void a_rejected_adjustment_names_the_limit_that_was_reached(void **state)
+{
+    struct stage *stage = *state;
+    for (unsigned number = 0; adjust_until_full(stage, number) == ADJUSTMENTS_MAX; number++) {
+        assert_problem(409, "full", "key");
+        assert_says("at most 64 adjustments");
+    }
+    assert_problem(409, "full", "key");
+    assert_says("cluster.players_max");
+}
+
 /* The place is never given twice. */
 static void a_voided_award_lets_another_one_win(void **state)
 {
@@ -220,6 +253,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_banned_player_is_out_until_he_is_not),
         TEST(points_are_given_and_taken_back_under_a_key),
+        cmocka_unit_test_setup_teardown(a_rejected_adjustment_names_the_limit_that_was_reached,
+                                        open_one_range, close_stage),
         TEST(a_voided_award_lets_another_one_win),
         TEST(what_is_said_of_it_has_a_form),
         TEST(what_was_done_is_told),

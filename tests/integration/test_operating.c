@@ -1,0 +1,88 @@
+/* Operators at the limits: a cluster that cannot shrink further, and a hunt near the size limit. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "tests/lib/process_trio.h"
+
+#define NODES "/v1/cluster/nodes/"
+
+/* Repeats the order until it is answered with this status and text. */
+static void await_answer(const struct process *process, const char *method, const char *target,
+                         int status, const char *part)
+{
+    const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
+    struct link link;
+    link_init(&link);
+    for (;; (void)poll(NULL, 0, 50)) {
+        const struct answer answer = http_ask(&link, process->port, method, target, "");
+        if (answer.status == status && strstr(answer.body, part) != NULL)
+            break;
+        if (process_now_ms() > until)
+            fail_msg("%s %s: %d %s", method, target, answer.status, answer.body);
+    }
+    link_fini(&link);
+}
+
+static void a_rejected_drain_gives_advice_that_can_be_followed(void **state)
+{
+    struct trio *trio = *state;
+    const struct process *first = &trio->nodes.list[0];
+    nodes_grow(&trio->nodes);
+    await_answer(first, "POST", NODES "n3/drain", 409, "--force");
+    await_answer(first, "POST", NODES "n3/drain?force=true", 200, "copies_stay");
+    await_answer(first, "POST", NODES "n2/drain?force=true", 409, "undrain or add a node");
+    process_kill(&trio->nodes.list[2]);
+    await_answer(first, "DELETE", NODES "n3", 200, "removed");
+    await_answer(first, "POST", NODES "n2/drain?force=true", 409, "cairnd --restore");
+    await_answer(first, "POST", NODES "n2/drain", 409, "cairnd --restore");
+}
+
+/* About 950 kB, and well above 1 MiB as indented JSON. */
+static void write_large_hunt(const char *path)
+{
+    FILE *file = fopen(path, "w");
+    assert_non_null(file);
+    (void)fputs("hunt: large\nplane: flat\ntreasures:\n", file);
+    for (int i = 0; i < 1024; i++) {
+        (void)fprintf(file, "- {id: t%019d, at: {x: %d, y: 0}, radius: 1, points: 1, hint: h%0480d",
+                      i, 10 * i, i);
+        for (int before = 1; i >= 16 && before <= 16; before++)
+            (void)fprintf(file, "%st%019d", before == 1 ? ", requires: [" : ", ", i - before);
+        (void)fputs(i >= 16 ? "]}\n" : "}\n", file);
+    }
+    assert_int_equal(fclose(file), 0);
+}
+
+static void a_large_hunt_is_printed_so_that_it_can_be_put_again(void **state)
+{
+    static const char script[] =
+        "cd \"$1\" && ctl() { \"$CAIRN_BIN/cairnctl\" --node \"$node\" \"$@\"; } && node=$2 && "
+        "ctl hunts put large.yaml >/dev/null && ctl hunts get large >large.json && "
+        "ctl hunts put large.json >/dev/null";
+    struct trio *trio = *state;
+    const struct process *process = &trio->nodes.list[0];
+    char url[32];
+    nodes_start(&trio->nodes, 0, CLUSTER_PEER_PORT);
+    write_large_hunt(process_path(process, "large.yaml"));
+    (void)snprintf(url, sizeof url, "http://127.0.0.1:%u", process->port);
+    const char *const arguments[] = {"sh", "-c", script, "sh", process->folder, url, NULL};
+    assert_int_equal(process_run(arguments), 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_rejected_drain_gives_advice_that_can_be_followed,
+                                        trio_setup, trio_teardown),
+        cmocka_unit_test_setup_teardown(a_large_hunt_is_printed_so_that_it_can_be_put_again,
+                                        trio_setup, trio_teardown),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
