@@ -202,7 +202,7 @@ def the_level_rises_when_told_to(contract):
     contract.refused("POST", level + "/raise?without=n9", 404, "unknown_node", body=b"", node=node)
     contract.refused("POST", level + "/raise?without=n1", 409, "node_alive", body=b"", node=node)
     contract.ask("POST", level + "/raise", 200, [], b"", node)
-    wait_until("the level to rise", lambda: contract.get(level, node=node).value["level"] == 2)
+    wait_until("the level to rise", lambda: contract.get(level, node=node).value["level"] == waits["known"])
 
 
 def a_cluster_of_two_is_told_by_both(contract):
