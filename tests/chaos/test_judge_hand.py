@@ -246,10 +246,10 @@ class Judge(unittest.TestCase):
         del sent["result"]["why"]
         for took_us, right in ((3000000, True), (1000, False)):
             findings = Findings()
-            actions = gather([{**held, "invoked_us": held["returned_us"] - took_us}])
-            replay = Replay(GOOD, actions, Hand(GOOD, Findings()), findings)
-            replay.replay(replay.first)
-            replay.step(replay.first, gather([sent])[sent["player"], sent["seq"]])
+            replay = Replay(GOOD, gather([sent]), Hand(GOOD, Findings()), findings)
+            epoch = int(held["result"]["epoch"])
+            replay.hold(epoch, {**held, "invoked_us": held["returned_us"] - took_us})
+            replay.step(epoch, gather([sent])[sent["player"], sent["seq"]])
             self.assertEqual(findings.total == 0, right, str(findings.examples))
 
     def test_a_run_that_corrects_no_erased_player_proves_little(self) -> None:
