@@ -80,6 +80,12 @@ struct follower {
     bool heartbeat_due;
     uint64_t from;
     struct held_message next;
+
+    /* Slow start, from a rejection until all is acknowledged: each batch takes a credit, and each
+     * acknowledgement gives two. Otherwise every late rejection would have everything sent again,
+     * which causes more of them. */
+    bool recovering;
+    uint32_t credits;
 };
 
 struct group {

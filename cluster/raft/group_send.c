@@ -6,6 +6,9 @@
 /* What an entry costs on the link besides its payload, roughly. */
 #define ENTRY_OVERHEAD_BYTES 16
 
+/* Of a follower's slow start; a run begins with as many. */
+#define CREDITS_PER_ACK 2
+
 uint64_t send_own_node(const struct group *group)
 {
     const struct replica *own = replica_set_find(&group->replicas, group->config.replica);
@@ -158,6 +161,7 @@ static struct follower *take_append(struct group *group, const struct held_messa
     end_run(group, follower);
     follower->running = true;
     follower->from = previous;
+    follower->credits = CREDITS_PER_ACK;
     follower->next = *held;
     return follower;
 }
@@ -170,10 +174,17 @@ void send_answered(struct group *group, const struct group_message *result, uint
     const uint64_t rejected = result->append_result.rejected;
     const uint64_t last = result->append_result.last_index;
     if (rejected > 0) {
+        follower->recovering = true;
         if (rejected <= sent) /* else it is of an earlier run */
             end_run(group, follower);
         return;
     }
+    if (last > libraft_match(group, result->from))
+        follower->credits += CREDITS_PER_ACK;
+    else if (last >= sent && follower->credits == 0)
+        follower->credits = 1;
+    if (follower->running && last >= run_end(follower))
+        follower->recovering = false;
     flow_acked(group->config.flow, node, group->config.group, last, group->now_ms);
     if (!follower->running || last <= sent)
         return;
@@ -195,7 +206,8 @@ static bool is_backlog(const struct group *group, const struct follower *followe
 /* Bytes of the run that may be sent now. */
 static uint32_t allowance(const struct group *group, const struct follower *follower)
 {
-    if (follower->next.message.append.count == 0 || is_away(group, follower))
+    if (follower->next.message.append.count == 0 || is_away(group, follower) ||
+        (follower->recovering && follower->credits == 0))
         return 0;
     return is_backlog(group, follower)
                ? flow_room(group->config.flow, follower->next.node, group->now_ms)
@@ -225,6 +237,7 @@ static bool send_batch(struct group *group, const struct group_turn *turn,
     next->append.previous_index += count;
     next->append.previous_term = list[count - 1].term;
     next->append.count -= count;
+    follower->credits -= follower->credits > 0;
     follower->heartbeat_due = false;
     return true;
 }

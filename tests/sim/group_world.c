@@ -170,7 +170,7 @@ static void start_read(struct group_world *world, struct group_world_node *node,
         .waiting = true,
         .first = effect->read_log.first,
         .last = effect->read_log.last,
-        .bytes_max = effect->read_log.bytes_max,
+        .bytes_max = world->short_reads ? 1 : effect->read_log.bytes_max,
         .due_ms = world->now_ms + rng_between(&world->rng, 1, node->disk.sync_ms_max),
     };
 }

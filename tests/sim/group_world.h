@@ -55,6 +55,7 @@ struct group_world {
     uint64_t only_candidate; /* nobody else's requests for votes arrive; 0: everybody's do */
     uint64_t trim_after;     /* entries above this index get lost on the way; 0: none */
     uint32_t delay_ms_max;   /* 1 to this */
+    bool short_reads;        /* the log is read back one entry at a time */
     uint32_t loss_percent, duplicate_percent;
 
     uint64_t log_reads, sent_entries; /* counters for tests */

@@ -569,6 +569,31 @@ static void entries_older_than_the_tail_are_read_back_for_a_follower(void **stat
     assert_int_equal(group_world_leader(&world), leader);
 }
 
+/* Each entry that overtakes another causes a rejection. */
+static void reordered_messages_do_not_multiply_a_catch_up(void **state)
+{
+    (void)state;
+    enum { ENTRIES = 600 };
+    for (uint64_t i = 1; i <= 3; i++)
+        world.nodes[i].tail_bytes_max = 64;
+    group_world_found(&world, 3);
+    const uint64_t leader = group_world_await_leader(&world);
+    const uint64_t away = leader % 3 + 1;
+    group_world_crash_losing(&world, away);
+    for (uint64_t i = 1; i <= ENTRIES; i++) {
+        while (group_world_submit(&world, leader, i, 64) != STATUS_OK)
+            group_world_run(&world, 1);
+    }
+    group_world_run(&world, 1000);
+    world.short_reads = true;
+    world.delay_ms_max = 20;
+    world.nodes[leader].disk.sync_ms_max = world.nodes[leader].disk.sync_ms_min = 1;
+    world.sent_entries = 0;
+    group_world_restart(&world, away);
+    assert_true(group_world_run_until(&world, group_world_all_applied, 120000));
+    assert_in_range(world.sent_entries, ENTRIES, 4 * ENTRIES);
+}
+
 /* libraft alone sends it up to 1024 entries with every heartbeat. */
 static void a_replica_that_does_not_answer_gets_heartbeats_only(void **state)
 {
@@ -871,6 +896,7 @@ int main(void)
         STORY(leadership_handed_to_a_dead_replica_stays),
         STORY(an_entry_of_an_old_term_is_not_committed_by_counting),
         STORY(entries_older_than_the_tail_are_read_back_for_a_follower),
+        STORY(reordered_messages_do_not_multiply_a_catch_up),
         STORY(a_replica_that_does_not_answer_gets_heartbeats_only),
         STORY(an_overlong_append_is_split_into_messages_of_a_mebibyte),
         STORY(a_message_dropped_at_the_outbox_is_a_loss_like_any_other),
