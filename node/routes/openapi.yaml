@@ -640,7 +640,8 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
           description: |
-            The key has other points (`conflict`), or the player 64 adjustments (`full`).
+            The key has other points (`conflict`), or the player has 64 adjustments, or the range has no room for more
+            (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1575,7 +1576,8 @@ paths:
       tags: [cluster]
       summary: Do not wait any longer with the next level
       description: |
-        It rises as soon as all members know it, however lately one was restarted, and ends a hold. Members named
+        It rises as soon as all members know it, however lately one was restarted, and ends a hold. It continues
+        to the highest level that all members know. Members named
         in `without` do not count: they are away and will not come back. Should one do so all the same, it is not
         listened to; it joins as a new member, with an empty data directory. It takes no body.
       security: [{ admin: [] }, {}]
