@@ -208,7 +208,10 @@ static void take_replies(struct rig *rig, const struct effect *effect)
     for (uint32_t i = 0; i < effect->reply.count; i++) {
         CHECK(rig->reply_count < RIG_REPLIES_MAX);
         check_durable(rig, &effect->reply.replies[i].result);
-        rig->replies[rig->reply_count++] = effect->reply.replies[i];
+        if (rig->replied != NULL)
+            rig->replied(&effect->reply.replies[i]);
+        else
+            rig->replies[rig->reply_count++] = effect->reply.replies[i];
     }
 }
 
@@ -353,11 +356,17 @@ static void step(struct rig *rig, uint32_t node, const struct event *event,
 
 void rig_event(struct rig *rig, uint32_t node, const struct event *event)
 {
+    rig_turn(rig, node, event, 1);
+}
+
+void rig_turn(struct rig *rig, uint32_t node, const struct event *events, uint32_t event_count)
+{
     struct rig_node *it = &rig->nodes[node];
     struct effect *reads = calloc(RANGES_MAX, sizeof *reads);
     CHECK(reads != NULL);
     uint32_t count = 0;
-    step(rig, node, event, reads, &count);
+    for (uint32_t i = 0; i < event_count; i++)
+        step(rig, node, &events[i], reads, &count);
     if (cluster_must_forward(it->core))
         step(rig, node, &(struct event){.kind = EVENT_FORWARD}, reads, &count);
     if (cluster_gathered(it->core) && disk_next_us(&it->disk) == UINT64_MAX) {

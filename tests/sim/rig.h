@@ -101,7 +101,8 @@ struct rig {
 
     struct reply replies[RIG_REPLIES_MAX]; /* in the order in which they came */
     uint32_t reply_count;
-    struct rig_defined defined; /* the newest */
+    void (*replied)(const struct reply *reply); /* takes them in place of the list; may be NULL */
+    struct rig_defined defined;                 /* the newest */
     uint32_t defined_count;
     char warning[256]; /* the newest note of that level */
     char error[256];   /* the newest note of that level */
@@ -145,6 +146,8 @@ void rig_fini(struct rig *rig);
 
 /* One event of one node, and everything that follows from it at once. */
 void rig_event(struct rig *rig, uint32_t node, const struct event *event);
+/* Several events in one turn, as on a busy node. */
+void rig_turn(struct rig *rig, uint32_t node, const struct event *events, uint32_t event_count);
 
 void rig_run(struct rig *rig, uint32_t ms);
 
