@@ -76,7 +76,7 @@ struct members_config {
 
 /* What a call wants done. The caller's storage; each call fills it anew, and what it points to
  * stays until the next call. */
-#define MEMBERS_SENDS_MAX   64
+#define MEMBERS_SENDS_MAX   96
 #define MEMBERS_RUMOURS_MAX (MEMBERS_MAX + 512)
 
 struct members_send {

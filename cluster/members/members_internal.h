@@ -160,7 +160,7 @@ bool news_wait(const struct members *members);
 /* Sends what waits, if it is time. */
 void news_flush(struct members *members, struct members_output *output);
 
-/* Adds a message, which may be lost: it is where there is no room. */
+/* Adds a message. The output has room for all that one call can send. */
 void news_send(struct members_output *output, uint64_t to, const struct gossip *message);
 
 /* members_probe.c: asking. */

@@ -172,11 +172,15 @@ struct bundle news_for(struct members *members, uint64_t to, struct members_outp
     return (struct bundle){&output->rumours[first], output->rumour_count - first};
 }
 
+_Static_assert(PINGS_MAX + HELPERS + 1 + TOUCHES + FANOUT + MESSAGE_NEWS_MAX <= MEMBERS_SENDS_MAX,
+               "a tick's nacks, ping requests, probe, touches and news fit");
+_Static_assert(MEMBERS_MAX / GOSSIP_RUMOURS_MAX + 1 <= MEMBERS_SENDS_MAX, "a whole view fits");
+
 void news_send(struct members_output *output, uint64_t to, const struct gossip *message)
 {
     CHECK(to != 0);
-    if (output->send_count < MEMBERS_SENDS_MAX)
-        output->sends[output->send_count++] = (struct members_send){.to = to, .message = *message};
+    CHECK(output->send_count < MEMBERS_SENDS_MAX);
+    output->sends[output->send_count++] = (struct members_send){.to = to, .message = *message};
 }
 
 /* Random members, and those of whom the worst is said for the first time. */

@@ -223,11 +223,11 @@ static void measure(struct entry *entry, const struct now *now, const struct pin
     entry->clock_offset_us = ahead ? (int64_t)apart_us : -(int64_t)apart_us;
 }
 
-/* A helper has heard of the one whom we probe. */
-static void take_relayed(struct members *members, const struct gossip *message)
+/* The probe is matched apart from `pings`, where relayed pings may have displaced it. */
+static void ack_probe(struct members *members, uint32_t number, uint64_t target)
 {
     const struct probe *probe = &members->probe;
-    if (probe->active && probe->number == message->probe && probe->target == message->target)
+    if (probe->active && probe->number == number && probe->target == target)
         answered(members);
 }
 
@@ -244,9 +244,10 @@ void probe_ack(struct members *members, const struct now *now, uint64_t from,
                const struct gossip *message, struct members_output *output)
 {
     if (message->target != 0) {
-        take_relayed(members, message);
+        ack_probe(members, message->probe, message->target); /* relayed by a helper */
         return;
     }
+    ack_probe(members, message->probe, from);
     struct ping *ping = find_ping(members, message->probe, from);
     const uint32_t place = roster_place(members, from);
     if (ping != NULL && place != PLACE_NONE) {
@@ -254,8 +255,6 @@ void probe_ack(struct members *members, const struct now *now, uint64_t from,
         measure(&members->entries[place], now, ping, message->physical_us);
         if (ping->purpose == PING_RELAY)
             pass_on(members, ping, output);
-        if (members->probe.active && members->probe.number == ping->number)
-            answered(members);
         ping->purpose = PING_NONE;
     }
     sync_compare(members, from, message->digest, output);

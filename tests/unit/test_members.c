@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "cluster/base/rng.h"
-#include "cluster/members/members.h"
+#include "cluster/members/members_internal.h"
 
 #define US_PER_MS UINT64_C(1000)
 
@@ -379,6 +379,60 @@ static void a_helper_pings_and_says_what_it_hears(void **state)
     assert_int_equal(relayed->message.target, BOB);
     receive(BOB, ack);
     assert_null(sent(GOSSIP_ACK, 0));
+}
+
+/* When many members fail at once, each survivor is asked about many of them. */
+static void request_pings(uint32_t count, uint32_t ret_numbers[])
+{
+    for (uint32_t i = 0; i < count; i++) {
+        receive(ANN, (struct gossip){.kind = GOSSIP_PING_REQ, .probe = i, .target = BOB});
+        ret_numbers[i] = sent(GOSSIP_PING, 0)->message.probe;
+    }
+}
+
+static void beyond_the_cap_the_oldest_relayed_ping_is_forgotten(void **state)
+{
+    (void)state;
+    uint32_t numbers[PINGS_MAX + 1];
+    begin(8);
+    know(3);
+    request_pings(PINGS_MAX + 1, numbers);
+    for (uint32_t i = 0; i <= PINGS_MAX; i++) {
+        receive(BOB, (struct gossip){.kind = GOSSIP_ACK, .probe = numbers[i]});
+        const struct members_send *relayed = sent(GOSSIP_ACK, 0);
+        assert_true(i == 0 ? relayed == NULL : relayed != NULL && relayed->message.probe == i);
+    }
+    assert_int_equal(members->relays, 0);
+}
+
+static void a_probe_is_answered_however_many_pings_were_relayed_since(void **state)
+{
+    (void)state;
+    uint32_t numbers[PINGS_MAX];
+    begin(8);
+    know(3);
+    while (sent(GOSSIP_PING, 0) == NULL)
+        pass(10 * US_PER_MS);
+    const struct members_send probe = *sent(GOSSIP_PING, 0);
+    request_pings(PINGS_MAX, numbers);
+    receive(probe.to, (struct gossip){.kind = GOSSIP_ACK, .probe = probe.message.probe});
+    for (uint64_t us = 0; us < MEMBERS_PERIOD_US; us += 10 * US_PER_MS) {
+        pass(10 * US_PER_MS);
+        assert_null(sent(GOSSIP_PING_REQ, 0));
+    }
+    assert_life(probe.to, 1, 0, LIVENESS_ALIVE);
+}
+
+static void a_tick_that_sends_a_nack_for_every_ping_still_spreads_news(void **state)
+{
+    (void)state;
+    uint32_t numbers[PINGS_MAX];
+    begin(NODES_MAX);
+    know(NODES_MAX - 1);
+    request_pings(PINGS_MAX, numbers);
+    pass(70 * US_PER_MS);
+    assert_non_null(sent(GOSSIP_NACK, PINGS_MAX - 1));
+    assert_non_null(sent(GOSSIP_NEWS, FANOUT - 1));
 }
 
 /* Helpers that are as silent as he whom they were asked about: it is us. */
@@ -837,6 +891,9 @@ int main(void)
         FACT(silence_is_asked_about_and_then_suspected),
         FACT(an_ack_by_way_of_another_is_enough),
         FACT(a_helper_pings_and_says_what_it_hears),
+        FACT(beyond_the_cap_the_oldest_relayed_ping_is_forgotten),
+        FACT(a_probe_is_answered_however_many_pings_were_relayed_since),
+        FACT(a_tick_that_sends_a_nack_for_every_ping_still_spreads_news),
         FACT(hearing_nobody_at_all_is_blamed_on_ourselves),
         FACT(more_observers_leave_less_time_to_object),
         FACT(a_refusal_needs_a_second_observer),
