@@ -331,6 +331,24 @@ static void ranges_that_settled_differently_are_found(void **state)
     ledgers_free(ledgers);
 }
 
+static void digests_are_compared_over_the_newest_64_settled_epochs(void **state)
+{
+    (void)state;
+    struct ledgers_settled settled;
+    struct ledgers *ledgers = ledgers_new(2, 0, PLENTY);
+    for (uint64_t through = 1; through <= 65; through++)
+        assert_int_equal(say_settled(ledgers, 0, through + 1, through, 7), STATUS_OK);
+    /* One that is too old is not compared, and takes no newer one's place. */
+    assert_int_equal(say_settled(ledgers, 1, 2, 1, 8), STATUS_OK);
+    ledgers_settled(ledgers, &settled);
+    assert_false(settled.differs);
+    assert_int_equal(say_settled(ledgers, 1, 3, 2, 8), STATUS_OK);
+    ledgers_settled(ledgers, &settled);
+    assert_true(settled.differs);
+    assert_int_equal(settled.epoch, 2);
+    ledgers_free(ledgers);
+}
+
 /* --- Against a table of what is known --------------------------------------------------------- */
 
 #define EPOCHS 60
@@ -698,6 +716,7 @@ int main(void)
         cmocka_unit_test(one_that_never_fits_gives_up_nothing),
         cmocka_unit_test(all_have_settled_what_the_last_of_them_has),
         cmocka_unit_test(ranges_that_settled_differently_are_found),
+        cmocka_unit_test(digests_are_compared_over_the_newest_64_settled_epochs),
         cmocka_unit_test(any_order_of_summaries_comes_to_the_same),
         cmocka_unit_test(settling_gets_through_a_small_room),
         cmocka_unit_test(what_is_filled_in_agrees_in_every_arrangement),

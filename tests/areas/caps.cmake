@@ -1,0 +1,2 @@
+cairn_sim_test(batches)
+cairn_sim_test(group_caps)
