@@ -261,7 +261,10 @@ static void recall(struct cluster *cluster)
             now_ms - forward->sent_ms >= RESEND_MS || membership_gone(cluster, forward->node);
         if (silent)
             router_forget(&cluster->router, forward->range, forward->node);
-        if (silent || now_ms >= forward->deadline_ms || (leader != 0 && leader != forward->node))
+        /* While the known leader is gone, a holder of the range is asked in its place. */
+        const bool replaced =
+            leader != 0 && leader != forward->node && !membership_gone(cluster, leader);
+        if (silent || replaced || now_ms >= forward->deadline_ms)
             wait_again(cluster, forward);
         forward = next;
     }

@@ -6,8 +6,9 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "tests/sim/play.h"
+#include "cluster/step/leaders.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/sim/roster.h"
 
 #define NODES    3
 #define RANGES   4
@@ -422,6 +423,45 @@ static void what_is_on_its_way_is_bounded(void **state)
     play_fini(&play);
 }
 
+static uint32_t forwarded;
+
+static enum rig_fate count_forwarded(const struct message *message)
+{
+    forwarded += message->kind == MESSAGE_FORWARD ? message->forward.count : 0;
+    return RIG_ARRIVES;
+}
+
+/* The holders of the range still name the dead leader, and a node without a replica believes them.
+ */
+static void a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead(void **state)
+{
+    (void)state;
+    enum { OUTSIDER = 3, CLAIMS = 50, WAIT_MS = 200 };
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, 4, 1, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    rig_found(&play.rig, 3);
+    roster_add(&play, OUTSIDER, 0);
+    play_begin(&play, play_hunt(SUPPLY));
+    assert_false(roster_holds(&play, OUTSIDER, 0));
+    for (uint32_t i = 0; cluster_range_leader(play.rig.nodes[OUTSIDER].core, 0) == 0; i++) {
+        assert_true(i < PLAY_EACH);
+        (void)run_until_answered(claim_at(OUTSIDER, 0, i, PLAY_OWN + 1), SOON_MS);
+        rig_run(&play.rig, LEADERS_TURN_MS);
+    }
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    play.rig.silent_group = 0;
+    rig_off(&play.rig, leader);
+    rig_run(&play.rig, 300);
+    forwarded = 0;
+    play.rig.fate = count_forwarded;
+    for (uint32_t i = 0; i < CLAIMS; i++)
+        (void)claim_at(OUTSIDER, 0, i, PLAY_OWN);
+    rig_run(&play.rig, WAIT_MS);
+    assert_in_range(forwarded, CLAIMS, 2 * CLAIMS * (WAIT_MS / LEADERS_TURN_MS + 1));
+    play_fini(&play);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -441,6 +481,7 @@ int main(void)
         cmocka_unit_test(an_emoji_is_taken_with_and_without_its_variation_selector),
         cmocka_unit_test(an_answer_out_of_nowhere_is_dropped),
         cmocka_unit_test(what_is_on_its_way_is_bounded),
+        cmocka_unit_test(a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
