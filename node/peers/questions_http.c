@@ -91,6 +91,8 @@ char *questions_write_head(const struct http_request *request, bool sees_all, si
     put_text(&writer, token != NULL ? "\r\n" : "");
     if (sees_all)
         put_text(&writer, QUESTIONS_SEES_ALL ": 1\r\n");
+    if (http_request_is_inside(request))
+        put_text(&writer, QUESTIONS_SECOND_HOP ": 1\r\n");
     (void)snprintf(length, sizeof length, "Content-Length: %zu\r\n\r\n",
                    http_request_body_bytes(request));
     put_text(&writer, length);

@@ -15,7 +15,8 @@ struct http_request;
 /* The head of the request as another node is to get it, for free(); its body goes behind it as it
  * is. `sees_all`: who asks may see what is frozen, which a header tells that no client's is passed
  * on as. NULL: no memory. */
-#define QUESTIONS_SEES_ALL "Cairn-Sees-All"
+#define QUESTIONS_SEES_ALL   "Cairn-Sees-All"
+#define QUESTIONS_SECOND_HOP "Cairn-Second-Hop" /* the request had come from another node */
 char *questions_write_head(const struct http_request *request, bool sees_all, size_t *ret_bytes);
 
 /* Answers the request with the text of another node's answer. False: it is no answer, and the

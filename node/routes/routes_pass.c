@@ -1,6 +1,7 @@
 /* Requests that another node can answer and this one cannot, and those that others pass on to us.
  *
- * A request is passed on once: whoever gets it by a wrong hint answers 503. It goes over the link
+ * A request is passed on once: a node that gets it by a wrong hint answers 503. The exception is a
+ * follower of the system group, which passes it to its leader (may_pass). It goes over the link
  * to the other node as a question (questions.h). Nodes of the first release say nothing of
  * questions: as long as the cluster's level allows them, they are asked over HTTP, as they ask
  * (proxy.h).
@@ -218,9 +219,19 @@ static bool pass_over_http(const struct call *call, uint64_t node)
     return true;
 }
 
+/* A node without a replica of the system group knows only who holds one, not who leads. */
+static bool may_pass(const struct call *call, uint64_t node)
+{
+    if (!http_request_is_inside(call->request))
+        return !proxy_was_passed(call->request);
+    return node == routes_system_node(call) && cluster_voters(core_of(call), GROUP_SYSTEM) > 0 &&
+           http_request_header(call->request, QUESTIONS_SECOND_HOP) == NULL &&
+           questions_may_ask(call->routes->passing->questions, node);
+}
+
 bool routes_pass_on(const struct call *call, uint64_t node)
 {
-    if (node == 0 || http_request_is_inside(call->request) || proxy_was_passed(call->request))
+    if (node == 0 || !may_pass(call, node))
         return false;
     if (!questions_may_ask(call->routes->passing->questions, node))
         return pass_over_http(call, node);

@@ -1,4 +1,5 @@
-/* Operators at the limits: a cluster that cannot shrink further, and a hunt near the size limit. */
+/* Operators at the limits: a cluster that cannot shrink further, a hunt near the size limit, and
+ * nodes without a replica of the system group. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -9,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/lib/process_fleet.h"
 #include "tests/lib/process_trio.h"
 
 #define NODES "/v1/cluster/nodes/"
@@ -76,6 +78,25 @@ static void a_large_hunt_is_printed_so_that_it_can_be_put_again(void **state)
     assert_int_equal(process_run(arguments), 0);
 }
 
+/* Two of five nodes ask the holders of the system group in turn. */
+static void every_node_reaches_the_leader_of_the_system_group_at_the_first_try(void **state)
+{
+    struct fleet *fleet = *state;
+    struct link link;
+    fleet_found(fleet, 5, "ranges: 4");
+    fleet_await(fleet, "the replicas are balanced", fleet_is_balanced);
+    for (uint32_t round = 0; round < 10; round++, (void)poll(NULL, 0, 100)) {
+        for (uint32_t i = 0; i < fleet->count; i++) {
+            link_init(&link);
+            const struct answer answer =
+                http_ask(&link, fleet->list[i].port, "GET", "/v1/hunts/none", "");
+            if (answer.status != 404)
+                fail_msg("%s: %d %s", fleet->names[i], answer.status, answer.body);
+            link_fini(&link);
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -83,6 +104,9 @@ int main(void)
                                         trio_setup, trio_teardown),
         cmocka_unit_test_setup_teardown(a_large_hunt_is_printed_so_that_it_can_be_put_again,
                                         trio_setup, trio_teardown),
+        cmocka_unit_test_setup_teardown(
+            every_node_reaches_the_leader_of_the_system_group_at_the_first_try, fleet_setup,
+            fleet_teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
