@@ -1,6 +1,6 @@
 """Data directories that are damaged, lost, older than they should be, or there twice. One node's at
-most, and it must stay out and say why. Who has an old one comes back by itself, with an empty one;
-the others do with their own."""
+most, and it must not serve from them. A node with an old or an empty one comes back by itself, as a
+new member; the others come back with their own."""
 
 import shutil
 import signal
@@ -17,12 +17,17 @@ PLAYED_S = 2.0  # what an old directory has missed
 class Directory(Fault):
     """The true directory lies aside meanwhile."""
 
-    words = ""  # of the log, by which it says why it stays out
+    words = ""  # of the log, by which it says what is the matter
+    back = ""  # the same for coming back as a new member, which makes the true directory useless
 
     def aside(self, node: Node) -> Path:
         return node.data.with_name(f"aside-{self.step.seed}")
 
     def end(self) -> None:
+        """While the others cannot do without what it holds, it does not begin anew."""
+        for node in self.nodes:
+            if self.back and node.wait_said(self.back, SAYS_S):
+                shutil.rmtree(self.aside(node), ignore_errors=True)
         told = [node.wait_said(self.words, SAYS_S) for node in self.nodes]
         for node in self.nodes:
             if node.fell is not None:
@@ -43,13 +48,6 @@ class OldDirectory(Directory):
     words = "this directory is older than"
     back = "comes back as a new member"
 
-    def end(self) -> None:
-        """While the others cannot do without what it holds, it does not begin anew."""
-        anew = [node for node in self.nodes if node.wait_said(self.back, SAYS_S)]
-        for node in anew:
-            shutil.rmtree(self.aside(node), ignore_errors=True)
-        super().end()
-
     def begin(self) -> None:
         for node in self.nodes:
             old = node.data.with_name(f"old-{self.step.seed}")
@@ -67,7 +65,7 @@ class OldDirectory(Directory):
 class LostDirectory(Directory):
     """The node starts with nothing, as when a volume was not mounted."""
 
-    words = "does not take this node in"
+    words = back = "in the cluster now"
 
     def begin(self) -> None:
         for node in self.nodes:

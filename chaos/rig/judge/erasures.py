@@ -72,9 +72,9 @@ def receipt_lines(page: Json, lines: list[Json]) -> list[Json]:
     return made
 
 
-def check_winners(erasure: Erasure, evidence: Evidence, findings: Findings) -> None:
-    """A node may lag during the faults, but not at the end."""
-    for page in {page["node"]: page for page in evidence.shown("awards")}.values():
+def check_winners(erasure: Erasure, pages: list[Json], findings: Findings) -> None:
+    """pages: the awards at the end. During the faults a node may lag."""
+    for page in pages:
         for winner in (one for treasure in page["body"]["awards"] for one in treasure["winners"]):
             if (winner["player"] == erasure.player and erasure.precedes(winner)) or (
                     winner["player"] == erasure.alias and "name" in winner):
@@ -103,7 +103,8 @@ def split(evidence: Evidence, findings: Findings) -> Evidence:
     for erasure in read(evidence):
         lines = [line for line in history if line["player"] == erasure.player]
         check_time(erasure, lines, findings)
-        check_winners(erasure, evidence, findings)
+        check_winners(erasure, [page for page in evidence.shown("awards")
+                                if page["asked_us"] > notes[erasure.player]["at_us"]], findings)
         history = [{**line, "player": erasure.alias}
                    if line["player"] == erasure.player and erasure.precedes(line.get("result", {})) else line
                    for line in history] + receipt_lines(notes[erasure.player], lines)
