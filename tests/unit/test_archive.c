@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "cluster/base/hlc.h"
+#include "cluster/base/rng.h"
 #include "cluster/values/record.h"
 #include "node/base/clock.h"
 #include "node/store/archive.h"
@@ -258,6 +259,46 @@ static void every_entry_is_there_as_it_was(void **state)
     assert_int_equal(archive_reader_next(&reader, &index, &entry), STATUS_NOT_FOUND);
     archive_reader_close(&reader);
     assert_measures(fixture, 1, 0, false);
+}
+
+/* The log is read, and the file written out, a mebibyte at a time. */
+static void a_piece_of_several_mebibytes_is_complete(void **state)
+{
+    enum { ENTRIES = 56, WORDS = 8192 };
+    static uint64_t data[ENTRIES][WORDS]; /* random, so that it does not compress */
+    struct fixture *fixture = *state;
+    struct rng rng;
+    rng_init(&rng, 1);
+    log_through(fixture, 1);
+    store_hard_state(fixture->scratch.store, GROUP, term_of(1 + ENTRIES), 1, 1);
+    for (uint32_t i = 0; i < ENTRIES; i++) {
+        const uint64_t index = ++fixture->last;
+        for (uint32_t j = 0; j < WORDS; j++)
+            data[i][j] = rng_next(&rng);
+        const struct store_entry entry = {.term = term_of(index),
+                                          .type = ENTRY_COMMAND,
+                                          .data = data[i],
+                                          .bytes = sizeof data[i]};
+        store_append(fixture->scratch.store, GROUP, index, &entry, 1);
+    }
+    add(fixture, fixture->last, 0);
+    await_measures(fixture, 1, 0);
+
+    struct archive_reader reader;
+    struct log_entry entry;
+    uint64_t index = 0;
+    char path[300];
+    (void)snprintf(path, sizeof path, "%s/" OURS "/00000003-0000000000000001-%016x.log",
+                   fixture->directory, 1U + ENTRIES);
+    assert_int_equal(archive_reader_open(&reader, path), STATUS_OK);
+    assert_int_equal(archive_reader_next(&reader, &index, &entry), STATUS_OK);
+    for (uint32_t i = 0; i < ENTRIES; i++) {
+        assert_int_equal(archive_reader_next(&reader, &index, &entry), STATUS_OK);
+        assert_int_equal(entry.bytes, sizeof data[i]);
+        assert_memory_equal(entry.data, data[i], sizeof data[i]);
+    }
+    assert_int_equal(archive_reader_next(&reader, &index, &entry), STATUS_NOT_FOUND);
+    archive_reader_close(&reader);
 }
 
 /* Nothing but the directory says what was archived last. */
@@ -690,6 +731,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(every_entry_is_there_as_it_was),
+        TEST(a_piece_of_several_mebibytes_is_complete),
         TEST(each_piece_goes_on_behind_the_last_over_restarts_too),
         TEST(an_archive_that_begins_late_begins_with_a_snapshot),
         TEST(a_run_is_as_long_as_a_day),

@@ -69,6 +69,7 @@ struct scene {
     uint32_t event_count;
     bool silent[RANGES];
     bool hunt_gone, not_ready, secret;
+    bool answers_held;
     uint64_t before;
     unsigned version;
     unsigned asked, pages; /* questions; for pages of those who come back */
@@ -279,7 +280,8 @@ static int tear_down(void **state)
 static void turn(struct scene *scene)
 {
     const struct timeval moment = {.tv_usec = 500};
-    tell_some(scene);
+    if (!scene->answers_held)
+        tell_some(scene);
     assert_int_equal(event_base_loopexit(scene->base, &moment), 0);
     assert_true(event_base_loop(scene->base, EVLOOP_ONCE) >= 0);
 }
@@ -620,6 +622,32 @@ static void a_reader_catches_up_over_more_pages_than_are_cached(void **state)
     listener_free(&listener);
 }
 
+/* Each reader resumes after a different event, so each needs a page of its own. */
+static void readers_wait_while_all_cached_pages_are_unanswered(void **state)
+{
+    enum { PAGES_MAX = 32, COUNT = PAGES_MAX + 4 };
+    static struct listener listeners[COUNT];
+    struct scene *scene = begin(state);
+    for (uint32_t i = 0; i <= COUNT; i++)
+        happen(scene, i % RANGES, HUNT_EVENT_FOUND);
+    scene->closed = scene->clock;
+    scene->answers_held = true;
+    for (uint32_t i = 0; i < COUNT; i++) {
+        listeners[i] = (struct listener){.fd = -1, .id = scene->events[i].hlc};
+        for (uint32_t range = 0; range < RANGES; range++)
+            listeners[i].old[range] = listeners[i].id;
+        listen_on(&listeners[i], scene, &everything);
+        WAIT_UNTIL(scene, (hear(&listeners[i]), listeners[i].states == 1));
+    }
+    assert_int_equal(scene->pages, PAGES_MAX);
+    scene->answers_held = false;
+    for (uint32_t i = 0; i < COUNT; i++) {
+        WAIT_UNTIL(scene, (hear(&listeners[i]), listeners[i].taken == COUNT - i));
+        assert_int_equal(listeners[i].repeated, 0);
+        listener_free(&listeners[i]);
+    }
+}
+
 static void a_reader_that_keeps_sending_is_disconnected(void **state)
 {
     static char noise[(64 << 10) + 1];
@@ -902,6 +930,7 @@ int main(int argc, char **argv)
         IN_SCENE(a_silent_range_holds_up_nobody_but_the_id),
         IN_SCENE(those_who_come_the_same_way_share_the_pages),
         IN_SCENE(a_reader_catches_up_over_more_pages_than_are_cached),
+        IN_SCENE(readers_wait_while_all_cached_pages_are_unanswered),
         IN_SCENE(a_reader_that_keeps_sending_is_disconnected),
         IN_SCENE(a_reader_who_does_not_read_is_cut_off_and_goes_on_from_his_id),
         IN_SCENE(a_screen_begins_with_the_newest),
