@@ -59,7 +59,7 @@ void caps_draw(struct world *world)
     draw_core(&rng, world->settings.ranges, &caps->core);
     caps->ledgers_bytes_max = (size_t)world->settings.ranges * draw(&rng, 500, 4000);
     caps->backlog_bytes_max = draw(&rng, 1000, 8000);
-    caps->read_bytes_max = caps_or(draw(&rng, 1, 500), caps->read_bytes_max);
+    caps->read_bytes_max = caps_or(draw(&rng, 1000, 8000), caps->read_bytes_max);
     caps->remembered_max = caps_or(draw(&rng, 1, 4), caps->remembered_max);
     trace(world);
 }
