@@ -1066,7 +1066,8 @@ paths:
         (`hlc`, `range`). Without `cursor` from the beginning of the hunt; with `latest` the newest `limit` events, and then on from
         there. Follow `next_cursor`, at once while there is `more`: then none is ever missing, whichever node answers, after a
         failover, a restart or a moved range. An event may come again, and has the same `id` then; it is new if its `hlc` is above
-        the last one taken of its `range`.
+        the last one taken of its `range`. `latest` searches only a node's newest 65 536 records, divided among its ranges, so it can
+        omit older events of a rare type or a quiet hunt.
 
         **Scores.** The points of all events up to an epoch, added up for each player and cut at 0, are the board of that epoch,
         once `told_through_epoch` has come to it; without those whose last `banned` or `unbanned` up to then is `banned`.
