@@ -338,6 +338,7 @@ struct world {
     struct node nodes[WORLD_NODES_MAX];
     struct effects effects;
     struct envelope *mail;
+    uint64_t arrives_us[WORLD_NODES_MAX][WORLD_NODES_MAX]; /* the last message: from, to */
     uint64_t sent_ms;
     uint32_t sent; /* messages, in that millisecond */
 

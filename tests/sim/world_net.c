@@ -1,4 +1,5 @@
-/* The network between simulated nodes: it delays, reorders, loses and repeats messages. */
+/* The network between simulated nodes: it delays messages, and while the faults last it also
+ * reorders, loses and repeats them. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -35,6 +36,10 @@ static void post(struct world *world, const struct envelope *addressed,
         delay *= 50;
     *envelope = *addressed;
     envelope->at_us = world->now_us + delay;
+    uint64_t *last_us = &world->arrives_us[envelope->sender][envelope->to];
+    if (world->calm && envelope->at_us < *last_us)
+        envelope->at_us = *last_us;
+    *last_us = envelope->at_us;
     mail_init(&envelope->mail, message);
     put_in_order(world, envelope);
 }
