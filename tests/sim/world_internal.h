@@ -339,8 +339,8 @@ struct world {
     struct effects effects;
     struct envelope *mail;
     uint64_t arrives_us[WORLD_NODES_MAX][WORLD_NODES_MAX]; /* the last message: from, to */
-    uint64_t sent_ms;
-    uint32_t sent; /* messages, in that millisecond */
+    uint64_t sent_window;
+    uint32_t sent; /* messages, in that window of time */
 
     struct played_hunt hunts[WORLD_HUNTS_MAX];
     uint32_t hunt_count;

@@ -8,8 +8,9 @@
 /* A node that does not act yet uses a temporary id. */
 #define STRANGER_IDS (UINT64_C(1) << 40)
 
-/* More messages than this in a millisecond are a storm: each one causes several others. */
-#define SENT_PER_NODE_MAX 500
+/* More messages than this in one window are a storm: each one causes several others. */
+#define SENT_PER_NODE_MAX 8000
+#define WINDOW_US         100000
 
 static void envelope_free(struct envelope *envelope)
 {
@@ -46,12 +47,12 @@ static void post(struct world *world, const struct envelope *addressed,
 
 static void count_sent(struct world *world)
 {
-    if (world->sent_ms != world->now_us / 1000) {
-        world->sent_ms = world->now_us / 1000;
+    if (world->sent_window != world->now_us / WINDOW_US) {
+        world->sent_window = world->now_us / WINDOW_US;
         world->sent = 0;
     }
     if (++world->sent > SENT_PER_NODE_MAX * world->options.nodes)
-        world_fail(world, "a message storm: %u within a millisecond", world->sent);
+        world_fail(world, "a message storm: %u within %u ms", world->sent, WINDOW_US / 1000);
 }
 
 /* False: the node has no link for it. A message to a node id names the start of that node which the
