@@ -231,6 +231,7 @@ cairn_library(cairn_cluster
         cluster/epochs/settle.c
         cluster/epochs/settle_part.c
         cluster/epochs/ledgers.c
+        cluster/raft/flow.c
         cluster/raft/replica_set.c
         cluster/step/start.c
         cluster/raft/terms.c
@@ -238,6 +239,7 @@ cairn_library(cairn_cluster
         cluster/raft/outbox.c
         cluster/raft/group_raft.c
         cluster/raft/group_durable.c
+        cluster/raft/group_follower.c
         cluster/raft/group_send.c
         cluster/raft/group_apply.c
         cluster/raft/group_base.c
@@ -302,6 +304,7 @@ cairn_library(cairn_cluster
         cluster/step/pulse.c
         cluster/step/standings.c
         cluster/step/health.c
+        cluster/step/hunt_numbers.c
         cluster/step/behind.c
         cluster/step/rollout.c
         cluster/step/frozen.c
@@ -314,6 +317,7 @@ cairn_library(cairn_cluster
         cluster/step/state_reader.c
         cluster/step/snapshot_file.c
         cluster/step/snapshots.c
+        cluster/step/stalls.c
         cluster/step/backup.c
         cluster/step/stream.c
         cluster/step/intake.c
@@ -326,7 +330,10 @@ cairn_library(cairn_cluster
         cluster/step/query_all.c
         cluster/recovery/recovery_boards.c
         cluster/recovery/recovery_choose.c
+        cluster/recovery/recovery_conflicts.c
+        cluster/recovery/recovery_deleted.c
         cluster/recovery/recovery_hunts.c
+        cluster/recovery/recovery_pauses.c
         cluster/recovery/recovery_settle.c
         cluster/recovery/recovery_supplies.c
         cluster/recovery/recovery.c
@@ -437,13 +444,16 @@ cairn_library(cairn_node SYSTEM
         node/routes/body_reader.c
         node/turn/inbox.c
         node/turn/pace.c
+        node/turn/restore_marker.c
         node/peers/key_ring.c
         node/peers/endpoint.c
         node/peers/sp.c
         node/peers/reception.c
+        node/peers/seeds.c
         node/peers/line.c
         node/peers/lookup.c
         node/peers/closer.c
+        node/peers/drop_log.c
         node/peers/bulk.c
         node/peers/peers_where.c
         node/peers/peers_queue.c
@@ -515,6 +525,7 @@ cairn_library(cairn_node SYSTEM
         node/store/snapshots.c
         node/store/disk_space.c
         node/turn/anew.c
+        node/turn/concerns.c
         node/turn/contacts.c
         node/turn/identity.c
         node/turn/admission.c

@@ -75,6 +75,12 @@ cairn_unit_test(actions cairn_node)
 cairn_unit_test(admission cairn_node)
 cairn_unit_test(against cairn_against)
 cairn_unit_test(allocations cairn_node)
+# The same under another allocator, which a sanitizer does not tolerate.
+if(NOT CAIRN_SANITIZE)
+    add_test(NAME unit_allocations_jemalloc
+        COMMAND env LD_PRELOAD=libjemalloc.so.2 $<TARGET_FILE:unit_allocations> jemalloc)
+    cairn_test_properties(unit_allocations_jemalloc unit 20)
+endif()
 cairn_unit_test(archive cairn_scratch)
 cairn_unit_test(archive_file cairn_node)
 cairn_unit_test(arena cairn_cluster)
@@ -102,6 +108,7 @@ cairn_unit_test(engine_roll cairn_engine_checks)
 cairn_unit_test(engine_without cairn_engine_checks)
 cairn_unit_test(envelope cairn_proto)
 cairn_unit_test(event_cursor cairn_node)
+cairn_unit_test(flow cairn_cluster)
 cairn_unit_test(feeds cairn_certificates cairn_node)
 # The same over TLS.
 add_test(NAME unit_feeds_secure COMMAND unit_feeds secure)
@@ -139,12 +146,14 @@ cairn_unit_test(metrics cairn_node m)
 cairn_unit_test(model cairn_sim)
 cairn_unit_test(names cairn_cluster)
 cairn_unit_test(nearest cairn_cluster)
+cairn_unit_test(node_peers cairn_node)
 cairn_unit_test(node_requests cairn_node)
 cairn_unit_test(pace cairn_node)
 cairn_unit_test(store_pace cairn_node)
 cairn_unit_test(peer_message cairn_proto)
 cairn_unit_test(peer_query cairn_proto)
 cairn_unit_test(proof cairn_proto)
+cairn_unit_test(proxy cairn_node)
 cairn_unit_test(places cairn_cluster)
 cairn_unit_test(player_name cairn_node)
 cairn_unit_test(player_token cairn_proto)
@@ -153,6 +162,7 @@ cairn_unit_test(placement cairn_cluster)
 cairn_unit_test(plan cairn_cluster)
 cairn_unit_test(reshape cairn_cluster)
 cairn_unit_test(questions cairn_node)
+cairn_unit_test(range_ended cairn_cluster)
 cairn_unit_test(relay cairn_events)
 cairn_unit_test(delivery cairn_events)
 cairn_unit_test(range_ledger cairn_engine_checks)
@@ -187,6 +197,7 @@ cairn_unit_test(routes_site cairn_node)
 cairn_unit_test(routes_stream cairn_node)
 cairn_unit_test(routes_versions cairn_node)
 cairn_unit_test(rules cairn_cluster)
+cairn_unit_test(seeds cairn_node)
 cairn_unit_test(settle cairn_cluster)
 cairn_unit_test(settling cairn_engine_checks)
 cairn_unit_test(settling_parts cairn_cluster)
@@ -205,6 +216,7 @@ cairn_unit_test(table cairn_cluster)
 cairn_unit_test(tail cairn_cluster)
 cairn_unit_test(tap_pool cairn_cluster)
 cairn_unit_test(terms cairn_cluster)
+cairn_unit_test(unfinished cairn_node)
 cairn_unit_test(watch cairn_watch cairn_cluster)
 cairn_unit_test(what_if cairn_cluster)
 
@@ -219,6 +231,7 @@ cairn_library(cairn_sim SYSTEM
         tests/sim/group_disk.c
         tests/sim/group_witness.c
         tests/sim/group_world.c
+        tests/sim/history.c
         tests/sim/mail.c
         tests/sim/exchange.c
         tests/sim/members_report.c
@@ -238,6 +251,7 @@ cairn_library(cairn_sim SYSTEM
         tests/sim/recover_disks.c
         tests/sim/rig.c
         tests/sim/world.c
+        tests/sim/world_caps.c
         tests/sim/world_check.c
         tests/sim/delays.c
         tests/sim/world_snapshot.c
@@ -250,8 +264,10 @@ cairn_library(cairn_sim SYSTEM
         tests/sim/world_faults.c
         tests/sim/world_levels.c
         tests/sim/world_lies.c
+        tests/sim/world_links.c
         tests/sim/world_moves.c
         tests/sim/world_orders.c
+        tests/sim/world_outages.c
         tests/sim/world_thief.c
         tests/sim/world_net.c
         tests/sim/world_node.c
@@ -284,22 +300,29 @@ endforeach()
 
 cairn_sim_test(backlog)
 cairn_sim_test(backup)
+cairn_sim_test(batches)
+cairn_sim_test(caps)
+cairn_sim_test(catch_up)
 cairn_sim_test(churn)
 cairn_sim_test(cluster)
 cairn_sim_test(deleting)
 cairn_sim_test(differential)
 cairn_sim_test(deeds)
 cairn_sim_test(directories)
+cairn_sim_test(discovery)
 cairn_sim_test(generate)
 cairn_sim_test(exchange)
 cairn_sim_test(forward)
 cairn_sim_test(group)
+cairn_sim_test(group_caps)
 cairn_sim_test(group_compact)
 cairn_sim_test(grow)
 cairn_sim_test(group_random)
 cairn_sim_test(group_receive)
 cairn_sim_test(recover)
 cairn_sim_test(recover_hunts)
+cairn_sim_test(recover_random)
+cairn_sim_test(recover_stale)
 cairn_sim_test(rejoin)
 cairn_sim_test(replace)
 cairn_sim_test(range_snapshot)
@@ -316,6 +339,7 @@ cairn_sim_test(settle_faults)
 cairn_sim_test(settle_stories)
 cairn_sim_test(settling)
 cairn_sim_test(snapshots)
+cairn_sim_test(stalls cairn_node)
 cairn_sim_test(stream)
 cairn_sim_test(tokens)
 cairn_sim_test(unled)
@@ -352,15 +376,19 @@ cairn_integration_test(cluster_behind cairn_process)
 cairn_integration_test(cluster_hunts cairn_process)
 cairn_integration_test(cluster_kill cairn_process)
 cairn_integration_test(cluster_moves cairn_process)
+cairn_integration_test(cluster_names cairn_process)
 cairn_integration_test(cluster_parted cairn_process)
 cairn_integration_test(cluster_pause cairn_process)
 cairn_integration_test(cluster_peers cairn_process)
 cairn_integration_test(cluster_ranges cairn_process)
 cairn_integration_test(cluster_return cairn_process)
+cairn_integration_test(cluster_stale cairn_process)
+cairn_integration_test(cluster_status cairn_process)
 cairn_integration_test(cluster_questions cairn_process)
 cairn_integration_test(cluster_used cairn_process)
 cairn_integration_test(directories cairn_process cairn_scratch)
 cairn_integration_test(recover cairn_process)
+cairn_integration_test(recover_stale cairn_process)
 cairn_integration_test(disk_errors cairn_process cairn_scratch)
 cairn_integration_test(disk_full cairn_process m)
 cairn_integration_test(engine_bench PkgConfig::JANSSON)
@@ -378,9 +406,14 @@ cairn_integration_test(promtool cairn_process)
 cairn_integration_test(record cairn_process m)
 cairn_integration_test(stop cairn_process)
 cairn_integration_test(tls cairn_process cairn_certificates cairn_node)
+cairn_integration_test(tool_limits cairn_node)
+if(TARGET cairn-relay)
+    add_dependencies(integration_tool_limits cairn-relay)
+endif()
 cairn_integration_test(tools cairn_node)
 cairn_integration_test(transport cairn_node)
 cairn_integration_test(node cairn_process cairn_scratch)
+cairn_integration_test(operating cairn_process)
 cairn_integration_test(store_flip cairn_scratch)
 # A hundred thousand openings: a minute on a machine of its own, many where others work too.
 set_tests_properties(integration_store_flip PROPERTIES TIMEOUT 1200)
@@ -741,16 +774,6 @@ if(mypy)
     set_property(TEST style_chaos_types APPEND PROPERTY
         ENVIRONMENT "MYPYPATH=${PROJECT_SOURCE_DIR}/chaos/rig")
 endif()
-
-function(cairn_more_sources target)
-    set_property(GLOBAL APPEND PROPERTY CAIRN_LISTED ${ARGN})
-    list(TRANSFORM ARGN PREPEND "${PROJECT_SOURCE_DIR}/")
-    target_sources(${target} PRIVATE ${ARGN})
-endfunction()
-file(GLOB areas CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/areas/*.cmake")
-foreach(area IN LISTS areas)
-    include("${area}")
-endforeach()
 
 # --- Every file is in a list --------------------------------------------------------------------
 

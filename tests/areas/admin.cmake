@@ -1,5 +1,0 @@
-cairn_more_sources(cairn_cluster cluster/step/hunt_numbers.c)
-cairn_integration_test(cluster_stale cairn_process)
-cairn_integration_test(operating cairn_process)
-cairn_sim_test(caps)
-cairn_unit_test(range_ended cairn_cluster)

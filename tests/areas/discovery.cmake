@@ -1,5 +1,0 @@
-cairn_more_sources(cairn_node node/peers/drop_log.c node/peers/seeds.c)
-cairn_unit_test(node_peers cairn_node)
-cairn_unit_test(seeds cairn_node)
-cairn_sim_test(discovery)
-cairn_integration_test(cluster_names cairn_process)

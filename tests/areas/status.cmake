@@ -1,6 +1,0 @@
-cairn_more_sources(cairn_cluster cluster/raft/flow.c cluster/raft/group_follower.c cluster/step/stalls.c)
-cairn_more_sources(cairn_node node/turn/concerns.c)
-cairn_unit_test(flow cairn_cluster)
-cairn_sim_test(catch_up)
-cairn_sim_test(stalls cairn_node)
-cairn_integration_test(cluster_status cairn_process)
