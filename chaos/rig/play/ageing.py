@@ -174,7 +174,8 @@ class Ageing:
         players = []
         for number in range(PLAYERS):
             name = f"Member {number}"
-            joined = self._ask("POST", f"/v1/hunts/{hunt}/join", {"key": f"{number:022}", "name": name, "code": JOIN_CODE})
+            body = {"key": f"{number:022}", "name": name, "code": JOIN_CODE}
+            joined = self._ask("POST", f"/v1/hunts/{hunt}/join", body)
             players.append(joined["player"])
             self.facts.tokens[page_of(hunt, joined["player"])] = joined["token"]
             self._expect(page_of(hunt, joined["player"]), name=name)
@@ -223,7 +224,8 @@ class Ageing:
         self._expect("/v1/hunts", hunts={hunt: {"play": "paused", "message": "come back"}})
 
     def _has_snapshots(self) -> bool:
-        return any(line.startswith("cairn_snapshots ") and line.split()[1] != "0" for line in self.server.metrics(WAIT_S))
+        lines = self.server.metrics(WAIT_S)
+        return any(line.startswith("cairn_snapshots ") and line.split()[1] != "0" for line in lines)
 
 
 def difference(shown: Any, expected: Any) -> str:
