@@ -25,6 +25,10 @@
 /* Actions that may be on their way at a time; one more is unavailable at once. */
 #define FORWARDS_MAX UINT32_C(65536) /* a place has 16 bits */
 
+/* After so many attempts an action pauses for LEADERS_TURN_MS: nodes whose views are out of date
+ * may each name another one. */
+#define ATTEMPTS_AT_ONCE 3
+
 /* So long an action waits for a range to have a leader: an election, and one more. */
 #define HOLD_MS 3000
 
@@ -128,6 +132,7 @@ bool forward_take(struct cluster *cluster, uint32_t range, const struct action *
     forward->node = 0;
     forward->deadline_ms = cluster_now_ms(cluster) + HOLD_MS;
     forward->not_before_ms = 0;
+    forward->attempts = 0;
     forward->origin = origin;
     forward->action = *action;
     forward->remark = (struct remark){0};
@@ -235,6 +240,8 @@ static void try_one(struct cluster *cluster, struct outgoings *outgoings, struct
             return;
         forward->node = leader;
         forward->sent_ms = now_ms;
+        if (++forward->attempts % ATTEMPTS_AT_ONCE == 0)
+            forward->not_before_ms = now_ms + LEADERS_TURN_MS;
         add_outgoing(cluster, outgoing, forward);
         list_remove(&cluster->forwards.waiting, forward);
         list_add(&cluster->forwards.sent, forward);

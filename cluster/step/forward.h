@@ -15,6 +15,7 @@ struct forward {
     uint32_t generation;             /* of this place, so that a late answer finds nobody */
     bool in_use;
     uint32_t range;
+    uint32_t attempts;
     uint64_t node; /* where it was sent; 0: it waits for a leader */
     uint64_t sent_ms;
     uint64_t deadline_ms;   /* then nothing is known of it */

@@ -423,20 +423,11 @@ static void what_is_on_its_way_is_bounded(void **state)
     play_fini(&play);
 }
 
-static uint32_t forwarded;
+#define OUTSIDER 3
 
-static enum rig_fate count_forwarded(const struct message *message)
+/* One range, and a fourth node that holds no replica of it and knows its leader. */
+static void begin_with_outsider(void)
 {
-    forwarded += message->kind == MESSAGE_FORWARD ? message->forward.count : 0;
-    return RIG_ARRIVES;
-}
-
-/* The holders of the range still name the dead leader, and a node without a replica believes them.
- */
-static void a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead(void **state)
-{
-    (void)state;
-    enum { OUTSIDER = 3, CLAIMS = 50, WAIT_MS = 200 };
     memset(&play, 0, sizeof play);
     rig_init_empty(&play.rig, 4, 1, EPOCH_MS);
     play.rig.settings.replicas = 3;
@@ -449,6 +440,27 @@ static void a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead(void **
         (void)run_until_answered(claim_at(OUTSIDER, 0, i, PLAY_OWN + 1), SOON_MS);
         rig_run(&play.rig, LEADERS_TURN_MS);
     }
+}
+
+static uint32_t forwarded;
+static uint64_t forwarded_number;
+
+static enum rig_fate count_forwarded(const struct message *message)
+{
+    if (message->kind == MESSAGE_FORWARD) {
+        forwarded += message->forward.count;
+        forwarded_number = message->forward.list[0].number;
+    }
+    return RIG_ARRIVES;
+}
+
+/* The holders of the range still name the dead leader, and a node without a replica believes them.
+ */
+static void a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead(void **state)
+{
+    (void)state;
+    enum { CLAIMS = 50, WAIT_MS = 200 };
+    begin_with_outsider();
     const uint32_t leader = rig_leader(&play.rig, 0);
     play.rig.silent_group = 0;
     rig_off(&play.rig, leader);
@@ -459,6 +471,34 @@ static void a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead(void **
         (void)claim_at(OUTSIDER, 0, i, PLAY_OWN);
     rig_run(&play.rig, WAIT_MS);
     assert_in_range(forwarded, CLAIMS, 2 * CLAIMS * (WAIT_MS / LEADERS_TURN_MS + 1));
+    play_fini(&play);
+}
+
+static void a_claim_that_is_redirected_again_and_again_pauses(void **state)
+{
+    (void)state;
+    begin_with_outsider();
+    uint32_t asked = rig_leader(&play.rig, 0);
+    forwarded = 0;
+    play.rig.fate = count_forwarded;
+    const struct play_sent *sent = claim_at(OUTSIDER, 0, 0, PLAY_OWN);
+    for (uint64_t term = 100; term < 200; term++) {
+        const uint32_t named = (asked + 1) % NODES;
+        const struct forwarded_result redirect = {
+            .number = forwarded_number,
+            .leader = {.node = play.rig.members[named].id, .term = term}};
+        const struct message message = {.kind = MESSAGE_RESULTS,
+                                        .results = {.list = &redirect, .count = 1}};
+        const struct event event = {.kind = EVENT_MESSAGE,
+                                    .received = {.node = play.rig.members[asked].id,
+                                                 .boot = play.rig.nodes[asked].boot,
+                                                 .message = &message}};
+        rig_event(&play.rig, OUTSIDER, &event);
+        asked = named;
+    }
+    assert_int_equal(3, forwarded);
+    (void)run_until_answered(sent, HELD_MS);
+    assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
     play_fini(&play);
 }
 
@@ -482,6 +522,7 @@ int main(void)
         cmocka_unit_test(an_answer_out_of_nowhere_is_dropped),
         cmocka_unit_test(what_is_on_its_way_is_bounded),
         cmocka_unit_test(a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead),
+        cmocka_unit_test(a_claim_that_is_redirected_again_and_again_pauses),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
