@@ -106,6 +106,7 @@ static void send_request(struct world *world, struct request *request)
             actions[count++] = request->actions[i];
         }
     }
+    request->unanswered = count;
     const struct event event = {
         .kind = EVENT_ACTIONS,
         .actions = {.token = request->token, .list = actions, .count = count},
@@ -196,7 +197,6 @@ static void take_result(struct world *world, struct request *request, uint32_t a
     const struct action *action = &request->actions[at];
     if (result->outcome == OUTCOME_UNAVAILABLE) {
         world->report->unavailable++;
-        retry_soon(world, request);
         return;
     }
     if (!player_id_equal(&result->player, &action->player) || result->seq != action->seq) {
@@ -206,7 +206,6 @@ static void take_result(struct world *world, struct request *request, uint32_t a
     /* Its seq is not used up: some send it again until the hunt goes on. */
     if (result->why == WHY_PAUSED && orders_insist(world)) {
         remember(world, action, result);
-        retry_soon(world, request);
         return;
     }
     request->done[at] = true;
@@ -251,6 +250,9 @@ void clients_replied(struct world *world, struct node *node, const struct reply 
     const uint32_t at = request->places[reply->place];
     if (!request->done[at])
         take_result(world, request, at, &reply->result);
+    /* A client gets the results of a request together. */
+    if (--request->unanswered == 0 && request->waiting > 0)
+        retry_soon(world, request);
 }
 
 /* Retries of what is due. Sending may answer, but never frees, so the walk is safe. */

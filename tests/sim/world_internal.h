@@ -138,6 +138,7 @@ struct request {
     struct action actions[REQUEST_ACTIONS_MAX];
     bool done[REQUEST_ACTIONS_MAX];
     uint32_t waiting;
+    uint32_t unanswered; /* of the last attempt */
 };
 
 /* What a client was told. */

@@ -45,8 +45,12 @@ static void post(struct world *world, const struct envelope *addressed,
     put_in_order(world, envelope);
 }
 
-static void count_sent(struct world *world)
+static void count_sent(struct world *world, enum message_kind kind)
 {
+    /* Split by a small cap, one batch of held claims is thousands of messages. */
+    if (world->caps.core.message_actions != 0 &&
+        (kind == MESSAGE_FORWARD || kind == MESSAGE_RESULTS))
+        return;
     if (world->sent_window != world->now_us / WINDOW_US) {
         world->sent_window = world->now_us / WINDOW_US;
         world->sent = 0;
@@ -93,7 +97,7 @@ void net_send(struct world *world, const struct node *from, const struct effect 
     }
     if (envelope.to == WORLD_NOBODY || faults_cut(world, from->number, envelope.to))
         return;
-    count_sent(world);
+    count_sent(world, effect->send.message->kind);
     const bool faults = !world->calm;
     if (faults && rng_chance(&world->rng, world->climate.loss_percent, 100))
         return;
