@@ -2,7 +2,8 @@
  * node holds every range. Nodes join the founders, drain and are full members again, lose their
  * disks and come back empty under their old names, give way to a machine with another name and
  * address, or stay away for so long that others take their place. When the faults end, everything
- * must come to where it should be; the operator only removes the machines that are gone.
+ * must come to where it should be; the operator only removes the machines that are gone, and ends
+ * drains that counted on them.
  *
  * A disk is lost only while all that it held is on others too: more is not promised. It is drawn
  * from a random stream of its own, so that a seed keeps its other draws. */
@@ -270,6 +271,23 @@ static void remove_departed(struct world *world)
         order(world, id, STANDING_REMOVED, false);
 }
 
+/* A drain that counted on a member which was removed later waits for another node, and says so. */
+static void undrain_where_needed(struct world *world)
+{
+    const struct node *leader = system_leader(world);
+    if (world->report->retired == 0 || leader == NULL)
+        return;
+    const struct system_state *system = cluster_system(leader->core);
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const struct member *member = system_state_find_member(system, world->nodes[i].id);
+        if (member != NULL && member->standing == STANDING_DRAINS &&
+            count_full(world, system) < world->settings.replicas) {
+            order(world, member->id, STANDING_FULL, false);
+            return;
+        }
+    }
+}
+
 /* For so long that it may be replaced. */
 static void stay_away(struct world *world, struct node *node)
 {
@@ -287,6 +305,7 @@ void moves_wake(struct world *world)
     retire_left_out(world);
     remove_departed(world);
     if (world->calm) {
+        undrain_where_needed(world);
         moves->next_us = world->now_us + REMOVE_US;
         return;
     }
