@@ -49,8 +49,6 @@ struct cluster_config {
     uint64_t index_secret;        /* random, told to nobody: what the players' indexes hash with */
     uint8_t secret[SECRET_BYTES]; /* random: the cluster's, if it has none; zeros, in tests: none */
     uint32_t tail_bytes_max;      /* of each group; TAIL_BYTES_MAX, smaller in tests */
-    size_t ledgers_bytes_max;     /* of all ranges' ledgers here (settle.c); 0: the default */
-    size_t backlog_bytes_max;     /* of one range's unsettled ledgers (settle.c); 0: the default */
     uint64_t snapshot_bytes;  /* of log behind its last snapshot, from which on a group takes one,
                                * or as much as that one was long, if that is more:
                                * SNAPSHOT_LOG_BYTES, smaller in tests; 0: none are taken */

@@ -41,13 +41,12 @@ static size_t backlog_budget(uint32_t ranges)
 enum status settle_begin(struct cluster *cluster)
 {
     const struct settings *settings = cluster_settings(cluster);
-    const struct cluster_config *config = &cluster->config;
-    const size_t budget = config->ledgers_bytes_max != 0
-                              ? config->ledgers_bytes_max
+    const struct caps *caps = &cluster->config.caps;
+    const size_t budget = caps->ledgers_bytes != 0
+                              ? caps->ledgers_bytes
                               : LEDGER_BYTES_SHARED + settings->ranges * LEDGER_BYTES_RANGE;
-    cluster->settling.backlog_bytes_max = config->backlog_bytes_max != 0
-                                              ? config->backlog_bytes_max
-                                              : backlog_budget(settings->ranges);
+    cluster->settling.backlog_bytes_max =
+        caps_or(caps->backlog_bytes, (uint32_t)backlog_budget(settings->ranges));
     cluster->settling.ledgers = ledgers_new(settings->ranges, settings->first_epoch, budget);
     cluster->settling.body = malloc(SETTLE_PART_BYTES_MAX);
     const bool made = cluster->settling.ledgers != NULL && cluster->settling.body != NULL;

@@ -18,6 +18,8 @@ struct caps {
     uint32_t player_commands; /* names, erasures and tokens under way */
     uint32_t queries;         /* to all ranges, under way */
     uint32_t query_looks;     /* records that one step of a query visits; at least one per range */
+    uint32_t ledgers_bytes;   /* of all ranges' ledgers on a node */
+    uint32_t backlog_bytes;   /* of one range's unsettled ledgers */
     uint32_t summary_pulls;   /* requested in one round */
     uint32_t ledger_fills;    /* taken from a local replica in one round */
     uint32_t system_copy_chunks; /* in one response of a system state transfer */

@@ -89,10 +89,10 @@ struct rig {
     bool pushes_lost;         /* summaries come only to those who asked for them */
     /* How many pulls are not answered yet: of the second node, by the first. */
     uint32_t pulls[RIG_NODES_MAX][RIG_NODES_MAX];
-    uint32_t snapshot_bytes;                     /* cluster_config; 0: none are taken */
-    uint64_t snapshot_us;                        /* the same, of cores that boot from now on */
-    size_t ledgers_bytes_max, backlog_bytes_max; /* the same */
-    uint32_t oversized;                          /* messages that were dropped as too large */
+    uint32_t snapshot_bytes; /* cluster_config; 0: none are taken */
+    uint64_t snapshot_us;    /* the same, of cores that boot from now on */
+    struct caps caps;        /* the same */
+    uint32_t oversized;      /* messages that were dropped as too large */
     enum rig_fate (*fate)(const struct message *message); /* NULL: all arrive */
     uint32_t turn_chunks; /* of snapshots that went to replicas in this turn */
     uint32_t chunks;      /* in all */

@@ -22,12 +22,12 @@ static struct play play;
 
 /* --- Budgets ---------------------------------------------------------------------------------- */
 
-static void begin_small(size_t ledgers_bytes_max, size_t backlog_bytes_max)
+static void begin_small(uint32_t ledgers_bytes_max, uint32_t backlog_bytes_max)
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(&play.rig, 3, 2, EPOCH_MS);
-    play.rig.ledgers_bytes_max = ledgers_bytes_max;
-    play.rig.backlog_bytes_max = backlog_bytes_max;
+    play.rig.caps.ledgers_bytes = ledgers_bytes_max;
+    play.rig.caps.backlog_bytes = backlog_bytes_max;
     rig_found(&play.rig, 3);
     play_begin(&play, play_hunt(1));
 }

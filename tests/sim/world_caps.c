@@ -38,12 +38,12 @@ static void trace(const struct world *world)
         world,
         "caps: effects %u, turn %u, entry %u, waiting %u, forwards %u, message %u, commands %u, "
         "queries %u, looks %u, pulls %u, fills %u, chunks %u, window %u, steps %u, "
-        "moves %u, ledgers %zu, backlog %zu, read %u, addresses %u",
+        "moves %u, ledgers %u, backlog %u, read %u, addresses %u",
         core->step_effects, core->turn_bytes, core->entry_actions, core->waiting_actions,
         core->forwards, core->message_actions, core->player_commands, core->queries,
         core->query_looks, core->summary_pulls, core->ledger_fills, core->system_copy_chunks,
-        core->stream_window, core->plan_steps, core->moves, caps->ledgers_bytes_max,
-        caps->backlog_bytes_max, caps->read_bytes_max, caps->remembered_max);
+        core->stream_window, core->plan_steps, core->moves, core->ledgers_bytes,
+        core->backlog_bytes, caps->read_bytes_max, caps->remembered_max);
 }
 
 void caps_draw(struct world *world)
@@ -57,8 +57,8 @@ void caps_draw(struct world *world)
         return;
     world->report->small_caps = 1;
     draw_core(&rng, world->settings.ranges, &caps->core);
-    caps->ledgers_bytes_max = (size_t)world->settings.ranges * draw(&rng, 500, 4000);
-    caps->backlog_bytes_max = draw(&rng, 1000, 8000);
+    caps->core.ledgers_bytes = world->settings.ranges * draw(&rng, 500, 4000);
+    caps->core.backlog_bytes = draw(&rng, 1000, 8000);
     caps->read_bytes_max = caps_or(draw(&rng, 1000, 8000), caps->read_bytes_max);
     caps->remembered_max = caps_or(draw(&rng, 1, 4), caps->remembered_max);
     trace(world);

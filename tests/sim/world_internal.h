@@ -241,7 +241,6 @@ struct world_moves {
 
 struct world_caps {
     struct caps core;
-    size_t ledgers_bytes_max, backlog_bytes_max;
     uint32_t read_bytes_max; /* of one read of a log */
     uint32_t remembered_max; /* addresses */
 };

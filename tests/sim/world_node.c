@@ -319,8 +319,6 @@ void node_boot(struct world *world, struct node *node)
         .level_wait_ms = world->levels.wait_ms,
         .level_marked = node->disk.level,
         .self = world->members[node->number],
-        .ledgers_bytes_max = world->caps.ledgers_bytes_max,
-        .backlog_bytes_max = world->caps.backlog_bytes_max,
         .caps = world->caps.core,
     };
     config.index_secret = config.seed * UINT64_C(0x9e3779b97f4a7c15);
