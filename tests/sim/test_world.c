@@ -77,7 +77,7 @@ static void whoever_comes_to_the_last_number_goes_on(void **state)
 static void a_guarded_seq_is_not_told_that_an_open_hunt_is_not_open(void **state)
 {
     (void)state;
-    static const uint64_t seeds[] = {31, 43, 199};
+    static const uint64_t seeds[] = {11, 36, 43, 45};
     for (size_t i = 0; i < sizeof seeds / sizeof seeds[0]; i++) {
         const struct world_options options = {
             .seed = seeds[i], .nodes = 3, .seconds = 30, .high = true};
