@@ -101,7 +101,7 @@ def check_keys(machine: Machine) -> None:
     """The file has every key that the program has, and shows its true default."""
     plain = machine.run("cairnd", "--config", "/etc/cairn/cairnd.yaml", "--set", "node.name=n1", "--print-config")
     text = (machine.root / CONFIGURATION).read_text()
-    shown = re.sub(r"(?m)^  #([a-z_]+:)", r"  \1", re.sub(r"For example:\n  #.*", "", text))
+    shown = re.sub(r"(?m)^  #([a-z_]+:)", r"  \1", re.sub(r"For(?: |\n  # )example:\n  #.*", "", text))
     (machine.root / "srv/shown.yaml").write_text(shown)
     assert plain == machine.run("cairnd", "--config", "/srv/shown.yaml", "--set", "node.name=n1", "--print-config")
     keys = re.findall(r"(?m)^  (?:  )?([a-z_]+):", plain)
