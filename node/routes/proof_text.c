@@ -37,6 +37,8 @@ static size_t portion(size_t at, size_t count)
 /* Returns how many entries are to be written; 0 also when nobody wants them any more. */
 static size_t prepare(struct proof_news *news)
 {
+    if (news->entries == NULL)
+        return 0;
     const struct proof_text *before = news->before;
     struct proof_entry *taken_back = news->entries + news->won;
     for (size_t at = 0; at < news->won && !atomic_load(&news->unwanted); at += LINES_AT_ONCE)
