@@ -78,7 +78,8 @@ void delays_free(struct delays *delays)
 static bool is_well(const struct world *world, const struct node *node)
 {
     const bool stalled = node->disk_free_us > world->now_us + LOOK_US + 50000;
-    return node->core != NULL && !faults_paused(world, node) && !stalled;
+    return node->core != NULL && !faults_paused(world, node) && !stalled &&
+           !directories_old(world, node);
 }
 
 static void look_at_clocks(struct world *world)
