@@ -145,7 +145,7 @@ static bool may_log(struct cluster *cluster, struct slot *slot, struct waiting_d
 {
     struct deed *deed = &waiting->deed;
     const struct engine *engine = range_state_engine(slot->state);
-    /* The asker resolved the hunt's id before it learned of the deletion; the client retries. */
+    /* The sender resolved the hunt id before it learned of the deletion; the client retries. */
     if (range_state_hunt_ended(slot->state, deed->hunt)) {
         finish(cluster, waiting, &(struct deed_done){.status = STATUS_NOT_LEADER});
         return false;

@@ -264,7 +264,7 @@ static bool has_come_so_far(const struct cluster *cluster, const struct ask_mess
     UNREACHABLE();
 }
 
-/* An asker that has missed a hunt's deletion must not pass an empty answer off as that of the hunt
+/* A sender that has missed a hunt's deletion must not pass an empty answer off as that of the hunt
  * which has the id now. */
 static bool is_of_ended_hunt(const struct slot *slot, const struct ask_message *ask)
 {

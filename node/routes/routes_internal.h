@@ -117,7 +117,7 @@ void routes_refuse(struct http_request *request, int status, const char *code, c
                    const char *detail);
 
 /* Passes the request on to another node, which answers it. False: nobody is known who could, or it
- * was passed on before; it is the caller's still. */
+ * may not be passed on again; it is the caller's still. */
 bool routes_pass_on(const struct call *call, uint64_t node);
 /* The node that leads the player's range, that leads the system group, or that can answer questions
  * to all ranges, if that is not this one; else 0. */
