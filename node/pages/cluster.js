@@ -120,7 +120,7 @@ function isOfNodeOnly(status) {
  * @returns {Promise<Answer>}
  */
 export async function send(path, asking = {}) {
-  let trouble = "no node has answered";
+  let trouble = "no node responded";
   for (const node of nodesInTurn()) {
     try {
       const answer = await askOne(node + path, asking);

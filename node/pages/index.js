@@ -8,14 +8,14 @@ import { choose, language, other, switchLanguage } from "./words.js";
 /** @typedef {import("./screen-state.js").Hunt} Hunt */
 
 const en = {
-  what: "Treasure hunts: you go where something is hidden, and Cairn says what you have found.",
-  none: "There is no hunt here yet.",
-  silent: "No node answers. Try again in a moment.",
+  what: "Live treasure hunts: go to where a treasure is hidden, and Cairn tells you what you have found.",
+  none: "No hunts yet.",
+  silent: "Cannot reach the server. Try again in a moment.",
   play: "Play",
   screen: "Big screen",
   admin: "For organisers",
-  api: "For programs",
-  phases: { early: "Not open yet", open: "Open", paused: "Paused", over: "Over" },
+  api: "API",
+  phases: { early: "Not open yet", open: "Open", paused: "Paused", over: "Ended" },
   opens: (/** @type {string} */ time) => `Opens ${time}`,
 };
 
@@ -23,11 +23,11 @@ const en = {
 const de = {
   what: "Schatzsuchen: Du gehst dahin, wo etwas versteckt ist, und Cairn sagt, was du gefunden hast.",
   none: "Hier gibt es noch keine Suche.",
-  silent: "Kein Knoten antwortet. Versuch es gleich noch einmal.",
+  silent: "Der Server ist nicht erreichbar. Versuch es gleich noch einmal.",
   play: "Mitspielen",
   screen: "Leinwand",
   admin: "Für Veranstalter",
-  api: "Für Programme",
+  api: "API",
   phases: { early: "Noch nicht offen", open: "Offen", paused: "Pause", over: "Vorbei" },
   opens: (time) => `Beginnt ${time}`,
 };

@@ -32,7 +32,7 @@ const worker = /** @type {any} */ (self); // a checker takes it for a window
 /** @param {Response} answer */
 function tagOf(answer) {
   const tag = /^(?:W\/)?"([0-9a-f]{16})/.exec(answer.headers.get("ETag") ?? "");
-  if (!answer.ok || tag === null) throw new Error(`no page: HTTP ${answer.status}`);
+  if (!answer.ok || tag === null) throw new Error(`cannot load the page: HTTP ${answer.status}`);
   return PREFIX + tag[1];
 }
 
@@ -47,7 +47,8 @@ async function renew() {
   const before = await kept();
   if (before[0] === name) return;
   const answers = await Promise.all(FILES.map((file) => fetch(file, { cache: "no-cache" })));
-  if (answers.some((answer) => tagOf(answer) !== name)) throw new Error("the files are of two releases");
+  if (answers.some((answer) => tagOf(answer) !== name))
+    throw new Error("the page's files come from different releases");
   const cache = await caches.open(name);
   await Promise.all(answers.map((answer, at) => cache.put(FILES[at], answer)));
   await Promise.all(before.filter((old) => old !== name).map((old) => caches.delete(old)));

@@ -36,7 +36,7 @@ function moveTo(context, latitude) {
   return context.setGeolocation({ latitude, longitude: 13.4, accuracy: 5 });
 }
 
-const ENGLISH = { name: "Your name", code: "Code of the hunt", start: "Start", open: "To be found" };
+const ENGLISH = { name: "Your name", code: "Hunt code", start: "Start", open: "Treasures to find" };
 const GERMAN = { name: "Dein Name", code: "Code der Schatzsuche", start: "Los geht’s", open: "Zu finden" };
 
 async function join(page, name, code, words = ENGLISH) {
@@ -122,7 +122,7 @@ export const tests = {
     const page = await context.newPage();
 
     await page.goto(`${home.url}/play/park`);
-    await page.getByRole("heading", { name: "Join in" }).waitFor();
+    await page.getByRole("heading", { name: "Join the hunt" }).waitFor();
     await stage.picture(page, "play-join");
     await stage.accessible(page);
     await join(page, "Anna", "HAFEN");
@@ -136,7 +136,7 @@ export const tests = {
     await context.setOffline(true);
     await moveTo(context, 52.502);
     await page.getByRole("button", { name: "I am here" }).tap();
-    await said(page, "Written down.");
+    await said(page, "Saved.");
     await page.reload();
     await page.getByText("1 find to send").waitFor();
     await stage.picture(page, "play-offline");
@@ -209,21 +209,21 @@ export const tests = {
     await said(page, "Found: Cellar. 50 points!");
     assert.equal(new URL(page.url()).hash, "");
     await page.getByRole("button", { name: "I have a code" }).tap();
-    await page.getByLabel("Code at the treasure").fill("wt4c 93hn kx");
+    await page.getByLabel("Treasure code").fill("wt4c 93hn kx");
     await stage.picture(page, "play-code");
     await stage.accessible(page);
     await page.getByRole("button", { name: "Send" }).tap();
     await said(page, "Found: Tower. 70 points!");
 
     await home.ask("PUT", "/v1/hunts/quay/pause", {});
-    await page.getByRole("button", { name: "I am there: Crane" }).tap();
+    await page.getByRole("button", { name: "Claim: Crane" }).tap();
     await page.getByText("1 find to send").waitFor();
     await home.ask("DELETE", "/v1/hunts/quay/pause");
     await said(page, "Found: Crane.");
 
     // Somebody else's link asks first, and playwright says no.
     await page.goto(`${home.url}/play/quay#t=p1.${"A".repeat(43)}`);
-    await page.getByRole("button", { name: "I am there: Lighthouse" }).tap();
+    await page.getByRole("button", { name: "Claim: Lighthouse" }).tap();
     await said(page, "Found: Lighthouse.");
   },
 
@@ -243,10 +243,10 @@ export const tests = {
     await next.locator(".score strong").getByText("10").waitFor();
     assert.equal(new URL(next.url()).hash, "");
     await next.getByRole("button", { name: "I am here" }).tap();
-    await said(next, "You have this one already.");
+    await said(next, "You already have this one.");
 
     await old.getByRole("button", { name: "I am here" }).tap();
-    await old.getByText("This phone has no access any more.").waitFor();
+    await old.getByText("This phone no longer has access.").waitFor();
     await stage.picture(old, "play-refused");
     await stage.accessible(old);
   },
@@ -256,7 +256,7 @@ export const tests = {
     const page = await (await stage.profile()).newPage();
     const before = await bytesSent(stage.cluster);
     await page.goto(`${home.url}/play/park`);
-    await page.getByRole("heading", { name: "Join in" }).waitFor();
+    await page.getByRole("heading", { name: "Join the hunt" }).waitFor();
     await page.evaluate(() => navigator.serviceWorker.ready);
     const bytes = (await bytesSent(stage.cluster)).sent - before.sent - before.own;
     assert.ok(bytes < PAGE_BYTES_MAX, `${bytes} bytes`);
