@@ -1,5 +1,5 @@
-# A hunt to try things with: it shows every rule there is, is open for years, and lies within about
-# 2000 units of the origin, so that even blind clicks find something now and then.
+# An example hunt on a flat map; docs/hunts.md describes the keys. It is always open, and its treasures
+# lie within 2000 units of the origin on each axis, so that random clicks sometimes find one.
 hunt: harbour
 title: Harbour Night
 plane: flat
@@ -9,7 +9,7 @@ clock_tolerance_ms: 5000
 rate: { claims: 20, per_ms: 1000 }
 reactions: ["🔥", "👏", "⚓"]
 treasures:
-  # Open to everybody from the first click.
+  # Open to every player from the start.
   - id: gate
     at: { x: 0, y: 0 }
     radius: 150
@@ -43,7 +43,7 @@ treasures:
     points: 50
     hint: Red to port when you come home
 
-  # The keeper's trail: each stop is open only after the one before.
+  # A trail: each treasure requires the previous one.
   - id: lamp-store
     at: { x: 300, y: -300 }
     radius: 80
@@ -63,7 +63,7 @@ treasures:
     hint: All the way up
     requires: [keepers-cottage]
 
-  # Two trails meet.
+  # Requires two other treasures.
   - id: smugglers-door
     at: { x: -1200, y: 1350 }
     radius: 60
@@ -71,7 +71,7 @@ treasures:
     hint: Between the fish and the tax
     requires: [fish-market, customs-house]
 
-  # Knock three times.
+  # A tap pattern: three clicks within ten seconds.
   - id: tavern
     at: { x: 150, y: 1600 }
     radius: 100
@@ -79,7 +79,7 @@ treasures:
     hint: They open to those who knock thrice
     taps: { count: 3, within_ms: 10000 }
 
-  # Limited: the first fifty in the whole cluster; claims are pending until their epoch is settled.
+  # Limited to the first fifty players cluster-wide. Claims are pending until their epoch is settled.
   - id: captains-chest
     at: { x: 1100, y: 1250 }
     radius: 90
@@ -88,7 +88,7 @@ treasures:
     hint: X marks the spot
     requires: [customs-house]
 
-  # Limited, and behind a pattern of clicks.
+  # Both limited and behind a tap pattern.
   - id: anchor
     at: { x: 1200, y: -1150 }
     radius: 60
@@ -98,7 +98,7 @@ treasures:
     requires: [gate]
     taps: { count: 3, within_ms: 10000 }
 
-  # Only within its window, which is a long one here.
+  # Claimable only within its window, which here lasts ten years.
   - id: night-ferry
     at: { x: -1750, y: 700 }
     radius: 100
@@ -107,7 +107,7 @@ treasures:
     shown: true
     window: { from: 2026-01-01T00:00:00Z, to: 2036-01-01T00:00:00Z }
 
-  # Opens to whoever has been given five emoji.
+  # Unlocked once the player has received five reactions.
   - id: concert-hall
     at: { x: 500, y: -1750 }
     radius: 100
@@ -116,7 +116,7 @@ treasures:
     shown: true
     unlock: { reactions: 5 }
 
-  # Worth less every minute, but never less than 20 points.
+  # Decays by 5 points a minute, down to 20.
   - id: catch-of-the-day
     at: { x: -600, y: -400 }
     radius: 90

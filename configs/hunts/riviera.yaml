@@ -1,5 +1,5 @@
-# A hunt in the streets of Nice, with places in degrees and distances in metres. A player cannot be
-# everywhere at once: nobody runs faster than 15 metres a second between two finds.
+# An example hunt in the streets of Nice, with positions in degrees and distances in metres.
+# max_speed rejects a claim that implies more than 15 metres per second since the last find.
 hunt: riviera
 title: Riviera Walk
 plane: geo
@@ -11,7 +11,7 @@ max_speed: 15
 rate: { claims: 10, per_ms: 1000 }
 reactions: ["🌞", "🌊", "👏"]
 treasures:
-  # Where everybody begins.
+  # Open to every player from the start.
   - id: promenade
     at: { lat: 43.6950, lon: 7.2650 }
     radius: 80
@@ -30,7 +30,7 @@ treasures:
     points: 20
     hint: Painted hulls, pointed at both ends
 
-  # The trail through the old town: each stop is open only after the one before.
+  # A trail through the old town: each treasure requires the previous one.
   - id: flower-market
     at: { lat: 43.6954, lon: 7.2750 }
     radius: 30
@@ -56,7 +56,7 @@ treasures:
     hint: Hear it before you see it
     requires: [castle-hill]
 
-  # Limited: the first ten in the whole cluster; claims are pending until their epoch is settled.
+  # Limited to the first ten players cluster-wide. Claims are pending until their epoch is settled.
   - id: noon-cannon
     at: { lat: 43.6949, lon: 7.2787 }
     radius: 40
@@ -65,7 +65,7 @@ treasures:
     hint: It startles the tourists every day
     requires: [flower-market]
 
-  # Worth less every ten minutes after the hunt was put, but never less than 25 points.
+  # Decays by 5 points every ten minutes after the hunt becomes active, down to 25.
   - id: socca
     at: { lat: 43.6989, lon: 7.2817 }
     radius: 30
@@ -73,7 +73,7 @@ treasures:
     hint: Best when it is hot
     decay: { per_ms: 600000, points: 5, floor: 25 }
 
-  # Two claps, close together.
+  # A tap pattern: two clicks within five seconds.
   - id: opera
     at: { lat: 43.6953, lon: 7.2716 }
     radius: 30
@@ -81,7 +81,7 @@ treasures:
     hint: Applause, please
     taps: { count: 2, within_ms: 5000 }
 
-  # Opens to whoever has been given three emoji.
+  # Unlocked once the player has received three reactions.
   - id: villa
     at: { lat: 43.6945, lon: 7.2585 }
     radius: 40
@@ -90,7 +90,7 @@ treasures:
     shown: true
     unlock: { reactions: 3 }
 
-  # Only within its window, which is a long one here.
+  # Claimable only within its window, which here lasts ten years.
   - id: beach-bar
     at: { lat: 43.6921, lon: 7.2572 }
     radius: 60
