@@ -49,7 +49,7 @@ static bool read_row(char line[LINE_BYTES], struct row *ret_row)
 static void write_default(const struct config_field *field, char text[CELL_BYTES])
 {
     if (field->standard == NULL)
-        (void)snprintf(text, CELL_BYTES, "needed");
+        (void)snprintf(text, CELL_BYTES, "required");
     else if (field->standard[0] == '\0')
         (void)snprintf(text, CELL_BYTES, "none");
     else
@@ -63,7 +63,10 @@ static void compare(const struct row *row, const struct config_field *field)
     assert_string_equal(row->cells[0], expected);
     write_default(field, expected);
     assert_string_equal(row->cells[1], expected);
-    if (field->kind == CONFIG_NUMBER) {
+    if (field->offset == offsetof(struct config, http.threads)) {
+        /* config_check() rejects the rest of this field's range. */
+        assert_string_equal(row->cells[2], "only 0");
+    } else if (field->kind == CONFIG_NUMBER) {
         (void)snprintf(expected, sizeof expected, "%" PRIu32 " to %" PRIu32, field->min,
                        field->max);
         assert_string_equal(row->cells[2], expected);
