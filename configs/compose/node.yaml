@@ -1,5 +1,5 @@
-# A node of compose.yaml, which gives each its name. All have this file: one of them founds the cluster,
-# once every other has said that it is empty too.
+# Shared by all nodes of compose.yaml, which sets their names. One of them bootstraps the cluster once
+# all the others have answered that they are empty too.
 node:    { data: /var/lib/cairn/node }
 http:    { listen: "0.0.0.0:7801" }
 peer:    { listen: "tcp://0.0.0.0:7901", keys: [/etc/cairn/keys/cluster.key] }

@@ -1,4 +1,4 @@
-# Node 2 of a local cluster: ./dev up starts it. It joins by the first node's address.
+# Node 2 of the local cluster that ./dev up starts. It joins through node 1.
 node:    { name: n2, data: run/n2 }
 http:    { listen: "127.0.0.1:7802" }
 peer:    { listen: "tcp://127.0.0.1:7902" }

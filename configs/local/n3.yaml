@@ -1,4 +1,4 @@
-# Node 3 of a local cluster: ./dev up starts it. It joins by the first node's address.
+# Node 3 of the local cluster that ./dev up starts. It joins through node 1.
 node:    { name: n3, data: run/n3 }
 http:    { listen: "127.0.0.1:7803" }
 peer:    { listen: "tcp://127.0.0.1:7903" }

@@ -1,8 +1,7 @@
-# What an operator is woken for, or should look at in the morning, for Prometheus' rule_files. The nodes of one cluster
-# are one job, whose name is cairn (prometheus.yaml beside this). docs/operations.md has what to do, under the heading
-# that `runbook` names.
+# Alert rules for Cairn; list this file under rule_files. All nodes of a cluster form one job named cairn (see
+# prometheus.yaml). Each alert's `runbook` names the section of the manual that has the fix.
 #
-# critical: players notice it. warning: they will if nobody does anything.
+# critical: players are affected. warning: they will be unless someone acts.
 groups:
   - name: cairn
     rules:
@@ -12,46 +11,46 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: No node answers
-          description: None of the nodes can be asked for its metrics.
-          runbook: docs/operations.md#most-nodes-are-gone
+          summary: All nodes are down
+          description: Prometheus cannot scrape any node.
+          runbook: docs/troubleshoot.md#quorum-is-lost
 
       - alert: CairnNodeDown
         expr: up{job="cairn"} == 0
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          description: The others do its work. One more loss may stop claims.
-          runbook: docs/operations.md#a-node-died
+          summary: "{{ $labels.instance }} is down"
+          description: The other nodes take over its ranges. One more failure may stop claims.
+          runbook: docs/troubleshoot.md#a-node-is-down
 
       - alert: CairnNodeNotReady
         expr: cairn_ready == 0
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} runs and does not serve"
-          description: Its /readyz says why.
-          runbook: docs/operations.md#is-it-well
+          summary: "{{ $labels.instance }} is running but not ready"
+          description: Its /readyz gives the reason.
+          runbook: docs/troubleshoot.md#health-checks
 
-      # cairn_warning has one series for each cause that /readyz can warn of.
+      # cairn_warning has one series for each warning that /readyz can report.
       - alert: CairnJoinStalled
         expr: cairn_warning{cause="join_stalled"} == 1
         for: 2m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} cannot join its cluster"
-          description: Its /readyz says whether it is rejected, or which address does not answer.
-          runbook: docs/operations.md#is-it-well
+          description: Its /readyz says whether it was rejected, or which address does not respond.
+          runbook: docs/troubleshoot.md#health-warnings
 
       - alert: CairnTwoClusters
         expr: cairn_warning{cause="other_cluster"} == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: Nodes of another cluster take {{ $labels.instance }} for a member
-          description: Both may be accepting claims. After a restore, stop the old nodes and empty their data directories.
-          runbook: docs/operations.md#backups
+          summary: Nodes of another cluster treat {{ $labels.instance }} as a member
+          description: Both clusters may be accepting claims. After a restore, stop the old nodes and empty their data directories.
+          runbook: docs/maintain.md#restore-a-backup
 
       - alert: CairnNodeTooOld
         expr: |
@@ -62,66 +61,66 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} runs {{ $labels.version }}, which the cluster has left behind"
-          description: The cluster's level has risen without it, and the others do not listen to it.
-          runbook: docs/operations.md#upgrades
+          summary: "{{ $labels.instance }} runs {{ $labels.version }}, which is too old for the cluster"
+          description: The cluster's level has risen above what it supports, so the other nodes ignore it. Upgrade it.
+          runbook: docs/maintain.md#upgrades
 
       # --- Ranges ---
-      # The least of what the nodes say: one that is cut off misses all leaders, and only it is wrong.
+      # The minimum over all nodes, because a partitioned node sees no leaders even when the ranges have them.
       - alert: CairnRangesWithoutLeader
         expr: min by (job) (cairn_ranges_without_leader) > 0
         for: 15s
         labels: { severity: critical }
         annotations:
-          summary: "{{ $value }} ranges take no claims"
-          description: They have no leader. The log and /readyz say which nodes they wait for, or whose clock is wrong.
-          runbook: docs/operations.md#most-nodes-are-gone
+          summary: "{{ $value }} ranges have no leader"
+          description: Their claims are rejected. The log and /readyz name the missing nodes, or the node whose clock is wrong.
+          runbook: docs/troubleshoot.md#quorum-is-lost
 
       - alert: CairnRangesShort
         expr: max by (job) (cairn_ranges_short) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value }} ranges have fewer copies than they should"
-          description: One more failure may stop them.
-          runbook: docs/operations.md#a-node-died
+          summary: "{{ $value }} ranges are under-replicated"
+          description: One more failure may cost them their quorum.
+          runbook: docs/troubleshoot.md#a-node-is-down
 
-      # As above, only when all nodes say so.
+      # As above, only when all members report it.
       - alert: CairnSystemGroupWithoutQuorum
         expr: min by (job) (cairn_warning{cause="system_no_quorum"} and on (job, instance) cairn_ranges) == 1
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: The system group has no quorum
-          description: No node can join, and no hunt can be changed or paused. /readyz names the nodes to start.
-          runbook: docs/operations.md#most-nodes-are-gone
+          description: Nodes cannot join, and hunts cannot be changed or paused. /readyz names the nodes to start.
+          runbook: docs/troubleshoot.md#quorum-is-lost
 
       - alert: CairnReplicaNotRunning
         expr: cairn_warning{cause=~"replica_not_started|replica_failed"} == 1
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "Replicas on {{ $labels.instance }} do not run: {{ $labels.cause }}"
-          description: Its /readyz names the ranges, and the nodes that they wait for.
-          runbook: docs/operations.md#is-it-well
+          summary: "Replicas on {{ $labels.instance }} are not running: {{ $labels.cause }}"
+          description: Its /readyz names the ranges, and the nodes that they are waiting for.
+          runbook: docs/troubleshoot.md#health-warnings
 
       - alert: CairnVoterLagging
         expr: cairn_warning{cause="voter_lagging"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: A voter lags behind in groups that {{ $labels.instance }} leads
-          description: The leader's /readyz names the node. One more failure may stop claims until it has caught up.
-          runbook: docs/operations.md#is-it-well
+          summary: A voter is lagging in groups led by {{ $labels.instance }}
+          description: The leader's /readyz names the node. Until it has caught up, one more failure may stop claims.
+          runbook: docs/troubleshoot.md#health-warnings
 
       - alert: CairnMovesStalled
         expr: max by (job) (cairn_warning{cause="moves_stalled"}) == 1
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: A drain or a rebalance makes no progress
-          description: The /readyz of the system group's leader says what it waits for.
-          runbook: docs/operations.md#is-it-well
+          summary: A drain or rebalance has stalled
+          description: The /readyz of the system group's leader says what it is waiting for.
+          runbook: docs/troubleshoot.md#membership-and-data-directories
 
       # --- Epochs ---
       - alert: CairnBoardsLate
@@ -129,20 +128,20 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: The newest board on {{ $labels.instance }} is {{ $value | humanizeDuration }} old
-          description: A range does not report the ends of its epochs, or this node does not hear of them.
-          runbook: docs/operations.md#boards-or-winners-are-late
+          summary: The latest board on {{ $labels.instance }} is {{ $value | humanizeDuration }} old
+          description: A range is not sending its epoch summaries, or this node is not receiving them.
+          runbook: docs/troubleshoot.md#boards-or-winners-are-late
 
       - alert: CairnSettlingLate
         expr: min by (job) (cairn_settle_lag_epochs) > 3
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: Limited treasures have been undecided for {{ $value }} epochs
-          description: Their claims stay pending. All ranges must have reported an epoch before it is settled; /readyz names those that have not.
-          runbook: docs/operations.md#boards-or-winners-are-late
+          summary: Settling is {{ $value }} epochs behind
+          description: Claims of limited treasures stay pending. An epoch is settled only after all ranges have reported it; /readyz names those that have not.
+          runbook: docs/troubleshoot.md#boards-or-winners-are-late
 
-      # Also where only some nodes stall, or copies have diverged; then the alert above may stay silent.
+      # Covers stalls on only some nodes, and diverged replicas, for which the alert above may not fire.
       - alert: CairnSettlingStalled
         expr: cairn_warning{cause="settling_stalled"} == 1 unless on (job) (min by (job) (cairn_settle_lag_epochs) > 3)
         for: 2m
@@ -150,123 +149,123 @@ groups:
         annotations:
           summary: Settling has stalled on {{ $labels.instance }}
           description: Its /readyz names the ranges whose summary, ledger or result is missing.
-          runbook: docs/operations.md#boards-or-winners-are-late
+          runbook: docs/troubleshoot.md#boards-or-winners-are-late
 
       # --- Disks ---
       - alert: CairnDiskFull
         expr: cairn_disk_full == 1
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} refuses claims: its disk is nearly full"
-          description: They are taken again when a quarter more than the reserve is free.
-          runbook: docs/operations.md#a-disk-is-full
+          summary: "{{ $labels.instance }} is rejecting claims because its disk is nearly full"
+          description: It accepts claims again once free space is 25% above the reserve.
+          runbook: docs/troubleshoot.md#a-disk-is-full
 
       - alert: CairnDiskFillsUp
         expr: cairn_disk_free_bytes < 2 * cairn_disk_reserve_bytes and cairn_disk_full == 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B left on its disk"
-          description: With half of that it refuses claims.
-          runbook: docs/operations.md#a-disk-is-full
+          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of disk space left"
+          description: That is less than twice the reserve, below which it rejects claims.
+          runbook: docs/troubleshoot.md#a-disk-is-full
 
       - alert: CairnSyncsSlow
         expr: histogram_quantile(0.99, rate(cairn_log_sync_duration_seconds_bucket[5m])) > 0.05
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} syncs its log in {{ $value | humanizeDuration }}"
-          description: That is the slowest of a hundred. Claims wait for the disks of two nodes.
-          runbook: docs/operations.md#claims-are-slow-or-refused
+          summary: p99 fsync latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}
+          description: Every claim waits for an fsync of the log on two nodes.
+          runbook: docs/troubleshoot.md#claims-are-slow-or-rejected
 
       - alert: CairnSnapshotsFail
         expr: increase(cairn_snapshots_failed_total[30m]) > 0
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} finds no room for its snapshots"
-          description: The log behind them is kept meanwhile, and grows.
-          runbook: docs/operations.md#a-disk-is-full
+          summary: "{{ $labels.instance }} has no disk space for snapshots"
+          description: The log is not compacted, and grows, until a snapshot succeeds.
+          runbook: docs/troubleshoot.md#a-disk-is-full
 
       # --- Backups ---
-      # All nodes say the same of it; one that is behind says less. One that is taken each night is at most a day old,
-      # and as much as it takes.
+      # The maximum over all nodes, because a lagging node may not know of the latest backup. 26 hours allows for a
+      # nightly backup and the time that it takes.
       - alert: CairnBackupOld
         expr: time() - (max by (job) (cairn_last_backup_seconds) > 0) > 26 * 3600
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: The newest backup is {{ $value | humanizeDuration }} old
-          description: What was claimed since is in no backup. See why cairnctl backup fails, or is not run.
-          runbook: docs/operations.md#backups
+          summary: The latest backup is {{ $value | humanizeDuration }} old
+          description: Later claims are not backed up. Check whether cairnctl backup is failing or not being run.
+          runbook: docs/maintain.md#backups
 
-      # Backups that nobody has set up are missed just as much. A cluster has a day for its first one, so one that is for an
-      # evening is left in peace. Who wants none deletes this.
+      # Catches backups that were never set up. The one-day delay spares clusters that run for a single evening.
+      # Delete this rule if you do not want backups.
       - alert: CairnNeverBackedUp
         expr: max by (job) (cairn_last_backup_seconds) == 0
         for: 1d
         labels: { severity: warning }
         annotations:
-          summary: There is no backup
-          description: None was ever taken of this cluster.
-          runbook: docs/operations.md#backups
+          summary: The cluster has no backup
+          description: No backup has ever been taken of this cluster.
+          runbook: docs/maintain.md#backups
 
       # --- The archive ---
-      # It says so until the next piece of a log is written, of whatever range: that may be hours later, or at once.
+      # The gauge stays at 1 until the next segment of any range is archived, which may be at once or hours later.
       - alert: CairnArchiveFails
         expr: cairn_archive_failing == 1 or increase(cairn_archive_gaps_total[1h]) > 0
         for: 1m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} cannot write its archive"
-          description: Claims are taken as before. What no other node has archived cannot be replayed.
-          runbook: docs/operations.md#the-archive
+          description: Claims are not affected, but those that no other node has archived cannot be replayed.
+          runbook: docs/maintain.md#the-archive
 
       # --- Clocks ---
       - alert: CairnClockWrong
-        # Of two nodes neither can tell which of them is wrong.
+        # With only two nodes, neither can tell whose clock is wrong.
         expr: cairn_clock_skewed == 1 or (cairn_clocks_apart > 0 unless on (job) (cairn_clock_skewed == 1))
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: The clock of {{ $labels.instance }} differs from the others'
-          description: A node whose clock is wrong leads nothing until it is right again.
-          runbook: docs/operations.md#a-clock-is-wrong
+          summary: The clock of {{ $labels.instance }} differs from the other nodes' clocks
+          description: A node with a wrong clock leads no ranges until the clock is corrected.
+          runbook: docs/troubleshoot.md#a-clock-is-wrong
 
       - alert: CairnClockNotSynchronised
         expr: cairn_clock_synchronised == 0
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: Nothing keeps the clock of {{ $labels.instance }} right
-          description: Awards say that it may be off by 16 seconds.
-          runbook: docs/operations.md#a-clock-is-wrong
+          summary: The clock of {{ $labels.instance }} is not synchronised
+          description: Awards that it stamps state an uncertainty of 16 seconds. Start chrony or systemd-timesyncd.
+          runbook: docs/troubleshoot.md#a-clock-is-wrong
 
-      # --- Load and strangers ---
-      # 0 is a node without HTTPS.
+      # --- HTTPS, load and peers ---
+      # The gauge is 0 on a node without HTTPS.
       - alert: CairnCertificateEnds
         expr: (cairn_http_certificate_end_seconds > 0) - time() < 14 * 86400
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
-          description: When it has ended, clients do not talk to the node any more.
-          runbook: docs/operations.md#https
+          summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
+          description: Clients will refuse to connect once it has expired. Renew it and reload the node.
+          runbook: docs/deploy.md#https
 
       - alert: CairnShedding
         expr: rate(cairn_requests_shed_total[1m]) > 0
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} turns {{ $value | humanize }} requests a second away"
-          description: More comes in than it can do. Clients are told to come back.
-          runbook: docs/operations.md#claims-are-slow-or-refused
+          summary: "{{ $labels.instance }} is shedding {{ $value | humanize }} requests per second"
+          description: The node is overloaded. Clients get 503 and are told to retry.
+          runbook: docs/troubleshoot.md#claims-are-slow-or-rejected
 
-      # A former address of another node is no stranger.
+      # other_node is harmless: the message was meant for the node that had this address before.
       - alert: CairnPeersRefused
         expr: sum by (job, instance, reason) (increase(cairn_peer_messages_refused_total{reason!="other_node"}[10m])) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} refuses messages of other nodes: {{ $labels.reason }}"
-          description: The nodes' keys differ, or somebody else talks to the peer port.
-          runbook: docs/operations.md#is-it-well
+          summary: "{{ $labels.instance }} is rejecting peer messages: {{ $labels.reason }}"
+          description: The nodes' keys differ, or something other than a member is connecting to the peer port.
+          runbook: docs/troubleshoot.md#network-and-clocks

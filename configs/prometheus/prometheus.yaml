@@ -1,5 +1,5 @@
-# Prometheus for the three nodes of ./dev up: prometheus --config.file=configs/prometheus/prometheus.yaml
-# The nodes of a cluster are one job. The alerts and the dashboard know it as cairn.
+# Scrapes the three nodes of ./dev up: prometheus --config.file=configs/prometheus/prometheus.yaml
+# All nodes of a cluster form one job. The alerts and the dashboard expect it to be named cairn.
 global: { scrape_interval: 15s, evaluation_interval: 15s }
 rule_files: [alerts.yaml]
 scrape_configs:

@@ -1,13 +1,13 @@
-# When the alerts of configs/prometheus/alerts.yaml fire, and when not: promtool test rules. `ALERTS` has what fires.
+# Tests of configs/prometheus/alerts.yaml, for promtool test rules. The series `ALERTS` lists what is firing.
 rule_files: [../../configs/prometheus/alerts.yaml]
 evaluation_interval: 15s
 
 tests:
-  - name: a cluster that is well wakes nobody, nor does what passes
+  - name: a healthy cluster and transient faults fire no alert
     interval: 15s
     input_series:
       - { series: 'up{job="cairn", instance="n1"}', values: "1+0x240" }
-      # Restarted, which takes a minute.
+      # A restart that takes a minute.
       - { series: 'up{job="cairn", instance="n2"}', values: "1+0x100 0+0x4 1+0x134" }
       - { series: 'cairn_ready{job="cairn", instance="n1"}', values: "1+0x240" }
       - { series: 'cairn_ready{job="cairn", instance="n2"}', values: "1+0x100 0+0x4 1+0x134" }
@@ -15,7 +15,7 @@ tests:
       - { series: 'cairn_level{job="cairn", instance="n1"}', values: "3+0x240" }
       - { series: 'cairn_level_known{job="cairn", instance="n1"}', values: "3+0x240" }
       - { series: 'cairn_ranges_without_leader{job="cairn", instance="n1"}', values: "0+0x240" }
-      # Cut off for a while: only this node misses the leaders.
+      # A temporary partition: only this node sees no leaders.
       - { series: 'cairn_ranges_without_leader{job="cairn", instance="n2"}', values: "0+0x100 16+0x40 0+0x98" }
       - { series: 'cairn_ranges_short{job="cairn", instance="n1"}', values: "0+0x100 16+0x10 0+0x128" }
       - { series: 'cairn_epoch_length_seconds{job="cairn", instance="n1"}', values: "10+0x240" }
@@ -32,12 +32,12 @@ tests:
       - { series: 'cairn_log_sync_duration_seconds_bucket{job="cairn", instance="n1", le="0.032"}', values: "0+999x240" }
       - { series: 'cairn_log_sync_duration_seconds_bucket{job="cairn", instance="n1", le="0.064"}', values: "0+1000x240" }
       - { series: 'cairn_log_sync_duration_seconds_bucket{job="cairn", instance="n1", le="+Inf"}', values: "0+1000x240" }
-      # A node has another address now.
+      # A node has changed its address.
       - { series: 'cairn_peer_messages_refused_total{job="cairn", instance="n1", reason="other_node"}', values: "0+5x240" }
     promql_expr_test:
       - { expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 1h }
 
-  - name: a dead node is for the morning
+  - name: a dead node is a warning
     interval: 15s
     input_series:
       - { series: 'up{job="cairn", instance="n1"}', values: "1+0x80" }
@@ -52,7 +52,7 @@ tests:
           - { labels: '{alertname="CairnNodeNotReady", instance="n1", severity="warning"}', value: 1 }
           - { labels: '{alertname="CairnRangesShort", severity="warning"}', value: 1 }
 
-  - name: no node, or no leader, is for now
+  - name: no node or no leader is critical
     interval: 15s
     input_series:
       - { series: 'up{job="cairn", instance="n1"}', values: "0+0x20" }
@@ -71,11 +71,11 @@ tests:
         exp_alerts:
           - exp_labels: { job: cairn, severity: critical }
             exp_annotations:
-              summary: 2 ranges take no claims
-              description: They have no leader. The log and /readyz say which nodes they wait for, or whose clock is wrong.
-              runbook: docs/operations.md#most-nodes-are-gone
+              summary: 2 ranges have no leader
+              description: Their claims are rejected. The log and /readyz name the missing nodes, or the node whose clock is wrong.
+              runbook: docs/troubleshoot.md#quorum-is-lost
 
-  - name: programs that the level has left behind, the first release too, which does not tell levels
+  - name: versions below the cluster's level fire, including 0.1.0, which exports no level
     interval: 15s
     input_series:
       - { series: 'cairn_build_info{job="cairn", instance="n1", version="0.3.0"}', values: "1+0x40" }
@@ -85,7 +85,7 @@ tests:
       - { series: 'cairn_level{job="cairn", instance="n2"}', values: "3+0x40" }
       - { series: 'cairn_level_known{job="cairn", instance="n1"}', values: "4+0x40" }
       - { series: 'cairn_level_known{job="cairn", instance="n2"}', values: "3+0x40" }
-      # Another cluster, which is being upgraded.
+      # Another cluster, in the middle of an upgrade.
       - { series: 'cairn_build_info{job="other", instance="o1", version="0.2.0"}', values: "1+0x40" }
       - { series: 'cairn_build_info{job="other", instance="o2", version="0.1.0"}', values: "1+0x40" }
       - { series: 'cairn_level{job="other", instance="o1"}', values: "1+0x40" }
@@ -97,7 +97,7 @@ tests:
           - { labels: '{alertname="CairnNodeTooOld", instance="n2", version="0.2.0"}', value: 1 }
           - { labels: '{alertname="CairnNodeTooOld", instance="n3", version="0.1.0"}', value: 1 }
 
-  - name: boards and winners that are late
+  - name: late boards and late settling fire
     interval: 15s
     input_series:
       - { series: 'cairn_epoch_length_seconds{job="cairn", instance="n1"}', values: "10+0x20" }
@@ -120,11 +120,11 @@ tests:
         exp_alerts:
           - exp_labels: { job: cairn, instance: n1, severity: warning }
             exp_annotations:
-              summary: The newest board on n1 is 2m 0s old
-              description: A range does not report the ends of its epochs, or this node does not hear of them.
-              runbook: docs/operations.md#boards-or-winners-are-late
+              summary: The latest board on n1 is 2m 0s old
+              description: A range is not sending its epoch summaries, or this node is not receiving them.
+              runbook: docs/troubleshoot.md#boards-or-winners-are-late
 
-  - name: disks that are full, fill up or are slow
+  - name: full, filling and slow disks fire
     interval: 15s
     input_series:
       - { series: 'cairn_disk_full{job="cairn", instance="n1"}', values: "1+0x80" }
@@ -151,11 +151,11 @@ tests:
         exp_alerts:
           - exp_labels: { job: cairn, instance: n2, severity: warning }
             exp_annotations:
-              summary: n2 has 1GiB left on its disk
-              description: With half of that it refuses claims.
-              runbook: docs/operations.md#a-disk-is-full
+              summary: n2 has 1GiB of disk space left
+              description: That is less than twice the reserve, below which it rejects claims.
+              runbook: docs/troubleshoot.md#a-disk-is-full
 
-  - name: an archive that cannot be written is for the morning
+  - name: a failing archive is a warning
     interval: 15s
     input_series:
       - { series: 'cairn_archive_failing{job="cairn", instance="n1"}', values: "0+0x8 1+0x31" }
@@ -172,15 +172,15 @@ tests:
           - exp_labels: { job: cairn, instance: n1, severity: warning }
             exp_annotations:
               summary: n1 cannot write its archive
-              description: Claims are taken as before. What no other node has archived cannot be replayed.
-              runbook: docs/operations.md#the-archive
+              description: Claims are not affected, but those that no other node has archived cannot be replayed.
+              runbook: docs/maintain.md#the-archive
           - exp_labels: { job: cairn, instance: n3, severity: warning }
             exp_annotations:
               summary: n3 cannot write its archive
-              description: Claims are taken as before. What no other node has archived cannot be replayed.
-              runbook: docs/operations.md#the-archive
+              description: Claims are not affected, but those that no other node has archived cannot be replayed.
+              runbook: docs/maintain.md#the-archive
 
-  - name: the node whose clock is wrong is named, and both where nobody can tell
+  - name: a wrong clock names its node, or both nodes of two
     interval: 15s
     input_series:
       - { series: 'cairn_clock_skewed{job="cairn", instance="n1"}', values: "0+0x80" }
@@ -200,7 +200,7 @@ tests:
           - { labels: '{alertname="CairnClockWrong", instance="t2"}', value: 1 }
           - { labels: '{alertname="CairnClockNotSynchronised", instance="n2"}', value: 1 }
 
-  - name: certificates that end in a week, and in a month; the tests' time begins at 0
+  - name: a certificate that expires in a week fires, one in a month does not (test time starts at 0)
     interval: 15s
     input_series:
       - { series: 'cairn_http_certificate_end_seconds{job="cairn", instance="n1"}', values: "604800+0x80" }
@@ -212,7 +212,7 @@ tests:
         exp_samples:
           - { labels: '{alertname="CairnCertificateEnds", instance="n1"}', value: 1 }
 
-  - name: too much at once, and strangers
+  - name: load shedding and rejected peer messages fire
     interval: 15s
     input_series:
       - { series: 'cairn_requests_shed_total{job="cairn", instance="n1"}', values: "0+30x80" }
@@ -224,7 +224,7 @@ tests:
           - { labels: '{alertname="CairnShedding"}', value: 1 }
           - { labels: '{alertname="CairnPeersRefused", reason="other_key"}', value: 1 }
 
-  - name: a stall is reported with its cause, unless it passes
+  - name: a stall is reported with its cause, unless it is transient
     interval: 15s
     input_series:
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="join_stalled"}', values: "0+0x10 1+0x100" }
@@ -254,7 +254,7 @@ tests:
           - { labels: '{alertname="CairnSettlingStalled", instance="n1", cause="settling_stalled", severity="warning"}', value: 1 }
           - { labels: '{alertname="CairnMovesStalled", severity="warning"}', value: 1 }
 
-  - name: the system group has no quorum when all members say so; a node that waits to join has no say
+  - name: the system group has no quorum when all members report it; a joining node does not count
     interval: 15s
     input_series:
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="system_no_quorum"}', values: "1+0x40" }

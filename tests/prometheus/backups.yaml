@@ -1,12 +1,12 @@
-# Alerts that take a day: like alerts.yaml, with fewer moments at which they are looked at.
+# Tests of the alerts that take a day to fire. Like alerts.yaml, with a longer evaluation interval.
 rule_files: [../../configs/prometheus/alerts.yaml]
 evaluation_interval: 4m
 
 tests:
-  - name: a backup that is missed once, and one that nobody ever took; the tests' time begins at 0
+  - name: a missed backup and a cluster without any fire (test time starts at 0)
     interval: 4m
     input_series:
-      # n2 is behind: it has not heard of the newest one.
+      # n2 lags and does not know of the latest backup.
       - { series: 'cairn_last_backup_seconds{job="cairn", instance="n1"}', values: "3600+0x420" }
       - { series: 'cairn_last_backup_seconds{job="cairn", instance="n2"}', values: "60+0x420" }
       - { series: 'cairn_last_backup_seconds{job="new", instance="o1"}', values: "0+0x420" }
