@@ -1,5 +1,5 @@
 # docker build -t cairn . && docker run -p 7801:7801 -v cairn:/var/lib/cairn cairn
-# Three nodes: compose.yaml.
+# For three nodes, see compose.yaml.
 FROM debian:bookworm-slim AS build
 WORKDIR /src
 COPY dev .
@@ -19,5 +19,5 @@ WORKDIR /var/lib/cairn
 VOLUME /var/lib/cairn
 EXPOSE 7801
 ENTRYPOINT ["cairnd"]
-# A single node: HTTP for everybody who reaches the container, peers on its loopback only.
+# A single node that serves HTTP on all interfaces and listens for peers on loopback only.
 CMD ["--config", "/etc/cairn/local/n1.yaml", "--set", "node.data=/var/lib/cairn/n1", "--set", "http.listen=0.0.0.0:7801"]

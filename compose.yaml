@@ -10,7 +10,7 @@ x-node: &node
   healthcheck: { test: [CMD, cairnctl, status], interval: 10s, start_period: 60s }
 
 services:
-  # What nodes tell each other is sealed with a key, which is made once.
+  # Generates the key for peer encryption on the first start.
   key:
     image: cairn
     build: .

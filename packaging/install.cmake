@@ -1,5 +1,5 @@
-# What `cmake --install` installs, and how it is made. The target `installed` builds it all. The
-# Debian package is this and packaging/debian/.
+# Install rules for `cmake --install`. The target `installed` builds everything that they need.
+# packaging/debian/ adds the rest of the Debian package.
 include(GNUInstallDirs)
 
 set(installed_programs cairnd cairnctl cairn-replay cairn-load cairn-bench)
@@ -7,7 +7,7 @@ set(documents "${CMAKE_INSTALL_DATADIR}/doc/cairn")
 
 install(TARGETS ${installed_programs} RUNTIME COMPONENT cairn)
 
-# In a package of its own: no node needs libpq.
+# A separate package, because a node does not need libpq.
 if(TARGET cairn-relay)
     install(TARGETS cairn-relay RUNTIME COMPONENT relay)
     list(APPEND installed_programs cairn-relay)
@@ -15,7 +15,7 @@ endif()
 
 # --- Manual pages -------------------------------------------------------------------------------
 
-# cairn_manual(PROGRAM SECTION "what it does"): packaging/man/PROGRAM.h2m has what the help does not.
+# cairn_manual(PROGRAM SECTION "summary"): generated from --help and packaging/man/PROGRAM.h2m.
 find_program(CAIRN_HELP2MAN help2man)
 set(manuals)
 set(component cairn)
@@ -29,23 +29,23 @@ function(cairn_manual program section purpose)
                 --output "${page}" "./$<TARGET_FILE_NAME:${program}>"
         COMMAND gzip -9nf "${page}"
         DEPENDS ${program} "${more}"
-        WORKING_DIRECTORY "$<TARGET_FILE_DIR:${program}>" # help2man gives the name to a shell as it is
+        WORKING_DIRECTORY "$<TARGET_FILE_DIR:${program}>" # help2man passes the name to a shell unquoted
         VERBATIM)
     install(FILES "${page}.gz" DESTINATION "${CMAKE_INSTALL_MANDIR}/man${section}" COMPONENT ${component})
     set(manuals ${manuals} "${page}.gz" PARENT_SCOPE)
 endfunction()
 
-# A program with a sanitizer is not for installing, and slow to start.
+# Sanitizer builds are not installed, and are slow to start.
 if(CAIRN_HELP2MAN AND NOT CAIRN_SANITIZE)
     file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/man")
-    cairn_manual(cairnd 8 "a node of a cluster that referees treasure hunts")
+    cairn_manual(cairnd 8 "run a node of a Cairn cluster")
     cairn_manual(cairnctl 1 "operate a Cairn cluster")
-    cairn_manual(cairn-replay 1 "play again what a Cairn cluster has logged")
-    cairn_manual(cairn-load 1 "simulated players for a Cairn cluster")
-    cairn_manual(cairn-bench 1 "measure Cairn's engine alone")
+    cairn_manual(cairn-replay 1 "replay the archived log of a Cairn cluster")
+    cairn_manual(cairn-load 1 "generate load on a Cairn cluster")
+    cairn_manual(cairn-bench 1 "benchmark Cairn's engine in isolation")
     if(TARGET cairn-relay)
         set(component relay)
-        cairn_manual(cairn-relay 1 "take a hunt's events to PostgreSQL, NATS JetStream or webhooks")
+        cairn_manual(cairn-relay 1 "deliver a hunt's events to PostgreSQL, NATS JetStream or webhooks")
     endif()
 elseif(NOT CAIRN_SANITIZE)
     message(STATUS "help2man is missing, so there will be no manual pages")
@@ -53,7 +53,7 @@ endif()
 
 # --- The configuration file ---------------------------------------------------------------------
 
-# Every key with its explanation, out of the page that a test compares with the program.
+# Generated from docs/configuration.md, which a test checks against the program.
 set(configuration "${PROJECT_BINARY_DIR}/etc/cairnd.yaml")
 set(writer "${PROJECT_SOURCE_DIR}/packaging/configuration")
 file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/etc")
@@ -66,7 +66,7 @@ add_dependencies(installed ${installed_programs})
 
 # --- Files --------------------------------------------------------------------------------------
 
-# The unit names the program by its path, which is known when it is installed.
+# The unit contains the program's path, which is known only at install time.
 install(CODE "
     set(bin \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")
     configure_file(\"${PROJECT_SOURCE_DIR}/packaging/cairnd.service.in\" \"${PROJECT_BINARY_DIR}/cairnd.service\" @ONLY)
@@ -77,12 +77,12 @@ install(FILES packaging/completion/cairnctl
     DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions" COMPONENT cairn)
 install(FILES node/routes/openapi.yaml proto/cairn.proto
     DESTINATION "${CMAKE_INSTALL_DATADIR}/cairn" COMPONENT cairn)
-install(FILES README.md DESTINATION "${documents}" COMPONENT cairn)
-install(FILES CHANGELOG.md DESTINATION "${documents}" COMPONENT cairn OPTIONAL)
+install(FILES README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md
+    DESTINATION "${documents}" COMPONENT cairn)
 install(DIRECTORY docs DESTINATION "${documents}" COMPONENT cairn PATTERN clients EXCLUDE)
 install(DIRECTORY configs/ docs/clients DESTINATION "${documents}/examples" COMPONENT cairn)
 
-# Debian's package has these in other places: the licence in its copyright, the file in /etc.
+# The Debian package has these elsewhere: the licence in its copyright file, the configuration in /etc.
 install(FILES LICENSE DESTINATION "${documents}" COMPONENT plain)
 install(FILES "${configuration}" DESTINATION "${documents}/examples" COMPONENT plain)
 

@@ -1,4 +1,4 @@
-# The Debian package: `./dev package` runs cpack with its version.
+# The Debian package. `./dev package` runs cpack and passes the version.
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME cairn)
 set(CPACK_PACKAGE_VERSION "${PROJECT_VERSION}")
@@ -6,7 +6,7 @@ set(CPACK_PACKAGE_CONTACT "Cairn <cairn@cairn.example>")
 set(CPACK_STRIP_FILES ON)
 set(CPACK_INSTALL_CMAKE_PROJECTS
     "${PROJECT_BINARY_DIR};cairn;cairn;/;${PROJECT_BINARY_DIR};cairn;debian;/")
-# Files below /etc are no part of the prefix.
+# Files under /etc are outside the prefix.
 set(CPACK_SET_DESTDIR ON)
 set(CPACK_INSTALL_PREFIX /usr)
 set(CPACK_PACKAGE_DIRECTORY "${PROJECT_BINARY_DIR}/package")
@@ -14,17 +14,17 @@ set(CPACK_PACKAGE_DIRECTORY "${PROJECT_BINARY_DIR}/package")
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_PRIORITY optional)
-set(CPACK_DEBIAN_PACKAGE_DESCRIPTION "referee for live treasure hunts
-Players' apps send where they stand or click; Cairn says what was found, keeps
-the leaderboard, and can prove who was first. It runs as a cluster of equal
-nodes: what was acknowledged is on the disks of two of three, and the others
-go on when one dies.
+set(CPACK_DEBIAN_PACKAGE_DESCRIPTION "clustered engine for live treasure hunts
+Apps send claims with a player's position or click. Cairn decides what was
+found, keeps the leaderboard, and can prove who was first. It runs as a cluster
+of identical nodes that replicate with Raft: a claim is fsynced on two of three
+nodes before it is acknowledged, and the cluster survives the loss of a node.
 .
-This package has the node (cairnd), the tool that operates a cluster
-(cairnctl), one that plays old hunts again (cairn-replay), simulated players
-(cairn-load) and a benchmark (cairn-bench).")
+This package contains the server (cairnd), the administration tool (cairnctl),
+a log replay tool (cairn-replay), a load generator (cairn-load) and an engine
+benchmark (cairn-bench).")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-# systemd-sysusers makes the user; a container gets it without the rest of systemd.
+# systemd-sysusers creates the user. The standalone package spares containers the rest of systemd.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "systemd-standalone-sysusers | systemd-sysusers")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "chrony | time-daemon")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bash-completion")
@@ -33,8 +33,8 @@ set(control "${PROJECT_SOURCE_DIR}/packaging/debian")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA
     "${control}/conffiles;${control}/postinst;${control}/prerm;${control}/postrm")
 
-# postinst makes /etc/cairn/cairnd.yaml of it. As a conffile it would stop each upgrade with a question,
-# for everybody changes it, and so does each release that explains another key.
+# postinst copies this to /etc/cairn/cairnd.yaml. It is not a conffile, because both the operator and
+# most releases change it, so dpkg would prompt on every upgrade.
 install(FILES "${configuration}" DESTINATION "${CMAKE_INSTALL_DATADIR}/cairn" COMPONENT debian EXCLUDE_FROM_ALL)
 install(FILES packaging/debian/needrestart.conf DESTINATION /etc/needrestart/conf.d RENAME cairn.conf
     COMPONENT debian EXCLUDE_FROM_ALL)

@@ -1,7 +1,7 @@
-"""What docs/operations.md has an operator type, typed as it stands there: from three bare machines to a
+"""The commands of the operator's manual (PAGES), run as they are written: from three bare machines to a
 cluster with HTTPS, tokens, metrics and a backup; a machine that is lost; an upgrade; a restore.
 
-The page is the one that is installed. Of its commands only those that leave a machine's tree are
+The pages are those that are installed. Of their commands only those that leave a machine's tree are
 played here: systemctl, for there is no systemd, and scp.
 """
 
@@ -25,7 +25,7 @@ import cluster
 from machine import Machine
 
 ADDRESS = "10.0.0.%d"
-PAGE = "usr/share/doc/cairn/docs/operations.md"
+PAGES = ["usr/share/doc/cairn/docs/%s.md" % name for name in ("deploy", "maintain", "troubleshoot")]
 PATIENCE_S = 120  # only a machine that is very busy needs it
 
 # Its question is a line for the command, its folder, and each word.
@@ -116,7 +116,7 @@ class Page:
 
     def blocks(self, heading: str, language: str = "sh") -> list[str]:
         section = re.search(r"(?ms)^## %s\n(.*?)(?=^## )" % re.escape(heading), self.text)
-        assert section is not None, "%s has no section '%s'" % (PAGE, heading)
+        assert section is not None, "none of %s has a section '%s'" % (PAGES, heading)
         return re.findall(r"(?ms)^```%s\n(.*?)^```" % language, section[1])
 
 
@@ -199,7 +199,8 @@ def lose_a_machine(machines: list[Typist], folder: Path, layers: list[Path], pac
 
 
 def restore(machines: list[Typist], page: Page) -> None:
-    back_up, clear, put_back = page.blocks("Backups")
+    (back_up,) = page.blocks("Backups")
+    clear, put_back = page.blocks("Restore a backup")
     first = machines[0]
     board = "cairnctl --json board harbour --limit 1000"
 
@@ -221,7 +222,7 @@ def restore(machines: list[Typist], page: Page) -> None:
 
 
 def run(folder: Path, layers: list[Path], older: Path, package: Path, say: Callable[[str], None]) -> None:
-    page = Page((layers[0] / PAGE).read_text(encoding="utf-8"))
+    page = Page("".join((layers[0] / page).read_text(encoding="utf-8") for page in PAGES))
     machines = found(folder, layers, older, page)
     say("three machines are set up as the page has it")
     lose_a_machine(machines, folder, layers, older, page)

@@ -2,7 +2,7 @@
 """The Debian package on bare machines: what its installation does and leaves to the operator; then three
 nodes, set up as README.Debian says, play the sample hunt, are upgraded one by one meanwhile, lose the
 package and get it again, and every acknowledged claim is still there. compose.yaml has its turn as well,
-and what docs/operations.md has an operator type (drill.py).
+and the commands of the operator's manual (drill.py).
 
     test_package.py FOLDER PACKAGES    FOLDER: what tests/package/tree made; PACKAGES: a folder with one
 
