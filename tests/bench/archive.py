@@ -26,10 +26,10 @@ FULL = {"pairs": 10, "seconds": 5, "players": 20000}
 SHORT = {"pairs": 1, "seconds": 1, "players": 2000}
 
 ROWS = {row.key: row for row in (
-    Row("without", "100 claims a request, without an archive", "claims/s", digits=0),
-    Row("with", "  with one", "claims/s", digits=0),
-    Row("times", "  so many times as many", "", (">=", 0.95), digits=3),
-    Row("bytes", "the archive, for each claim", "bytes", digits=1),
+    Row("without", "100 claims per request, without an archive", "claims/s", digits=0),
+    Row("with", "  with an archive", "claims/s", digits=0),
+    Row("times", "  ratio", "", (">=", 0.95), digits=3),
+    Row("bytes", "archive size per claim", "bytes", digits=1),
 )}
 
 

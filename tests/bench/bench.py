@@ -48,7 +48,7 @@ def begin(description: str) -> tuple[str, str, bool]:
     parser = argparse.ArgumentParser(description=description.split("\n", maxsplit=1)[0])
     parser.add_argument("--bin", required=True)
     parser.add_argument("--out", required=True)
-    parser.add_argument("--short", action="store_true", help="to see that it works")
+    parser.add_argument("--short", action="store_true", help="run a smoke test")
     arguments = parser.parse_args()
     out = os.path.abspath(arguments.out)
     os.makedirs(out, exist_ok=True)
@@ -158,8 +158,8 @@ def run_all(mode, bin_folder, out_folder):
     if beside:
         print("\n" + in_columns(beside, range(1, len(beside[0]))))
     if about["load_before"] > about["cpus"] / 2:
-        print("\nThe machine was busy with other things: these figures say little.")
-    print(f"\nAll that was measured is in {results}")
+        print("\nThe machine was busy, so these figures are unreliable.")
+    print(f"\nFull results: {results}")
     return 1 if failed else 0
 
 
@@ -173,7 +173,7 @@ def run_soak(arguments, minutes, out_folder):
     print(json.dumps(found))
     grown = found["unexplained_growth_mb"]
     if arguments.growth_max is not None and grown > arguments.growth_max:
-        say(f"memory that nobody accounts for grew by {grown:.2f} MB in the second half; "
+        say(f"unaccounted memory grew by {grown:.2f} MB in the second half; "
             f"{out_folder}/soak.ndjson shows it")
         return 1
     return 0
@@ -186,11 +186,11 @@ def main():
     parser.add_argument("minutes", nargs="?", type=float)
     parser.add_argument("--bin", required=True)
     parser.add_argument("--out", required=True)
-    parser.add_argument("--players", type=int, help="of the soak")
-    parser.add_argument("--growth-max", type=float, help="of the soak, in MB")
+    parser.add_argument("--players", type=int, help="players in the soak")
+    parser.add_argument("--growth-max", type=float, help="allowed memory growth in the soak, in MB")
     arguments = parser.parse_args()
     if (arguments.minutes is not None) != (arguments.mode == "soak"):
-        parser.error("soak, and only soak, takes its minutes")
+        parser.error("MINUTES is required for soak, and not allowed otherwise")
     out_folder = os.path.abspath(arguments.out)
     os.makedirs(out_folder, exist_ok=True)
     try:

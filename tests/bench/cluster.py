@@ -46,32 +46,32 @@ def quantile_99(values):
 
 
 ROWS = [
-    Row("known", "kill -9 of a node known to all others", "ms", ("<=", 500), "serf 5 800 ms", 0),
-    Row("failover", "claims of a killed leader's ranges answered again", "ms", ("<=", 1000),
+    Row("known", "kill -9 detected by all other nodes", "ms", ("<=", 500), "serf 5 800 ms", 0),
+    Row("failover", "failover: a killed leader's ranges answer again", "ms", ("<=", 1000),
         "Redis Cluster 4 100 ms", 0),
-    Row("failover_worst", "  the worst range", "ms", ("<=", 2000), "Redis Cluster 20 000 ms", 0,
+    Row("failover_worst", "  slowest range", "ms", ("<=", 2000), "Redis Cluster 20 000 ms", 0,
         pick=max),
-    Row("join", "a join known to all", "ms", ("<=", 300), digits=0),
+    Row("join", "a joining node known to all nodes", "ms", ("<=", 300), digits=0),
     Row("boundary", "end of an epoch to its board on all nodes, 100 000 players", "ms",
         ("<=", 100)),
-    Row("boundary_99", "  the 99th of 100", "ms", ("<=", 500), pick=quantile_99),
-    Row("redis_synced", "single claims/s, so many times those of a Redis Cluster that syncs", "",
+    Row("boundary_99", "  p99", "ms", ("<=", 500), pick=quantile_99),
+    Row("redis_synced", "throughput ratio, single claims: to Redis Cluster, fsynced", "",
         (">=", 2), digits=2),
-    Row("redis_memory", "  of one that keeps them in memory only", "", (">=", 1), digits=2),
-    Row("etcd", "  of etcd", "", digits=2),
-    Row("redis_p50", "p50 at 4 000/s, so much of that of a Redis Cluster that syncs", "",
+    Row("redis_memory", "  to Redis Cluster, in memory", "", (">=", 1), digits=2),
+    Row("etcd", "  to etcd", "", digits=2),
+    Row("redis_p50", "latency ratio at 4 000/s to Redis Cluster, fsynced: p50", "",
         ("<=", 0.5), digits=2),
     Row("redis_p99", "  p99", "", ("<=", 0.5), digits=2),
-    Row("claim_cpu", "processor time of all nodes for a claim, closed loop", "us", ("<=", 90),
+    Row("claim_cpu", "CPU time per claim, all nodes, closed loop", "us", ("<=", 90),
         digits=0),
-    Row("redis_one", "one node over HTTP, so many times the claims/s of one Redis that syncs", "",
+    Row("redis_one", "throughput ratio of one node over HTTP to one Redis, fsynced", "",
         (">=", 2.5), digits=2),
     Row("single", "single claims over HTTP to all three", "claims/s", (">=", 8000), digits=0),
-    Row("single_p99", "  99 % of 8 000 a second answered within", "ms", ("<=", 50)),
-    Row("batch", "100 claims a request, protobuf + LZ4", "claims/s", (">=", 100000),
+    Row("single_p99", "  p99 at 8 000 claims/s", "ms", ("<=", 50)),
+    Row("batch", "100 claims per request, protobuf + LZ4", "claims/s", (">=", 100000),
         "Redis Cluster, pipelined: 45 700", 0),
-    Row("idle_cpu", "an idle node", "% of a core", ("<=", 1.5)),
-    Row("idle_memory", "  its memory", "MB", ("<=", 60), digits=0),
+    Row("idle_cpu", "idle node: CPU", "% of a core", ("<=", 1.5)),
+    Row("idle_memory", "  memory", "MB", ("<=", 60), digits=0),
 ]
 BY_KEY = {row.key: row for row in ROWS}
 
@@ -128,7 +128,7 @@ class Background:
         try:
             text, error = self.process.communicate(timeout=timeout_s)
         except subprocess.TimeoutExpired as late:
-            raise Failure(f"{self.words[0]} does not end") from late
+            raise Failure(f"{self.words[0]} did not exit") from late
         if self.process.returncode != 0:
             raise Failure(f"{self.words[0]}: {error.decode()[-500:]}")
         report = json.loads(text)
@@ -198,7 +198,7 @@ class ClusterBench:
             add("single_p99", self.load(trio, "open loop", rate=self.scale["rate"],
                                         connections=96, players=players,
                                         format="protobuf")["p99_ms"])
-            add("batch", self.load(trio, "100 claims a request", rate=0, connections=12, batch=100,
+            add("batch", self.load(trio, "100 claims per request", rate=0, connections=12, batch=100,
                                    players=5 * players, format="protobuf+lz4")["rate"])
 
     def boundaries(self, trio):
@@ -207,7 +207,7 @@ class ClusterBench:
         seed = 7
         self.load(trio, f"{many} players come", rate=0, connections=12, batch=100, players=many,
                   format="protobuf+lz4", seed=seed, seconds=self.scale["fill_s"])
-        self.say(f"{epochs} ends of epochs")
+        self.say(f"{epochs} epoch boundaries")
         seconds = round((epochs + 3) * epoch_s)
         options = {"rate": min(BOUNDARY_RATE, many), "connections": 12, "batch": BOUNDARY_BATCH,
                    "players": many, "format": "protobuf+lz4", "seed": seed, "seconds": seconds}
@@ -275,7 +275,7 @@ class ClusterBench:
 
     def kills(self, trio):
         for _ in range(self.scale["kills"]):
-            self.say("a leader is killed")
+            self.say("killing a leader")
             self.kill_once(trio)
 
     def _contest(self, size, rates, kinds):

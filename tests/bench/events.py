@@ -35,14 +35,14 @@ NOTED = 9  # readers whose events are written down
 TOLD_S = 20  # what was claimed is told by then
 
 ROWS = {row.key: row for row in (
-    Row("alone", "2 000 claims/s on three nodes, 99 % answered within", "ms", digits=2),
-    Row("beside", "  while 1 000 readers follow 200 events/s", "ms", digits=2),
-    Row("times", "  so many times as long", "", ("<=", 1.2), digits=2),
-    Row("cpu_alone", "processor time of the three nodes, of one core: without readers", "%", digits=0),
-    Row("cpu_beside", "  with them", "%", digits=0),
-    Row("told_p50", "from a claim's answer to its event at a reader, half within", "ms", digits=0),
-    Row("told_p99", "  99 % within", "ms", digits=0),
-    Row("cut", "  readers who were cut off", "", ("<=", 0), digits=0),
+    Row("alone", "p99 at 2 000 claims/s on three nodes", "ms", digits=2),
+    Row("beside", "  with 1 000 readers of 200 events/s", "ms", digits=2),
+    Row("times", "  ratio", "", ("<=", 1.2), digits=2),
+    Row("cpu_alone", "CPU of the three nodes, of one core: without readers", "%", digits=0),
+    Row("cpu_beside", "  with readers", "%", digits=0),
+    Row("told_p50", "from a claim's answer to its event at a reader, p50", "ms", digits=0),
+    Row("told_p99", "  p99", "ms", digits=0),
+    Row("cut", "  readers disconnected", "", ("<=", 0), digits=0),
 )}
 
 
@@ -167,7 +167,7 @@ class EventsBench:
         os.unlink(claims)
         os.unlink(events)
         if not waits:
-            raise Failure("the readers were told nothing")
+            raise Failure("the readers received no events")
         ROWS["told_p50"].values.append(quantile_ms(waits, 50))
         ROWS["told_p99"].values.append(quantile_ms(waits, 99))
         return p99

@@ -48,13 +48,13 @@ ROWS = {row.key: row for row in (
     Row("grow", "3 to 6 nodes under load, 100 000 players, until balanced", "s", ("<=", 60)),
     Row("lost", "  acknowledged claims that were lost", "", ("<=", 0), digits=0),
     Row("doubled", "  claims that counted twice", "", ("<=", 0), digits=0),
-    Row("capacity", "the most that six nodes take, single claims", "claims/s", digits=0),
-    Row("rest", "half as many, 99 % answered within", "ms"),
-    Row("moving", "  while ranges move by plan", "ms"),
-    Row("times", "  so many times as long", "", ("<=", 2), digits=2),
-    Row("gap", "  the longest time in which a range answered nothing", "ms", ("<=", 500), digits=0,
+    Row("capacity", "maximum throughput of six nodes, single claims", "claims/s", digits=0),
+    Row("rest", "p99 at half that rate", "ms"),
+    Row("moving", "  during planned moves", "ms"),
+    Row("times", "  ratio", "", ("<=", 2), digits=2),
+    Row("gap", "  longest time without a response from a range", "ms", ("<=", 500), digits=0,
         pick=max),
-    Row("whole", "a dead node's replicas whole elsewhere, after replace_after_ms", "s",
+    Row("whole", "a dead node's replicas re-created, after replace_after_ms", "s",
         ("<=", 30)),
 )}
 
@@ -81,7 +81,7 @@ def p99_ms(record: list[Json], spans: list[Span]) -> float:
         raise Failure("no claim was sent in the time that was to be measured")
     found = waits[max(0, -(-99 * len(waits) // 100) - 1)]
     if found == float("inf"):
-        raise Failure("of a hundred claims more than one was never answered")
+        raise Failure("more than 1 % of the claims were never answered")
     return found / 1000
 
 
@@ -134,7 +134,7 @@ class Changing(Cluster):
         until = time.monotonic() + MOVED_S
         while not condition():
             if time.monotonic() > until:
-                raise Failure(f"waited in vain for {what}: {json.dumps(self.first.view())}")
+                raise Failure(f"timed out waiting for {what}: {json.dumps(self.first.view())}")
             time.sleep(LOOK_S)
 
     def wait_even(self) -> None:
@@ -235,7 +235,7 @@ class MovesBench:
     def run(self) -> None:
         extent = self.extent
         with Changing(self.bin, self.out, extent["replace_ms"]) as cluster:
-            self.say(f"{extent['players']} players come")
+            self.say(f"creating {extent['players']} players")
             self.note("filled", run_json(load_command(self.bin, cluster.nodes, {
                 "rate": 0, "connections": 12, "batch": 100, "format": "protobuf+lz4",
                 "players": extent["players"], "seconds": extent["fill_s"]}), 120))
@@ -270,10 +270,10 @@ class MovesBench:
             cluster.wait_even()
             ROWS["grow"].values.append(time.monotonic() - began)
 
-        self.say(f"{SIZE} nodes become {GROWN}")
+        self.say(f"growing from {SIZE} to {GROWN} nodes")
         record = self.play(cluster.nodes[:SIZE], self.extent["crowd_rate"], self.extent["crowd"],
                            meanwhile)
-        self.say("asking for every receipt and score")
+        self.say("checking every receipt and score")
         self.check(cluster, record)
 
     def check(self, cluster: Changing, record: list[Json]) -> None:
@@ -332,9 +332,9 @@ class MovesBench:
                 orders.append(Span(rest[0].ended_us, now_us()))
             spans.extend(moves.spans)
 
-        self.say("how much six nodes take")
+        self.say("measuring the throughput of six nodes")
         rate = self.capacity(cluster) // 2
-        self.say(f"{rate} claims/s, and nodes are drained and filled again")
+        self.say(f"{rate} claims/s while nodes are drained and refilled")
         record = self.play(cluster.nodes, rate, self.extent["players"] // 2, meanwhile)
         ROWS["rest"].values.append(p99_ms(record, rest))
         ROWS["moving"].values.append(p99_ms(record, spans))
@@ -353,7 +353,7 @@ class MovesBench:
                          lambda: cluster.is_whole_without(dead))
             ROWS["whole"].values.append(time.time() - killed - self.extent["replace_ms"] / 1000)
 
-        self.say(f"{dead.name} dies, and stays away")
+        self.say(f"killing {dead.name} permanently")
         self.play(cluster.nodes[:SIZE], self.extent["crowd_rate"], self.extent["crowd"], meanwhile)
 
 
@@ -375,7 +375,7 @@ def main() -> int:
     Path(out, "moves-table.md").write_text(bench.markdown(listed) + "\n", encoding="utf-8")
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "
           f"load {about['load_before']:.1f} before\n\n{bench.table(listed)}\n\n"
-          f"All that was measured is in {results}")
+          f"Full results: {results}")
     return 1 if failed else 0
 
 

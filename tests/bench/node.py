@@ -157,7 +157,7 @@ class Node:
         until = time.monotonic() + ACTIVE_S
         while not condition():
             if time.monotonic() > until:
-                raise Failure(f"waited in vain for {what}: " + self.said())
+                raise Failure(f"timed out waiting for {what}: " + self.said())
             time.sleep(0.05)
 
     def _try_put(self):

@@ -25,8 +25,8 @@ FULL = {"seconds": 10, "players": 100000, "runs": 5}
 SHORT = {"seconds": 1, "players": 2000, "runs": 1}
 
 ROWS = {row.key: row for row in (
-    Row("one", "replayed on one core, the archive of one node", "claims/s", (">=", 1e6), digits=0),
-    Row("three", "  those of three, which are compared", "claims/s", (">=", 1e6), digits=0),
+    Row("one", "replay of one node's archive, one core", "claims/s", (">=", 1e6), digits=0),
+    Row("three", "  three nodes' archives, with comparison", "claims/s", (">=", 1e6), digits=0),
 )}
 
 

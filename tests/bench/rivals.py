@@ -91,7 +91,7 @@ class Rival:
         while not condition():
             ended = [process for process in self.processes if process.poll() is not None]
             if ended or time.monotonic() > until:
-                raise Failure(f"waited in vain for {what}; {len(ended)} servers have ended: "
+                raise Failure(f"timed out waiting for {what}; {len(ended)} servers have ended: "
                               + self._said())
             time.sleep(LOOK_S)
 

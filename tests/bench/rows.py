@@ -63,31 +63,31 @@ ROWS = [
     Row("engine_1m", "engine, 1 000 000 players", "claims/s", (">=", 3e6), digits=0),
     Row("close_100k", "closing an epoch, 100 000 players", "ms", ("<=", 1.0), EARLIER["close"], 2),
     Row("close_1m", "closing an epoch, 1 000 000 players", "ms", ("<=", 8.0), digits=2),
-    Row("update", "updating a score", "ns", ("<=", 30), EARLIER["update"]),
-    Row("rank", "asking for a rank", "ns", ("<=", 150), EARLIER["rank"]),
+    Row("update", "score update", "ns", ("<=", 30), EARLIER["update"]),
+    Row("rank", "rank lookup", "ns", ("<=", 150), EARLIER["rank"]),
     Row("player", "memory per player", "bytes", ("<=", 480), digits=0),
     Row("receipt", "memory per receipt", "bytes", ("<=", 48), digits=0),
     Row("single_protobuf", "single claims over HTTP, protobuf", "claims/s", (">=", 30000),
         EARLIER["single"], 0),
     Row("single_json", "single claims over HTTP, JSON", "claims/s", (">=", 30000), digits=0),
-    Row("batch", "100 claims a request, protobuf + LZ4", "claims/s", (">=", 400000), digits=0),
+    Row("batch", "100 claims per request, protobuf + LZ4", "claims/s", (">=", 400000), digits=0),
     Row("open_p50", "20 000 single claims/s, open loop, p50", "ms", ("<=", 1.0), EARLIER["open"],
         2),
     Row("open_p99", "20 000 single claims/s, open loop, p99", "ms", ("<=", 3.0),
         EARLIER["open99"], 2),
-    Row("clicks_p95", "20 000 players, a click each 500 ms, 10 a request, p95", "ms",
+    Row("clicks_p95", "20 000 players, a claim every 500 ms, 10 per request, p95", "ms",
         ("<=", 10.0), EARLIER["clicks"], 2),
-    Row("good_p99", "a good client's p99, 2 000 claims/s", "ms", digits=2),
-    Row("attacked_p99", "  the same beside an attack with bad input", "ms", digits=2),
-    Row("attacked_ratio", "  so many times as long", "", ("<=", 2), digits=2),
-    Row("secure_plain", "JSON, 50 connections, kept: plain HTTP", "claims/s", digits=0),
-    Row("secure", "  the same by HTTPS", "claims/s", digits=0),
-    Row("secure_ratio", "  so much of it", "", (">=", 0.5), digits=2),
-    Row("handshakes", "1 000 new HTTPS connections in a second: all answered within", "ms", digits=0),
-    Row("heartbeats_late", "  no heartbeat was later than", "ms", ("<=", 50), digits=0, pick=max),
+    Row("good_p99", "p99 at 2 000 claims/s", "ms", digits=2),
+    Row("attacked_p99", "  during an attack with invalid input", "ms", digits=2),
+    Row("attacked_ratio", "  ratio", "", ("<=", 2), digits=2),
+    Row("secure_plain", "JSON, 50 keep-alive connections: HTTP", "claims/s", digits=0),
+    Row("secure", "  HTTPS", "claims/s", digits=0),
+    Row("secure_ratio", "  ratio", "", (">=", 0.5), digits=2),
+    Row("handshakes", "1 000 new HTTPS connections in a second: maximum latency", "ms", digits=0),
+    Row("heartbeats_late", "  longest heartbeat delay", "ms", ("<=", 50), digits=0, pick=max),
     Row("resident", "memory after a soak, 100 000 players, without receipts", "MB", ("<=", 89),
         EARLIER["resident"]),
-    Row("growth", "  its growth in the second half", "MB", ("<=", 0.5)),
+    Row("growth", "  growth in the second half", "MB", ("<=", 0.5)),
 ]
 BY_KEY = {row.key: row for row in ROWS}
 
@@ -166,7 +166,7 @@ class Bench:
                     report = self.load(node, "single claims, " + form, rate=0, connections=50,
                                        players=players, format=form)
                     add("single_" + form, report["rate"])
-                report = self.load(node, "100 claims a request", rate=0, connections=8, batch=100,
+                report = self.load(node, "100 claims per request", rate=0, connections=8, batch=100,
                                    players=5 * players, format="protobuf+lz4")
                 add("batch", report["rate"])
                 report = self.load(node, "open loop", rate=self.scale["open_rate"], connections=64,
@@ -219,7 +219,7 @@ class Bench:
                 node.wait_until(lambda: ATTACK_HUNT in node.ask("GET", "/v1/hunts"), "the attack")
                 report = self.load(node, "a good client beside a bad one", **options)
                 if attack.poll() is not None:
-                    raise Failure("the attack ended before its time")
+                    raise Failure("the attack ended early")
                 self.note("attack", json.loads(attack.communicate(timeout=60)[0]))
             finally:
                 attack.kill()

@@ -267,9 +267,9 @@ class ScaleBench:
 
     def table(self) -> str:
         """For docs/figures.md."""
-        lines = ["| nodes | a node leads | " + " | ".join(
-            f"claims/s {title} | as many times" for title in WAYS.values())
-                 + " | CPU a claim | shares used |",
+        lines = ["| nodes | leaders per node | " + " | ".join(
+            f"claims/s {title} | ratio" for title in WAYS.values())
+                 + " | CPU per claim | CPU share used |",
                  "| --: | --: |" + " --: |" * (2 * len(WAYS) + 2)]
         for size in self.sizes:
             leads = self.leads[size]
@@ -291,9 +291,9 @@ class ScaleBench:
                  for way, title in WAYS.items()]
         best = max(line.points[0].value for line in lines)
         ideal = [(size, best * size / self.sizes[0]) for size in self.sizes]
-        lines.append(plot.Line("in proportion", [plot.Point(size, rate, rate, rate)
+        lines.append(plot.Line("linear scaling", [plot.Point(size, rate, rate, rate)
                                                  for size, rate in ideal], dashed=True))
-        title = f"Claims a second, 99 % answered within {self.scale['p99_ms']} ms"
+        title = f"Claims per second with p99 within {self.scale['p99_ms']} ms"
         return plot.Plot(title, "nodes", lines).svg()
 
     def warnings(self) -> list[str]:
@@ -328,9 +328,9 @@ def run(mode: str, bin_folder: str, out_folder: str, about: dict[str, Any],
     late_ms = max(trial["late_ms"] for trial in bench.all_trials)
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}; each node has "
           f"{100 * bench.share:.1f} % of a processor; medians of {SCALES[mode]['rounds']}; "
-          f"cairn-load itself was late by {late_ms:.1f} ms at most (99 %)\n")
+          f"cairn-load's own p99 delay was at most {late_ms:.1f} ms\n")
     print(texts["scale-table.md"])
     for warning in bench.warnings():
         print(warning)
-    print(f"All that was measured is in {out_folder}: {', '.join(texts)}")
+    print(f"Full results in {out_folder}: {', '.join(texts)}")
     return 0

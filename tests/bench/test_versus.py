@@ -65,7 +65,7 @@ class Versus(unittest.TestCase):
         side = Side("one", lambda: nullcontext(mock.Mock()), {0: 16}, {0: [trial(1000), trial(3000)]})
         lines = {line[0].strip(): line[1] for line in versus.beside([side], 4000)}
         self.assertEqual(lines["claims/s"], "2 000")
-        self.assertEqual(lines["messages between servers for a claim"], "-")
+        self.assertEqual(lines["messages between servers per claim"], "-")
         self.assertEqual(lines["4 000 claims/s: p50, ms"], "-")
 
 

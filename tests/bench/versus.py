@@ -183,7 +183,7 @@ class Contest:
         most = 0.0
         for rate in rates:
             if rate > 0 and most < rate:
-                self.say(f"{side.name} does not take {rate} claims a second")
+                self.say(f"{side.name} cannot sustain {rate} claims/s")
                 continue
             tried = [(at_once, self._try(side, runs, at_once, rate))
                      for _ in range(self.scale["passes"]) for at_once in self.scale["at_once"]]
@@ -213,11 +213,11 @@ class Contest:
                 except Failure as failure:
                     if side is sides[0]:
                         raise
-                    self.say(f"{side.name}, once more: {failure}")
+                    self.say(f"{side.name}, retrying: {failure}")
                     self._play(side, rates)
 
 
-TITLES: dict[type[Rival], str] = {Redis: "one Redis", RedisCluster: "Redis Cluster, synced",
+TITLES: dict[type[Rival], str] = {Redis: "one Redis", RedisCluster: "Redis Cluster, fsynced",
           RedisClusterInMemory: "Redis Cluster, in memory", Etcd: "etcd"}
 
 
@@ -236,15 +236,15 @@ def beside(listed: list[Side], rate: int) -> list[list[str]]:
 
     lines = [["", *(side.name for side in listed)]]
     lines.append(["claims/s", *(number(side.median(0, "rate"), 0) for side in listed)])
-    lines.append(["  claims under way at a time", *(str(side.at_once.get(0, "-")) for side in listed)])
-    for title, name, digits in (("  processor time of all servers for a claim, us", "cpu_us", 0),
-                                ("  messages between servers for a claim", "messages", 2),
-                                ("  syncs for a claim", "syncs", 2),
-                                ("  processor time of the players' program for a claim, us",
+    lines.append(["  claims in flight", *(str(side.at_once.get(0, "-")) for side in listed)])
+    for title, name, digits in (("  server CPU time per claim, us", "cpu_us", 0),
+                                ("  messages between servers per claim", "messages", 2),
+                                ("  fsyncs per claim", "syncs", 2),
+                                ("  load generator CPU time per claim, us",
                                  "players_us", 0)):
         lines.append([title, *(number(side.median(0, name), digits) for side in listed)])
     for title, name in ((f"{number(rate, 0)} claims/s: p50, ms", "p50_ms"), ("  p99, ms", "p99_ms")):
         lines.append([title, *(number(side.median(rate, name), 2) for side in listed)])
-    lines.append(["  claims under way at a time, at most",
+    lines.append(["  claims in flight, at most",
                   *(str(side.at_once.get(rate, "-")) for side in listed)])
     return lines
