@@ -1,41 +1,43 @@
 openapi: 3.1.0
 info:
   title: Cairn
-  version: 0.1.0
-  summary: A treasure-hunt engine - judging claims, keeping leaderboards, proving who was first.
+  version: 0.3.0
+  summary: A clustered treasure-hunt engine that judges claims, keeps leaderboards and proves who was first.
   license: { name: Apache-2.0, identifier: Apache-2.0 }
   description: |
-    Every node serves this description of itself at `/v1/openapi.yaml`.
+    Every node serves this OpenAPI description at `/v1/openapi.yaml`.
 
-    **Numbers.** `seq`, `last_seq`, `score`, `hlc`, `log_index`, `epoch` and all that ends in `_epoch` are strings of
-    digits in answers, because they may exceed what a JSON reader keeps exactly; all else is a number. Times are
-    milliseconds since 1970 UTC, in hunts RFC 3339. What does not apply is absent; empty lists are present.
+    **Numbers.** In responses, `seq`, `last_seq`, `score`, `hlc`, `log_index`, `epoch` and every member ending in
+    `_epoch` are decimal strings, because they can exceed the integers that a JSON parser represents exactly. All other
+    numeric values are JSON numbers. Times are milliseconds since 1970 UTC, except in hunt definitions, which use RFC
+    3339. Members that do not apply are omitted; empty lists are included.
 
-    **Closed schemas.** The schemas say exactly what this version answers, so that tests can hold answers against them.
-    Later versions may add members: a client must ignore those that it does not know. Unknown members of *requests* are
-    refused with 400, and `field` names them; in protobuf they are passed over.
+    **Closed schemas.** The schemas describe exactly what this version returns, so that tests can validate responses
+    against them. Later versions may add members, and clients must ignore those they do not know. An unknown member in a
+    *request* is rejected with 400 and named in `field`; unknown protobuf fields are ignored.
 
-    **Errors** are `application/problem+json` (RFC 9457), always. `code` is a stable word for programs, `detail` a
-    sentence for people, `field` the place of the fault. 429 and 503 carry `Retry-After` and `retryable`.
-    On any path a request may be refused before it is looked at: 400 (it is not well-formed HTTP), 408, 411, 413, 417,
-    431, 503 (too many connections). An unknown path is 404 (`unknown_path`), another method on a known one 405 with
-    `Allow`. A body that is too large is read on and dropped for a while (8 MiB, 2 s), so that the client sees the 413.
-    When a node has no memory left even for the head of an answer, it says 500 without a body.
+    **Errors** are always `application/problem+json` (RFC 9457). `code` is a stable identifier for programs, `detail` is
+    a human-readable message, and `field` locates the error in the request. 429 and 503 responses carry `Retry-After`
+    and `retryable`. On any path, a request can be rejected before it is routed: 400 (malformed HTTP), 408, 411, 413,
+    417, 431 or 503 (too many connections). An unknown path returns 404 (`unknown_path`); an unsupported method on a
+    known path returns 405 with `Allow`. An oversized body is read and discarded for up to 8 MiB or 2 s, so that the
+    client receives the 413. A node that cannot allocate even the response headers returns 500 without a body.
 
-    **Outcomes are no errors.** A judged action is 200 with an `outcome`, whatever that is. Sending an action again with
-    the same `seq` is always safe, and gives the stored result.
+    **Outcomes are not errors.** A judged action returns 200 with an `outcome`, whatever that outcome is. Actions are
+    idempotent: retrying with the same `seq` is always safe and returns the stored result.
 
-    **HEAD** is answered wherever GET is, without the body. **OPTIONS** is answered on every path with 204 and `Allow`;
-    for a page of an origin that the node's `http.cors` names (exactly, or all by `*`) with the headers of a CORS
-    preflight, too. Such pages may read all answers, errors included, and of their headers `ETag`, `Retry-After`,
-    `Allow`, `Accept-Encoding` and `WWW-Authenticate`. Credentials are never allowed.
+    **HEAD** is supported wherever GET is. **OPTIONS** returns 204 and `Allow` on every path, plus the CORS preflight
+    headers if the node's `http.cors` allows the origin (by exact match or `*`). Allowed origins can read every
+    response, including errors, and the headers `ETag`, `Retry-After`, `Allow`, `Accept-Encoding` and
+    `WWW-Authenticate`. CORS credentials are never allowed.
 
-    **Codings.** Answers of GET are gzipped for those who accept that (`Accept-Encoding`, with weights), from 1 KiB on;
-    the plain and the gzipped answer have `ETag`s of their own, and `If-None-Match` may name either. Bodies of actions
-    may be LZ4 frames (`Content-Encoding: lz4`), and so are their answers for `Accept-Encoding: lz4`.
+    **Compression.** GET responses of 1 KiB or more are gzipped if `Accept-Encoding` allows it (quality values are
+    honoured). The plain and gzipped representations have different `ETag`s, and `If-None-Match` accepts either. A
+    request that submits actions may be an LZ4 frame (`Content-Encoding: lz4`); its response is one if the request has
+    `Accept-Encoding: lz4`.
 
-    **Paging.** `limit` (1 to 1000), and `cursor`: the opaque `next_cursor` of the page before. All pages that follow a
-    cursor are of one epoch; when that is gone, they are 410.
+    **Pagination.** Use `limit` (1 to 1000) and `cursor`, the opaque `next_cursor` of the previous page. All pages
+    reached through a cursor belong to one epoch; once that epoch is no longer retained, they return 410.
 servers:
   - { url: / }
 tags:
@@ -44,24 +46,25 @@ tags:
   - { name: boards, description: Leaderboards and awards }
   - { name: hunts }
   - { name: cluster }
-  - { name: node, description: Of the node that answers }
+  - { name: node, description: The responding node }
 paths:
   /hunt:
     post:
       operationId: postActions
       tags: [actions]
-      summary: Claims and reactions, of one player or of many
+      summary: Submit claims and reactions for one or more players
       description: |
-        One result for each action, claims first, then reactions, in the order sent; that is also the order of judging.
-        A malformed member refuses the whole request, and nothing of it is judged. When all results would be `unavailable`
-        the answer is 503. On `geo` hunts JSON takes `lat` and `lon` in degrees instead of `x` and `y`.
+        Returns one result per action: claims first, then reactions, each in request order. Actions are judged in that
+        order too. A malformed member rejects the whole request, and none of its actions is judged. If every result
+        would be `unavailable`, the response is 503. In `geo` hunts, JSON claims take `lat` and `lon` in degrees instead
+        of `x` and `y`.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/content_encoding" }
         - { $ref: "#/components/parameters/accept_encoding_lz4" }
       requestBody:
         required: true
-        description: At most 1000 actions, at most 16 of one player; at least one.
+        description: 1 to 1000 actions, at most 16 per player.
         content:
           application/json:
             schema: { $ref: "#/components/schemas/HuntRequest" }
@@ -72,7 +75,8 @@ paths:
           application/x-protobuf: { schema: { $ref: "#/components/schemas/ProtobufRequest" } }
       responses:
         "200":
-          description: Each action was judged, or is not known to be (`unavailable`); the type is that of the request.
+          description: |
+            Each action was judged, or its result is unknown (`unavailable`). The content type matches the request.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -84,7 +88,7 @@ paths:
         "401": { $ref: "#/components/responses/BackendNeeded" }
         "403": { $ref: "#/components/responses/OtherPlayer" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -102,11 +106,12 @@ paths:
     post:
       operationId: postClaims
       tags: [actions]
-      summary: The same, with the hunt in the path
+      summary: Submit claims and reactions, with the hunt in the path
       description: |
-        One result for each action, claims first, then reactions, in the order sent; that is also the order of judging.
-        A malformed member refuses the whole request, and nothing of it is judged. When all results would be `unavailable`
-        the answer is 503. On `geo` hunts JSON takes `lat` and `lon` in degrees instead of `x` and `y`.
+        Returns one result per action: claims first, then reactions, each in request order. Actions are judged in that
+        order too. A malformed member rejects the whole request, and none of its actions is judged. If every result
+        would be `unavailable`, the response is 503. In `geo` hunts, JSON claims take `lat` and `lon` in degrees instead
+        of `x` and `y`.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -114,7 +119,7 @@ paths:
         - { $ref: "#/components/parameters/accept_encoding_lz4" }
       requestBody:
         required: true
-        description: At most 1000 actions, at most 16 of one player; at least one.
+        description: 1 to 1000 actions, at most 16 per player.
         content:
           application/json:
             schema: { $ref: "#/components/schemas/ClaimsRequest" }
@@ -124,7 +129,8 @@ paths:
           application/x-protobuf: { schema: { $ref: "#/components/schemas/ProtobufRequest" } }
       responses:
         "200":
-          description: Each action was judged, or is not known to be (`unavailable`); the type is that of the request.
+          description: |
+            Each action was judged, or its result is unknown (`unavailable`). The content type matches the request.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -136,7 +142,7 @@ paths:
         "401": { $ref: "#/components/responses/BackendNeeded" }
         "403": { $ref: "#/components/responses/OtherPlayer" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -154,21 +160,21 @@ paths:
     get:
       operationId: getPlayer
       tags: [players]
-      summary: What a player has, and what is open to him now
+      summary: Get a player's score, finds and open treasures
       description: |
-        An unknown player has an empty page with score 0; nothing is created. A client that has lost its state goes on from
-        `last_seq` + 1. The `ETag` changes whenever the answer would. Of a player who let himself into his hunt, others see no
-        more than the board shows: his name, score and rank.
+        An unknown player gets an empty state with score 0; nothing is created. A client that has lost its state resumes
+        from `last_seq` + 1. The `ETag` changes whenever the response would. If the player joined through the hunt's
+        `join`, other callers see only what the leaderboard shows: name, score and rank.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
-        - { name: consistent, in: query, description: "A linearizable read: nothing that was acknowledged before is missing.", schema: { type: boolean, default: false } }
+        - { name: consistent, in: query, description: "Linearizable read: reflects every write acknowledged before the request.", schema: { type: boolean, default: false } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
         "200":
-          description: The page.
+          description: The player's state.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -181,7 +187,7 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/PlayerNeeded" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -194,18 +200,18 @@ paths:
     delete:
       operationId: erasePlayer
       tags: [players]
-      summary: Forget who a player is, for good
+      summary: Erase a player's identity permanently
       description: |
-        Another id takes the place of his, and his name is gone; nobody else's rank, receipt or award changes. Whoever comes
-        with his old id is a new player. Boards of closed epochs show him until they go, which takes 16 epochs. Whoever is
-        unknown is erased already.
+        Replaces the player's ID with another and deletes their name. No other player's rank, receipt or award changes.
+        A later request with the old ID counts as a new player. Leaderboards of closed epochs show the player until they
+        expire, after 16 epochs. An unknown player counts as already erased.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
       responses:
         "200":
-          description: Nothing says who he was.
+          description: The player is erased.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -215,14 +221,15 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: A claim of his on a limited treasure is pending until its epoch is settled (`conflict`).
+          description: |
+            The player has a claim on a limited treasure that is pending until its epoch is settled (`conflict`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -236,11 +243,11 @@ paths:
     get:
       operationId: getReceipt
       tags: [players]
-      summary: The receipt of an action
+      summary: Get the receipt of an action
       description: |
-        What became of the action with this `seq`, as it stands now. Kept for every accepted claim as long as the hunt, for
-        other outcomes as long as they are among the player's 16 highest `seq`. Those of a player who let himself into his
-        hunt are his own.
+        Returns the current result of the action with this `seq`. Receipts of accepted claims are kept for the life of
+        the hunt; those of other outcomes, while they are among the player's 16 highest `seq` values. If the player
+        joined through the hunt's `join`, their receipts are private.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -259,14 +266,14 @@ paths:
         "401": { $ref: "#/components/responses/PlayerNeeded" }
         "403": { $ref: "#/components/responses/Frozen" }
         "404":
-          description: There is no such hunt (`unknown_hunt`), or the action was never judged (`not_judged`).
+          description: The hunt does not exist (`unknown_hunt`), or the action was never judged (`not_judged`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "410":
-          description: The receipt is not kept any more (`receipt_gone`).
+          description: The receipt is no longer retained (`receipt_gone`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -280,10 +287,10 @@ paths:
     get:
       operationId: getSignedReceipt
       tags: [players]
-      summary: The receipt of a find or of a claim to a limited treasure, signed
+      summary: Get the signed receipt of a find, or of a claim on a limited treasure
       description: |
-        Worth keeping from the first answer on: it shows that the claim was there, and when, should somebody else be in the
-        list of winners. Needs level 4.
+        Fetch and keep it as soon as the claim is answered: it proves that the claim was made, and when, should the list
+        of winners name someone else. Requires level 4.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -293,7 +300,7 @@ paths:
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
         "200":
-          description: The receipt.
+          description: The signed receipt.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -306,20 +313,20 @@ paths:
         "401": { $ref: "#/components/responses/PlayerNeeded" }
         "403": { $ref: "#/components/responses/Frozen" }
         "404":
-          description: There is no such hunt (`unknown_hunt`), or the action was never judged (`not_judged`).
+          description: The hunt does not exist (`unknown_hunt`), or the action was never judged (`not_judged`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: Nothing was found or claimed by this action (`nothing_to_prove`).
+          description: The action neither found nor claimed a treasure (`nothing_to_prove`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "410":
-          description: The receipt is not kept any more (`receipt_gone`).
+          description: The receipt is no longer retained (`receipt_gone`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -334,11 +341,11 @@ paths:
     put:
       operationId: putName
       tags: [players]
-      summary: What a player is called
+      summary: Set a player's name
       description: |
-        It is in his page and receipts and among the winners from now on, and on boards from that of the present epoch on;
-        boards of closed epochs stay as they are. An empty name takes his away. Who has not played yet can be named, and is
-        a player by it, with score 0. Names need not be unique.
+        The name appears at once in the player's state, in receipts and among the winners, and on leaderboards from the
+        current epoch on; leaderboards of closed epochs do not change. An empty name removes the name. Naming someone
+        who has not played yet creates the player, with score 0. Names need not be unique.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -351,7 +358,7 @@ paths:
             example: { name: Anna }
       responses:
         "200":
-          description: He is called so, in the spelling that is kept (NFC).
+          description: The name as stored, normalised to NFC.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -361,7 +368,7 @@ paths:
         "401": { $ref: "#/components/responses/ReaderNeeded" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -373,8 +380,8 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422":
           description: |
-            Nobody can be called so, and `detail` says why (`invalid_name`); or he has not played yet, and the cluster has as
-            many players as it may hold (`full`).
+            The name is not allowed, and `detail` says why (`invalid_name`); or the player is new and the cluster has
+            reached its player limit (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -387,11 +394,12 @@ paths:
     post:
       operationId: joinHunt
       tags: [players]
-      summary: Let yourself into a hunt
+      summary: Join a hunt
       description: |
-        For hunts that have `join`. The phone draws `key` once, by chance, and keeps it: the same key is the same player, with
-        the same token, also when the answer was lost. With the token in `Authorization: Bearer p1....` he claims, and sees his
-        page and receipts. A queue that was lost goes on from `last_seq` + 1. Who has a name keeps it.
+        For hunts that have `join`. The client generates a random `key` once and stores it. Joining is idempotent: the
+        same key returns the same player and token, even if an earlier response was lost. The token
+        (`Authorization: Bearer p1....`) lets the player submit claims and read their own state and receipts. A client
+        that has lost its queue resumes from `last_seq` + 1. A player who already has a name keeps it.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       requestBody:
@@ -402,7 +410,7 @@ paths:
             example: { key: kX1vR0uPzq3m8yW2bT6nAg, name: Anna, code: HAFEN }
       responses:
         "200":
-          description: He is in.
+          description: The player has joined.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -410,18 +418,18 @@ paths:
             application/json: { schema: { $ref: "#/components/schemas/Joined" } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401":
-          description: The organiser has given the player another token, and this key is worth nothing any more (`unauthorized`).
+          description: The organiser has issued the player a new token, which revoked this key (`unauthorized`).
           headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "403":
-          description: It is not the hunt's code (`wrong_code`), or nobody lets himself into this hunt (`no_join`).
+          description: The join code is wrong (`wrong_code`), or the hunt has no `join` (`no_join`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -433,14 +441,14 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422":
           description: |
-            The key can be none (`invalid_key`), nobody can be called so (`invalid_name`), or the hunt or the cluster has as many
-            players as it may (`full`).
+            The key is invalid (`invalid_key`), the name is not allowed (`invalid_name`), or the hunt or the cluster has
+            reached its player limit (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429":
-          description: More come in at this node than through any entrance, 500 in a second (`too_many_joins`).
+          description: This node's limit of 500 joins per second is exceeded (`too_many_joins`).
           headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
@@ -450,17 +458,17 @@ paths:
     put:
       operationId: renewToken
       tags: [players]
-      summary: Another token for a player
+      summary: Issue a new token for a player
       description: |
-        For a lost phone, or a stolen token. The one before, and the key that he came in with, are worth nothing from now on.
-        Each request gives another token.
+        For a lost phone or a stolen token. Revokes the previous token and the key that the player joined with. Each
+        request issues a different token.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
       responses:
         "200":
-          description: His only token.
+          description: The player's only valid token.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -470,7 +478,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`), or it has no such player (`unknown_player`).
+          description: The hunt does not exist (`unknown_hunt`), or has no such player (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -486,10 +494,11 @@ paths:
     put:
       operationId: banPlayer
       tags: [players]
-      summary: The hunt is over for a player
+      summary: Ban a player
       description: |
-        From now on his actions are `ended`, with `why: banned`, and use up no `seq`. From the next board on he is in none. What
-        was pending is settled; his awards stay, marked `banned`. Asking again changes nothing, and gives the same answer.
+        The player's further actions return `ended` with `why: banned` and do not consume a `seq`. The player is left
+        off the next leaderboard and all later ones. Pending claims are still settled; awards remain, marked `banned`.
+        Idempotent: a repeated request changes nothing and returns the same response.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -500,7 +509,7 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/Reason" } }
       responses:
         "200":
-          description: He is banned.
+          description: The player is banned.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -511,7 +520,7 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
           description: |
-            There is no such hunt (`unknown_hunt`), or it has judged nothing of this player (`unknown_player`).
+            The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -528,9 +537,8 @@ paths:
     delete:
       operationId: unbanPlayer
       tags: [players]
-      summary: It is not any more
-      description: |
-        As if he had stood still meanwhile.
+      summary: Unban a player
+      description: The player continues as if they had been idle during the ban.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -541,7 +549,7 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/Reason" } }
       responses:
         "200":
-          description: He is not banned.
+          description: The player is not banned.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -552,7 +560,7 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
           description: |
-            There is no such hunt (`unknown_hunt`), or it has judged nothing of this player (`unknown_player`).
+            The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -569,18 +577,17 @@ paths:
     get:
       operationId: getCorrections
       tags: [players]
-      summary: What was done to a player by hand, by whom and why
-      description: |
-        In the order in which it was done, at most the newest 200. Who is unknown has none.
+      summary: List the manual corrections to a player, with author and reason
+      description: Returns the latest 200 at most, oldest first. The list is empty for an unknown player.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
-        - { name: consistent, in: query, description: "A linearizable read: nothing that was acknowledged before is missing.", schema: { type: boolean, default: false } }
+        - { name: consistent, in: query, description: "Linearizable read: reflects every write acknowledged before the request.", schema: { type: boolean, default: false } }
         - { $ref: "#/components/parameters/accept_encoding" }
       responses:
         "200":
-          description: The list.
+          description: The corrections.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -591,7 +598,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -606,10 +613,10 @@ paths:
     put:
       operationId: putAdjustment
       tags: [players]
-      summary: Give a player points, or take some
+      summary: Add points to a player's score, or deduct them
       description: |
-        Once for each key, however often it is asked for. A score below zero is shown as 0, and the sum remembered. A player has
-        at most 64 adjustments.
+        Idempotent: each key is applied once. A negative total is shown as 0, but the true sum is kept. A player can
+        have at most 64 adjustments.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -621,7 +628,7 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/Adjustment" } }
       responses:
         "200":
-          description: It counts, from the board of this epoch on.
+          description: The adjustment counts from the current epoch's leaderboard on.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -632,7 +639,7 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
           description: |
-            There is no such hunt (`unknown_hunt`), or it has judged nothing of this player (`unknown_player`).
+            The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -640,8 +647,8 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
           description: |
-            The key has other points (`conflict`), or the player has 64 adjustments, or the range has no room for more
-            (`full`).
+            The key was already used with different points (`conflict`); or the player has 64 adjustments, or the range
+            has no capacity for more (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -657,9 +664,8 @@ paths:
     delete:
       operationId: withdrawAdjustment
       tags: [players]
-      summary: Take an adjustment back
-      description: |
-        The key may be used again, for other points too.
+      summary: Withdraw an adjustment
+      description: The key can then be reused, with the same or different points.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -671,7 +677,7 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/Reason" } }
       responses:
         "200":
-          description: It does not count.
+          description: The adjustment no longer counts.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -682,7 +688,7 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
           description: |
-            There is no such hunt (`unknown_hunt`), or it has judged nothing of this player (`unknown_player`).
+            The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -699,11 +705,11 @@ paths:
     put:
       operationId: voidClaim
       tags: [players]
-      summary: A find, or a win, does not count any more
+      summary: Void a find or a win
       description: |
-        It brings nothing from the board of this epoch on, and the treasure is open to the player again; what he found because of
-        it stays his. If the treasure is limited, one more can win it once that is settled, with a place of his own. There is no
-        way back. Asking again gives the same answer.
+        The claim earns no points from the current epoch's leaderboard on, and the treasure is open to the player again.
+        Finds that it unlocked are kept. For a limited treasure, one more claim can win once the void is settled, and
+        gets a new `place`. This cannot be undone. Idempotent: a repeated request returns the same response.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -715,7 +721,7 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/Reason" } }
       responses:
         "200":
-          description: The receipt as it stands now.
+          description: The updated receipt.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -726,15 +732,15 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
           description: |
-            There is no such hunt (`unknown_hunt`), it has judged nothing of this player (`unknown_player`) or not this `seq` (`not_judged`).
+            The hunt does not exist (`unknown_hunt`), has judged no action of this player (`unknown_player`), or has not
+            judged this `seq` (`not_judged`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: |
-            The action brought nothing, or is pending still (`nothing_to_void`).
+          description: The action earned nothing, or is still pending (`nothing_to_void`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -751,22 +757,22 @@ paths:
     get:
       operationId: getLeaderboard
       tags: [boards]
-      summary: The best 1000 players, page by page
+      summary: Get the leaderboard of the top 1000 players
       description: |
-        Without `epoch`: the newest board that is published, complete or partial. The newest 16 epochs are kept. A complete
-        board never changes; asked for by its epoch, or by a cursor, it may be kept for ever (`Cache-Control`).
-        From a hunt's `frozen_at` on, whoever has no token goes on getting the last board that closed before. The same holds
-        for everything that is told of players, awards and epochs.
+        Without `epoch`, returns the latest published leaderboard, complete or partial. The latest 16 epochs are
+        retained. A complete leaderboard never changes, so it can be cached indefinitely when requested by epoch or
+        cursor (see `Cache-Control`). From the hunt's `frozen_at` on, callers without a token keep getting the last
+        leaderboard that closed before that time. The same applies to all data about players, awards and epochs.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
-        - { name: epoch, in: query, description: The board of this epoch., schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: epoch, in: query, description: Return the leaderboard of this epoch., schema: { $ref: "#/components/schemas/Quoted" } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
         "200":
-          description: A page of the board.
+          description: A page of the leaderboard.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -779,14 +785,14 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "403": { $ref: "#/components/responses/Frozen" }
         "404":
-          description: There is no such hunt (`unknown_hunt`), or nothing is known of the epoch (`unknown_epoch`).
+          description: The hunt does not exist (`unknown_hunt`), or the epoch is unknown (`unknown_epoch`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "410":
-          description: The epoch is not kept any more (`epoch_gone`).
+          description: The epoch is no longer retained (`epoch_gone`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -800,10 +806,10 @@ paths:
     get:
       operationId: getAround
       tags: [boards]
-      summary: A player among his neighbours, at any depth
+      summary: Get the leaderboard around a player, at any rank
       description: |
-        The order is that of the present scores; the ranks are those of the epoch's board, and so absent for those whom it does
-        not know yet. An unknown player has no neighbours.
+        Entries are ordered by current score. Ranks come from the epoch's leaderboard, so they are absent for players
+        who are not on it yet. An unknown player has no neighbours.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -812,7 +818,7 @@ paths:
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
         "200":
-          description: The neighbours.
+          description: The player's neighbours.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -824,7 +830,7 @@ paths:
         "304": { $ref: "#/components/responses/NotModified" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -839,15 +845,15 @@ paths:
     get:
       operationId: getAwards
       tags: [boards]
-      summary: Who has won the limited treasures, and the stamps that decided it
+      summary: List the winners of limited treasures, with the deciding timestamps
       description: |
-        Up to the epoch that all ranges have settled, so that places have no gaps; with `epoch`, as they stood when that one
-        was settled. `limit` counts winners.
+        Covers the epochs that all ranges have settled, so places have no gaps. With `epoch`, returns the awards as they
+        were when that epoch was settled. `limit` counts winners.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
-        - { name: epoch, in: query, description: Only what claims up to the end of this epoch have won., schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: epoch, in: query, description: Only awards won by claims up to the end of this epoch., schema: { $ref: "#/components/schemas/Quoted" } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -865,7 +871,8 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "403": { $ref: "#/components/responses/Frozen" }
         "404":
-          description: There is no such hunt (`unknown_hunt`), or the epoch has not begun or was never one (`unknown_epoch`).
+          description: |
+            The hunt does not exist (`unknown_hunt`), or the epoch has not begun or never existed (`unknown_epoch`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -880,18 +887,18 @@ paths:
     get:
       operationId: getProof
       tags: [boards]
-      summary: Who has won the limited treasures, as a signed list that only grows
+      summary: Get the signed, append-only list of winners
       description: |
-        A line for each award and for each that was taken back, up to the epoch that all ranges have settled; then a signed
-        checkpoint of them. Whoever has kept an earlier one notices when a line is changed, taken out or put in later:
-        `cairnctl verify` tells. Needs level 4.
+        One line per award and per voided award, up to the epoch that all ranges have settled, followed by a signed
+        checkpoint of those lines. Anyone who has kept an earlier list can detect a changed, removed or inserted line
+        with `cairnctl verify`. Requires level 4.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
         "200":
-          description: The list.
+          description: The signed list.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -903,7 +910,7 @@ paths:
         "304": { $ref: "#/components/responses/NotModified" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -912,7 +919,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422":
-          description: The list would have more than 1 048 576 lines (`list_too_long`). Read the awards page by page instead.
+          description: The list would exceed 1 048 576 lines (`list_too_long`). Page through the awards instead.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -924,10 +931,10 @@ paths:
     get:
       operationId: getProofKey
       tags: [boards]
-      summary: What a hunt's proofs are verified with
+      summary: Get the public key that verifies a hunt's proofs
       description: |
-        One line, for `cairnctl verify --key`. It is there from the first epoch of the hunt on and stays: publish it where nobody
-        can change it later. Needs level 4.
+        One line, for `cairnctl verify --key`. The key is available from the hunt's first epoch and never changes:
+        publish it where it cannot be altered later. Requires level 4.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/accept_encoding" }
@@ -945,7 +952,7 @@ paths:
         "304": { $ref: "#/components/responses/NotModified" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -960,11 +967,11 @@ paths:
     get:
       operationId: getPlayers
       tags: [players]
-      summary: All who play, with what they have
+      summary: List all players with their scores and finds
       description: |
-        As the newest board counts them, in the order in which they came, so that a list that is read while people play lacks
-        nobody and has nobody twice. Later pages are of the same epoch while its board is kept, else of the newest one. A page may
-        have fewer players than `limit`: there are more as long as there is a `next_cursor`.
+        Returns players as the latest leaderboard counts them, in order of arrival, so paging during play neither skips
+        nor repeats anyone. Later pages use the same epoch while its leaderboard is retained, and the latest one after
+        that. A page may hold fewer than `limit` players: continue while there is a `next_cursor`.
       security: [{ backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -974,7 +981,7 @@ paths:
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
         "200":
-          description: A page.
+          description: A page of players.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -988,7 +995,7 @@ paths:
         "401": { $ref: "#/components/responses/ReaderNeeded" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -999,7 +1006,7 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
-          description: The cluster's level is below 3 (`not_supported`); it rises when all nodes run this program.
+          description: The cluster's level is below 3 (`not_supported`). It rises once all nodes run this version.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1009,12 +1016,12 @@ paths:
     get:
       operationId: getFinders
       tags: [players]
-      summary: Who claimed a treasure, the first one first
+      summary: List the claims on a treasure, earliest first
       description: |
-        In the order that decides who wins: `hlc`, then `range`. Every claim that was accepted is in it as it stands now, those that are
-        pending and those that have lost, too. A treasure may be one that only earlier versions of the hunt had. What is claimed
-        while the pages are read may be missing; a page may have fewer claims than `limit`: there are more as long as there is a
-        `next_cursor`.
+        Claims are in the order that decides who wins: `hlc`, then `range`. Every accepted claim is listed in its
+        current state, including pending and lost ones. The treasure may be one that only earlier versions of the hunt
+        had. Claims made during paging may be missing. A page may hold fewer than `limit` claims: continue while there
+        is a `next_cursor`.
       security: [{ backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1025,7 +1032,7 @@ paths:
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
         "200":
-          description: A page.
+          description: A page of claims.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -1039,7 +1046,8 @@ paths:
         "401": { $ref: "#/components/responses/ReaderNeeded" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`), or no version of it has this treasure (`unknown_treasure`).
+          description: |
+            The hunt does not exist (`unknown_hunt`), or none of its versions has this treasure (`unknown_treasure`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1050,7 +1058,7 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
-          description: The cluster's level is below 3 (`not_supported`); it rises when all nodes run this program.
+          description: The cluster's level is below 3 (`not_supported`). It rises once all nodes run this version.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1060,39 +1068,43 @@ paths:
     get:
       operationId: getEvents
       tags: [players]
-      summary: What has happened in a hunt
+      summary: Read or stream a hunt's events
       description: |
-        Every accepted claim, what became of those that were pending, and what organisers did by hand: each as it was, by rising
-        (`hlc`, `range`). Without `cursor` from the beginning of the hunt; with `latest` the newest `limit` events, and then on from
-        there. Follow `next_cursor`, at once while there is `more`: then none is ever missing, whichever node answers, after a
-        failover, a restart or a moved range. An event may come again, and has the same `id` then; it is new if its `hlc` is above
-        the last one taken of its `range`. `latest` searches only a node's newest 65 536 records, divided among its ranges, so it can
-        omit older events of a rare type or a quiet hunt.
+        Returns every accepted claim, the result of each pending claim, and every manual correction, each as it was at
+        the time, in ascending (`hlc`, `range`) order. Without `cursor`, the feed starts at the beginning of the hunt;
+        with `cursor=latest`, at the newest `limit` events. Follow `next_cursor`, immediately while `more` is set.
+        Delivery is then at least once, from any node and across failovers, restarts and range moves. A redelivered
+        event has the same `id`; an event is new if its `hlc` is above the last one processed from its `range`. `latest`
+        searches only a node's newest 65 536 records, divided among its ranges, so it can omit older events of a rare
+        type or a quiet hunt. If the hunt's `public` includes `finds`, callers without a token get only `found` and
+        `won`, in the reduced form `Find`.
 
-        **Scores.** The points of all events up to an epoch, added up for each player and cut at 0, are the board of that epoch,
-        once `told_through_epoch` has come to it; without those whose last `banned` or `unbanned` up to then is `banned`.
+        **Scores.** Once `told_through_epoch` has reached an epoch, that epoch's leaderboard can be computed from the
+        events up to it: sum the points of each player, clamp at 0, and leave out players whose last `banned` or
+        `unbanned` event is `banned`.
 
-        **The cursor** is the cluster's id and a stamp up to which nothing is missing in any range. A quiet range moves it once an
-        epoch, so what was told beyond it stands behind the stamp. Whoever cuts that off, at the second dot, is told those again.
-        A cursor is good for the same `types` only.
+        **The cursor** holds the cluster ID and a timestamp up to which every range is complete. An idle range advances
+        the timestamp only once per epoch, so a suffix records what has been delivered beyond it. Cutting off the
+        suffix, at the second dot, redelivers those events. A cursor is valid only with the same `types`.
 
-        **As it happens.** With `wait_ms` an empty page waits until there is something on it. To `Accept: text/event-stream` the
-        same comes as a stream (Server-Sent Events), for ever: first how the hunt stands, `{"type":"state","play":"open",...}`,
-        which comes again when it changes, then each event as it is on a page. `id:` is a cursor, up to which nothing is missing;
-        browsers send it as `Last-Event-ID` when they come back. `limit` counts with `cursor=latest` only. Whoever does not read
-        is cut off. As many as `limits.readers` follow events at a node (`too_many_readers`).
+        **Long polling and streaming.** With `wait_ms`, a request that would return an empty page waits for events. With
+        `Accept: text/event-stream`, the response is an endless stream of Server-Sent Events. It starts with the hunt's
+        state, `{"type":"state","play":"open",...}`, which is sent again whenever it changes; each event follows in the
+        same form as on a page. `id:` is a cursor up to which nothing is missing, and browsers send it as
+        `Last-Event-ID` when they reconnect. In a stream, `limit` applies only with `cursor=latest`. A slow consumer is
+        disconnected. A node serves at most `limits.readers` waiting or streaming clients (`too_many_readers`).
       security: [{ backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
-        - { name: types, in: query, description: "Only these, with commas between them: `found,won`.", schema: { type: string } }
+        - { name: types, in: query, description: "Comma-separated event types to return, such as `found,won`.", schema: { type: string } }
         - { $ref: "#/components/parameters/limit" }
-        - { name: cursor, in: query, description: "The `next_cursor` of the page before, or `latest`.", schema: { type: string } }
-        - { name: wait_ms, in: query, description: "So long an empty page waits for events.", schema: { type: integer, minimum: 0, maximum: 60000, default: 0 } }
-        - { name: Last-Event-ID, in: header, description: "Of a stream: goes on from there, whatever `cursor` says.", schema: { type: string } }
+        - { name: cursor, in: query, description: "The `next_cursor` of the previous page, or `latest`.", schema: { type: string } }
+        - { name: wait_ms, in: query, description: How long to wait for events if the page would be empty., schema: { type: integer, minimum: 0, maximum: 60000, default: 0 } }
+        - { name: Last-Event-ID, in: header, description: "For streams: the cursor to resume from. Overrides `cursor`.", schema: { type: string } }
         - { $ref: "#/components/parameters/accept_encoding" }
       responses:
         "200":
-          description: A page, which may have fewer events than `limit`, even none, though there is `more`; or a stream.
+          description: A page or a stream. A page may hold fewer than `limit` events, or none, even when `more` is set.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_stream" }
@@ -1106,7 +1118,7 @@ paths:
         "401": { $ref: "#/components/responses/ReaderNeeded" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1114,8 +1126,9 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "410":
           description: |
-            This cluster did not give the cursor out (`cursor_gone`): it was restored from a backup since, or recovered, and may
-            lack what happened last. Forget the hunt's events, and read them again from `restart_cursor`.
+            This cluster did not issue the cursor (`cursor_gone`): it has since been restored from a backup or
+            recovered, and may lack the latest events. Discard the hunt's events and read them again from
+            `restart_cursor`.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1130,7 +1143,7 @@ paths:
     get:
       operationId: getHunts
       tags: [hunts]
-      summary: All hunts, with the version that is active or will be
+      summary: List all hunts, each with its active or upcoming version
       parameters:
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
@@ -1156,11 +1169,11 @@ paths:
     get:
       operationId: getHunt
       tags: [hunts]
-      summary: A version of a hunt, hidden places included
+      summary: Get a version of a hunt, including hidden locations
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
-        - { name: version, in: query, description: "Without it: the newest that is active or will be.", schema: { type: integer, minimum: 1, maximum: 4294967295 } }
+        - { name: version, in: query, description: Defaults to the latest active or upcoming version., schema: { type: integer, minimum: 1, maximum: 4294967295 } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -1179,14 +1192,14 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`), or it has no such version (`unknown_version`).
+          description: The hunt does not exist (`unknown_hunt`), or has no such version (`unknown_version`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "410":
-          description: The version is not kept any more (`version_gone`).
+          description: The version is no longer retained (`version_gone`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1199,19 +1212,20 @@ paths:
     put:
       operationId: putHunt
       tags: [hunts]
-      summary: A new version of a hunt, or a new hunt
+      summary: Create a hunt, or publish a new version of it
       description: |
-        It is active from the epoch of the answer on, at most two epochs later, everywhere at once. A new version may change
-        anything but the plane and whether a treasure is limited. 503 `ranges_unavailable` names the ranges that could not
-        take it; it is cancelled then. What the newest version says already is no new version: the answer is that one.
-        With `If-Match` and the `ETag` of a GET nobody overwrites what another has changed meanwhile.
+        The version becomes active on all nodes at once, in the epoch that the response names, at most two epochs later.
+        It may change anything except the plane and whether a treasure is limited. If some ranges cannot accept it, it
+        is cancelled, and a 503 `ranges_unavailable` names them. A definition identical to the latest version creates no
+        new one and returns that version. To avoid overwriting a concurrent change, send the `ETag` of a GET in
+        `If-Match`.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
-        - { name: dry_run, in: query, description: "Only checks, and tells what was understood.", schema: { type: boolean, default: false } }
-        - { name: understood, in: query, description: "A dry run tells the whole hunt, too, as a GET would then.", schema: { type: boolean, default: false } }
-        - { name: If-Match, in: header, description: "The `ETag` of the version that is to be changed, or `*` for any.", schema: { type: string } }
-        - { name: If-None-Match, in: header, description: "`*`: only if there is no such hunt yet.", schema: { type: string } }
+        - { name: dry_run, in: query, description: "Only validate the hunt, and return a summary of what was parsed.", schema: { type: boolean, default: false } }
+        - { name: understood, in: query, description: "In a dry run, also return the whole parsed hunt, as a GET would.", schema: { type: boolean, default: false } }
+        - { name: If-Match, in: header, description: "The `ETag` of the version to replace, or `*` for any version.", schema: { type: string } }
+        - { name: If-None-Match, in: header, description: "`*`: succeed only if the hunt does not exist yet.", schema: { type: string } }
       requestBody:
         required: true
         description: At most 1 MiB.
@@ -1224,7 +1238,8 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/HuntFile" } }
       responses:
         "200":
-          description: The version and the epoch from which it is active; or that a dry run found no fault.
+          description: |
+            The version and the epoch in which it becomes active, or the result of a dry run that found no errors.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1237,14 +1252,16 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: Another version of the hunt is being decided on (`conflict`).
+          description: Another version of the hunt is still being committed (`conflict`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "411": { $ref: "#/components/responses/LengthRequired" }
         "412":
-          description: The hunt is not as `If-Match` or `If-None-Match` says (`version_changed`). Get it, and change that.
+          description: |
+            The `If-Match` or `If-None-Match` precondition failed (`version_changed`). Get the hunt and reapply the
+            change.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1253,7 +1270,9 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422":
-          description: "Faults of the hunt (`invalid_hunt`): every one that the checker finds is in `errors`. Or it is too large (`too_large`), or the cluster has no room (`full`)."
+          description: |
+            The hunt is invalid, and `errors` lists every problem found (`invalid_hunt`); or it is too large
+            (`too_large`); or the cluster has no capacity for it (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1261,8 +1280,8 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
           description: |
-            The file is right, and older nodes in the cluster would not understand it (`not_supported`). `level` names
-            them, or says what else the cluster's level waits for.
+            The file is valid, but older nodes in the cluster do not support it (`not_supported`). `level` names those
+            nodes, or says what else keeps the level from rising.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1270,8 +1289,8 @@ paths:
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504":
           description: |
-            Another node decides on hunts and has not answered, so nobody knows whether the new version is there
-            (`unknown`). Look before you repeat it.
+            The request was forwarded to the node that manages hunts, which did not respond, so the new version may or
+            may not exist (`unknown`). Check before you retry.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1279,17 +1298,18 @@ paths:
     delete:
       operationId: deleteHunt
       tags: [hunts]
-      summary: Delete a hunt, with all that was found in it
+      summary: Delete a hunt and everything found in it
       description: |
-        After a rehearsal, for instance. It ends in the same epoch everywhere, at most two later, and its id may be used for a
-        new hunt at once: nothing of the old one is answered there. When all that was claimed is settled, each range forgets its
-        players, finds and boards. A 65th hunt finds room 18 epochs later.
+        Useful after a rehearsal. The hunt ends in the same epoch on all nodes, at most two epochs later. Its ID can be
+        reused immediately, and the new hunt returns no data of the old one. Once all claims are settled, each range
+        drops the hunt's players, finds and leaderboards. The hunt counts towards the limit of 64 hunts for 18 more
+        epochs.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       responses:
         "200":
-          description: It is deleted.
+          description: The hunt is deleted.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1299,14 +1319,14 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: Another version of it is being decided on (`conflict`).
+          description: Another version of the hunt is still being committed (`conflict`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1321,9 +1341,8 @@ paths:
     put:
       operationId: putMessage
       tags: [hunts]
-      summary: Tell all players something
-      description: |
-        `GET /v1/hunts` shows it to everybody, as the hunt's `message`.
+      summary: Set the announcement for all players
+      description: "`GET /v1/hunts` shows it to everyone as the hunt's `message`."
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1333,7 +1352,7 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/Message" } }
       responses:
         "200":
-          description: They are told.
+          description: The announcement is set.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1343,7 +1362,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1361,13 +1380,13 @@ paths:
     delete:
       operationId: deleteMessage
       tags: [hunts]
-      summary: Tell them nothing any more
+      summary: Remove the announcement
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       responses:
         "200":
-          description: They are not.
+          description: The announcement is removed.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1377,7 +1396,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1393,11 +1412,12 @@ paths:
     put:
       operationId: pauseHunt
       tags: [hunts]
-      summary: Interrupt a hunt
+      summary: Pause a hunt
       description: |
-        From then on actions are `not_open`, with `why: paused`, and use no `seq` up. What was judged before stands. Epochs,
-        boards and awards go on. Ranges in `missing_ranges` have no leader now, and take the pause when they have one. A hunt
-        that is paused already stays so, since when it was. The body may be left out; it stands in the log.
+        Further actions return `not_open` with `why: paused` and do not consume a `seq`. Earlier results stand, and
+        epochs, leaderboards and awards continue. Ranges in `missing_ranges` have no leader and apply the pause once
+        they have one. Pausing a paused hunt keeps the original start of the pause. The body is optional and is recorded
+        in the log.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1406,7 +1426,7 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/Why" } }
       responses:
         "200":
-          description: It is paused.
+          description: The hunt is paused.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1416,14 +1436,14 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: A version that resumes it, or its first one, is being decided on (`conflict`).
+          description: The hunt's first version, or one that resumes it, is still being committed (`conflict`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1440,22 +1460,22 @@ paths:
     delete:
       operationId: resumeHunt
       tags: [hunts]
-      summary: Let a hunt go on
+      summary: Resume a hunt
       description: |
-        That is a new version of it, active like any other: everywhere in the same epoch, at most two later. Without `extend`
-        no time moves. One that is not paused any more stays as it is.
+        Creates a new version of the hunt, which becomes active like any other: in the same epoch on all nodes, at most
+        two epochs later. Without `extend`, no times change. A hunt that is not paused is left unchanged.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - name: extend
           in: query
           description: |
-            All times of the hunt move by as much as the pause lasted: `opens_at`, `closes_at`, `frozen_at`, windows, and when
-            `decay` begins. Putting the old file again takes them back.
+            Postpone all of the hunt's times by the length of the pause: `opens_at`, `closes_at`, `frozen_at`, windows
+            and the start of `decay`. Publishing the old file again reverts this.
           schema: { type: boolean, default: false }
       responses:
         "200":
-          description: When it goes on.
+          description: When the hunt resumes.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1465,14 +1485,14 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: There is no such hunt (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: Another version of it is being decided on (`conflict`).
+          description: Another version of the hunt is still being committed (`conflict`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1487,9 +1507,10 @@ paths:
     get:
       operationId: getEpoch
       tags: [cluster]
-      summary: "An epoch: who has reported, and the digests to compare"
+      summary: Get an epoch's progress and digests
       description: |
-        `latest` is the newest complete one. `hunts` are equal on all nodes when the epoch is complete.
+        Shows which ranges have reported. `latest` is the newest complete epoch. Once an epoch is complete, `hunts` is
+        identical on all nodes.
       parameters:
         - { name: epoch, in: path, required: true, schema: { oneOf: [{ const: latest }, { $ref: "#/components/schemas/Quoted" }] } }
         - { $ref: "#/components/parameters/accept_encoding" }
@@ -1508,14 +1529,14 @@ paths:
         "304": { $ref: "#/components/responses/NotModified" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "404":
-          description: Nothing is known of the epoch, or none is complete yet (`unknown_epoch`).
+          description: The epoch is unknown, or no epoch is complete yet (`unknown_epoch`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "410":
-          description: The epoch is not kept any more (`epoch_gone`).
+          description: The epoch is no longer retained (`epoch_gone`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1528,7 +1549,7 @@ paths:
     get:
       operationId: getCluster
       tags: [cluster]
-      summary: Members and ranges, as the answering node knows them
+      summary: Get the members and ranges, as the responding node sees them
       parameters:
         - { $ref: "#/components/parameters/accept_encoding" }
       responses:
@@ -1551,11 +1572,11 @@ paths:
     get:
       operationId: getLevel
       tags: [cluster]
-      summary: Which records may be written, and what the next level waits for
+      summary: Get the cluster's feature level and what the next level is waiting for
       description: |
-        Nodes are upgraded one by one. What only newer programs know is written when no older one is left: the
-        level rises by itself when all members know the next one and none was restarted for ten minutes. Then no
-        node can go back to an older program.
+        The level determines which record types may be written. During a rolling upgrade, new record types are held back
+        until no older node is left. The level rises automatically once all members support the next one and none has
+        restarted for ten minutes. After that, no node can be downgraded.
       responses:
         "200":
           description: The level.
@@ -1575,21 +1596,21 @@ paths:
     post:
       operationId: raiseLevel
       tags: [cluster]
-      summary: Do not wait any longer with the next level
+      summary: Raise the feature level without waiting
       description: |
-        It rises as soon as all members know it, however lately one was restarted, and ends a hold. It continues
-        to the highest level that all members know. Members named
-        in `without` do not count: they are away and will not come back. Should one do so all the same, it is not
-        listened to; it joins as a new member, with an empty data directory. It takes no body.
+        Ends any hold and raises the level as soon as all members support the next one, regardless of recent restarts.
+        It continues to the highest level that all members support. Members named in `without` are ignored: use it for
+        nodes that are down and will not return. If one does return, the cluster ignores it; it must join as a new
+        member, with an empty data directory. Takes no body.
       security: [{ admin: [] }, {}]
       parameters:
         - name: without
           in: query
-          description: Names of members, with commas between them.
+          description: Comma-separated names of members to ignore.
           schema: { type: string }
       responses:
         "200":
-          description: The level, and what the next one waits for now.
+          description: The level, and what the next level is waiting for.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1608,8 +1629,8 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
           description: |
-            One of those to be left out is running (`node_alive`), a range has no quorum without them
-            (`too_few_nodes`), or this node's program knows no higher level (`newest_level`).
+            A node named in `without` is running (`node_alive`), a range has no quorum without those nodes
+            (`too_few_nodes`), or this node supports no higher level (`newest_level`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1623,19 +1644,19 @@ paths:
     post:
       operationId: holdLevel
       tags: [cluster]
-      summary: Keep the next level back
+      summary: Hold the feature level at its current value
       description: |
-        Until it rises, every node can still go back to the program that it had. A hold is forgotten when all nodes
-        are stopped at the same time. It takes no body.
+        Until the level rises, every node can still be rolled back to its previous version. A hold is lost if all nodes
+        are stopped at the same time. Takes no body.
       security: [{ admin: [] }, {}]
       parameters:
         - name: minutes
           in: query
-          description: For so long; else until it is released.
+          description: Duration of the hold. By default it lasts until it is released.
           schema: { type: integer, minimum: 1, maximum: 525600 }
       responses:
         "200":
-          description: The level, and what the next one waits for now.
+          description: The level, and what the next level is waiting for.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1656,13 +1677,12 @@ paths:
     post:
       operationId: releaseLevel
       tags: [cluster]
-      summary: Do not keep the next level back any longer
-      description: |
-        It rises when no node has been restarted for ten minutes. It takes no body.
+      summary: Release the hold on the feature level
+      description: The level rises once no node has restarted for ten minutes. Takes no body.
       security: [{ admin: [] }, {}]
       responses:
         "200":
-          description: The level, and what the next one waits for now.
+          description: The level, and what the next level is waiting for.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1682,22 +1702,22 @@ paths:
     post:
       operationId: drainNode
       tags: [cluster]
-      summary: Move everything away from a node
+      summary: Drain a node
       description: |
-        Other nodes take over what it leads and holds, a few ranges at a time; `/v1/cluster` says how far that is, and
-        that the node is `drained`: then it can be stopped, and removed. It takes no body.
+        Moves the node's leaderships and replicas to other nodes, a few ranges at a time. `/v1/cluster` shows the
+        progress. Once it reports the node as `drained`, the node can be stopped and removed. Takes no body.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/name" }
         - name: force
           in: query
           description: |
-            Where fewer other nodes than `cluster.replicas` are there, but two at least: move only what it leads. Its
-            copies stay, and when it is stopped, one more loss stops the claims.
+            If there are fewer other nodes than `cluster.replicas`, but at least two, move only the leaderships. The
+            node keeps its replicas, so while it is stopped, one more failure stops claims.
           schema: { type: boolean, default: false }
       responses:
         "200":
-          description: It drains.
+          description: The node is draining.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1716,7 +1736,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
           description: |
-            It is the only node (`only_node`), or too few others are there for what it holds (`too_few_nodes`).
+            It is the only node (`only_node`), or too few other nodes remain to take its replicas (`too_few_nodes`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1726,7 +1746,7 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
-          description: The cluster's level is below 3, from which on replicas move (`not_supported`).
+          description: The cluster's level is below 3, which moving replicas requires (`not_supported`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1735,14 +1755,14 @@ paths:
     delete:
       operationId: keepNode
       tags: [cluster]
-      summary: Do not drain a node any longer
-      description: It gets its share of replicas and leaders again.
+      summary: Stop draining a node
+      description: The node gets its share of replicas and leaderships again.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/name" }
       responses:
         "200":
-          description: It is a node like the others.
+          description: The node is not draining.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1763,7 +1783,7 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
-          description: The cluster's level is below 3, from which on replicas move (`not_supported`).
+          description: The cluster's level is below 3, which moving replicas requires (`not_supported`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1773,16 +1793,16 @@ paths:
     delete:
       operationId: removeNode
       tags: [cluster]
-      summary: Remove a dead node, for good
+      summary: Remove a dead node permanently
       description: |
-        Others take its place at once. Should it come back, it is not listened to: with an empty data directory it joins
+        Other nodes replace it immediately. If it returns, the cluster ignores it; with an empty data directory it joins
         as a new member.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/name" }
       responses:
         "200":
-          description: It is no member any more.
+          description: The node is no longer a member.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1801,8 +1821,8 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
           description: |
-            It is running (`node_alive`), or the only node (`only_node`), or ranges have no majority without it, and would
-            never have one again (`too_few_nodes`).
+            The node is running (`node_alive`) or is the only node (`only_node`), or some ranges would lose their quorum
+            permanently without it (`too_few_nodes`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1811,7 +1831,7 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
-          description: The cluster's level is below 3, from which on replicas move (`not_supported`).
+          description: The cluster's level is below 3, which moving replicas requires (`not_supported`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1821,18 +1841,18 @@ paths:
     get:
       operationId: getBackup
       tags: [cluster]
-      summary: What a backup can be made of
+      summary: List the snapshots and logs available for a backup
       description: |
-        `cairnctl backup` asks this. Each group is told of with its last snapshot and the log behind that, as they lie
-        on the node's disk; both stay there for `stays_ms` after the last such question. With `epoch` only those are told of
-        that have everything of that epoch.
+        Used by `cairnctl backup`. Lists each Raft group with its latest snapshot and the log after it, as stored on the
+        node's disk. Both are pinned for `stays_ms` after the most recent such request. With `epoch`, lists only the
+        groups that hold all data of that epoch.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/node" }
-        - { name: epoch, in: query, description: "One that is over, or will be.", schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: epoch, in: query, description: "An epoch that has ended, or has yet to end.", schema: { $ref: "#/components/schemas/Quoted" } }
       responses:
         "200":
-          description: What the node has.
+          description: The groups that the node holds.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -1858,16 +1878,16 @@ paths:
     post:
       operationId: noteBackup
       tags: [cluster]
-      summary: A whole backup was taken
+      summary: Record a completed full backup
       description: |
-        `cairnctl backup` says so when its file is complete and on the disk. From then on every node tells of it in
-        `/v1/cluster` and `/metrics`, unless a newer one is known. It takes no body.
+        `cairnctl backup` calls this once its file is complete and on disk. Every node then reports the backup in
+        `/v1/cluster` and `/metrics`, unless a newer one is known. Takes no body.
       security: [{ admin: [] }, {}]
       parameters:
-        - { name: epoch, in: query, required: true, description: "The last one that is in it.", schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: epoch, in: query, required: true, description: The last epoch in the backup., schema: { $ref: "#/components/schemas/Quoted" } }
       responses:
         "200":
-          description: It is noted.
+          description: The backup is recorded.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1884,7 +1904,7 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
-          description: The cluster's level is below 3, from which on backups are noted (`not_supported`).
+          description: The cluster's level is below 3, which recording backups requires (`not_supported`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1894,20 +1914,20 @@ paths:
     get:
       operationId: getBackupPiece
       tags: [cluster]
-      summary: A piece of a group's snapshot, or of its log
+      summary: Read a chunk of a group's snapshot or log
       description: |
-        At most a MiB of the snapshot's file, from byte `at` on; or, without `snapshot`, entries of the log from entry
-        `at` on. `node/backup/` has both formats.
+        With `snapshot`, returns up to 1 MiB of the snapshot file, starting at byte `at`. Without it, returns log
+        entries, starting at index `at`. Both formats are defined in `node/backup/`.
       security: [{ admin: [] }, {}]
       parameters:
-        - { name: group, in: path, required: true, description: "A range's number, or `system`.", schema: { type: string, pattern: "^(system|0|[1-9][0-9]{0,3})$" } }
+        - { name: group, in: path, required: true, description: "A range number, or `system`.", schema: { type: string, pattern: "^(system|0|[1-9][0-9]{0,3})$" } }
         - { $ref: "#/components/parameters/node" }
-        - { name: snapshot, in: query, description: "Its `log_index`.", schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: snapshot, in: query, description: The snapshot's `log_index`., schema: { $ref: "#/components/schemas/Quoted" } }
         - { name: at, in: query, schema: { $ref: "#/components/schemas/Quoted" } }
-        - { name: through, in: query, description: The last entry that is wanted; else the last there is., schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: through, in: query, description: The last entry to return. Defaults to the end of the log., schema: { $ref: "#/components/schemas/Quoted" } }
       responses:
         "200":
-          description: The bytes.
+          description: The chunk.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1924,7 +1944,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "410":
-          description: It is not there, or not any more (`backup_gone`).
+          description: The snapshot or the entries do not exist, or are no longer retained (`backup_gone`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1938,7 +1958,7 @@ paths:
     get:
       operationId: getDescription
       tags: [node]
-      summary: This description
+      summary: Get the OpenAPI description
       parameters:
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
@@ -1964,10 +1984,10 @@ paths:
     get:
       operationId: getHealth
       tags: [node]
-      summary: The process works
+      summary: Check that the process is alive
       responses:
         "200":
-          description: It does.
+          description: The process is alive.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -1984,10 +2004,10 @@ paths:
     get:
       operationId: getReady
       tags: [node]
-      summary: The node is in its cluster, has caught up, and its ranges are led
+      summary: Check that the node has joined its cluster, has caught up, and has leaders for its ranges
       responses:
         "200":
-          description: It is.
+          description: The node is ready.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -2004,12 +2024,12 @@ paths:
     get:
       operationId: getMetrics
       tags: [node]
-      summary: Metrics in Prometheus' text format
+      summary: Get metrics in the Prometheus text format
       parameters:
         - { $ref: "#/components/parameters/accept_encoding" }
       responses:
         "200":
-          description: The page; all names begin with `cairn_`.
+          description: The metrics. All names start with `cairn_`.
           headers:
             Cache-Control: { $ref: "#/components/headers/cache_control" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -2028,200 +2048,205 @@ components:
     player:
       type: http
       scheme: bearer
-      description: "What a player was given when he let himself in: `p1.` and more."
+      description: The token that a player receives on joining a hunt. It starts with `p1.`.
     admin:
       type: http
       scheme: bearer
-      description: The token in the node's `http.admin_token_file`. Where none is set, loopback alone is trusted.
+      description: |
+        The token in the node's `http.admin_token_file`. If none is configured, only loopback clients are trusted.
     backend:
       type: http
       scheme: bearer
-      description: The token in the node's `http.backend_token_file`. Where none is set, everybody may claim.
+      description: The token in the node's `http.backend_token_file`. If none is configured, anyone may submit claims.
   parameters:
     hunt: { name: hunt, in: path, required: true, schema: { $ref: "#/components/schemas/Id" } }
     player: { name: player, in: path, required: true, schema: { $ref: "#/components/schemas/PlayerId" } }
     seq: { name: seq, in: path, required: true, schema: { type: integer, minimum: 1, maximum: 4294967295 } }
-    key: { name: key, in: path, required: true, description: "The organiser's own name for it, as `found-the-dog`.", schema: { $ref: "#/components/schemas/Id" } }
-    name: { name: name, in: path, required: true, description: A node's name., schema: { $ref: "#/components/schemas/Id" } }
-    node: { name: node, in: query, description: The node that has it; else the one that is asked., schema: { $ref: "#/components/schemas/Id" } }
+    key: { name: key, in: path, required: true, description: "An idempotency key chosen by the organiser, such as `found-the-dog`.", schema: { $ref: "#/components/schemas/Id" } }
+    name: { name: name, in: path, required: true, description: The node's name., schema: { $ref: "#/components/schemas/Id" } }
+    node: { name: node, in: query, description: The node to read from. Defaults to the responding node., schema: { $ref: "#/components/schemas/Id" } }
     limit: { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 50 } }
-    cursor: { name: cursor, in: query, description: The `next_cursor` of the page before., schema: { type: string } }
-    accept_encoding: { name: Accept-Encoding, in: header, description: "`gzip` is known, with weights.", schema: { type: string } }
-    accept_encoding_lz4: { name: Accept-Encoding, in: header, description: "`lz4`: the answer is an LZ4 frame.", schema: { type: string } }
-    content_encoding: { name: Content-Encoding, in: header, description: The body is an LZ4 frame., schema: { enum: [lz4, identity] } }
-    if_none_match: { name: If-None-Match, in: header, description: "`ETag`s that the client has.", schema: { type: string } }
+    cursor: { name: cursor, in: query, description: The `next_cursor` of the previous page., schema: { type: string } }
+    accept_encoding: { name: Accept-Encoding, in: header, description: "Supports `gzip`, with quality values.", schema: { type: string } }
+    accept_encoding_lz4: { name: Accept-Encoding, in: header, description: "`lz4` requests the response as an LZ4 frame.", schema: { type: string } }
+    content_encoding: { name: Content-Encoding, in: header, description: "`lz4` if the body is an LZ4 frame.", schema: { enum: [lz4, identity] } }
+    if_none_match: { name: If-None-Match, in: header, description: The `ETag`s that the client has cached., schema: { type: string } }
   headers:
     cache_control: { required: true, schema: { enum: [no-store, no-cache, "private, no-cache", "public, max-age=31536000, immutable"] } }
     no_store: { required: true, schema: { const: no-store } }
     etag: { required: true, schema: { type: string, pattern: "^\"[0-9a-f]{16}(-gzip)?\"$" } }
-    vary: { required: true, description: "With `Origin` where `http.cors` names origins.", schema: { type: string, pattern: "^Accept-Encoding(, Origin)?$" } }
-    vary_stream: { required: true, description: "With `Accept` of a stream; with `Origin` as everywhere.", schema: { type: string, pattern: "^Accept-Encoding(, Accept)?(, Origin)?$" } }
+    vary: { required: true, description: Includes `Origin` if `http.cors` lists origins., schema: { type: string, pattern: "^Accept-Encoding(, Origin)?$" } }
+    vary_stream: { required: true, description: "Includes `Accept` for a stream, and `Origin` if `http.cors` lists origins.", schema: { type: string, pattern: "^Accept-Encoding(, Accept)?(, Origin)?$" } }
     vary_origin: { required: false, schema: { const: Origin } }
     gzip: { required: false, schema: { const: gzip } }
     lz4: { required: false, schema: { const: lz4 } }
     retry_after: { required: true, description: Seconds., schema: { type: string, pattern: "^[1-9][0-9]*$" } }
     allow: { required: true, schema: { type: string, pattern: "^[A-Z]+(, [A-Z]+)*$" } }
     challenge: { required: true, schema: { enum: [Bearer, "Bearer error=\"invalid_token\""] } }
-    codings: { required: false, description: What is taken instead., schema: { enum: [identity, "lz4, identity"] } }
+    codings: { required: false, description: The encodings that are accepted., schema: { enum: [identity, "lz4, identity"] } }
   responses:
     NotModified:
-      description: The client has it; the `ETag` says which of those that it named.
+      description: The client's cached copy is current. `ETag` says which of its tags matched.
       headers:
         Cache-Control: { $ref: "#/components/headers/cache_control" }
         Vary: { $ref: "#/components/headers/vary" }
         ETag: { $ref: "#/components/headers/etag" }
     BadRequest:
       description: |
-        Malformed: the HTTP (`malformed_request`, `malformed_target`, `malformed_host`, `malformed_chunks`,
+        Malformed HTTP (`malformed_request`, `malformed_target`, `malformed_host`, `malformed_chunks`,
         `ambiguous_length`, `repeated_header`, `unknown_method`, `unsupported_version`, `upgrade_refused`,
-        `incomplete_request`), the path, a parameter or the body (`malformed`, `unknown_field`, `missing_field`,
+        `incomplete_request`), or a malformed path, parameter or body (`malformed`, `unknown_field`, `missing_field`,
         `wrong_type`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Unauthorized:
-      description: The administrator's token is missing or wrong (`unauthorized`).
+      description: The admin token is missing or wrong (`unauthorized`).
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     BackendNeeded:
       description: |
-        The node has a token for back ends, and the request has neither that nor the administrator's; or players let themselves
-        into the hunt, and it has no player's present token either (`unauthorized`).
+        The node has a back-end token, and the request carries neither it nor the admin token; or the hunt has `join`,
+        and the request carries no valid player token either (`unauthorized`).
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     ReaderNeeded:
-      description: The node has an administrator's token, and the request has neither that nor a back end's (`unauthorized`).
+      description: |
+        The node has an admin token, and the request carries neither it nor the back-end token (`unauthorized`).
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     PlayerNeeded:
       description: |
-        The token is not the player's, or not any more; or it is missing, and this is for himself alone (`unauthorized`).
+        The player token is invalid or revoked, or it is missing and the resource is private to the player
+        (`unauthorized`).
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     OtherPlayer:
-      description: The token is another player's than the one whom `field` names (`other_player`).
+      description: The token belongs to a different player from the one that `field` names (`other_player`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Forbidden:
       description: |
-        The token is a back end's or a player's (`admin_only`), or another player's (`other_player`). Or the node has no administrator's token, and the request does not come
-        from loopback, was passed on by a proxy, or has another `Host` than localhost or a loopback address
-        (`loopback_only`), or comes from a web page of another origin that `http.cors` does not name (`foreign_origin`).
+        The route does not accept a back-end or player token (`admin_only`), or the token belongs to another player
+        (`other_player`). If the node has no admin token: the request is not from loopback, came through a proxy, or has
+        a `Host` other than localhost or a loopback address (`loopback_only`); or it comes from a web page on another
+        origin that `http.cors` does not list (`foreign_origin`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     UnknownPath:
-      description: There is nothing at this path (`unknown_path`).
+      description: The path does not exist (`unknown_path`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     MethodNotAllowed:
-      description: The path has other methods (`method_not_allowed`).
+      description: The path does not support this method (`method_not_allowed`).
       headers: { Allow: { $ref: "#/components/headers/allow" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Timeout:
-      description: The request took too long to send (`request_timeout`).
+      description: The client took too long to send the request (`request_timeout`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     LengthRequired:
-      description: Neither `Content-Length` nor the chunked coding (`length_required`).
+      description: The request has neither `Content-Length` nor chunked encoding (`length_required`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     TooLarge:
-      description: The body is larger than the node takes, by itself or without its coding (`body_too_large`).
+      description: The body exceeds the node's limit, as sent or after decompression (`body_too_large`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     UnsupportedMediaType:
-      description: A type (`unsupported_type`) or a coding (`unsupported_coding`) that is not known here.
+      description: |
+        The content type (`unsupported_type`) or the content encoding (`unsupported_coding`) is not supported.
       headers: { Accept-Encoding: { $ref: "#/components/headers/codings" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     ExpectationFailed:
-      description: The only expectation known is `100-continue` (`expectation_failed`).
+      description: The only supported expectation is `100-continue` (`expectation_failed`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Unprocessable:
       description: |
-        Well-formed, but not possible: `out_of_range`, `no_actions`, `too_many_actions`, `wrong_plane`.
+        The request is well-formed but invalid (`out_of_range`, `no_actions`, `too_many_actions`, `wrong_plane`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     HeadersTooLarge:
-      description: The head of the request is larger than the node takes, or has too many fields (`headers_too_large`).
+      description: The request headers exceed the node's limit on size or count (`headers_too_large`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Unavailable:
       description: |
-        Not now: `overloaded`, `too_many_connections`, `unavailable` (not known to be judged), `no_leader`, `no_board`
-        (none is published yet), `not_settled`, `not_ready`, `no_memory`, `disk_full` (nothing new is taken until
-        there is room).
+        Temporarily unavailable: `overloaded`, `too_many_connections`, `unavailable` (the actions may or may not have
+        been judged), `no_leader`, `no_board` (no leaderboard is published yet), `not_settled`, `not_ready`,
+        `no_memory`, `disk_full` (writes are rejected until space is freed), `too_many_readers` (events only).
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
     NotReady:
       description: |
-        The node does not serve (`not_ready`): `detail` says why, and `warnings` has what else it knows. Or one of the
-        reasons that every path has.
+        The node is not ready (`not_ready`): `detail` says why, and `warnings` lists other known problems. The general
+        causes of 503 also apply.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/NotReadyProblem" } }
     RangesSilent:
       description: |
-        The ranges in `missing_ranges` have had no leader that answers, for three seconds (`no_leader`); or one of the
-        reasons that every path has.
+        The ranges in `missing_ranges` have had no responding leader for three seconds (`no_leader`). The general causes
+        of 503 also apply.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RangesProblem" } }
     RangesUnavailable:
       description: |
-        The ranges in `missing_ranges` could not take the new version, and it was cancelled (`ranges_unavailable`); or
-        one of the reasons that every path has.
+        The ranges in `missing_ranges` could not accept the new version, so it was cancelled (`ranges_unavailable`). The
+        general causes of 503 also apply.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RangesProblem" } }
     Frozen:
       description: |
-        The hunt's boards are frozen, and this is of later (`frozen`). Whoever has a token sees it; others when a version of the
-        hunt reveals it.
+        The hunt's leaderboards are frozen, and the requested data is from after the freeze (`frozen`). Callers with a
+        token can read it; others can once a new version of the hunt lifts the freeze.
       headers: { Cache-Control: { $ref: "#/components/headers/no_store" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     LevelNeeded:
       description: |
-        Older nodes in the cluster would not understand it (`not_supported`). `level` names them, or says what else the
-        cluster's level waits for.
+        Older nodes in the cluster do not support the request (`not_supported`). `level` names those nodes, or says what
+        else keeps the level from rising.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/LevelProblem" } }
     NotKnown:
       description: |
-        Another node decides on that and has not answered, so nobody knows whether it is done (`unknown`). It is safe to ask
-        again.
+        The request was forwarded to another node, which did not respond, so it may or may not have been applied
+        (`unknown`). It is safe to retry.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
   schemas:
-    # Words.
+    # Scalars.
     Id: { type: string, pattern: "^[a-z0-9-]{1,63}$" }
     PlayerId:
       type: string
-      description: A UUID. Upper case is taken in requests; answers are in lower case.
+      description: A UUID. Requests may use upper case; responses use lower case.
       pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"
     Player16: { type: string, pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$" }
-    PlayerName: { type: string, description: "What a player is called; absent where he has no name.", minLength: 1, maxLength: 40 }
-    Quoted: { type: string, description: A number below 2^64., pattern: "^(0|[1-9][0-9]{0,19})$" }
-    Score: { type: string, description: A signed number of 64 bits., pattern: "^(0|-?[1-9][0-9]{0,18})$" }
+    PlayerName: { type: string, description: The player's display name. Absent if the player has none., minLength: 1, maxLength: 40 }
+    Quoted: { type: string, description: "An unsigned 64-bit integer, as a decimal string.", pattern: "^(0|[1-9][0-9]{0,19})$" }
+    Score: { type: string, description: "A signed 64-bit integer, as a decimal string.", pattern: "^(0|-?[1-9][0-9]{0,18})$" }
     Digest: { type: string, pattern: "^[0-9a-f]{16}$" }
     Count: { type: integer, minimum: 0 }
     Moment: { type: string, format: date-time, pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,3})?(Z|[+-][0-9]{2}:[0-9]{2})$" }
@@ -2231,7 +2256,7 @@ components:
     Longitude: { type: number, minimum: -180, maximum: 180 }
     MissingRanges: { type: array, items: { $ref: "#/components/schemas/Count" } }
 
-    # Problems.
+    # Errors.
     Code:
       enum:
         - admin_only
@@ -2318,7 +2343,7 @@ components:
         status: { type: integer, minimum: 400, maximum: 599 }
         code: { $ref: "#/components/schemas/Code" }
         detail: { type: string, minLength: 1 }
-        field: { type: string, description: "As in `claims[3].x`.", minLength: 1 }
+        field: { type: string, description: "The location of the error, such as `claims[3].x`.", minLength: 1 }
         retryable: { const: true }
     Problem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -2369,7 +2394,8 @@ components:
 
     # Actions.
     Seq:
-      description: The player's own number for the action, in any order; a retry has the same one.
+      description: |
+        The player's own sequence number for the action. Numbers may arrive in any order; a retry reuses the number.
       oneOf:
         - { type: integer, minimum: 1, maximum: 4294967295 }
         - { type: string, pattern: "^[1-9][0-9]{0,9}$" }
@@ -2384,15 +2410,15 @@ components:
         y: { $ref: "#/components/schemas/X" }
         lat: { $ref: "#/components/schemas/Latitude" }
         lon: { $ref: "#/components/schemas/Longitude" }
-        code: { $ref: "#/components/schemas/TreasureCode", description: It comes to the treasure with this code alone. Such a claim may do without a place. }
-        time_ms: { type: integer, description: The client's clock. }
+        code: { $ref: "#/components/schemas/TreasureCode", description: Restricts the claim to the treasure with this code. A claim with a code may omit the position. }
+        time_ms: { type: integer, description: The time on the client's clock. }
       oneOf:
         - { required: [x, y], properties: { lat: false, lon: false } }
         - { required: [lat, lon], properties: { x: false, y: false } }
         - { required: [code], properties: { x: false, y: false, lat: false, lon: false } }
     TreasureCode:
       type: string
-      description: 1 to 24 letters A-Z and digits. Case does not matter, nor do spaces and hyphens in between.
+      description: 1 to 24 letters (A-Z) and digits. Case, spaces and hyphens are ignored.
       minLength: 1
     Reaction:
       type: object
@@ -2419,10 +2445,12 @@ components:
         claims: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Claim" } }
         reactions: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Reaction" } }
     ProtobufRequest:
-      description: "`cairn.v1.HuntRequest` of `x-protobuf`, at the end of this description; without `hunt` where the path names it."
+      description: |
+        `cairn.v1.HuntRequest`, defined in `proto/cairn.proto` and embedded in the OpenAPI description as `x-protobuf`.
+        Omit `hunt` if the path names it.
       x-protobuf-message: cairn.v1.HuntRequest
     ProtobufReply:
-      description: "`cairn.v1.HuntReply` of `x-protobuf`."
+      description: "`cairn.v1.HuntReply`, from the same definition as the request."
       x-protobuf-message: cairn.v1.HuntReply
     HuntReply:
       type: object
@@ -2432,13 +2460,24 @@ components:
         results: { type: array, minItems: 1, maxItems: 1000, items: { $ref: "#/components/schemas/Result" } }
     Outcome:
       description: |
-        `found` · `pending` (limited: settled when the epoch is complete) · `won`, `lost` (what became of it) · `tap`
-        (right place, the click pattern is not finished) · `nothing` · `already` · `sold_out` · `closed` (not in its time
-        window) · `not_open`, `ended` (the hunt) · `too_fast` · `rate_limited` · `clock_skew`, `expired` (the client's
-        time) · `reacted` · `invalid` (a reaction to oneself, or with an unknown emoji) · `stale` (the seq is below the
-        player's window and its receipt is not kept, or is one of the highest 2^20 and more than 65536 above his last one;
-        go on from `last_seq` + 1) · `conflict` (the seq was used with other content) · `full` · `unavailable` (not known to
-        be judged: send it again).
+        - `found`: the player found a treasure.
+        - `pending`: a claim on a limited treasure, settled when the epoch is complete.
+        - `won`, `lost`: the result of a pending claim.
+        - `tap`: the position is right, but the tap pattern is not complete.
+        - `nothing`: no treasure that is open to the player is here.
+        - `already`: the player already has the treasure.
+        - `sold_out`: the treasure's supply is exhausted.
+        - `closed`: outside the treasure's time window.
+        - `not_open`, `ended`: the hunt is not open, or has ended.
+        - `too_fast`, `rate_limited`: the hunt's `max_speed` or `rate` is exceeded.
+        - `clock_skew`, `expired`: the client's time is too far ahead, or too old.
+        - `reacted`: the reaction was accepted.
+        - `invalid`: a reaction to oneself, or with an unknown emoji.
+        - `stale`: the `seq` is below the player's window and its receipt is not retained, or it is among the highest
+          2^20 and more than 65536 above the player's last one. Resume from `last_seq` + 1.
+        - `conflict`: the `seq` was already used with different content.
+        - `full`: the player is new and the cluster has reached its player limit.
+        - `unavailable`: the action may or may not have been judged. Retry it.
       enum: [found, pending, won, lost, tap, nothing, already, sold_out, closed, not_open, ended, too_fast, rate_limited,
              clock_skew, expired, reacted, invalid, stale, conflict, full, unavailable]
     Result:
@@ -2447,14 +2486,14 @@ components:
       required: [player, seq, outcome, points, state, replayed]
       properties:
         player: { $ref: "#/components/schemas/Player16" }
-        name: { $ref: "#/components/schemas/PlayerName", description: Of receipts only. }
+        name: { $ref: "#/components/schemas/PlayerName", description: In receipts only. }
         seq: { $ref: "#/components/schemas/Quoted" }
         outcome: { $ref: "#/components/schemas/Outcome" }
         why:
           enum: [paused, banned]
           description: |
-            Of `not_open`, `paused`: the hunt is interrupted, and the same `seq` may be sent again when it goes on. Of `ended`,
-            `banned`: it is over for this player.
+            `paused` (with `not_open`): the hunt is paused, and the same `seq` can be retried once it resumes. `banned`
+            (with `ended`): the player is banned.
         treasure: { $ref: "#/components/schemas/Id" }
         points: { type: integer, minimum: 0, maximum: 1000000 }
         score: { $ref: "#/components/schemas/Score" }
@@ -2465,14 +2504,15 @@ components:
         log_index: { $ref: "#/components/schemas/Quoted" }
         definition_version: { type: integer, minimum: 1 }
         replayed: { type: boolean }
-        voided: { const: true, description: "Of `found` and `won`: an organiser has voided it. It brings nothing any more." }
-        final_epoch: { $ref: "#/components/schemas/Quoted", description: "Of `won` and `lost`: the first epoch whose board counts what was decided." }
+        voided: { const: true, description: "With `found` and `won`: an organiser has voided the claim, so it earns no points." }
+        final_epoch: { $ref: "#/components/schemas/Quoted", description: "With `won` and `lost`: the first epoch whose leaderboard includes the result." }
         last_seq:
           $ref: "#/components/schemas/Quoted"
           description: |
-            Of `stale` and `conflict`: the next action takes one more. It is the player's highest `seq` so far, 0 where he has
-            none. Where fewer than 65536 are left above that, it is 4293918719 from level 2 on: the highest 2^20 begin again,
-            and one that has a receipt from before answers `conflict`. Absent when a node of an earlier version has judged.
+            With `stale` and `conflict`: use this plus 1 for the next action. It is the player's highest `seq` so far,
+            or 0 if there is none. From level 2 on, if fewer than 65536 numbers remain above that, it is 4293918719: the
+            highest 2^20 numbers are reused, and one that still has a receipt returns `conflict`. Absent if a node of an
+            earlier version judged the action.
         first: { $ref: "#/components/schemas/Stored" }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
       allOf:
@@ -2507,7 +2547,7 @@ components:
           then: { properties: { first: false } }
     Stored:
       type: object
-      description: Of `conflict`, what became of the action that has this `seq` already, as it stands now.
+      description: "With `conflict`: the current result of the action that already has this `seq`."
       additionalProperties: false
       required: [outcome, points, state]
       properties:
@@ -2516,7 +2556,7 @@ components:
         points: { type: integer, minimum: 0, maximum: 1000000 }
         state: { enum: [final, pending] }
 
-    # Players and boards.
+    # Players and leaderboards.
     Erased:
       type: object
       additionalProperties: false
@@ -2532,9 +2572,9 @@ components:
         name:
           type: string
           description: |
-            At most 40 characters, one of which can be seen. Control and formatting characters, those that turn the direction
-            of writing among them, line breaks and unassigned characters are refused. What joins emoji or letters is taken where
-            it shows.
+            At most 40 characters, at least one of them visible. Control and formatting characters (including
+            bidirectional controls), line breaks and unassigned characters are rejected. Joiners between emoji or
+            letters are accepted where they have a visible effect.
           maxLength: 40
     Named:
       type: object
@@ -2542,15 +2582,15 @@ components:
       required: [player, name]
       properties:
         player: { $ref: "#/components/schemas/Player16" }
-        name: { type: string, description: "Empty: he has no name.", maxLength: 40 }
+        name: { type: string, description: Empty if the player has no name., maxLength: 40 }
     JoinRequest:
       type: object
       additionalProperties: false
       required: [key, code]
       properties:
-        key: { type: string, description: "Drawn by chance: who guesses it is the player.", pattern: "^[A-Za-z0-9_-]{22,64}$" }
-        name: { type: string, description: As for the name's own path., maxLength: 40 }
-        code: { type: string, description: "The hunt's, in any case, with spaces and hyphens or without." }
+        key: { type: string, description: "A random secret: anyone who guesses it can act as the player.", pattern: "^[A-Za-z0-9_-]{22,64}$" }
+        name: { type: string, description: Follows the same rules as `name` in `NameRequest`., maxLength: 40 }
+        code: { type: string, description: "The hunt's join code. Case, spaces and hyphens are ignored." }
     Joined:
       type: object
       additionalProperties: false
@@ -2570,7 +2610,9 @@ components:
         player: { $ref: "#/components/schemas/Player16" }
         token: { $ref: "#/components/schemas/PlayerToken" }
     Player:
-      description: "Whole, or, of a player who let himself into his hunt, what others see of him: no treasures, no `last_seq`."
+      description: |
+        A player's state. If the player joined through the hunt's `join`, other callers get it without treasures and
+        `last_seq`.
       type: object
       additionalProperties: false
       required: [player, score, epoch]
@@ -2588,18 +2630,18 @@ components:
         player: { $ref: "#/components/schemas/Player16" }
         name: { $ref: "#/components/schemas/PlayerName" }
         score: { $ref: "#/components/schemas/Score" }
-        banned: { const: true, description: The hunt is over for him. }
-        rank: { type: integer, description: On the board of `rank_epoch`; absent until a complete one counts the player., minimum: 1 }
+        banned: { const: true, description: The player is banned. }
+        rank: { type: integer, description: The rank on the leaderboard of `rank_epoch`. Absent until a complete leaderboard includes the player., minimum: 1 }
         rank_epoch: { $ref: "#/components/schemas/Quoted" }
         found: { $ref: "#/components/schemas/Treasures" }
         pending: { $ref: "#/components/schemas/Treasures" }
         won: { $ref: "#/components/schemas/Treasures" }
-        lost: { $ref: "#/components/schemas/Treasures", description: Without those that were claimed again since and are pending or won. }
-        open: { type: array, description: "Also what lacks nothing but reactions, so that players know that emoji would help.", items: { $ref: "#/components/schemas/OpenTreasure" } }
+        lost: { $ref: "#/components/schemas/Treasures", description: Excludes treasures that the player has claimed again and that are pending or won. }
+        open: { type: array, description: "Includes treasures that lack only reactions, so that players know that reactions would unlock them.", items: { $ref: "#/components/schemas/OpenTreasure" } }
         last_seq: { $ref: "#/components/schemas/Quoted" }
         reactions:
           type: object
-          description: How often he was given each emoji.
+          description: How many times the player has received each emoji.
           propertyNames: { minLength: 1, maxLength: 32 }
           additionalProperties: { type: integer, minimum: 1 }
         epoch: { $ref: "#/components/schemas/Quoted" }
@@ -2610,7 +2652,7 @@ components:
       additionalProperties: false
       properties:
         reason: { type: string, description: At most 200 bytes of UTF-8., maxLength: 200 }
-        by: { type: string, description: Who says so., maxLength: 40 }
+        by: { type: string, description: Who makes the correction., maxLength: 40 }
     Adjustment:
       type: object
       additionalProperties: false
@@ -2618,7 +2660,7 @@ components:
       properties:
         points: { type: integer, minimum: -1000000, maximum: 1000000 }
         reason: { type: string, description: At most 200 bytes of UTF-8., maxLength: 200 }
-        by: { type: string, description: Who says so., maxLength: 40 }
+        by: { type: string, description: Who makes the correction., maxLength: 40 }
     Ban:
       type: object
       additionalProperties: false
@@ -2637,7 +2679,7 @@ components:
       properties:
         player: { $ref: "#/components/schemas/Player16" }
         key: { $ref: "#/components/schemas/Id" }
-        points: { type: integer, description: "0: withdrawn.", minimum: -1000000, maximum: 1000000 }
+        points: { type: integer, description: 0 if the adjustment is withdrawn., minimum: -1000000, maximum: 1000000 }
         score: { $ref: "#/components/schemas/Score" }
     Corrections:
       type: object
@@ -2647,7 +2689,7 @@ components:
         player: { $ref: "#/components/schemas/Player16" }
         name: { $ref: "#/components/schemas/PlayerName" }
         corrections: { type: array, items: { $ref: "#/components/schemas/Correction" } }
-        earlier: { $ref: "#/components/schemas/Count", description: How many there are before these. }
+        earlier: { $ref: "#/components/schemas/Count", description: The number of older corrections that are not listed. }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
     Correction:
       type: object
@@ -2656,17 +2698,17 @@ components:
       properties:
         type: { enum: [banned, unbanned, adjusted, voided] }
         key: { $ref: "#/components/schemas/Id" }
-        points: { type: integer, description: "By which his points changed: the opposite where an adjustment was withdrawn, and below 0 where a claim was voided.", minimum: -1000000, maximum: 1000000 }
-        withdrawn: { const: true, description: This adjustment was withdrawn since. }
+        points: { type: integer, description: "The change in the player's points: negated for the withdrawal of an adjustment, and negative for a voided claim.", minimum: -1000000, maximum: 1000000 }
+        withdrawn: { const: true, description: The adjustment has since been withdrawn. }
         seq: { $ref: "#/components/schemas/Quoted" }
         treasure: { $ref: "#/components/schemas/Id" }
-        reason: { type: string, description: Absent where none was given., minLength: 1, maxLength: 200 }
-        by: { type: string, description: Who said so., minLength: 1, maxLength: 40 }
+        reason: { type: string, description: Absent if no reason was given., minLength: 1, maxLength: 200 }
+        by: { type: string, description: Who made the correction., minLength: 1, maxLength: 40 }
         range: { $ref: "#/components/schemas/Count" }
         hlc: { $ref: "#/components/schemas/Quoted" }
         log_index: { $ref: "#/components/schemas/Quoted" }
-        epoch: { $ref: "#/components/schemas/Quoted", description: The first whose board counts it. }
-        time_ms: { type: integer, description: "When it was done, in milliseconds since 1970.", minimum: 1 }
+        epoch: { $ref: "#/components/schemas/Quoted", description: The first epoch whose leaderboard includes it. }
+        time_ms: { type: integer, description: "When the correction was made, in milliseconds since 1970.", minimum: 1 }
       oneOf:
         - { properties: { type: { enum: [banned, unbanned] }, key: false, points: false, withdrawn: false, seq: false, treasure: false } }
         - { properties: { type: { const: adjusted }, seq: false, treasure: false }, required: [key, points] }
@@ -2675,12 +2717,14 @@ components:
       type: integer
       minimum: 1
       description: |
-        Only while a range has no majority: the answer is what this node knows, and may lack what was acknowledged since this
-        moment, in milliseconds since 1970. On a receipt it may lack what was decided since.
+        Marks a stale read, served while a range has no quorum. The response reflects this node's state and may lack
+        writes acknowledged since this time, in milliseconds since 1970. A receipt may lack a result decided since then.
     Treasures: { type: array, items: { $ref: "#/components/schemas/Id" } }
     OpenTreasure:
       type: object
-      description: Its place is told only where the hunt shows it, and not while reactions are missing.
+      description: |
+        A treasure that is open to the player. Its position is included only if the hunt shows it and no reactions are
+        missing.
       additionalProperties: false
       required: [id, points]
       dependentRequired: { x: [y, radius], y: [x], lat: [lon, radius], lon: [lat] }
@@ -2693,7 +2737,7 @@ components:
         points: { $ref: "#/components/schemas/Count" }
         supply_left: { $ref: "#/components/schemas/Count" }
         reactions_missing: { type: integer, minimum: 1 }
-        by_code: { const: true, description: "It is found by a code, which hangs there." }
+        by_code: { const: true, description: The treasure is claimed with a code posted at its location. }
         x: { $ref: "#/components/schemas/X" }
         y: { $ref: "#/components/schemas/X" }
         lat: { $ref: "#/components/schemas/Latitude" }
@@ -2706,9 +2750,9 @@ components:
       properties:
         rank: { type: integer, minimum: 1 }
         player: { $ref: "#/components/schemas/Player16" }
-        name: { $ref: "#/components/schemas/PlayerName", description: As it was when the epoch ended. }
+        name: { $ref: "#/components/schemas/PlayerName", description: The name at the end of the epoch. }
         score: { $ref: "#/components/schemas/Score" }
-        hlc: { $ref: "#/components/schemas/Quoted", description: Of the last claim that brought points. }
+        hlc: { $ref: "#/components/schemas/Quoted", description: The timestamp of the player's last claim that earned points. }
     Leaderboard:
       type: object
       additionalProperties: false
@@ -2719,7 +2763,7 @@ components:
         state: { enum: [complete, partial] }
         missing_ranges: { $ref: "#/components/schemas/MissingRanges" }
         players: { $ref: "#/components/schemas/Count" }
-        digest: { $ref: "#/components/schemas/Digest", description: Equal on all nodes for a complete epoch; absent while nobody has played. }
+        digest: { $ref: "#/components/schemas/Digest", description: Identical on all nodes for a complete epoch. Absent until someone has played. }
         entries:
           type: array
           maxItems: 1000
@@ -2760,13 +2804,13 @@ components:
             required: [treasure, awarded, winners]
             properties:
               treasure: { $ref: "#/components/schemas/Id" }
-              supply: { type: integer, description: Absent where the hunt has the treasure no more., minimum: 1, maximum: 1000000 }
+              supply: { type: integer, description: Absent if the treasure has been removed from the hunt., minimum: 1, maximum: 1000000 }
               awarded: { $ref: "#/components/schemas/Count" }
               winners: { type: array, items: { $ref: "#/components/schemas/Winner" } }
         next_cursor: { type: string, minLength: 1 }
     Winner:
       type: object
-      description: The order is that of hlc, then range, then log_index.
+      description: Winners are ordered by `hlc`, then `range`, then `log_index`.
       additionalProperties: false
       required: [place, player, hlc, range, log_index, uncertainty_us, epoch]
       properties:
@@ -2776,18 +2820,18 @@ components:
         hlc: { $ref: "#/components/schemas/Quoted" }
         range: { $ref: "#/components/schemas/Count" }
         log_index: { $ref: "#/components/schemas/Quoted" }
-        uncertainty_us: { $ref: "#/components/schemas/Count", description: Of the clock that stamped the claim. }
+        uncertainty_us: { $ref: "#/components/schemas/Count", description: The uncertainty of the clock that timestamped the claim. }
         epoch: { $ref: "#/components/schemas/Quoted" }
-        voided: { const: true, description: "By an organiser. Another one has won since, or may win, with a place of his own." }
-        banned: { const: true, description: The player is. }
+        voided: { const: true, description: "An organiser has voided the win. Another claim has won since, or can win, with a new `place`." }
+        banned: { const: true, description: The player is banned. }
     Players:
       type: object
       additionalProperties: false
       required: [hunt, epoch, final, players]
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
-        epoch: { $ref: "#/components/schemas/Quoted", description: Of the board that counts them. }
-        final: { type: boolean, description: "The hunt is over, no claim is pending, and the board counts all points: nothing that players do changes this any more." }
+        epoch: { $ref: "#/components/schemas/Quoted", description: The epoch of the leaderboard that the list reflects. }
+        final: { type: boolean, description: "The hunt has ended, no claim is pending and the leaderboard includes all points, so no player action can change the list." }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         players:
           type: array
@@ -2803,7 +2847,7 @@ components:
               rank: { type: integer, minimum: 1 }
               found: { $ref: "#/components/schemas/Treasures" }
               won: { $ref: "#/components/schemas/Treasures" }
-              banned: { const: true, description: "Since this board: he is on no later one." }
+              banned: { const: true, description: "The player was banned after this leaderboard, and is on no later one." }
         next_cursor: { type: string, minLength: 1 }
     Finders:
       type: object
@@ -2823,9 +2867,9 @@ components:
               name: { $ref: "#/components/schemas/PlayerName" }
               seq: { $ref: "#/components/schemas/Quoted" }
               outcome: { enum: [found, pending, won, lost] }
-              voided: { const: true, description: By an organiser; it brings nothing any more. }
-              points: { type: integer, description: "What it brings; a pending one, what it would bring.", minimum: 0, maximum: 1000000 }
-              time_ms: { $ref: "#/components/schemas/Count", description: Of the stamp; not the player's own clock. }
+              voided: { const: true, description: "An organiser has voided the claim, so it earns no points." }
+              points: { type: integer, description: "The points that the claim earns or, if pending, would earn.", minimum: 0, maximum: 1000000 }
+              time_ms: { $ref: "#/components/schemas/Count", description: "The time of `hlc`, not of the player's clock." }
               hlc: { $ref: "#/components/schemas/Quoted" }
               range: { $ref: "#/components/schemas/Count" }
               log_index: { $ref: "#/components/schemas/Quoted" }
@@ -2844,18 +2888,20 @@ components:
           properties:
             play: { $ref: "#/components/schemas/Play" }
             paused_since_ms: { type: integer, minimum: 0 }
-            version: { type: integer, description: That judges now; absent before the first is active., minimum: 1 }
+            version: { type: integer, description: The active version of the hunt. Absent until the first one is active., minimum: 1 }
             message: { $ref: "#/components/schemas/Text" }
-            epoch: { $ref: "#/components/schemas/Quoted", description: The newest with a complete board. }
+            epoch: { $ref: "#/components/schemas/Quoted", description: The latest epoch with a complete leaderboard. }
         events: { type: array, maxItems: 1000, items: { anyOf: [{ $ref: "#/components/schemas/Event" }, { $ref: "#/components/schemas/Find" }] } }
         told_through_epoch:
           $ref: "#/components/schemas/Quoted"
-          description: Everything of epochs up to this one has been told, by this page and those before it.
-        more: { const: true, description: Go on at once. }
+          description: This page and the previous ones have delivered all events up to and including this epoch.
+        more: { const: true, description: "More events are available: request the next page immediately." }
         next_cursor: { $ref: "#/components/schemas/EventCursor" }
     Find:
       type: object
-      description: What everybody may know of `found` and `won` where the hunt has `public` with `finds`, until its boards are frozen.
+      description: |
+        The public form of a `found` or `won` event. Available if the hunt's `public` includes `finds`, until its
+        leaderboards are frozen.
       additionalProperties: false
       required: [id, type, range, hlc, time_ms, treasure, points]
       properties:
@@ -2870,27 +2916,27 @@ components:
     Event:
       type: object
       description: |
-        `found`, `pending` and then `won` or `lost`: a claim. `voided`, `adjusted`, `banned`, `unbanned`: what an organiser did; of an
-        adjustment that is withdrawn, `points` are the opposite.
+        A claim (`found`, or `pending` followed by `won` or `lost`) or an organiser's correction (`voided`, `adjusted`,
+        `banned`, `unbanned`). The withdrawal of an adjustment has its `points` negated.
       additionalProperties: false
       required: [id, type, range, hlc, log_index, epoch, time_ms, player]
       properties:
-        id: { type: string, description: "Range and stamp: the same for ever, on every node.", pattern: "^(0|[1-9][0-9]{0,3})-[1-9][0-9]{0,19}$" }
+        id: { type: string, description: "The range and the timestamp. Stable, and identical on every node.", pattern: "^(0|[1-9][0-9]{0,3})-[1-9][0-9]{0,19}$" }
         type: { enum: [found, pending, won, lost, voided, adjusted, banned, unbanned] }
         range: { $ref: "#/components/schemas/Count" }
         hlc: { $ref: "#/components/schemas/Quoted" }
         log_index: { $ref: "#/components/schemas/Quoted" }
-        epoch: { $ref: "#/components/schemas/Quoted", description: The first whose board counts it. }
-        time_ms: { $ref: "#/components/schemas/Count", description: Of the stamp; not the player's own clock. }
-        player: { $ref: "#/components/schemas/Player16", description: "Who was erased is told by the id that took his place." }
-        name: { $ref: "#/components/schemas/PlayerName", description: The present one. }
-        seq: { $ref: "#/components/schemas/Quoted", description: Of the claim. }
+        epoch: { $ref: "#/components/schemas/Quoted", description: The first epoch whose leaderboard includes it. }
+        time_ms: { $ref: "#/components/schemas/Count", description: "The time of `hlc`, not of the player's clock." }
+        player: { $ref: "#/components/schemas/Player16", description: An erased player appears under the replacement ID. }
+        name: { $ref: "#/components/schemas/PlayerName", description: The player's current name. }
+        seq: { $ref: "#/components/schemas/Quoted", description: The claim's `seq`. }
         treasure: { $ref: "#/components/schemas/Id" }
-        key: { $ref: "#/components/schemas/Id", description: Of the adjustment. }
-        points: { type: integer, description: That it gives; or takes, below 0., minimum: -1000000, maximum: 1000000 }
+        key: { $ref: "#/components/schemas/Id", description: The adjustment's key. }
+        points: { type: integer, description: "The points added, or deducted if negative.", minimum: -1000000, maximum: 1000000 }
         definition_version: { type: integer, minimum: 1 }
         place: { type: integer, minimum: 1 }
-        claim_hlc: { $ref: "#/components/schemas/Quoted", description: Of the claim that won. }
+        claim_hlc: { $ref: "#/components/schemas/Quoted", description: The timestamp of the winning claim. }
         uncertainty_us: { $ref: "#/components/schemas/Count" }
         reason: { type: string, minLength: 1, maxLength: 200 }
         by: { type: string, minLength: 1, maxLength: 40 }
@@ -2920,21 +2966,22 @@ components:
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
         title: { type: string, description: At most 200 bytes., maxLength: 200 }
-        plane: { enum: [flat, geo], description: "flat: whole units; geo: degrees, and metres." }
+        plane: { enum: [flat, geo], description: "`flat`: integer units. `geo`: degrees and metres." }
         opens_at: { $ref: "#/components/schemas/Moment" }
         closes_at: { $ref: "#/components/schemas/Moment" }
-        frozen_at: { $ref: "#/components/schemas/Moment", description: From then on boards are for organisers only. }
+        frozen_at: { $ref: "#/components/schemas/Moment", description: "From this time on, only organisers see new leaderboards." }
         ties: { enum: [first, shared], default: first }
-        claim_ttl_ms: { type: integer, description: "A claim older than this is `expired`; 0: off.", minimum: 0, maximum: 86400000, default: 0 }
-        clock_tolerance_ms: { type: integer, description: "A client's time further ahead is `clock_skew`; 0: off.", minimum: 0, maximum: 86400000, default: 0 }
-        max_speed: { type: integer, description: "Units or metres a second; 0: off.", minimum: 0, maximum: 1000000, default: 0 }
+        claim_ttl_ms: { type: integer, description: A claim older than this is `expired`. 0 disables the check., minimum: 0, maximum: 86400000, default: 0 }
+        clock_tolerance_ms: { type: integer, description: A client time further ahead than this is `clock_skew`. 0 disables the check., minimum: 0, maximum: 86400000, default: 0 }
+        max_speed: { type: integer, description: In units or metres per second. 0 disables the check., minimum: 0, maximum: 1000000, default: 0 }
         timing:
           enum: [server, player]
           default: server
           description: |
-            Whose time `max_speed` and `rate` go by. With player it is the claims' `time_ms`, no older than `claim_ttl_ms`, which must
-            be set: a phone that was offline and sends its claims all at once is judged as if they had come when they were made. Who lies
-            about the time may so be faster than allowed, by what `claim_ttl_ms` allows. Every node of the cluster must know it (level 2).
+            The clock that `max_speed` and `rate` use. `player` uses each claim's `time_ms`, which may be no older than
+            `claim_ttl_ms` (required in this mode). Claims that an offline phone sends in one batch are then judged as
+            if they had arrived when they were made. A player who lies about the time can exceed the limits by as much
+            as `claim_ttl_ms` allows. Requires level 2.
         rate:
           type: object
           additionalProperties: false
@@ -2944,13 +2991,15 @@ components:
             per_ms: { type: integer, minimum: 1, maximum: 3600000 }
         join:
           type: object
-          description: Players let themselves in, and nobody can do anything as them without their token (level 4).
+          description: |
+            Lets players join by themselves. Nobody can act as such a player without the player's token. Requires level
+            4.
           additionalProperties: false
           required: [code]
           properties:
-            code: { type: string, description: "Letters and digits; told to whoever may come.", pattern: "^[A-Z0-9]{1,24}$" }
-            max: { type: integer, description: So many people., minimum: 1, maximum: 100000000 }
-        public: { type: array, description: "What everybody may know besides boards and awards (level 4).", items: { enum: [finds] } }
+            code: { type: string, description: "The join code to give to participants: letters and digits.", pattern: "^[A-Z0-9]{1,24}$" }
+            max: { type: integer, description: The maximum number of players who can join., minimum: 1, maximum: 100000000 }
+        public: { type: array, description: What is public in addition to leaderboards and awards. Requires level 4., items: { enum: [finds] } }
         reactions: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" } }
         treasures: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
       if: { properties: { plane: { const: flat } } }
@@ -2958,15 +3007,15 @@ components:
       else: { properties: { treasures: { items: { properties: { at: { required: [lat, lon] } } } } } }
     HuntFile:
       description: |
-        Besides what is said here, values are taken as people and programs write them: numbers and truth values in quotes, 12.0 for 12,
-        a time with a space for its T or with an offset like +0200, and null for a member that is left out. The file may be UTF-8, or
-        UTF-16 with a byte order mark. What GET answers may be put again: its `version`, `active_from_epoch`, `play`,
-        `paused_since_ms` and `message` do not matter.
+        Parsing is more lenient than this schema. It also accepts quoted numbers and booleans, 12.0 for 12, times with a
+        space instead of the T or with an offset such as +0200, and null for an omitted member. The file may be UTF-8,
+        or UTF-16 with a byte order mark. The response of a GET is valid input: its `version`, `active_from_epoch`,
+        `play`, `paused_since_ms` and `message` are ignored.
       allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
       properties: { version: true, active_from_epoch: true, play: true, paused_since_ms: true, message: true }
       unevaluatedProperties: false
     Hunt:
-      description: All members have a value, those that the file left out, too.
+      description: A stored hunt, with defaults filled in for members that the file omitted.
       allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
       required: [ties, claim_ttl_ms, clock_tolerance_ms, max_speed, timing, reactions, version, active_from_epoch, play]
       properties:
@@ -2987,7 +3036,7 @@ components:
         - { required: [code], properties: { shown: { const: false } } }
       properties:
         id: { $ref: "#/components/schemas/Id" }
-        code: { $ref: "#/components/schemas/TreasureCode", description: Only claims that bring it come to this treasure. (Level 4) }
+        code: { $ref: "#/components/schemas/TreasureCode", description: Only claims that carry this code match the treasure. Requires level 4. }
         at:
           oneOf:
             - type: object
@@ -3001,9 +3050,9 @@ components:
         radius: { type: integer, minimum: 1, maximum: 1000000 }
         points: { type: integer, minimum: 0, maximum: 1000000 }
         hint: { type: string, description: At most 500 bytes., maxLength: 500 }
-        shown: { type: boolean, description: Its place is in players' pages., default: false }
-        supply: { type: integer, description: "Limited: the first so many in the whole cluster.", minimum: 1, maximum: 1000000 }
-        requires: { type: array, description: Open only after these., maxItems: 16, items: { $ref: "#/components/schemas/Id" } }
+        shown: { type: boolean, description: Whether players are shown the treasure's position., default: false }
+        supply: { type: integer, description: "Makes the treasure limited: only this many claims win, the earliest across the cluster.", minimum: 1, maximum: 1000000 }
+        requires: { type: array, description: Treasures that the player must have before this one opens., maxItems: 16, items: { $ref: "#/components/schemas/Id" } }
         window:
           type: object
           additionalProperties: false
@@ -3011,7 +3060,7 @@ components:
           properties: { from: { $ref: "#/components/schemas/Moment" }, to: { $ref: "#/components/schemas/Moment" } }
         taps:
           type: object
-          description: So many clicks within that time.
+          description: Requires `count` taps within `within_ms`.
           additionalProperties: false
           required: [count, within_ms]
           properties:
@@ -3019,23 +3068,24 @@ components:
             within_ms: { type: integer, minimum: 1, maximum: 3600000 }
         unlock:
           type: object
-          description: Open only with so many emoji received.
+          description: Opens the treasure only after the player has received this many reactions.
           additionalProperties: false
           required: [reactions]
           properties: { reactions: { type: integer, minimum: 1, maximum: 1000000 } }
         decay:
           type: object
-          description: "`points` less for each whole `per_ms`, not below `floor`."
+          description: Reduces the value by `points` for each full `per_ms`, down to `floor`.
           additionalProperties: false
           required: [per_ms, points, floor]
           properties:
             per_ms: { type: integer, minimum: 1, maximum: 604800000 }
             points: { type: integer, minimum: 1, maximum: 1000000 }
             floor: { type: integer, minimum: 0, maximum: 1000000 }
-            delay_ms: { type: integer, description: It begins so much later; pauses add to it., minimum: 0, maximum: 253402300799999 }
+            delay_ms: { type: integer, description: Delays the start of the decay. Pauses add to it., minimum: 0, maximum: 253402300799999 }
     Play:
       enum: [open, paused]
-      description: "`paused`: an organiser has interrupted it. Whether it has begun, or is over, its times say."
+      description: |
+        `paused` if an organiser has paused the hunt. Whether it has started or ended follows from its times.
     Text: { type: string, description: At most 200 bytes., minLength: 1, maxLength: 200 }
     Message:
       type: object
@@ -3054,13 +3104,13 @@ components:
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
         deleted: { const: true }
-        ends_ms: { type: integer, description: Claims before that were judged., minimum: 0 }
+        ends_ms: { type: integer, description: When the hunt ends. Claims before this time were judged., minimum: 0 }
     Why:
       type: object
       additionalProperties: false
       properties:
         reason: { type: string, description: At most 200 bytes., maxLength: 200 }
-        by: { type: string, description: Who says so; at most 200 bytes., maxLength: 200 }
+        by: { type: string, description: Who pauses the hunt. At most 200 bytes., maxLength: 200 }
     Paused:
       type: object
       additionalProperties: false
@@ -3077,7 +3127,7 @@ components:
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
         play: { $ref: "#/components/schemas/Play" }
-        resumes_ms: { type: integer, description: Absent where it never was paused., minimum: 0 }
+        resumes_ms: { type: integer, description: Absent if the hunt was never paused., minimum: 0 }
         active_from_epoch: { $ref: "#/components/schemas/Quoted" }
         version: { type: integer, minimum: 1 }
     Defined:
@@ -3088,19 +3138,20 @@ components:
         hunt: { $ref: "#/components/schemas/Id" }
         version: { type: integer, minimum: 1 }
         active_from_epoch: { $ref: "#/components/schemas/Quoted" }
-        active_from_ms: { type: integer, description: The same as a time. Claims before that are judged by the version before., minimum: 0 }
-        active_in_s: { type: integer, description: "So many seconds from now, rounded up; 0: it is active.", minimum: 0 }
+        active_from_ms: { type: integer, description: The start of `active_from_epoch`. Earlier claims are judged by the previous version., minimum: 0 }
+        active_in_s: { type: integer, description: "Seconds until the version is active, rounded up. 0 if it already is.", minimum: 0 }
         added: { $ref: "#/components/schemas/TreasureIds" }
         changed: { $ref: "#/components/schemas/TreasureIds" }
         removed: { $ref: "#/components/schemas/TreasureIds" }
     TreasureIds:
       type: array
-      description: Treasures that the version has and the one before it has not, that differ, or that are gone.
+      description: The treasures that a version adds, changes or removes, compared with the previous version.
       maxItems: 1024
       items: { $ref: "#/components/schemas/Id" }
     Checked:
       type: object
-      description: What was understood, to be compared with what was meant, and what putting it would change now.
+      description: |
+        The result of a dry run: what was parsed, for the author to review, and what publishing it would change.
       additionalProperties: false
       required: [hunt, dry_run, treasures, added, changed, removed, notes]
       properties:
@@ -3110,9 +3161,9 @@ components:
         opens_at: { $ref: "#/components/schemas/Moment" }
         closes_at: { $ref: "#/components/schemas/Moment" }
         frozen_at: { $ref: "#/components/schemas/Moment" }
-        treasures: { type: integer, description: How many., minimum: 1, maximum: 1024 }
+        treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
         extent:
-          description: The least rectangle that holds all treasures with a place; absent where none has one.
+          description: The bounding box of all treasures that have a position. Absent if none has one.
           oneOf:
             - type: object
               additionalProperties: false
@@ -3137,7 +3188,9 @@ components:
         removed: { $ref: "#/components/schemas/TreasureIds" }
         notes:
           type: array
-          description: "What is right and yet hardly meant: a title that ends at a comment, latitude and longitude exchanged."
+          description: |
+            Warnings about valid but unlikely values, such as a title cut short by a comment, or swapped latitude and
+            longitude.
           items:
             type: object
             additionalProperties: false
@@ -3147,7 +3200,7 @@ components:
               field: { type: string, minLength: 1 }
               detail: { type: string, minLength: 1 }
         understood:
-          description: "The hunt itself, where that was asked for."
+          description: The parsed hunt, if `understood` was requested.
           allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
           required: [ties, claim_ttl_ms, clock_tolerance_ms, max_speed, timing, reactions]
           unevaluatedProperties: false
@@ -3175,8 +3228,8 @@ components:
               title: { type: string }
               version: { type: integer, minimum: 1 }
               active_from_epoch: { $ref: "#/components/schemas/Quoted" }
-              treasures: { type: integer, description: How many., minimum: 1, maximum: 1024 }
-              join: { const: true, description: Players let themselves in. }
+              treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
+              join: { const: true, description: Players can join by themselves. }
 
     # The cluster.
     Epoch:
@@ -3197,7 +3250,7 @@ components:
             additionalProperties: false
             required: [players, digest]
             properties:
-              hunt: { $ref: "#/components/schemas/Id", description: Absent while this node has not heard of the hunt. }
+              hunt: { $ref: "#/components/schemas/Id", description: Absent until this node knows the hunt. }
               players: { $ref: "#/components/schemas/Count" }
               digest: { $ref: "#/components/schemas/Digest" }
         summaries:
@@ -3222,11 +3275,12 @@ components:
         map_version:
           type: integer
           minimum: 1
-          description: Grows with each replica that is placed; equal on all nodes that know of as many.
-        ranges_moving: { $ref: "#/components/schemas/Count", description: Those with `joining` or `leaving`. }
+          description: |
+            Increases with each replica placement. Equal on all nodes that have seen the same number of placements.
+        ranges_moving: { $ref: "#/components/schemas/Count", description: The number of ranges with `joining` or `leaving`. }
         level: { $ref: "#/components/schemas/Level" }
         last_backup_ms: { $ref: "#/components/schemas/LastBackup" }
-        certificate_end_ms: { type: integer, minimum: 1, description: "When the answering node's certificate ends; absent without HTTPS." }
+        certificate_end_ms: { type: integer, minimum: 1, description: When the responding node's certificate expires. Absent without HTTPS. }
         members: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Member" } }
         ranges: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Range" } }
     Level:
@@ -3234,21 +3288,22 @@ components:
       additionalProperties: false
       required: [level, known, held]
       properties:
-        level: { type: integer, minimum: 1, description: Of the records that are written. }
-        known: { type: integer, minimum: 1, description: The highest that the answering node's program knows. }
-        next: { type: integer, minimum: 2, description: Absent where that program knows no higher one. }
+        level: { type: integer, minimum: 1, description: "The current feature level, which determines the record types that are written." }
+        known: { type: integer, minimum: 1, description: The highest level that the responding node supports. }
+        next: { type: integer, minimum: 2, description: Absent if the responding node supports no higher level. }
         waits_for:
           enum: [nodes, operator, rest, marks]
           description: |
-            The first that applies: programs of other nodes that do not know it; an operator who holds it back;
-            a while without restarts; or marks on data directories, after which no older program starts with them.
+            The first obstacle to the next level. `nodes`: some nodes do not support it. `operator`: an operator holds
+            it. `rest`: the period without restarts has not elapsed. `marks`: data directories have yet to be marked so
+            that older versions refuse to start on them.
         nodes:
           type: array
           minItems: 1
           items: { $ref: "#/components/schemas/Id" }
-          description: Those that are waited for.
-        held: { type: boolean, description: An operator holds the next one back. }
-        until_ms: { type: integer, minimum: 0, description: "When the hold, or the rest, ends: milliseconds since 1970." }
+          description: The nodes that are being waited for.
+        held: { type: boolean, description: Whether an operator holds the level. }
+        until_ms: { type: integer, minimum: 0, description: "When the hold, or the period without restarts, ends, in milliseconds since 1970." }
     Backup:
       type: object
       additionalProperties: false
@@ -3260,8 +3315,8 @@ components:
         level: { type: integer, minimum: 1 }
         ranges: { type: integer, minimum: 1, maximum: 1024 }
         epoch_ms: { type: integer, minimum: 100, maximum: 600000 }
-        epoch: { $ref: "#/components/schemas/Quoted", description: "Nothing on the node is of a later one yet; 0: it holds no range." }
-        stays_ms: { type: integer, minimum: 0, description: So long the groups stay as they are told here. }
+        epoch: { $ref: "#/components/schemas/Quoted", description: The node holds no data of a later epoch yet. 0 if it holds no range. }
+        stays_ms: { type: integer, minimum: 0, description: How long the listed snapshots and logs stay pinned. }
         groups:
           type: array
           items:
@@ -3276,11 +3331,11 @@ components:
                 additionalProperties: false
                 required: [log_index, term, bytes]
                 properties:
-                  log_index: { $ref: "#/components/schemas/Quoted", description: The last entry that is in it. }
+                  log_index: { $ref: "#/components/schemas/Quoted", description: The last log entry that the snapshot includes. }
                   term: { $ref: "#/components/schemas/Quoted" }
                   bytes: { type: integer, minimum: 1 }
-              log_index: { $ref: "#/components/schemas/Quoted", description: The last entry. }
-              boards: { $ref: "#/components/schemas/Digest", description: "Of the range's boards at the end of `epoch`." }
+              log_index: { $ref: "#/components/schemas/Quoted", description: The last log entry. }
+              boards: { $ref: "#/components/schemas/Digest", description: The digest of the range's leaderboards at the end of `epoch`. }
     BackupNoted:
       type: object
       additionalProperties: false
@@ -3291,7 +3346,8 @@ components:
       type: integer
       minimum: 1
       description: |
-        Until when the newest whole backup has everything, in milliseconds since 1970. Absent where none is known of.
+        The time up to which the latest full backup is complete, in milliseconds since 1970. Absent if no backup is
+        recorded.
     Member:
       type: object
       additionalProperties: false
@@ -3300,11 +3356,11 @@ components:
         id: { $ref: "#/components/schemas/Digest" }
         name: { $ref: "#/components/schemas/Id" }
         state: { enum: [alive, suspect, failed, left] }
-        draining: { type: boolean, description: An operator drains it. }
-        drained: { type: boolean, description: "Of one that drains: it has nothing left to move, and can be stopped." }
-        zone: { $ref: "#/components/schemas/Id", description: Its `node.zone`; absent where it names none. }
+        draining: { type: boolean, description: Whether an operator is draining the node. }
+        drained: { type: boolean, description: "For a draining node: nothing is left to move, so it can be stopped." }
+        zone: { $ref: "#/components/schemas/Id", description: The node's `node.zone`. Absent if not set. }
         http: { type: string }
-        public: { type: string, description: "Where browsers reach it, its `http.public`; absent where it names none." }
+        public: { type: string, description: "The address for browsers, from the node's `http.public`. Absent if not set." }
         peer: { type: string }
         leads: { $ref: "#/components/schemas/Count" }
         replicas: { $ref: "#/components/schemas/Count" }
@@ -3312,8 +3368,8 @@ components:
         clock_offset_us:
           type: integer
           description: |
-            Of the member's clock from the answering node's, as pings measured it; of the answering node itself, from
-            most other members'. Left out before it was measured, and by the only node of a cluster.
+            The offset of the member's clock from the responding node's, measured by pings. For the responding node
+            itself, the offset from most other members. Absent until measured, and in a single-node cluster.
     Standing:
       type: object
       additionalProperties: false
@@ -3321,7 +3377,7 @@ components:
       properties:
         node: { $ref: "#/components/schemas/Id" }
         draining: { type: boolean }
-        copies_stay: { const: true, description: "Only what it leads is moved, as `force` allowed." }
+        copies_stay: { const: true, description: "Only leaderships are moved, as `force` allowed; the replicas stay." }
     Removed:
       type: object
       additionalProperties: false
@@ -3335,24 +3391,25 @@ components:
       required: [range, from, to, voters, learners]
       properties:
         range: { $ref: "#/components/schemas/Count" }
-        from: { type: integer, description: The first hash of the range; inclusive., minimum: 0, maximum: 65535 }
-        to: { type: integer, description: The last one., minimum: 0, maximum: 65535 }
-        leader: { $ref: "#/components/schemas/Id", description: Absent while none is known. }
+        from: { type: integer, description: "The first hash value of the range, inclusive.", minimum: 0, maximum: 65535 }
+        to: { type: integer, description: "The last hash value of the range, inclusive.", minimum: 0, maximum: 65535 }
+        leader: { $ref: "#/components/schemas/Id", description: Absent while unknown. }
         voters:
           type: array
           items: { $ref: "#/components/schemas/Id" }
-          description: On a node without a replica of the range, as they are planned.
+          description: A node without a replica of the range reports the planned voters.
         learners: { type: array, items: { $ref: "#/components/schemas/Id" } }
         joining:
           type: array
           items: { $ref: "#/components/schemas/Id" }
-          description: Nodes that are to vote and do not yet; only nodes with a replica of the range know them.
+          description: Nodes that are about to become voters. Reported only by nodes with a replica of the range.
         leaving:
           type: array
           items: { $ref: "#/components/schemas/Id" }
-          description: Nodes whose replica is to go; one that was removed has no name any more, and is not listed.
-        term: { $ref: "#/components/schemas/Count", description: Absent while none is known. }
-        applied: { $ref: "#/components/schemas/Count", description: "By the answering node's replica; absent where it has none." }
+          description: |
+            Nodes whose replica is about to be removed. A node removed from the cluster has no name and is not listed.
+        term: { $ref: "#/components/schemas/Count", description: Absent while unknown. }
+        applied: { $ref: "#/components/schemas/Count", description: The applied index of the responding node's replica. Absent if it has none. }
     Health:
       type: object
       additionalProperties: false
@@ -3369,12 +3426,12 @@ components:
       type: array
       items: { type: string, minLength: 1 }
       description: |
-        What an operator should see to, a sentence each: groups without a majority or a leader, copies that are missing,
-        lag or have not started, stalled settling, moves or joining, another cluster, a disk that is nearly full, a wrong
-        clock, a certificate that expires. The metric `cairn_warning` has their causes.
+        Problems that need an operator's attention, one sentence each: groups without a quorum or a leader; replicas
+        that are missing, lagging or not started; stalled settlement, moves or joins; contact with another cluster; a
+        nearly full disk; a wrong clock; an expiring certificate. The metric `cairn_warning` reports their causes.
 x-protobuf: |
-  // The public messages of Cairn. Field and enum numbers are never reused.
-  // No message contains itself, directly or not.
+  // Cairn's public protobuf messages. Field and enum numbers are never reused.
+  // No message is recursive, directly or indirectly.
   syntax = "proto3";
   package cairn.v1;
 
@@ -3385,18 +3442,18 @@ x-protobuf: |
     repeated Reaction reactions = 3;
   }
 
-  // One click of a player.
+  // A player's attempt to find a treasure.
   message Claim {
     bytes player = 1;      // UUID, 16 bytes
-    uint64 seq = 2;        // the player's own numbering of his actions, from 1
+    uint64 seq = 2;        // the player's sequence number for the action, from 1
     sint32 x = 3;          // flat hunts: the hunt's units; geo hunts: longitude in 1e-7 degrees
     sint32 y = 4;          // flat hunts: the hunt's units; geo hunts: latitude in 1e-7 degrees
     int64 time_ms = 5;     // the client's clock, ms since 1970 UTC
-    string code = 6;       // what the card at the treasure says; "" where he brings none
-    bool placed = 7;       // with a code: x and y are his place though both are 0; else there is none
+    string code = 6;       // the code posted at the treasure; "" if the claim has none
+    bool placed = 7;       // with a code: x = y = 0 is a real position, not an omitted one
   }
 
-  // An emoji that a player gives to another player's score.
+  // An emoji that one player sends in reaction to another player's score.
   message Reaction {
     bytes player = 1;
     uint64 seq = 2;
@@ -3406,7 +3463,7 @@ x-protobuf: |
   }
 
   message HuntReply {
-    repeated Result results = 1;   // claims first, then reactions, in the order sent
+    repeated Result results = 1;   // claims first, then reactions, in request order
   }
 
   enum Outcome {
@@ -3434,14 +3491,14 @@ x-protobuf: |
     UNAVAILABLE = 21;
   }
 
-  // What keeps a hunt closed that is there.
+  // The reason why an existing hunt rejects an action.
   enum Why {
     WHY_UNSPECIFIED = 0;
-    PAUSED = 1;      // NOT_OPEN: the same seq may be sent again when the hunt goes on
+    PAUSED = 1;      // NOT_OPEN: the same seq can be retried once the hunt resumes
     BANNED = 2;      // ENDED
   }
 
-  // The stored result of the action that has a seq already.
+  // The stored result of the action that already has this seq.
   message Stored {
     Outcome outcome = 1;
     string treasure = 2;
@@ -3453,8 +3510,8 @@ x-protobuf: |
     bytes player = 1;
     uint64 seq = 2;
     Outcome outcome = 3;
-    string treasure = 4;            // its id in the hunt file, where one was hit
-    uint32 points = 5;              // PENDING: what it would bring
+    string treasure = 4;            // the treasure's id in the hunt file, if one was hit
+    uint32 points = 5;              // PENDING: the points that a win would earn
     int64 score = 6;                // the player's score after this action
     bool final = 7;                 // false while PENDING, and for REACTED until delivered
     uint64 epoch = 8;
@@ -3464,8 +3521,8 @@ x-protobuf: |
     uint32 definition_version = 12;
     bool replayed = 13;
     uint64 final_epoch = 14;        // WON, LOST: the epoch that settled it
-    Why why = 15;                   // NOT_OPEN, ENDED: where it is not a matter of time
-    bool voided = 16;               // FOUND, WON: by an organiser; it brings nothing any more
-    uint64 last_seq = 17;           // STALE, CONFLICT: the player goes on above it
-    Stored first = 18;              // CONFLICT: what has this seq
+    Why why = 15;                   // NOT_OPEN, ENDED: set unless the hunt's times are the cause
+    bool voided = 16;               // FOUND, WON: voided by an organiser; earns no points
+    uint64 last_seq = 17;           // STALE, CONFLICT: resume from last_seq + 1
+    Stored first = 18;              // CONFLICT: the action that already has this seq
   }
