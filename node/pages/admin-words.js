@@ -134,13 +134,13 @@ const en = {
   removesTitle: "Remove treasures?",
   removesHelp: "Players who have found these treasures keep them, but nobody else can find them:",
   isPut: (/** @type {number} */ version, /** @type {number} */ seconds) =>
-    seconds > 0 ? `Version ${version} takes effect in ${seconds} seconds.` : `Version ${version} is live.`,
+    seconds > 0 ? `Version ${version} takes effect in ${seconds} s.` : `Version ${version} is live.`,
   delete: "Delete",
   deleteTitle: (/** @type {string} */ hunt) => `Delete ${hunt}`,
   deleteHelp: "The hunt is deleted with all of its players, finds and leaderboards.",
   deleteLabel: (/** @type {string} */ hunt) => `Type “${hunt}” to confirm`,
   isDeleted: (/** @type {string} */ hunt) => `Deleted ${hunt}.`,
-  planLabel: (/** @type {number} */ places) => `Map of the ${places} locations in the hunt file`,
+  planLabel: (/** @type {number} */ places) => `Map of the ${places} locations listed in the file`,
 
   node: "Node",
   leads: "Leader of",
@@ -292,8 +292,7 @@ const de = {
   goes: "entfällt",
   removesTitle: "Schätze entfernen?",
   removesHelp: "Wer sie gefunden hat, behält sie. Sonst kann sie niemand mehr finden:",
-  isPut: (version, seconds) =>
-    seconds > 0 ? `Version ${version} gilt in ${seconds} Sekunden.` : `Version ${version} gilt.`,
+  isPut: (version, seconds) => (seconds > 0 ? `Version ${version} gilt in ${seconds} s.` : `Version ${version} gilt.`),
   delete: "Löschen",
   deleteTitle: (hunt) => `${hunt} löschen`,
   deleteHelp: "Die Suche wird mit allen Spielern, Funden und Ranglisten gelöscht.",
