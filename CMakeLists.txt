@@ -169,7 +169,7 @@ cairn_library(cairn_cluster
         cluster/values/code.c
         cluster/values/correction.c
         cluster/values/record.c
-        cluster/values/deed.c
+        cluster/values/player_command.c
         cluster/values/hunt_event.c
         cluster/values/result.c
         cluster/values/effects.c
@@ -258,7 +258,7 @@ cairn_library(cairn_cluster
         cluster/ranges/range_ledger.c
         cluster/ranges/range_summary.c
         cluster/ranges/range_kept.c
-        cluster/ranges/range_deeds.c
+        cluster/ranges/range_player_commands.c
         cluster/ranges/range_ended.c
         cluster/ranges/range_frozen.c
         cluster/ranges/range_pauses.c
@@ -282,7 +282,7 @@ cairn_library(cairn_cluster
         cluster/step/actions.c
         cluster/step/corrections.c
         cluster/step/forward.c
-        cluster/step/deeds.c
+        cluster/step/player_commands.c
         cluster/step/entering.c
         cluster/step/secret.c
         cluster/step/leaders.c
@@ -387,7 +387,7 @@ cairn_library(cairn_proto
         proto/peer_group.c
         proto/peer_query.c
         proto/peer_events.c
-        proto/peer_deed.c
+        proto/peer_player_command.c
         proto/player_token.c
         proto/peer_results.c
         proto/peer_message.c

@@ -88,19 +88,19 @@ enum event_kind {
     EVENT_PERSISTED, /* all writes up to a ticket are on disk */
     EVENT_LOG_READ,  /* what READ_LOG asked for */
     EVENT_QUERY,
-    EVENT_CORRECT,   /* an organiser bans a player, adjusts his points, or voids a claim */
-    EVENT_DEFINE,    /* a new version of a hunt */
-    EVENT_LEVEL,     /* an operator speaks of the next level */
-    EVENT_STANDING,  /* an operator speaks of a member */
-    EVENT_DEED,      /* something is to be done to a player */
-    EVENT_HUNT,      /* an organiser speaks of a whole hunt */
-    EVENT_FOUND,     /* found a cluster; this node is one of its first members */
-    EVENT_JOIN,      /* ask these to be taken into their cluster; also after a start, while
-                      * cluster_needs_contacts. A later one replaces the contacts. Where nothing
-                      * is stored it may lead to EFFECT_FOUND or EFFECT_REFUSE */
-    EVENT_OVERHEARD, /* a member of a cluster speaks to a node that was at our address before,
-                      * or to an earlier start of this one */
-    EVENT_FORMER,    /* a node speaks as a member of the cluster that this one was recovered from */
+    EVENT_CORRECT,        /* an organiser bans a player, adjusts his points, or voids a claim */
+    EVENT_DEFINE,         /* a new version of a hunt */
+    EVENT_LEVEL,          /* an operator speaks of the next level */
+    EVENT_STANDING,       /* an operator speaks of a member */
+    EVENT_PLAYER_COMMAND, /* something is to be done to a player */
+    EVENT_HUNT,           /* an organiser speaks of a whole hunt */
+    EVENT_FOUND,          /* found a cluster; this node is one of its first members */
+    EVENT_JOIN,           /* ask these to be taken into their cluster; also after a start, while
+                           * cluster_needs_contacts. A later one replaces the contacts. Where nothing
+                           * is stored it may lead to EFFECT_FOUND or EFFECT_REFUSE */
+    EVENT_OVERHEARD,      /* a member of a cluster speaks to a node that was at our address before,
+                           * or to an earlier start of this one */
+    EVENT_FORMER, /* a node speaks as a member of the cluster that this one was recovered from */
     EVENT_RESTORE_SNAPSHOT, /* a chunk of a stored group's snapshot, in order, before its entries */
     EVENT_RESTORE,          /* a piece of a stored group */
     EVENT_START,            /* all groups are restored */
@@ -200,9 +200,9 @@ struct event {
                       * the level is too low; INVALID: the epoch is not over */
         struct {
             uint64_t token;
-            const struct deed *what; /* only during the step */
-        } deed; /* the answer is QUERIED, with OK: `done`; NOT_LEADER: it is not known to be done;
-                 * UNSUPPORTED: the level is too low; FULL: too many wait */
+            const struct player_command *what; /* only during the step */
+        } command; /* the answer is QUERIED, with OK: `done`; NOT_LEADER: it is not known to be
+                    * done; UNSUPPORTED: the level is too low; FULL: too many wait */
         struct {
             const struct settings *settings;
             const struct member *members; /* the same list on every founding node */

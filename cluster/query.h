@@ -12,7 +12,7 @@
 #include "cluster/hunt/engine.h"
 #include "cluster/hunt/engine_done.h"
 #include "cluster/raft/group.h"
-#include "cluster/values/deed.h"
+#include "cluster/values/player_command.h"
 #include "cluster/values/hunt_event.h"
 #include "cluster/values/result.h"
 
@@ -233,7 +233,7 @@ struct query_reply {
         struct around_answer around;
         struct list_answer list;
         struct events_answer events;
-        struct deed_done done; /* of EVENT_DEED */
+        struct player_command_result done; /* of EVENT_PLAYER_COMMAND */
         struct {
             const struct range_answer *list;
             uint32_t count;

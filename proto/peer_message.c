@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/values/effects.h"
 #include "proto/gossip.h"
-#include "proto/peer_deed.h"
+#include "proto/peer_player_command.h"
 #include "proto/peer_group.h"
 #include "proto/peer_query.h"
 #include "proto/peer_results.h"
@@ -46,9 +46,9 @@ size_t peer_message_bytes_max(const struct message *message)
         return peer_ask_bytes(message->ask);
     case MESSAGE_TOLD:
         return PEER_PIECE_HEAD + peer_told_bytes(message->told);
-    case MESSAGE_DEED:
-        return NUMBERS_BYTES + message->deed->deed.bytes;
-    case MESSAGE_DEED_DONE:
+    case MESSAGE_PLAYER_COMMAND:
+        return NUMBERS_BYTES + message->command->command.bytes;
+    case MESSAGE_PLAYER_COMMAND_RESULT:
         return NUMBERS_BYTES + PLAYER_NAME_BYTES_MAX;
     case MESSAGE_GOSSIP:
         return 2 * NUMBERS_BYTES + GOSSIP_BUCKETS * sizeof(uint64_t) +
@@ -254,18 +254,19 @@ static bool read_ask(struct message *message, struct arena *arena, struct reader
     return peer_ask_read(ask, arena, reader);
 }
 
-static bool read_deed(struct message *message, struct arena *arena, struct reader *reader)
+static bool read_player_command(struct message *message, struct arena *arena, struct reader *reader)
 {
-    struct deed_message *deed = arena_take(arena, sizeof *deed);
-    message->deed = deed;
-    return peer_deed_read(deed, reader);
+    struct player_command_message *command = arena_take(arena, sizeof *command);
+    message->command = command;
+    return peer_player_command_read(command, reader);
 }
 
-static bool read_deed_done(struct message *message, struct arena *arena, struct reader *reader)
+static bool read_player_command_result(struct message *message, struct arena *arena,
+                                       struct reader *reader)
 {
-    struct deed_done_message *done = arena_take(arena, sizeof *done);
-    message->deed_done = done;
-    return peer_deed_done_read(done, reader);
+    struct player_command_result_message *done = arena_take(arena, sizeof *done);
+    message->player_command_result = done;
+    return peer_player_command_result_read(done, reader);
 }
 
 static bool read_told(struct message *message, struct arena *arena, struct reader *reader)
@@ -396,11 +397,11 @@ static void write_content(const struct message *message, struct writer *writer)
     case MESSAGE_TOLD:
         peer_told_write(message->told, writer);
         return;
-    case MESSAGE_DEED:
-        peer_deed_write(message->deed, writer);
+    case MESSAGE_PLAYER_COMMAND:
+        peer_player_command_write(message->command, writer);
         return;
-    case MESSAGE_DEED_DONE:
-        peer_deed_done_write(message->deed_done, writer);
+    case MESSAGE_PLAYER_COMMAND_RESULT:
+        peer_player_command_result_write(message->player_command_result, writer);
         return;
     }
     UNREACHABLE();
@@ -506,10 +507,10 @@ static bool read_content(struct message *message, struct arena *arena, struct re
         return read_ask(message, arena, reader);
     case MESSAGE_TOLD:
         return read_told(message, arena, reader);
-    case MESSAGE_DEED:
-        return read_deed(message, arena, reader);
-    case MESSAGE_DEED_DONE:
-        return read_deed_done(message, arena, reader);
+    case MESSAGE_PLAYER_COMMAND:
+        return read_player_command(message, arena, reader);
+    case MESSAGE_PLAYER_COMMAND_RESULT:
+        return read_player_command_result(message, arena, reader);
     }
     UNREACHABLE();
 }

@@ -238,7 +238,7 @@ cairn_library(cairn_sim SYSTEM
         tests/sim/members_world.c
         tests/sim/model.c
         tests/sim/model_board.c
-        tests/sim/model_deeds.c
+        tests/sim/model_player_commands.c
         tests/sim/model_distance.c
         tests/sim/model_correct.c
         tests/sim/model_judge.c
@@ -256,7 +256,7 @@ cairn_library(cairn_sim SYSTEM
         tests/sim/delays.c
         tests/sim/world_snapshot.c
         tests/sim/world_clients.c
-        tests/sim/world_deeds.c
+        tests/sim/world_player_commands.c
         tests/sim/world_corrections.c
         tests/sim/world_events.c
         tests/sim/world_hunts.c
@@ -307,7 +307,7 @@ cairn_sim_test(churn)
 cairn_sim_test(cluster)
 cairn_sim_test(deleting)
 cairn_sim_test(differential)
-cairn_sim_test(deeds)
+cairn_sim_test(player_commands)
 cairn_sim_test(directories)
 cairn_sim_test(discovery)
 cairn_sim_test(generate)

@@ -7,7 +7,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
-#include "cluster/ranges/range_deeds.h"
+#include "cluster/ranges/range_player_commands.h"
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/ranges/range_summary.h"
 
@@ -314,8 +314,8 @@ static enum status apply_actions(struct range_state *state, const struct place *
 }
 
 /* It takes one stamp, as an action does, and counts from the board of its epoch on. */
-static enum status apply_deed(struct range_state *state, const struct place *place,
-                              const struct record *record, struct range_applied *applied)
+static enum status apply_player_command(struct range_state *state, const struct place *place,
+                                        const struct record *record, struct range_applied *applied)
 {
     struct moment moment;
     applied->ignored = !find_moment(state, place, record, 1, &moment);
@@ -324,7 +324,7 @@ static enum status apply_deed(struct range_state *state, const struct place *pla
     const enum status status = open_epoch_of(state, &moment, place->arena, applied);
     if (status != STATUS_OK)
         return status;
-    range_deed(state->engine, record, &moment, state->ranges, &applied->done);
+    range_player_command(state->engine, record, &moment, state->ranges, &applied->done);
     state->last_hlc = moment.hlc;
     const uint64_t folded[3] = {moment.hlc, (uint64_t)applied->done.status,
                                 hash_bytes(record->body, record->body_bytes)};
@@ -570,7 +570,7 @@ static enum status apply_record(struct range_state *state, const struct place *p
     case RECORD_ERASE:
     case RECORD_ENTER:
     case RECORD_RENEW:
-        return apply_deed(state, place, record, applied);
+        return apply_player_command(state, place, record, applied);
     default:
         applied->ignored = true;
         return STATUS_OK;

@@ -27,7 +27,7 @@
 #include "cluster/epochs/summary.h"
 #include "cluster/hunt/engine.h"
 #include "cluster/system/system_state.h"
-#include "cluster/values/deed.h"
+#include "cluster/values/player_command.h"
 #include "cluster/values/log_entry.h"
 #include "cluster/values/record.h"
 
@@ -45,7 +45,7 @@ struct range_applied {
     bool ignored;           /* void: not a record, or past a promise */
     struct result *results; /* ACTIONS: one each, in the arena; void ones are `unavailable` */
     uint32_t count;
-    struct deed_done done;      /* what is done to a player */
+    struct player_command_result done; /* what is done to a player */
     struct summary **summaries; /* of the runs of epochs that this record closed, oldest first; the
                                  * list is in the arena, the references are the caller's */
     uint32_t summary_count;

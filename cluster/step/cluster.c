@@ -8,7 +8,7 @@
 #include "cluster/step/backup.h"
 #include "cluster/step/clocks.h"
 #include "cluster/step/corrections.h"
-#include "cluster/step/deeds.h"
+#include "cluster/step/player_commands.h"
 #include "cluster/step/entering.h"
 #include "cluster/step/epochs.h"
 #include "cluster/step/exchange.h"
@@ -75,7 +75,7 @@ void cluster_free(struct cluster *cluster)
     restore_free(cluster);
     moves_turn_end(cluster);
     query_all_free(cluster);
-    deeds_free(cluster);
+    player_commands_free(cluster);
     groups_free(cluster);
     forward_free(cluster);
     membership_free(cluster);
@@ -142,11 +142,11 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
     case MESSAGE_TOLD:
         query_told(cluster, event->received.node, message->told);
         break;
-    case MESSAGE_DEED:
-        deeds_received(cluster, event->received.node, message->deed);
+    case MESSAGE_PLAYER_COMMAND:
+        player_commands_received(cluster, event->received.node, message->command);
         break;
-    case MESSAGE_DEED_DONE:
-        deeds_answered(cluster, event->received.node, message->deed_done);
+    case MESSAGE_PLAYER_COMMAND_RESULT:
+        player_commands_answered(cluster, event->received.node, message->player_command_result);
         break;
     case MESSAGE_GOSSIP:
     case MESSAGE_LEVEL:
@@ -220,8 +220,8 @@ static void take_order(struct cluster *cluster, const struct event *event)
     case EVENT_STANDING:
         standings_ordered(cluster, event);
         return;
-    case EVENT_DEED:
-        deeds_take(cluster, event);
+    case EVENT_PLAYER_COMMAND:
+        player_commands_take(cluster, event);
         return;
     case EVENT_HUNT:
         hunt_ordered(cluster, &event->hunt_order);
@@ -269,7 +269,7 @@ static enum status dispatch(struct cluster *cluster, const struct event *event)
     case EVENT_DEFINE:
     case EVENT_LEVEL:
     case EVENT_STANDING:
-    case EVENT_DEED:
+    case EVENT_PLAYER_COMMAND:
     case EVENT_HUNT:
         take_order(cluster, event);
         return STATUS_OK;

@@ -26,24 +26,25 @@ static void ask(struct cluster *cluster, struct slot *slot, uint16_t hunt)
                      &(struct message){.kind = MESSAGE_CROWDED, .crowded = crowded});
 }
 
-enum entering entering_look(struct cluster *cluster, struct slot *slot, struct deed *deed)
+enum entering entering_look(struct cluster *cluster, struct slot *slot,
+                            struct player_command *command)
 {
-    const struct hunt *hunt = system_state_hunt(cluster->system, deed->hunt);
+    const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
     const struct engine *engine = range_state_engine(slot->state);
-    CHECK(deed->bytes >= ENTER_NAME_AT);
+    CHECK(command->bytes >= ENTER_NAME_AT);
     if (hunt == NULL)
         return ENTERING_WAITS; /* it is to come here */
     const uint32_t range = slot->replica.number;
     const uint32_t places = hunt_places(cluster->system, hunt, range);
-    const uint32_t entered = engine_entered(engine, deed->hunt);
+    const uint32_t entered = engine_entered(engine, command->hunt);
     struct writer writer;
-    writer_init(&writer, deed->body, ENTER_NAME_AT);
+    writer_init(&writer, command->body, ENTER_NAME_AT);
     put_u32(&writer, places);
-    if (entered < places || engine_generation(engine, deed->hunt, &deed->player) != 0)
+    if (entered < places || engine_generation(engine, command->hunt, &command->player) != 0)
         return ENTERING_GOES;
     if (hunt_places_due(cluster->system, hunt, range, entered) == 0)
         return ENTERING_FULL;
-    ask(cluster, slot, deed->hunt);
+    ask(cluster, slot, command->hunt);
     return ENTERING_WAITS;
 }
 

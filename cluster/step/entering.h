@@ -6,7 +6,7 @@
 
 #include <stdint.h>
 
-#include "cluster/values/deed.h"
+#include "cluster/values/player_command.h"
 #include "cluster/values/message.h"
 
 struct cluster;
@@ -19,7 +19,8 @@ enum entering {
 };
 
 /* `deed` is an ENTER of the slot's range, which this node leads. */
-enum entering entering_look(struct cluster *cluster, struct slot *slot, struct deed *deed);
+enum entering entering_look(struct cluster *cluster, struct slot *slot,
+                            struct player_command *command);
 
 /* At the system group's leader. */
 void entering_crowded(struct cluster *cluster, const struct crowded_message *message);

@@ -12,7 +12,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/step/actions.h"
 #include "cluster/step/clocks.h"
-#include "cluster/step/deeds.h"
+#include "cluster/step/player_commands.h"
 #include "cluster/step/epochs.h"
 #include "cluster/step/exchange.h"
 #include "cluster/step/forward.h"
@@ -337,7 +337,7 @@ static void tick_node(struct cluster *cluster)
     forward_flush(cluster);
     behind_tick(cluster);
     query_tick(cluster);
-    deeds_tick(cluster);
+    player_commands_tick(cluster);
     if (cluster->system_replica != NULL) {
         tick_group(cluster, cluster->system_replica->group);
         system_enter_term(cluster);
@@ -424,7 +424,7 @@ static enum status apply_to_range(struct cluster *cluster, struct slot *slot, ui
     settle_applied(cluster, &applied);
     actions_applied(cluster, slot, index, entry->term, &applied);
     query_applied(cluster, slot, index, entry->term);
-    deeds_applied(cluster, slot, index, entry->term, &applied);
+    player_commands_applied(cluster, slot, index, entry->term, &applied);
     corrections_applied(cluster, slot, index, entry->term, &applied);
     return epochs_applied(cluster, slot, &applied);
 }

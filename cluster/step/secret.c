@@ -5,7 +5,7 @@
 #include "cluster/step/groups.h"
 #include "cluster/step/state.h"
 #include "cluster/step/system.h"
-#include "cluster/values/deed.h"
+#include "cluster/values/player_command.h"
 
 void secret_tick(struct cluster *cluster)
 {

@@ -47,7 +47,8 @@ bool cluster_has_work(const struct cluster *cluster)
             return true;
     }
     return !rollout_finished(cluster) || cluster->forwards.count > 0 ||
-           cluster->questions.count > 0 || cluster->deeds.count > 0 || grow_handing_over(cluster);
+           cluster->questions.count > 0 || cluster->player_commands.count > 0 ||
+           grow_handing_over(cluster);
 }
 
 struct effect *cluster_send(struct cluster *cluster, uint64_t node, const struct message *message)

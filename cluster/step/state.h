@@ -11,7 +11,7 @@
 #include "cluster/step/backup.h"
 #include "cluster/step/behind.h"
 #include "cluster/step/clocks.h"
-#include "cluster/step/deeds.h"
+#include "cluster/step/player_commands.h"
 #include "cluster/step/epochs.h"
 #include "cluster/step/exchange.h"
 #include "cluster/step/forward.h"
@@ -75,7 +75,7 @@ struct cluster {
     struct behind behind;
     struct forwards forwards;
     struct questions questions;
-    struct deeds deeds;
+    struct player_commands player_commands;
 
     /* Epochs. */
     struct boards boards;

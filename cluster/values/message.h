@@ -8,7 +8,7 @@
 
 #include "cluster/base/status.h"
 #include "cluster/values/action.h"
-#include "cluster/values/deed.h"
+#include "cluster/values/player_command.h"
 #include "cluster/values/gossip.h"
 #include "cluster/values/level.h"
 #include "cluster/values/log_entry.h"
@@ -69,15 +69,15 @@ struct paused_message {
 };
 
 /* Something that is to be done to a player of a range that the receiver is believed to lead. */
-struct deed_message {
+struct player_command_message {
     uint64_t number; /* the sender's; comes back */
-    struct deed deed;
+    struct player_command command;
 };
 
-struct deed_done_message {
+struct player_command_result_message {
     uint64_t number;
-    bool known;                   /* what came of it; else it was not done here */
-    struct deed_done done;        /* known */
+    bool known;                        /* what came of it; else it was not done here */
+    struct player_command_result done; /* known */
     uint64_t leader, leader_term; /* not known: who leads, as far as the sender knows; 0: nobody */
 };
 
@@ -283,8 +283,8 @@ enum message_kind {
     MESSAGE_ASK = 17,
     MESSAGE_TOLD = 18,
     MESSAGE_PAUSED = 19,
-    MESSAGE_DEED = 20,
-    MESSAGE_DEED_DONE = 21,
+    MESSAGE_PLAYER_COMMAND = 20,
+    MESSAGE_PLAYER_COMMAND_RESULT = 21,
     MESSAGE_FORWARD_TOKENS = 22, /* a forward_message */
     MESSAGE_CROWDED = 23,
     MESSAGE_SUMMARY_PART = 24,
@@ -322,8 +322,8 @@ struct message {
         const struct gossip *gossip; /* of membership; what it points to lives as long */
         const struct ask_message *ask;
         const struct told_message *told;
-        const struct deed_message *deed;
-        const struct deed_done_message *deed_done;
+        const struct player_command_message *command;
+        const struct player_command_result_message *player_command_result;
         struct level_message level;
     };
 };

@@ -51,8 +51,8 @@ enum record_kind {
     RECORD_ADJUST = 10, /* he is given or taken points under a key, or is not any more */
     RECORD_VOID = 11,   /* a claim of his does not count */
     /* From version 4 on; what they do with his token: hunt/engine.h. */
-    RECORD_ENTER = 12, /* he lets himself in; body: values/deed.h */
-    RECORD_RENEW = 13, /* he has another token; body: values/deed.h */
+    RECORD_ENTER = 12, /* he lets himself in; body: values/player_command.h */
+    RECORD_RENEW = 13, /* he has another token; body: values/player_command.h */
     /* From version 3 on: pause `version` of hunt `hunt` begins here; body: u64 its stamp. A version
      * that resumes ends it. */
     RECORD_PAUSED = 15,

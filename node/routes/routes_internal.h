@@ -249,8 +249,8 @@ bool routes_hunt_paused(const struct call *call, const struct hunt *hunt);
 void routes_write_play(struct json_text *text, const struct call *call, const struct hunt *hunt);
 /* `"message":"..."`; nothing where there is none. */
 void routes_write_message(struct json_text *text, const struct hunt *hunt);
-/* Why node_do had no answer. */
-void routes_refuse_deed(struct http_request *request, enum status status);
+/* Why node_player_command had no answer. */
+void routes_refuse_player_command(struct http_request *request, enum status status);
 
 /* Until when the newest whole backup has everything, in ms since 1970; 0: none is known of. */
 uint64_t routes_last_backup_ms(const struct routes *routes);

@@ -121,7 +121,7 @@ static bool write_token(struct json_text *text, const struct waiting *waiting, u
     return true;
 }
 
-static void reply_entered(const struct waiting *waiting, const struct deed_done *done)
+static void reply_entered(const struct waiting *waiting, const struct player_command_result *done)
 {
     struct json_text text = {0};
     json_text_object(&text);
@@ -161,7 +161,7 @@ static void entered(void *context, const struct query_reply *reply)
     struct waiting *waiting = context;
     struct http_request *request = waiting->request;
     if (request != NULL && reply->status != STATUS_OK)
-        routes_refuse_deed(request, reply->status);
+        routes_refuse_player_command(request, reply->status);
     else if (request != NULL && reply->done.status != STATUS_OK)
         refuse_entry(request, reply->done.status);
     else if (request != NULL)
@@ -202,23 +202,23 @@ void routes_join_hunt(const struct call *call)
     const struct player_keys *keys = hunt != NULL ? open_entrance(call, hunt, &wanted.code) : NULL;
     if (keys == NULL || !routes_admit_growth(call))
         return;
-    struct deed deed = {.kind = RECORD_ENTER, .hunt = hunt->number};
-    deed.player = player_of_key(keys, &hunt->name, wanted.key);
+    struct player_command command = {.kind = RECORD_ENTER, .hunt = hunt->number};
+    command.player = player_of_key(keys, &hunt->name, wanted.key);
     sodium_memzero(wanted.key, sizeof wanted.key);
-    struct waiting *waiting = routes_admit_write(call, &deed.player) ? routes_wait(call) : NULL;
+    struct waiting *waiting = routes_admit_write(call, &command.player) ? routes_wait(call) : NULL;
     if (waiting == NULL)
         return;
-    deed.bytes = ENTER_NAME_AT + (uint32_t)strlen(wanted.name.text);
-    memcpy(deed.body + ENTER_NAME_AT, wanted.name.text, deed.bytes - ENTER_NAME_AT);
+    command.bytes = ENTER_NAME_AT + (uint32_t)strlen(wanted.name.text);
+    memcpy(command.body + ENTER_NAME_AT, wanted.name.text, command.bytes - ENTER_NAME_AT);
     waiting->hunt = hunt->number;
     waiting->name = hunt->name;
-    waiting->player = deed.player;
-    node_do(call->routes->node, &deed, entered, waiting);
+    waiting->player = command.player;
+    node_player_command(call->routes->node, &command, entered, waiting);
 }
 
 /* --- Another token ---------------------------------------------------------------------------- */
 
-static void reply_renewed(const struct waiting *waiting, const struct deed_done *done)
+static void reply_renewed(const struct waiting *waiting, const struct player_command_result *done)
 {
     struct json_text text = {0};
     json_text_object(&text);
@@ -233,11 +233,11 @@ static void renewed(void *context, const struct query_reply *reply)
     struct waiting *waiting = context;
     struct http_request *request = waiting->request;
     if (request != NULL && reply->status != STATUS_OK)
-        routes_refuse_deed(request, reply->status);
+        routes_refuse_player_command(request, reply->status);
     else if (request != NULL && reply->done.status == STATUS_NOT_FOUND)
         routes_refuse(request, 404, "unknown_player", "player", "the hunt has no such player");
     else if (request != NULL && reply->done.status != STATUS_OK)
-        routes_refuse_deed(request, STATUS_NOT_LEADER);
+        routes_refuse_player_command(request, STATUS_NOT_LEADER);
     else if (request != NULL)
         reply_renewed(waiting, &reply->done);
     free(waiting);
@@ -245,9 +245,9 @@ static void renewed(void *context, const struct query_reply *reply)
 
 void routes_renew_token(const struct call *call)
 {
-    struct deed deed = {.kind = RECORD_RENEW, .bytes = RENEW_BYTES};
+    struct player_command command = {.kind = RECORD_RENEW, .bytes = RENEW_BYTES};
     if (!routes_admit_load(call) || !routes_admit_admin(call) ||
-        !routes_path_player(call, 4, &deed.player) || routes_settings(call) == NULL)
+        !routes_path_player(call, 4, &command.player) || routes_settings(call) == NULL)
         return;
     if (routes_player_keys(call) == NULL) {
         if (cluster_level(node_cluster(call->routes->node)) < TOKENS_LEVEL)
@@ -257,13 +257,13 @@ void routes_renew_token(const struct call *call)
         return;
     }
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !routes_admit_growth(call) || !routes_admit_write(call, &deed.player))
+    if (hunt == NULL || !routes_admit_growth(call) || !routes_admit_write(call, &command.player))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
         return;
     waiting->hunt = hunt->number;
-    waiting->player = deed.player;
-    deed.hunt = hunt->number;
-    node_do(call->routes->node, &deed, renewed, waiting);
+    waiting->player = command.player;
+    command.hunt = hunt->number;
+    node_player_command(call->routes->node, &command, renewed, waiting);
 }

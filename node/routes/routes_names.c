@@ -11,7 +11,7 @@
 #include "node/routes/routes_internal.h"
 #include "proto/proof_line.h"
 
-void routes_refuse_deed(struct http_request *request, enum status status)
+void routes_refuse_player_command(struct http_request *request, enum status status)
 {
     switch (status) {
     case STATUS_FULL:
@@ -92,7 +92,7 @@ static void named(void *context, const struct query_reply *reply)
     struct http_request *request = naming->waiting->request;
     const enum status done = reply->status == STATUS_OK ? reply->done.status : STATUS_OK;
     if (request != NULL && reply->status != STATUS_OK)
-        routes_refuse_deed(request, reply->status);
+        routes_refuse_player_command(request, reply->status);
     else if (request != NULL && done == STATUS_NOT_LEADER)
         routes_refuse_stale(request);
     else if (request != NULL && done == STATUS_CONFLICT)
@@ -115,8 +115,8 @@ static const struct hunt *find_hunt(const struct call *call, const char *what,
 {
     if (routes_settings(call) == NULL)
         return NULL;
-    if (cluster_level(node_cluster(call->routes->node)) < DEEDS_LEVEL) {
-        routes_refuse_level(call, NULL, what, DEEDS_LEVEL);
+    if (cluster_level(node_cluster(call->routes->node)) < PLAYER_COMMANDS_LEVEL) {
+        routes_refuse_level(call, NULL, what, PLAYER_COMMANDS_LEVEL);
         return NULL;
     }
     const struct hunt *hunt = routes_path_hunt(call);
@@ -126,15 +126,15 @@ static const struct hunt *find_hunt(const struct call *call, const char *what,
 
 void routes_put_name(const struct call *call)
 {
-    struct deed deed = {.kind = RECORD_NAME};
+    struct player_command command = {.kind = RECORD_NAME};
     struct player_name name;
     if (!routes_admit_load(call) || (!routes_is_player(call) && !routes_admit_reader(call)) ||
-        !routes_path_player(call, 4, &deed.player) || !take_name(call, &name))
+        !routes_path_player(call, 4, &command.player) || !take_name(call, &name))
         return;
-    const struct hunt *hunt = find_hunt(call, "A player's name", &deed.player);
-    if (hunt == NULL || !routes_take_own(call, hunt, &deed.player, &deed.generation))
+    const struct hunt *hunt = find_hunt(call, "A player's name", &command.player);
+    if (hunt == NULL || !routes_take_own(call, hunt, &command.player, &command.generation))
         return;
-    if (routes_is_player(call) && deed.generation == 0) {
+    if (routes_is_player(call) && command.generation == 0) {
         routes_refuse(call->request, 403, "other_player", "player",
                       "the token is another player's");
         return;
@@ -150,11 +150,11 @@ void routes_put_name(const struct call *call)
         free(naming);
         return;
     }
-    naming->waiting->player = deed.player;
-    deed.hunt = hunt->number;
-    deed.bytes = (uint32_t)strlen(name.text);
-    memcpy(deed.body, name.text, deed.bytes);
-    node_do(call->routes->node, &deed, named, naming);
+    naming->waiting->player = command.player;
+    command.hunt = hunt->number;
+    command.bytes = (uint32_t)strlen(name.text);
+    memcpy(command.body, name.text, command.bytes);
+    node_player_command(call->routes->node, &command, named, naming);
 }
 
 /* --- Erasing ---------------------------------------------------------------------------------- */
@@ -178,7 +178,7 @@ static void erased(void *context, const struct query_reply *reply)
         routes_refuse(request, 409, "conflict", "player",
                       "a claim of his is pending until its epoch is settled: ask again in a while");
     } else if (request != NULL) {
-        routes_refuse_deed(request, done);
+        routes_refuse_player_command(request, done);
     }
     free(waiting);
 }
@@ -199,24 +199,24 @@ static struct player_id draw_other(const struct player_id *player, uint32_t rang
 
 void routes_erase_player(const struct call *call)
 {
-    struct deed deed = {.kind = RECORD_ERASE};
+    struct player_command command = {.kind = RECORD_ERASE};
     if (!routes_admit_load(call) || !routes_admit_admin(call) ||
-        !routes_path_player(call, 4, &deed.player))
+        !routes_path_player(call, 4, &command.player))
         return;
-    const struct hunt *hunt = find_hunt(call, "Erasing a player", &deed.player);
+    const struct hunt *hunt = find_hunt(call, "Erasing a player", &command.player);
     uint8_t tag[PROOF_TAG_BYTES];
-    const bool tagged = hunt != NULL && routes_player_tag(call, hunt, &deed.player, tag);
+    const bool tagged = hunt != NULL && routes_player_tag(call, hunt, &command.player, tag);
     struct waiting *waiting = hunt != NULL ? routes_wait(call) : NULL;
     if (waiting == NULL)
         return;
-    const struct player_id other = draw_other(&deed.player, routes_settings(call)->ranges);
-    waiting->player = deed.player;
-    deed.hunt = hunt->number;
-    deed.bytes = sizeof other.bytes;
-    memcpy(deed.body, other.bytes, sizeof other.bytes);
+    const struct player_id other = draw_other(&command.player, routes_settings(call)->ranges);
+    waiting->player = command.player;
+    command.hunt = hunt->number;
+    command.bytes = sizeof other.bytes;
+    memcpy(command.body, other.bytes, sizeof other.bytes);
     if (tagged) {
-        memcpy(deed.body + deed.bytes, tag, sizeof tag);
-        deed.bytes += sizeof tag;
+        memcpy(command.body + command.bytes, tag, sizeof tag);
+        command.bytes += sizeof tag;
     }
-    node_do(call->routes->node, &deed, erased, waiting);
+    node_player_command(call->routes->node, &command, erased, waiting);
 }

@@ -277,13 +277,14 @@ void node_query(struct node *node, const struct query *query, node_answer_fn *fn
     turn_put_off(node);
 }
 
-void node_do(struct node *node, const struct deed *deed, node_answer_fn *fn, void *context)
+void node_player_command(struct node *node, const struct player_command *command,
+                         node_answer_fn *fn, void *context)
 {
     const struct event event = {
-        .kind = EVENT_DEED,
-        .deed = {.token = expect_answer(node, fn, context), .what = deed},
+        .kind = EVENT_PLAYER_COMMAND,
+        .command = {.token = expect_answer(node, fn, context), .what = command},
     };
-    if (event.deed.token == 0)
+    if (event.command.token == 0)
         return;
     turn_step(node, &event);
     turn_put_off(node);

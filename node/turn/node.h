@@ -67,8 +67,9 @@ typedef void node_answer_fn(void *context, const struct query_reply *reply);
 void node_query(struct node *node, const struct query *query, node_answer_fn *fn, void *context);
 
 /* Does something to a player, whichever node leads his range. The answer is as cluster.h says of
- * EVENT_DEED. */
-void node_do(struct node *node, const struct deed *deed, node_answer_fn *fn, void *context);
+ * EVENT_PLAYER_COMMAND. */
+void node_player_command(struct node *node, const struct player_command *command,
+                         node_answer_fn *fn, void *context);
 
 /* What an organiser does to a player by hand (cluster.h); the answer has `corrected`. The
  * correction is copied. */

@@ -311,9 +311,9 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t step = fuzz_u8(input);
     if (step >= 0xf0) {
-        static void (*const deeds[])(struct lab *, struct fuzz_input *) = {
+        static void (*const commands[])(struct lab *, struct fuzz_input *) = {
             step_name, step_erase, step_correction, step_token};
-        deeds[step % 4](lab, input);
+        commands[step % 4](lab, input);
         return;
     }
     switch (step % 8) {

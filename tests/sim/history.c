@@ -239,12 +239,12 @@ static void race(struct history *history, const struct history_hunt *hunt)
 
 static void join(struct history *history, const struct history_hunt *hunt, uint32_t range)
 {
-    const struct deed deed = {.kind = RECORD_ENTER,
-                              .hunt = hunt->number,
-                              .player = new_player(history, range),
-                              .bytes = ENTER_NAME_AT};
-    const struct event event = {.kind = EVENT_DEED,
-                                .deed = {.token = ++history->token, .what = &deed}};
+    const struct player_command command = {.kind = RECORD_ENTER,
+                                           .hunt = hunt->number,
+                                           .player = new_player(history, range),
+                                           .bytes = ENTER_NAME_AT};
+    const struct event event = {.kind = EVENT_PLAYER_COMMAND,
+                                .command = {.token = ++history->token, .what = &command}};
     rig_event(&history->rig, leader_of(history, range), &event);
     AWAIT(history, history->rig.answer_token == history->token);
     uint32_t entered = 0;

@@ -166,7 +166,7 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->elections += report->elections;
     total->epochs += report->epochs;
     total->snapshots += report->snapshots;
-    total->deeds += report->deeds;
+    total->commands += report->commands;
     total->thefts += report->thefts;
     total->events += report->events;
     total->corrected += report->corrected;
@@ -287,7 +287,7 @@ static void print_outcomes(const struct world_report *total)
     (void)printf(
         "\n  settled: won %llu, lost %llu; players named or erased: %llu; events told: %llu\n",
         (unsigned long long)total->settled_won, (unsigned long long)total->settled_lost,
-        (unsigned long long)total->deeds, (unsigned long long)total->events);
+        (unsigned long long)total->commands, (unsigned long long)total->events);
     (void)printf(
         "  by hand: players corrected %llu, places given back %llu; frozen boards seen %llu; "
         "ranges that forgot a hunt %llu\n",

@@ -160,7 +160,7 @@ void model_settle_through(struct model *model, uint32_t range, uint64_t epoch);
 /* ---- What is done by hand: each stands in the log of the player's range, and counts from its
  * epoch on. */
 
-struct model_deed {
+struct model_player_command {
     uint32_t range;
     uint16_t hunt;
     struct player_id player;
@@ -168,21 +168,24 @@ struct model_deed {
 };
 
 /* No bytes: he has no name any more. Whoever has not played yet has a record by it. */
-void model_name(struct model *model, const struct model_deed *deed, const char *name, size_t bytes);
+void model_name(struct model *model, const struct model_player_command *command, const char *name,
+                size_t bytes);
 
 /* He lets himself in, unless so many have in his range, or his key is worth nothing any more. */
-void model_enter(struct model *model, const struct model_deed *deed, uint32_t places,
+void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
                  const char *name, size_t bytes);
 
 /* His token is this one, or stays a later one. */
-void model_renew(struct model *model, const struct model_deed *deed, uint16_t generation);
+void model_renew(struct model *model, const struct model_player_command *command,
+                 uint16_t generation);
 
 /* Whether he had this token, or a later one. */
 bool model_had_token(const struct model *model, uint16_t hunt, const struct player_id *player,
                      uint16_t generation);
 
 /* From then on he is the other one. Nothing happens while a claim of his is pending. */
-void model_erase(struct model *model, const struct model_deed *deed, const struct player_id *other);
+void model_erase(struct model *model, const struct model_player_command *command,
+                 const struct player_id *other);
 
 /* What he is called now; "": nothing. And whether he ever was called so. */
 const char *model_called(const struct model *model, uint16_t hunt, const struct player_id *player);

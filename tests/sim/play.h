@@ -249,27 +249,29 @@ static inline const struct play_sent *play_react(struct play *play, uint32_t ran
 }
 
 /* Asks a node to do something to a player; rig.answer has what came of it. */
-static inline void play_ask_deed(struct play *play, uint32_t node, const struct deed *deed)
+static inline void play_ask_player_command(struct play *play, uint32_t node,
+                                           const struct player_command *command)
 {
-    const struct event event = {.kind = EVENT_DEED, .deed = {.token = ++play->token, .what = deed}};
+    const struct event event = {.kind = EVENT_PLAYER_COMMAND,
+                                .command = {.token = ++play->token, .what = command}};
     rig_event(&play->rig, node, &event);
 }
 
-static inline struct deed play_naming(const struct player_id *player, const char *name)
+static inline struct player_command play_naming(const struct player_id *player, const char *name)
 {
-    struct deed deed = {
+    struct player_command command = {
         .kind = RECORD_NAME, .hunt = PLAY_HUNT, .player = *player, .bytes = (uint32_t)strlen(name)};
-    memcpy(deed.body, name, deed.bytes);
-    return deed;
+    memcpy(command.body, name, command.bytes);
+    return command;
 }
 
-static inline struct deed play_erasure(const struct player_id *player,
-                                       const struct player_id *other)
+static inline struct player_command play_erasure(const struct player_id *player,
+                                                 const struct player_id *other)
 {
-    struct deed deed = {
+    struct player_command command = {
         .kind = RECORD_ERASE, .hunt = PLAY_HUNT, .player = *player, .bytes = sizeof other->bytes};
-    memcpy(deed.body, other->bytes, deed.bytes);
-    return deed;
+    memcpy(command.body, other->bytes, command.bytes);
+    return command;
 }
 
 /* Players `first` up of all ranges claim at once: one request to each node that leads some of

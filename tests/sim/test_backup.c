@@ -121,20 +121,21 @@ static void names_are_there_and_erased_players_are_not(void **state)
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     rig_run(&play.rig, 50);
-    const struct deed deeds[] = {
+    const struct player_command commands[] = {
         play_naming(&play.players[1][0], "Anna"),
         play_naming(&play.players[1][1], "Bea"),
         play_erasure(&play.players[1][1], &play.players[1][50]),
     };
-    for (size_t i = 0; i < sizeof deeds / sizeof deeds[0]; i++) {
-        play_ask_deed(&play, 0, &deeds[i]);
+    for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        play_ask_player_command(&play, 0, &commands[i]);
         rig_run(&play.rig, 50);
         assert_int_equal(play.rig.answer_token, play.token);
         assert_int_equal(play.rig.answer.done.status, STATUS_OK);
     }
     const uint64_t epoch = rig_epoch(&play.rig);
     play_run_to_epoch(&play, epoch + 1);
-    play_ask_deed(&play, 0, &(struct deed){.kind = RECORD_NAME, .player = play.players[1][0]});
+    play_ask_player_command(
+        &play, 0, &(struct player_command){.kind = RECORD_NAME, .player = play.players[1][0]});
     rig_run(&play.rig, 100);
     play_settle(&play, epoch);
     note_boards(epoch, boards);
@@ -153,9 +154,9 @@ static void tokens_are_good_after_it(void **state)
     uint8_t secret[SECRET_BYTES];
     uint64_t boards[RANGES];
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const struct deed entry = {
+    const struct player_command entry = {
         .kind = RECORD_ENTER, .player = play.players[1][0], .bytes = ENTER_NAME_AT};
-    play_ask_deed(&play, 0, &entry);
+    play_ask_player_command(&play, 0, &entry);
     rig_run(&play.rig, 50);
     assert_int_equal(play.rig.answer.done.generation, 1);
     memcpy(secret, system_state_secret(cluster_system(core(0))), sizeof secret);

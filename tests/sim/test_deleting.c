@@ -214,15 +214,15 @@ static const struct query_reply *await_answer(void)
 
 static void assert_old_number_is_rejected(void)
 {
-    const struct deed deeds[] = {
+    const struct player_command commands[] = {
         play_erasure(&play.players[0][0], &play.players[0][PLAY_EACH - 1]),
         play_naming(&play.players[0][0], "Anna"),
         {.kind = RECORD_ENTER, .player = play.players[0][0], .bytes = ENTER_NAME_AT},
         {.kind = RECORD_RENEW, .player = play.players[0][0], .bytes = RENEW_BYTES},
     };
     const uint32_t follower = (rig_leader(&play.rig, 0) + 1) % 3;
-    for (uint32_t i = 0; i < sizeof deeds / sizeof deeds[0]; i++) {
-        play_ask_deed(&play, follower, &deeds[i]);
+    for (uint32_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        play_ask_player_command(&play, follower, &commands[i]);
         assert_int_equal(await_answer()->done.status, STATUS_NOT_LEADER);
     }
     rig_ask(&play.rig, follower,

@@ -311,10 +311,10 @@ static uint32_t enter_some(uint32_t range, uint32_t count)
 {
     uint32_t entered = 0;
     for (uint32_t i = 0; i < count; i++) {
-        play_ask_deed(&play, LEFT,
-                      &(struct deed){.kind = RECORD_ENTER,
-                                     .player = play.players[range][i],
-                                     .bytes = ENTER_NAME_AT});
+        play_ask_player_command(&play, LEFT,
+                                &(struct player_command){.kind = RECORD_ENTER,
+                                                         .player = play.players[range][i],
+                                                         .bytes = ENTER_NAME_AT});
         rig_run(&play.rig, 150);
         assert_int_equal(play.rig.answer_token, play.token);
         entered += play.rig.answer.done.status == STATUS_OK;

@@ -42,13 +42,14 @@ static const struct query_reply *answered(uint32_t ms_max)
 
 static void send_entry(uint32_t node, const struct player_id *player, const char *name)
 {
-    struct deed deed = {.kind = RECORD_ENTER, .hunt = PLAY_HUNT, .player = *player};
-    deed.bytes = ENTER_NAME_AT + (uint32_t)strlen(name);
-    memcpy(deed.body + ENTER_NAME_AT, name, strlen(name));
-    play_ask_deed(&play, node, &deed);
+    struct player_command command = {.kind = RECORD_ENTER, .hunt = PLAY_HUNT, .player = *player};
+    command.bytes = ENTER_NAME_AT + (uint32_t)strlen(name);
+    memcpy(command.body + ENTER_NAME_AT, name, strlen(name));
+    play_ask_player_command(&play, node, &command);
 }
 
-static struct deed_done enter(uint32_t node, uint32_t range, uint32_t number, const char *name)
+static struct player_command_result enter(uint32_t node, uint32_t range, uint32_t number,
+                                          const char *name)
 {
     send_entry(node, &play.players[range][number], name);
     assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
@@ -57,11 +58,11 @@ static struct deed_done enter(uint32_t node, uint32_t range, uint32_t number, co
 
 static void send_renewal(uint32_t node, uint32_t range, uint32_t number)
 {
-    const struct deed deed = {.kind = RECORD_RENEW,
-                              .hunt = PLAY_HUNT,
-                              .player = play.players[range][number],
-                              .bytes = RENEW_BYTES};
-    play_ask_deed(&play, node, &deed);
+    const struct player_command command = {.kind = RECORD_RENEW,
+                                           .hunt = PLAY_HUNT,
+                                           .player = play.players[range][number],
+                                           .bytes = RENEW_BYTES};
+    play_ask_player_command(&play, node, &command);
 }
 
 static uint16_t renew(uint32_t node, uint32_t range, uint32_t number)
@@ -99,7 +100,7 @@ static void any_node_lets_a_player_into_any_range_once(void **state)
     begin(0);
     for (uint32_t range = 0; range < RANGES; range++) {
         for (uint32_t node = 0; node < NODES; node++) {
-            const struct deed_done done = enter(node, range, 0, "Anna");
+            const struct player_command_result done = enter(node, range, 0, "Anna");
             assert_int_equal(done.status, STATUS_OK);
             assert_int_equal(done.generation, 1);
             assert_string_equal(done.name.text, "Anna");
@@ -109,7 +110,7 @@ static void any_node_lets_a_player_into_any_range_once(void **state)
     }
     /* He may have been given another name since, and goes on where he was. */
     (void)claim(0, 1, 0, 1);
-    const struct deed_done again = enter(another(1), 1, 0, "Berta");
+    const struct player_command_result again = enter(another(1), 1, 0, "Berta");
     assert_string_equal(again.name.text, "Anna");
     assert_int_equal(again.last_seq, 1);
     play_assert_replicas_agree(&play);
@@ -149,8 +150,8 @@ static void another_token_ends_the_key_and_each_is_a_new_one(void **state)
     assert_int_equal(renew(1, 3, 0), 3);
     assert_int_equal(enter(2, 3, 0, "").status, STATUS_CONFLICT);
     /* One whom a back end has named gets one that no key has. */
-    const struct deed named = play_naming(&play.players[3][1], "Bo");
-    play_ask_deed(&play, 0, &named);
+    const struct player_command named = play_naming(&play.players[3][1], "Bo");
+    play_ask_player_command(&play, 0, &named);
     assert_int_equal(answered(SOON_MS)->done.status, STATUS_OK);
     assert_int_equal(renew(2, 3, 1), 2);
     play_fini(&play);
@@ -181,7 +182,7 @@ static void another_token_holds_when_its_leader_dies(void **state)
 
 static enum rig_fate answers_come_twice(const struct message *message)
 {
-    return message->kind == MESSAGE_DEED ? RIG_TWICE : RIG_ARRIVES;
+    return message->kind == MESSAGE_PLAYER_COMMAND ? RIG_TWICE : RIG_ARRIVES;
 }
 
 static void a_token_that_was_given_is_not_replaced_by_its_own_request(void **state)

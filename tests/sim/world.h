@@ -86,7 +86,7 @@ struct world_report {
     uint64_t unavailable;
     uint64_t outcomes[OUTCOME_COUNT];   /* of what was acknowledged */
     uint64_t settled_won, settled_lost; /* by the model, at the end */
-    uint64_t deeds;                     /* of the organiser, that were done */
+    uint64_t commands;                  /* of the organiser, that were done */
     uint64_t thefts;                    /* claims with tokens that were replaced */
     uint64_t pauses;                    /* of hunts, in all ranges */
     uint64_t begun_anew;                /* players whose numbers ended and began anew */

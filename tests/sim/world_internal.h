@@ -12,7 +12,7 @@
  *   world_moves.c    nodes that drain, lose their disks, are replaced
  *   world_orders.c   an organiser who pauses hunts
  *   world_clients.c  players, their requests and retries; the hunts they play
- *   world_deeds.c    the organiser, who does things to players by hand
+ *   world_player_commands.c    the organiser, who does things to players by hand
  *   world_thief.c    somebody with a player's old token
  *   world_corrections.c  what an organiser does to them by hand
  *   world_events.c   somebody who follows what happens
@@ -186,14 +186,14 @@ struct world_levels {
     uint32_t founding; /* 0: the newest */
 };
 
-struct world_deeds {
+struct world_player_commands {
     struct rng rng;
     uint64_t every_us, next_us;
     bool open; /* `deed` is not known to be done */
-    struct deed deed;
+    struct player_command command;
     uint64_t token, retry_us;
-    uint32_t node;     /* asked last */
-    struct deed *done; /* what he was told is */
+    uint32_t node;               /* asked last */
+    struct player_command *done; /* what he was told is */
     uint32_t done_count;
 };
 
@@ -317,7 +317,7 @@ struct world {
     struct world_climate climate;
     struct world_rough rough;
     struct world_levels levels;
-    struct world_deeds deeds;
+    struct world_player_commands player_commands;
     struct world_thief thief;
     struct world_directories directories;
     struct world_moves moves;
@@ -484,7 +484,7 @@ bool clients_quiet(const struct world *world);
 /* A hunt is to be created under this name. */
 void clients_create(struct world *world, const char *name);
 
-/* world_deeds.c */
+/* world_player_commands.c */
 struct model;
 void organiser_draw(struct world *world);
 void organiser_free(struct world *world);
@@ -497,7 +497,7 @@ bool organiser_answered(struct world *world, const struct node *node, uint64_t t
 void organiser_check(struct world *world, const struct model *model);
 
 /* A player's token was replaced: one of this generation counts. 0: the thief knows nobody's. */
-void thief_learns(struct world *world, const struct deed *renewed, uint16_t generation);
+void thief_learns(struct world *world, const struct player_command *renewed, uint16_t generation);
 void thief_strikes(struct world *world);
 /* True: the answer was his. */
 bool thief_answered(struct world *world, const struct node *node, const struct reply *reply);

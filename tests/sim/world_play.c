@@ -440,17 +440,17 @@ static uint32_t count_returned(const struct play *play, uint16_t hunt, uint16_t 
 
 /* Who was erased, or was not, is or is not where the hunt has another text, too. */
 static void erase(struct play *play, const struct reading *reading, const struct record *record,
-                  const struct model_deed *deed)
+                  const struct model_player_command *command)
 {
     const struct player_id *other = (const struct player_id *)record->body;
     struct model_page page;
     const bool ours = play->change != NULL && play->change->hunt == record->hunt;
     if (ours && record->stamp != 0 && find_effective(play, reading) == NULL)
         return;
-    if (model_player(play->model, deed->hunt, other, &page))
+    if (model_player(play->model, command->hunt, other, &page))
         return;
-    model_erase(play->model, deed, other);
-    if (!model_player(play->model, deed->hunt, other, &page)) {
+    model_erase(play->model, command, other);
+    if (!model_player(play->model, command->hunt, other, &page)) {
         if (ours)
             postpone(play, reading, record);
         return;
@@ -459,32 +459,33 @@ static void erase(struct play *play, const struct reading *reading, const struct
     play->erasures =
         grow(play->erasures, play->erasure_count, &play->erasure_room, sizeof *play->erasures);
     play->erasures[play->erasure_count++] = (struct erasure){
-        deed->hunt, deed->player, *other, model_last_hlc(play->model, reading->range)};
+        command->hunt, command->player, *other, model_last_hlc(play->model, reading->range)};
 }
 
-static void play_deed(struct play *play, const struct reading *reading, const struct record *record)
+static void play_player_command(struct play *play, const struct reading *reading,
+                                const struct record *record)
 {
     const uint32_t epoch_ms = play->world->settings.epoch_ms;
     const uint64_t last = model_last_hlc(play->model, reading->range);
     const uint64_t hlc = model_base(record->stamp, last, 1, epoch_ms);
-    const struct model_deed deed = {.range = reading->range,
-                                    .hunt = record->hunt,
-                                    .player = record->player,
-                                    .epoch = model_epoch_of(hlc, epoch_ms)};
-    if (deed.epoch > lowest_promise(reading))
+    const struct model_player_command command = {.range = reading->range,
+                                                 .hunt = record->hunt,
+                                                 .player = record->player,
+                                                 .epoch = model_epoch_of(hlc, epoch_ms)};
+    if (command.epoch > lowest_promise(reading))
         return;
     (void)model_entry(play->model, reading->range, record->stamp, 1);
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     if (record->kind == RECORD_ERASE)
-        erase(play, reading, record, &deed);
+        erase(play, reading, record, &command);
     else if (record->kind == RECORD_RENEW)
-        model_renew(play->model, &deed, take_u16(&reader));
+        model_renew(play->model, &command, take_u16(&reader));
     else if (record->kind == RECORD_ENTER)
-        model_enter(play->model, &deed, take_u32(&reader),
+        model_enter(play->model, &command, take_u32(&reader),
                     (const char *)record->body + ENTER_NAME_AT, record->body_bytes - ENTER_NAME_AT);
     else
-        model_name(play->model, &deed, (const char *)record->body, record->body_bytes);
+        model_name(play->model, &command, (const char *)record->body, record->body_bytes);
 }
 
 /* ---- Settling. */
@@ -645,7 +646,7 @@ static void do_postponed(struct play *play, struct reading *reading)
         else if (list[i].record.kind == RECORD_VOID)
             play_correction(play, reading, &list[i].record);
         else
-            play_deed(play, reading, &list[i].record);
+            play_player_command(play, reading, &list[i].record);
         raise_open_epoch(play, reading);
     }
     free(list);
@@ -750,7 +751,7 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
     case RECORD_ERASE:
     case RECORD_ENTER:
     case RECORD_RENEW:
-        play_deed(play, reading, record);
+        play_player_command(play, reading, record);
         raise_open_epoch(play, reading);
         return true;
     default:

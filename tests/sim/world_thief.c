@@ -3,7 +3,7 @@
  * fails meanwhile. */
 #include "tests/sim/world_internal.h"
 
-void thief_learns(struct world *world, const struct deed *renewed, uint16_t generation)
+void thief_learns(struct world *world, const struct player_command *renewed, uint16_t generation)
 {
     struct world_thief *thief = &world->thief;
     thief->knows = generation > 1;
@@ -17,7 +17,7 @@ void thief_learns(struct world *world, const struct deed *renewed, uint16_t gene
 void thief_strikes(struct world *world)
 {
     struct world_thief *thief = &world->thief;
-    struct node *node = &world->nodes[rng_below(&world->deeds.rng, world->options.nodes)];
+    struct node *node = &world->nodes[rng_below(&world->player_commands.rng, world->options.nodes)];
     if (!thief->knows || node->core == NULL || faults_paused(world, node))
         return;
     thief->action.seq++;

@@ -211,12 +211,13 @@ void node_query(struct node *node, const struct query *query, node_answer_fn *fn
         stage_step(node, &(struct event){.kind = EVENT_QUERY, .query = node->kept});
 }
 
-void node_do(struct node *node, const struct deed *deed, node_answer_fn *fn, void *context)
+void node_player_command(struct node *node, const struct player_command *command,
+                         node_answer_fn *fn, void *context)
 {
     struct asked *asked = stage_ask(node, context);
     asked->on_answer = fn;
-    stage_step(node,
-               &(struct event){.kind = EVENT_DEED, .deed = {.token = asked->token, .what = deed}});
+    stage_step(node, &(struct event){.kind = EVENT_PLAYER_COMMAND,
+                                     .command = {.token = asked->token, .what = command}});
 }
 
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,

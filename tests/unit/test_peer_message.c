@@ -229,16 +229,18 @@ static const struct told_message tolds[] = {
 #define TWENTY       "aaaaaaaaaaaaaaaaaaaa"
 #define LONGEST_NAME TWENTY TWENTY TWENTY TWENTY TWENTY TWENTY TWENTY TWENTY
 
-static const struct deed_message deeds[] = {
+static const struct player_command_message commands[] = {
     {.number = 1,
-     .deed = {.kind = RECORD_NAME, .hunt = 2, .player = {{3}}, .bytes = 2, .body = "Bo"}},
-    {.number = 4, .deed = {.kind = RECORD_ERASE, .hunt = HUNTS_MAX - 1, .bytes = DEED_BYTES_MAX}},
-    {.number = 5, .deed = {.kind = RECORD_NAME}},
-    {.number = 6, .deed = {.kind = RECORD_NAME, .generation = UINT16_MAX, .bytes = 1, .body = "B"}},
-    {.number = 7, .deed = {.kind = RECORD_ENTER, .bytes = ENTER_NAME_AT}},
+     .command = {.kind = RECORD_NAME, .hunt = 2, .player = {{3}}, .bytes = 2, .body = "Bo"}},
+    {.number = 4,
+     .command = {.kind = RECORD_ERASE, .hunt = HUNTS_MAX - 1, .bytes = PLAYER_COMMAND_BYTES_MAX}},
+    {.number = 5, .command = {.kind = RECORD_NAME}},
+    {.number = 6,
+     .command = {.kind = RECORD_NAME, .generation = UINT16_MAX, .bytes = 1, .body = "B"}},
+    {.number = 7, .command = {.kind = RECORD_ENTER, .bytes = ENTER_NAME_AT}},
 };
 
-static const struct deed_done_message deeds_done[] = {
+static const struct player_command_result_message command_results[] = {
     {.number = 1, .known = true, .done = {.status = STATUS_FULL, .hlc = 2, .score = -3}},
     {.number = 4, .leader = 5, .leader_term = 6},
     {.number = 7, .known = true, .done = {.generation = 1, .last_seq = 2, .name = {"Anna"}}},
@@ -329,15 +331,15 @@ static const struct message samples[] = {
     {.kind = MESSAGE_TOLD, .told = &tolds[6]},
     {.kind = MESSAGE_ASK, .ask = &asks[6]},
     {.kind = MESSAGE_TOLD, .told = &tolds[7]},
-    {.kind = MESSAGE_DEED, .deed = &deeds[0]},
-    {.kind = MESSAGE_DEED, .deed = &deeds[1]},
-    {.kind = MESSAGE_DEED, .deed = &deeds[2]},
-    {.kind = MESSAGE_DEED_DONE, .deed_done = &deeds_done[0]},
-    {.kind = MESSAGE_DEED_DONE, .deed_done = &deeds_done[1]},
-    {.kind = MESSAGE_DEED, .deed = &deeds[3]},
-    {.kind = MESSAGE_DEED, .deed = &deeds[4]},
-    {.kind = MESSAGE_DEED_DONE, .deed_done = &deeds_done[2]},
-    {.kind = MESSAGE_DEED_DONE, .deed_done = &deeds_done[3]},
+    {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[0]},
+    {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[1]},
+    {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[2]},
+    {.kind = MESSAGE_PLAYER_COMMAND_RESULT, .player_command_result = &command_results[0]},
+    {.kind = MESSAGE_PLAYER_COMMAND_RESULT, .player_command_result = &command_results[1]},
+    {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[3]},
+    {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[4]},
+    {.kind = MESSAGE_PLAYER_COMMAND_RESULT, .player_command_result = &command_results[2]},
+    {.kind = MESSAGE_PLAYER_COMMAND_RESULT, .player_command_result = &command_results[3]},
     {.kind = MESSAGE_FORWARD_TOKENS, .forward = {.list = with_tokens, .count = 2}},
     {.kind = MESSAGE_SUMMARY_PART,
      .summary_part =
@@ -486,13 +488,14 @@ static void nothing_of_a_result_is_left_out(void **state)
     free(body.data);
 }
 
-static void a_token_goes_with_its_action_and_a_deed(void **state)
+static void a_token_goes_with_its_action_and_a_player_command(void **state)
 {
     (void)state;
     const struct message forward = {.kind = MESSAGE_FORWARD_TOKENS,
                                     .forward = {.list = with_tokens, .count = 2}};
-    const struct message deed = {.kind = MESSAGE_DEED, .deed = &deeds[3]};
-    const struct message done = {.kind = MESSAGE_DEED_DONE, .deed_done = &deeds_done[2]};
+    const struct message command = {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[3]};
+    const struct message done = {.kind = MESSAGE_PLAYER_COMMAND_RESULT,
+                                 .player_command_result = &command_results[2]};
     struct arena arena;
     struct message read = {0};
     arena_init(&arena);
@@ -501,16 +504,16 @@ static void a_token_goes_with_its_action_and_a_deed(void **state)
     assert_int_equal(read.forward.list[0].action.generation, 3);
     assert_int_equal(read.forward.list[1].action.generation, 0);
     free(body.data);
-    body = written(&deed);
+    body = written(&command);
     assert_int_equal(STATUS_OK, read_body(&body, &arena, &read));
-    assert_int_equal(read.deed->deed.kind, RECORD_NAME);
-    assert_int_equal(read.deed->deed.generation, UINT16_MAX);
+    assert_int_equal(read.command->command.kind, RECORD_NAME);
+    assert_int_equal(read.command->command.generation, UINT16_MAX);
     free(body.data);
     body = written(&done);
     assert_int_equal(STATUS_OK, read_body(&body, &arena, &read));
-    assert_int_equal(read.deed_done->done.generation, 1);
-    assert_int_equal(read.deed_done->done.last_seq, 2);
-    assert_string_equal(read.deed_done->done.name.text, "Anna");
+    assert_int_equal(read.player_command_result->done.generation, 1);
+    assert_int_equal(read.player_command_result->done.last_seq, 2);
+    assert_string_equal(read.player_command_result->done.name.text, "Anna");
     free(body.data);
     arena_fini(&arena);
 }
@@ -546,7 +549,7 @@ static void nothing_of_a_remark_is_left_out(void **state)
 static bool may_be_shorter(enum message_kind kind)
 {
     return kind == MESSAGE_SUMMARY || kind == MESSAGE_JOIN || kind == MESSAGE_SNAPSHOT ||
-           kind == MESSAGE_DEED || kind == MESSAGE_DEED_DONE;
+           kind == MESSAGE_PLAYER_COMMAND || kind == MESSAGE_PLAYER_COMMAND_RESULT;
 }
 
 static void what_is_cut_is_refused(void **state)
@@ -936,7 +939,7 @@ int main(void)
         cmocka_unit_test(every_kind_comes_back_as_it_was),
         cmocka_unit_test(nothing_of_an_append_is_left_out),
         cmocka_unit_test(nothing_of_a_result_is_left_out),
-        cmocka_unit_test(a_token_goes_with_its_action_and_a_deed),
+        cmocka_unit_test(a_token_goes_with_its_action_and_a_player_command),
         cmocka_unit_test(nothing_of_a_remark_is_left_out),
         cmocka_unit_test(what_is_cut_is_refused),
         cmocka_unit_test(what_goes_on_after_its_end_is_refused),

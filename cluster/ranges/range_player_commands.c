@@ -1,4 +1,4 @@
-#include "cluster/ranges/range_deeds.h"
+#include "cluster/ranges/range_player_commands.h"
 
 #include <string.h>
 
@@ -71,15 +71,16 @@ static enum status apply(struct engine *engine, const struct record *record,
     }
 }
 
-void range_deed(struct engine *engine, const struct record *record, const struct moment *moment,
-                uint32_t ranges, struct deed_done *ret_done)
+void range_player_command(struct engine *engine, const struct record *record,
+                          const struct moment *moment, uint32_t ranges,
+                          struct player_command_result *ret_done)
 {
     struct board_entry place = {.score = 0};
-    *ret_done =
-        (struct deed_done){.status = apply(engine, record, moment, ranges), .hlc = moment->hlc};
+    *ret_done = (struct player_command_result){.status = apply(engine, record, moment, ranges),
+                                               .hlc = moment->hlc};
     if (engine_place(engine, record->hunt, &record->player, &place))
         ret_done->score = place.score;
-    if (deed_level(record->kind) < TOKENS_LEVEL)
+    if (player_command_level(record->kind) < TOKENS_LEVEL)
         return;
     ret_done->generation = engine_generation(engine, record->hunt, &record->player);
     ret_done->last_seq = engine_last_seq(engine, record->hunt, &record->player);

@@ -10,7 +10,7 @@
  * Twice is the same as once, so it is sent again like an action; after HOLD_MS nothing is known of
  * it. A node that gets one from another node logs it or says who leads; it passes nothing on. There
  * are few of them, so one list will do. */
-#include "cluster/step/deeds.h"
+#include "cluster/step/player_commands.h"
 
 #include <stdlib.h>
 
@@ -27,15 +27,15 @@
 #include "cluster/step/state.h"
 
 /* At a time; one more is refused at once. */
-#define DEEDS_MAX 256
+#define PLAYER_COMMANDS_MAX 256
 
 /* As actions wait for a leader: an election, and one more. */
 #define HOLD_MS   3000
 #define RESEND_MS 1000
 
-struct waiting_deed {
-    struct waiting_deed *next;
-    struct deed deed;
+struct waiting_player_command {
+    struct waiting_player_command *next;
+    struct player_command command;
     uint32_t range;
     uint64_t asker;  /* the node that passed it on; 0: it is a request of ours */
     uint64_t number; /* the asker's; or the request's token */
@@ -46,18 +46,18 @@ struct waiting_deed {
 
 /* --- Answers ---------------------------------------------------------------------------------- */
 
-static void forget(struct cluster *cluster, struct waiting_deed *waiting)
+static void forget(struct cluster *cluster, struct waiting_player_command *waiting)
 {
-    struct waiting_deed **link = &cluster->deeds.first;
+    struct waiting_player_command **link = &cluster->player_commands.first;
     while (*link != waiting)
         link = &(*link)->next;
     *link = waiting->next;
-    cluster->deeds.count--;
+    cluster->player_commands.count--;
     free(waiting);
 }
 
 static void reply(struct cluster *cluster, uint64_t token, enum status status,
-                  const struct deed_done *done)
+                  const struct player_command_result *done)
 {
     struct query_reply *answer = query_new_reply(cluster, status);
     if (done != NULL)
@@ -65,11 +65,14 @@ static void reply(struct cluster *cluster, uint64_t token, enum status status,
     query_answer(cluster, token, answer);
 }
 
-static void tell(struct cluster *cluster, uint64_t node, const struct deed_done_message *what)
+static void tell(struct cluster *cluster, uint64_t node,
+                 const struct player_command_result_message *what)
 {
-    struct deed_done_message *message = arena_take(&cluster->arena, sizeof *message);
+    struct player_command_result_message *message = arena_take(&cluster->arena, sizeof *message);
     *message = *what;
-    cluster_send(cluster, node, &(struct message){.kind = MESSAGE_DEED_DONE, .deed_done = message});
+    cluster_send(
+        cluster, node,
+        &(struct message){.kind = MESSAGE_PLAYER_COMMAND_RESULT, .player_command_result = message});
 }
 
 /* It cannot be done here; who leads, as far as is known. */
@@ -78,30 +81,30 @@ static void tell_leader(struct cluster *cluster, uint64_t node, uint64_t number,
     struct forwarded_result hint = {.judged = false};
     leaders_tell(cluster, range, &hint);
     tell(cluster, node,
-         &(struct deed_done_message){
+         &(struct player_command_result_message){
              .number = number, .leader = hint.leader.node, .leader_term = hint.leader.term});
 }
 
 /* Another token is asked for in two steps, each of which may come twice: which one he has, and that
  * he is to have the next. One that comes late changes nothing then. */
-static bool asks_first(struct deed *deed, const struct deed_done *done)
+static bool asks_first(struct player_command *command, const struct player_command_result *done)
 {
     struct reader reader;
-    reader_init(&reader, deed->body, deed->bytes);
-    if (deed->kind != RECORD_RENEW || done->status != STATUS_OK || take_u16(&reader) != 0)
+    reader_init(&reader, command->body, command->bytes);
+    if (command->kind != RECORD_RENEW || done->status != STATUS_OK || take_u16(&reader) != 0)
         return false;
     /* The first one is the key's. */
     const uint16_t present = done->generation > 0 ? done->generation : 1;
     struct writer writer;
-    writer_init(&writer, deed->body, RENEW_BYTES);
+    writer_init(&writer, command->body, RENEW_BYTES);
     put_u16(&writer, present < UINT16_MAX ? (uint16_t)(present + 1) : present);
     return true;
 }
 
-static void finish(struct cluster *cluster, struct waiting_deed *waiting,
-                   const struct deed_done *done)
+static void finish(struct cluster *cluster, struct waiting_player_command *waiting,
+                   const struct player_command_result *done)
 {
-    if (waiting->asker == 0 && asks_first(&waiting->deed, done)) {
+    if (waiting->asker == 0 && asks_first(&waiting->command, done)) {
         waiting->node = 0;
         waiting->index = 0;
         return;
@@ -110,11 +113,12 @@ static void finish(struct cluster *cluster, struct waiting_deed *waiting,
         reply(cluster, waiting->number, STATUS_OK, done);
     else
         tell(cluster, waiting->asker,
-             &(struct deed_done_message){.number = waiting->number, .known = true, .done = *done});
+             &(struct player_command_result_message){
+                 .number = waiting->number, .known = true, .done = *done});
     forget(cluster, waiting);
 }
 
-static void give_up(struct cluster *cluster, struct waiting_deed *waiting)
+static void give_up(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     if (waiting->asker == 0)
         reply(cluster, waiting->number, STATUS_NOT_LEADER, NULL);
@@ -141,42 +145,44 @@ static bool must_hold(const struct cluster *cluster, const struct slot *slot, ui
 }
 
 /* Whether it may be logged; else it waits, or was answered. */
-static bool may_log(struct cluster *cluster, struct slot *slot, struct waiting_deed *waiting)
+static bool may_log(struct cluster *cluster, struct slot *slot,
+                    struct waiting_player_command *waiting)
 {
-    struct deed *deed = &waiting->deed;
+    struct player_command *command = &waiting->command;
     const struct engine *engine = range_state_engine(slot->state);
     /* The sender resolved the hunt id before it learned of the deletion; the client retries. */
-    if (range_state_hunt_ended(slot->state, deed->hunt)) {
-        finish(cluster, waiting, &(struct deed_done){.status = STATUS_NOT_LEADER});
+    if (range_state_hunt_ended(slot->state, command->hunt)) {
+        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_NOT_LEADER});
         return false;
     }
     enum entering entering = ENTERING_GOES;
-    if (deed->kind == RECORD_ENTER)
-        entering = entering_look(cluster, slot, deed);
-    if (deed->generation != 0 &&
-        deed->generation != engine_generation(engine, deed->hunt, &deed->player))
-        finish(cluster, waiting, &(struct deed_done){.status = STATUS_CONFLICT});
+    if (command->kind == RECORD_ENTER)
+        entering = entering_look(cluster, slot, command);
+    if (command->generation != 0 &&
+        command->generation != engine_generation(engine, command->hunt, &command->player))
+        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_CONFLICT});
     else if (entering == ENTERING_FULL)
-        finish(cluster, waiting, &(struct deed_done){.status = STATUS_TOO_LARGE});
+        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_TOO_LARGE});
     else
-        return entering == ENTERING_GOES && cluster_level(cluster) >= deed_body_level(deed);
+        return entering == ENTERING_GOES &&
+               cluster_level(cluster) >= player_command_body_level(command);
     return false;
 }
 
 /* What finds no room waits for the next tick. */
-static void put_into_log(struct cluster *cluster, struct waiting_deed *waiting)
+static void put_into_log(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     struct slot *slot = cluster_slot(cluster, waiting->range);
-    const struct deed *deed = &waiting->deed;
+    const struct player_command *command = &waiting->command;
     if (!may_log(cluster, slot, waiting))
         return;
     const struct record record = {
-        .kind = deed->kind,
+        .kind = command->kind,
         .stamp = hlc_now(&cluster->hlc, cluster->now.physical_us),
-        .hunt = deed->hunt,
-        .player = deed->player,
-        .body = deed->body,
-        .body_bytes = deed->bytes,
+        .hunt = command->hunt,
+        .player = command->player,
+        .body = command->body,
+        .body_bytes = command->bytes,
     };
     uint64_t index;
     if (must_hold(cluster, slot, record.stamp) ||
@@ -186,12 +192,12 @@ static void put_into_log(struct cluster *cluster, struct waiting_deed *waiting)
     waiting->term = group_term(slot->replica.group);
 }
 
-void deeds_applied(struct cluster *cluster, const struct slot *slot, uint64_t index, uint64_t term,
-                   const struct range_applied *applied)
+void player_commands_applied(struct cluster *cluster, const struct slot *slot, uint64_t index,
+                             uint64_t term, const struct range_applied *applied)
 {
-    struct waiting_deed *waiting = cluster->deeds.first;
+    struct waiting_player_command *waiting = cluster->player_commands.first;
     while (waiting != NULL) {
-        struct waiting_deed *next = waiting->next;
+        struct waiting_player_command *next = waiting->next;
         if (waiting->range == slot->replica.number && waiting->index != 0 &&
             waiting->index <= index) {
             const bool ours = waiting->index == index && waiting->term == term && !applied->ignored;
@@ -206,19 +212,21 @@ void deeds_applied(struct cluster *cluster, const struct slot *slot, uint64_t in
 
 /* --- To the node that leads ------------------------------------------------------------------- */
 
-static void send_on(struct cluster *cluster, struct waiting_deed *waiting, uint64_t node)
+static void send_on(struct cluster *cluster, struct waiting_player_command *waiting, uint64_t node)
 {
-    struct deed_message *message = arena_take(&cluster->arena, sizeof *message);
+    struct player_command_message *message = arena_take(&cluster->arena, sizeof *message);
     /* An answer to an earlier start of this node finds nobody. */
-    waiting->sent_number = cluster->config.self.boot << 32 | ++cluster->deeds.last_number;
+    waiting->sent_number = cluster->config.self.boot << 32 | ++cluster->player_commands.last_number;
     waiting->node = node;
     waiting->sent_ms = cluster_now_ms(cluster);
-    *message = (struct deed_message){.number = waiting->sent_number, .deed = waiting->deed};
-    cluster_send(cluster, node, &(struct message){.kind = MESSAGE_DEED, .deed = message});
+    *message = (struct player_command_message){.number = waiting->sent_number,
+                                               .command = waiting->command};
+    cluster_send(cluster, node,
+                 &(struct message){.kind = MESSAGE_PLAYER_COMMAND, .command = message});
 }
 
 /* It is neither in a log nor at another node. */
-static void go_on(struct cluster *cluster, struct waiting_deed *waiting)
+static void go_on(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     if (leads(cluster, waiting->range)) {
         put_into_log(cluster, waiting);
@@ -235,7 +243,7 @@ static void go_on(struct cluster *cluster, struct waiting_deed *waiting)
 }
 
 /* Whoever has it is silent, or does not lead any more. */
-static void take_back(struct cluster *cluster, struct waiting_deed *waiting)
+static void take_back(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     const uint64_t leader = cluster_range_leader(cluster, waiting->range);
     const bool silent = cluster_now_ms(cluster) - waiting->sent_ms >= RESEND_MS ||
@@ -246,11 +254,11 @@ static void take_back(struct cluster *cluster, struct waiting_deed *waiting)
         waiting->node = 0;
 }
 
-void deeds_tick(struct cluster *cluster)
+void player_commands_tick(struct cluster *cluster)
 {
-    struct waiting_deed *waiting = cluster->deeds.first;
+    struct waiting_player_command *waiting = cluster->player_commands.first;
     while (waiting != NULL && cluster_has_room(cluster)) {
-        struct waiting_deed *next = waiting->next;
+        struct waiting_player_command *next = waiting->next;
         if (waiting->node != 0)
             take_back(cluster, waiting);
         if (cluster_now_ms(cluster) >= waiting->deadline_ms)
@@ -261,9 +269,10 @@ void deeds_tick(struct cluster *cluster)
     }
 }
 
-void deeds_answered(struct cluster *cluster, uint64_t node, const struct deed_done_message *message)
+void player_commands_answered(struct cluster *cluster, uint64_t node,
+                              const struct player_command_result_message *message)
 {
-    struct waiting_deed *waiting = cluster->deeds.first;
+    struct waiting_player_command *waiting = cluster->player_commands.first;
     while (waiting != NULL &&
            (waiting->node != node || node == 0 || waiting->sent_number != message->number))
         waiting = waiting->next;
@@ -283,36 +292,38 @@ void deeds_answered(struct cluster *cluster, uint64_t node, const struct deed_do
 /* --- Taking ----------------------------------------------------------------------------------- */
 
 /* NULL: too many wait, or no memory. */
-static struct waiting_deed *add(struct cluster *cluster, const struct deed *deed)
+static struct waiting_player_command *add(struct cluster *cluster,
+                                          const struct player_command *command)
 {
-    if (cluster->deeds.count >= caps_or(cluster->config.caps.player_commands, DEEDS_MAX))
+    if (cluster->player_commands.count >=
+        caps_or(cluster->config.caps.player_commands, PLAYER_COMMANDS_MAX))
         return NULL;
-    struct waiting_deed *waiting = calloc(1, sizeof *waiting);
+    struct waiting_player_command *waiting = calloc(1, sizeof *waiting);
     if (waiting == NULL)
         return NULL;
-    waiting->deed = *deed;
-    waiting->range = hash_range(hash_player(&deed->player), cluster_settings(cluster)->ranges);
+    waiting->command = *command;
+    waiting->range = hash_range(hash_player(&command->player), cluster_settings(cluster)->ranges);
     waiting->deadline_ms = cluster_now_ms(cluster) + HOLD_MS;
-    waiting->next = cluster->deeds.first;
-    cluster->deeds.first = waiting;
-    cluster->deeds.count++;
+    waiting->next = cluster->player_commands.first;
+    cluster->player_commands.first = waiting;
+    cluster->player_commands.count++;
     return waiting;
 }
 
-void deeds_take(struct cluster *cluster, const struct event *event)
+void player_commands_take(struct cluster *cluster, const struct event *event)
 {
-    const uint64_t token = event->deed.token;
-    CHECK(deed_kind(event->deed.what->kind));
-    CHECK(event->deed.what->bytes <= DEED_BYTES_MAX);
+    const uint64_t token = event->command.token;
+    CHECK(is_player_command(event->command.what->kind));
+    CHECK(event->command.what->bytes <= PLAYER_COMMAND_BYTES_MAX);
     if (cluster->stopping || !cluster->started || cluster_settings(cluster) == NULL) {
         reply(cluster, token, STATUS_NOT_LEADER, NULL);
         return;
     }
-    if (cluster_level(cluster) < deed_level(event->deed.what->kind)) {
+    if (cluster_level(cluster) < player_command_level(event->command.what->kind)) {
         reply(cluster, token, STATUS_UNSUPPORTED, NULL);
         return;
     }
-    struct waiting_deed *waiting = add(cluster, event->deed.what);
+    struct waiting_player_command *waiting = add(cluster, event->command.what);
     if (waiting == NULL) {
         reply(cluster, token, STATUS_FULL, NULL);
         return;
@@ -324,24 +335,26 @@ void deeds_take(struct cluster *cluster, const struct event *event)
 /* It was sent again while the first one is under way here. */
 static bool is_known(const struct cluster *cluster, uint64_t node, uint64_t number)
 {
-    const struct waiting_deed *waiting = cluster->deeds.first;
+    const struct waiting_player_command *waiting = cluster->player_commands.first;
     while (waiting != NULL && (waiting->asker != node || waiting->number != number))
         waiting = waiting->next;
     return waiting != NULL;
 }
 
-void deeds_received(struct cluster *cluster, uint64_t node, const struct deed_message *message)
+void player_commands_received(struct cluster *cluster, uint64_t node,
+                              const struct player_command_message *message)
 {
     const struct settings *settings = cluster_settings(cluster);
-    if (node == 0 || settings == NULL || cluster_level(cluster) < deed_level(message->deed.kind) ||
+    if (node == 0 || settings == NULL ||
+        cluster_level(cluster) < player_command_level(message->command.kind) ||
         is_known(cluster, node, message->number))
         return;
-    const uint32_t range = hash_range(hash_player(&message->deed.player), settings->ranges);
+    const uint32_t range = hash_range(hash_player(&message->command.player), settings->ranges);
     if (!leads(cluster, range) || cluster->stopping) {
         tell_leader(cluster, node, message->number, range);
         return;
     }
-    struct waiting_deed *waiting = add(cluster, &message->deed);
+    struct waiting_player_command *waiting = add(cluster, &message->command);
     if (waiting == NULL)
         return;
     waiting->asker = node;
@@ -349,8 +362,8 @@ void deeds_received(struct cluster *cluster, uint64_t node, const struct deed_me
     go_on(cluster, waiting);
 }
 
-void deeds_free(struct cluster *cluster)
+void player_commands_free(struct cluster *cluster)
 {
-    while (cluster->deeds.first != NULL)
-        forget(cluster, cluster->deeds.first);
+    while (cluster->player_commands.first != NULL)
+        forget(cluster, cluster->player_commands.first);
 }

@@ -1,5 +1,6 @@
-/* tests/sim/test_deeds.c -- What is done to players by hand comes from any node to their range,
- * whatever becomes of leaders and messages meanwhile, and counts from the board of its epoch on. */
+/* tests/sim/test_player_commands.c -- What is done to players by hand comes from any node to their
+ * range, whatever becomes of leaders and messages meanwhile, and counts from the board of its epoch
+ * on. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,8 +27,8 @@ static uint32_t another(uint32_t range)
 
 static void send_name(uint32_t node, uint32_t range, uint32_t number, const char *name)
 {
-    const struct deed deed = play_naming(&play.players[range][number], name);
-    play_ask_deed(&play, node, &deed);
+    const struct player_command command = play_naming(&play.players[range][number], name);
+    play_ask_player_command(&play, node, &command);
 }
 
 /* Somebody whose hash lies in the same range. */
@@ -194,7 +195,7 @@ static uint32_t answers_lost;
 
 static enum rig_fate lose_an_answer(const struct message *message)
 {
-    if (message->kind != MESSAGE_DEED_DONE || answers_lost > 0)
+    if (message->kind != MESSAGE_PLAYER_COMMAND_RESULT || answers_lost > 0)
         return RIG_ARRIVES;
     answers_lost++;
     return RIG_LOST;
@@ -229,8 +230,8 @@ static void without_a_majority_nothing_is_known_of_it(void **state)
 
 static enum status erase(const struct player_id *player, const struct player_id *other)
 {
-    const struct deed deed = play_erasure(player, other);
-    play_ask_deed(&play, another(0), &deed);
+    const struct player_command command = play_erasure(player, other);
+    play_ask_player_command(&play, another(0), &command);
     (void)answered(SOON_MS);
     assert_int_equal(play.rig.answer.status, STATUS_OK);
     return play.rig.answer.done.status;

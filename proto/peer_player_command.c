@@ -5,7 +5,7 @@
  *   known:     u8 status, u64 hlc, i64 score; where he has a token, and it is asked for: u16 its
  *              generation, u32 last seq, then his name
  *   not known: u64 leader's node, u64 its term */
-#include "proto/peer_deed.h"
+#include "proto/peer_player_command.h"
 
 #include <string.h>
 
@@ -13,44 +13,45 @@
 
 #define WITH_TOKEN 128
 
-void peer_deed_write(const struct deed_message *message, struct writer *writer)
+void peer_player_command_write(const struct player_command_message *message, struct writer *writer)
 {
-    const struct deed *deed = &message->deed;
+    const struct player_command *command = &message->command;
     put_u64(writer, message->number);
-    put_u8(writer, (uint8_t)(deed->kind | (deed->generation != 0 ? WITH_TOKEN : 0)));
-    if (deed->generation != 0)
-        put_u16(writer, deed->generation);
-    put_u16(writer, deed->hunt);
-    put_bytes(writer, deed->player.bytes, sizeof deed->player.bytes);
-    put_bytes(writer, deed->body, deed->bytes);
+    put_u8(writer, (uint8_t)(command->kind | (command->generation != 0 ? WITH_TOKEN : 0)));
+    if (command->generation != 0)
+        put_u16(writer, command->generation);
+    put_u16(writer, command->hunt);
+    put_bytes(writer, command->player.bytes, sizeof command->player.bytes);
+    put_bytes(writer, command->body, command->bytes);
 }
 
-bool peer_deed_read(struct deed_message *message, struct reader *reader)
+bool peer_player_command_read(struct player_command_message *message, struct reader *reader)
 {
-    *message = (struct deed_message){.number = take_u64(reader)};
-    struct deed *deed = &message->deed;
+    *message = (struct player_command_message){.number = take_u64(reader)};
+    struct player_command *command = &message->command;
     const uint8_t first = take_u8(reader);
     const uint8_t kind = first & (WITH_TOKEN - 1);
-    deed->kind = (enum record_kind)kind;
+    command->kind = (enum record_kind)kind;
     if ((first & WITH_TOKEN) != 0) {
-        deed->generation = take_u16(reader);
-        reader->failed |= deed->generation == 0;
+        command->generation = take_u16(reader);
+        reader->failed |= command->generation == 0;
     }
-    deed->hunt = take_u16(reader);
-    const uint8_t *player = take_bytes(reader, sizeof deed->player.bytes);
+    command->hunt = take_u16(reader);
+    const uint8_t *player = take_bytes(reader, sizeof command->player.bytes);
     const size_t bytes = reader_left(reader);
     const uint8_t *body = take_bytes(reader, bytes);
-    if (!reader_ok(reader) || !deed_kind(kind) || deed->hunt >= HUNTS_MAX ||
-        bytes > DEED_BYTES_MAX || (kind == RECORD_ENTER && bytes < ENTER_NAME_AT))
+    if (!reader_ok(reader) || !is_player_command(kind) || command->hunt >= HUNTS_MAX ||
+        bytes > PLAYER_COMMAND_BYTES_MAX || (kind == RECORD_ENTER && bytes < ENTER_NAME_AT))
         return false;
-    memcpy(deed->player.bytes, player, sizeof deed->player.bytes);
-    deed->bytes = (uint32_t)bytes;
+    memcpy(command->player.bytes, player, sizeof command->player.bytes);
+    command->bytes = (uint32_t)bytes;
     if (bytes > 0)
-        memcpy(deed->body, body, bytes);
+        memcpy(command->body, body, bytes);
     return true;
 }
 
-void peer_deed_done_write(const struct deed_done_message *message, struct writer *writer)
+void peer_player_command_result_write(const struct player_command_result_message *message,
+                                      struct writer *writer)
 {
     put_u64(writer, message->number);
     put_u8(writer, message->known);
@@ -69,7 +70,7 @@ void peer_deed_done_write(const struct deed_done_message *message, struct writer
     put_u64(writer, message->leader_term);
 }
 
-static bool read_token(struct deed_done *done, struct reader *reader)
+static bool read_token(struct player_command_result *done, struct reader *reader)
 {
     done->generation = take_u16(reader);
     done->last_seq = take_u32(reader);
@@ -79,9 +80,10 @@ static bool read_token(struct deed_done *done, struct reader *reader)
            player_name_set(&done->name, name, bytes) == STATUS_OK;
 }
 
-bool peer_deed_done_read(struct deed_done_message *message, struct reader *reader)
+bool peer_player_command_result_read(struct player_command_result_message *message,
+                                     struct reader *reader)
 {
-    *message = (struct deed_done_message){.number = take_u64(reader)};
+    *message = (struct player_command_result_message){.number = take_u64(reader)};
     const uint8_t known = take_u8(reader);
     message->known = known == 1;
     if (!message->known) {

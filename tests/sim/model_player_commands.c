@@ -4,53 +4,56 @@
 #include "cluster/base/check.h"
 #include "tests/sim/model_state.h"
 
-static struct record *join(struct model *model, const struct model_deed *deed)
+static struct record *join(struct model *model, const struct model_player_command *command)
 {
     model->records = model_list_grow(model->records, model->record_count, sizeof *model->records);
     struct record *record = &model->records[model->record_count++];
-    *record = (struct record){.player = deed->player, .hunt = deed->hunt, .range = deed->range};
-    model_standing_add(record, deed->epoch, false);
+    *record =
+        (struct record){.player = command->player, .hunt = command->hunt, .range = command->range};
+    model_standing_add(record, command->epoch, false);
     return record;
 }
 
-void model_name(struct model *model, const struct model_deed *deed, const char *name, size_t bytes)
+void model_name(struct model *model, const struct model_player_command *command, const char *name,
+                size_t bytes)
 {
-    struct record *record = model_record_find(model, deed->hunt, &deed->player);
-    if (record == NULL && (bytes == 0 || model_forgotten(model, deed->range, deed->hunt)))
+    struct record *record = model_record_find(model, command->hunt, &command->player);
+    if (record == NULL && (bytes == 0 || model_forgotten(model, command->range, command->hunt)))
         return;
     if (record == NULL)
-        record = join(model, deed);
+        record = join(model, command);
     record->called = model_list_grow(record->called, record->called_count, sizeof *record->called);
     struct called *called = &record->called[record->called_count++];
-    *called = (struct called){.epoch = deed->epoch};
+    *called = (struct called){.epoch = command->epoch};
     CHECK(bytes < sizeof called->name);
     if (bytes > 0)
         memcpy(called->name, name, bytes);
 }
 
-void model_enter(struct model *model, const struct model_deed *deed, uint32_t places,
+void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
                  const char *name, size_t bytes)
 {
-    struct record *record = model_record_find(model, deed->hunt, &deed->player);
+    struct record *record = model_record_find(model, command->hunt, &command->player);
     uint32_t entered = 0;
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *other = &model->records[i];
         entered +=
-            other->hunt == deed->hunt && other->range == deed->range && other->generation > 0;
+            other->hunt == command->hunt && other->range == command->range && other->generation > 0;
     }
     const uint16_t generation = record != NULL ? record->generation : 0;
     if (generation > 1 || (generation == 0 && entered >= places))
         return;
     if (record == NULL)
-        record = join(model, deed);
+        record = join(model, command);
     record->generation = 1;
     if (model_called_at(record, UINT64_MAX)[0] == '\0' && bytes > 0)
-        model_name(model, deed, name, bytes);
+        model_name(model, command, name, bytes);
 }
 
-void model_renew(struct model *model, const struct model_deed *deed, uint16_t generation)
+void model_renew(struct model *model, const struct model_player_command *command,
+                 uint16_t generation)
 {
-    struct record *record = model_record_find(model, deed->hunt, &deed->player);
+    struct record *record = model_record_find(model, command->hunt, &command->player);
     if (record != NULL && generation > record->generation)
         record->generation = generation;
 }
@@ -80,16 +83,17 @@ static bool has_pending(const struct record *record)
     return false;
 }
 
-void model_erase(struct model *model, const struct model_deed *deed, const struct player_id *other)
+void model_erase(struct model *model, const struct model_player_command *command,
+                 const struct player_id *other)
 {
-    struct record *record = model_record_find(model, deed->hunt, &deed->player);
-    if (record == NULL || model_record_find(model, deed->hunt, other) != NULL ||
+    struct record *record = model_record_find(model, command->hunt, &command->player);
+    if (record == NULL || model_record_find(model, command->hunt, other) != NULL ||
         has_pending(record))
         return;
     CHECK(record->erased_in == 0);
-    model_name(model, deed, "", 0);
-    record->former = deed->player;
-    record->erased_in = deed->epoch;
+    model_name(model, command, "", 0);
+    record->former = command->player;
+    record->erased_in = command->epoch;
     record->player = *other;
 }
 

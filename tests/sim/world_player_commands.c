@@ -1,0 +1,197 @@
+/* The organiser of a simulated world: he names players and erases some, at any node, one after the
+ * other, and asks again until he knows that it is done. What he was told is done stands in a log.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "tests/sim/world_internal.h"
+#include "tests/sim/world_play.h"
+
+#define PATIENCE_US UINT64_C(4000000) /* longer than a node holds it */
+
+void organiser_draw(struct world *world)
+{
+    struct world_player_commands *commands = &world->player_commands;
+    rng_init(&commands->rng, ~world->options.seed);
+    commands->every_us =
+        rng_chance(&commands->rng, 3, 4) ? rng_between(&commands->rng, 50000, 1000000) : 0;
+    commands->next_us = commands->every_us > 0 ? 1000000 : UINT64_MAX;
+}
+
+void organiser_free(struct world *world)
+{
+    free(world->player_commands.done);
+}
+
+uint64_t organiser_next_us(const struct world *world)
+{
+    const struct world_player_commands *commands = &world->player_commands;
+    if (commands->open)
+        return commands->retry_us;
+    return world->calm ? UINT64_MAX : commands->next_us;
+}
+
+bool organiser_quiet(const struct world *world)
+{
+    return !world->player_commands.open;
+}
+
+/* From one letter to the longest name. */
+static void name_somebody(struct world_player_commands *commands)
+{
+    struct player_command *command = &commands->command;
+    command->kind = RECORD_NAME;
+    command->bytes =
+        rng_chance(&commands->rng, 1, 8) ? 0 : (uint32_t)rng_between(&commands->rng, 1, 40);
+    if (rng_chance(&commands->rng, 1, 8))
+        command->bytes = PLAYER_NAME_BYTES_MAX;
+    for (uint32_t i = 0; i < command->bytes; i++)
+        command->body[i] = (uint8_t)rng_between(&commands->rng, 'a', 'z');
+}
+
+/* Who takes his place lies in the same range. */
+static void erase_somebody(struct world *world)
+{
+    struct world_player_commands *commands = &world->player_commands;
+    struct player_command *command = &commands->command;
+    const uint32_t ranges = world->settings.ranges;
+    struct player_id other;
+    do {
+        for (size_t i = 0; i < sizeof other.bytes; i++)
+            other.bytes[i] = (uint8_t)rng_next(&commands->rng);
+    } while (hash_range(hash_player(&other), ranges) !=
+             hash_range(hash_player(&command->player), ranges));
+    command->kind = RECORD_ERASE;
+    command->bytes = 2 * sizeof other.bytes;
+    memcpy(command->body, other.bytes, sizeof other.bytes);
+    memcpy(command->body + sizeof other.bytes, command->player.bytes, sizeof command->player.bytes);
+    thief_learns(world, command, 0); /* whoever comes with his old id is new, and so is his token */
+}
+
+/* He comes back with his key, or has lost it; older programs know nothing of that. */
+static void enter_somebody(struct world_player_commands *commands)
+{
+    struct player_command *command = &commands->command;
+    command->kind = RECORD_ENTER;
+    command->bytes = ENTER_NAME_AT + (uint32_t)rng_below(&commands->rng, 10);
+    memset(command->body + ENTER_NAME_AT, 'e', command->bytes - ENTER_NAME_AT);
+}
+
+static void renew_somebody(struct player_command *command)
+{
+    command->kind = RECORD_RENEW;
+    command->bytes = RENEW_BYTES;
+}
+
+static bool begin(struct world *world)
+{
+    struct world_player_commands *commands = &world->player_commands;
+    const struct played_hunt *hunt = &world->hunts[rng_below(&commands->rng, world->hunt_count)];
+    commands->next_us = world->now_us + rng_between(&commands->rng, 1, 2 * commands->every_us);
+    if (!hunt->known || hunt->ending)
+        return false;
+    const uint32_t at = (uint32_t)rng_below(&commands->rng, generate_players_count(hunt->players));
+    commands->command = (struct player_command){.hunt = hunt->number,
+                                                .player = *generate_player(hunt->players, at)};
+    /* Whose numbers are near their end is refused by what is known of him, which is over then. */
+    if (!world->options.high && !world->options.misnumbered && rng_chance(&commands->rng, 1, 6))
+        erase_somebody(world);
+    else if (rng_chance(&commands->rng, 1, 4))
+        enter_somebody(commands);
+    else if (rng_chance(&commands->rng, 1, 3))
+        renew_somebody(&commands->command);
+    else
+        name_somebody(commands);
+    commands->open = true;
+    return true;
+}
+
+static void ask(struct world *world)
+{
+    struct world_player_commands *commands = &world->player_commands;
+    struct node *node = &world->nodes[rng_below(&commands->rng, world->options.nodes)];
+    commands->retry_us = world->now_us + PATIENCE_US;
+    commands->token = ++world->next_token;
+    commands->node = node->number;
+    if (node->core == NULL || faults_paused(world, node)) {
+        commands->retry_us = world->now_us + 100000;
+        return;
+    }
+    const struct event event = {.kind = EVENT_PLAYER_COMMAND,
+                                .command = {.token = commands->token, .what = &commands->command}};
+    node_event(world, node, &event);
+}
+
+void organiser_wake(struct world *world)
+{
+    const struct world_player_commands *commands = &world->player_commands;
+    if (world->now_us < organiser_next_us(world))
+        return;
+    thief_strikes(world);
+    if (commands->open || begin(world))
+        ask(world);
+}
+
+static void remember(struct world_player_commands *commands)
+{
+    commands->done = realloc(commands->done, (commands->done_count + 1) * sizeof *commands->done);
+    CHECK(commands->done != NULL);
+    commands->done[commands->done_count++] = commands->command;
+}
+
+bool organiser_answered(struct world *world, const struct node *node, uint64_t token,
+                        const struct query_reply *reply)
+{
+    struct world_player_commands *commands = &world->player_commands;
+    if (!commands->open || commands->token != token || commands->node != node->number)
+        return false;
+    /* Older programs are there; or a claim of his is pending, or he has not played; or the hunt is
+     * gone. */
+    const bool refused =
+        reply->status == STATUS_UNSUPPORTED || hunts_ending(world, commands->command.hunt) ||
+        (reply->status == STATUS_OK && commands->command.kind != RECORD_NAME &&
+         (reply->done.status == STATUS_CONFLICT || reply->done.status == STATUS_NOT_FOUND));
+    if (reply->status == STATUS_OK && reply->done.status == STATUS_OK) {
+        commands->open = false;
+        if (commands->command.kind == RECORD_RENEW)
+            thief_learns(world, &commands->command, reply->done.generation);
+        if (commands->command.kind == RECORD_RENEW || commands->command.kind == RECORD_ENTER)
+            memcpy(commands->command.body, &reply->done.generation, RENEW_BYTES);
+        remember(commands);
+        world->report->commands++;
+        world_fold(world, reply->done.hlc);
+    } else if (refused) {
+        commands->open = false;
+    } else if (reply->status == STATUS_OK) {
+        world_fail(world, "nothing can be done to a player: %s", status_name(reply->done.status));
+    } else {
+        commands->retry_us = world->now_us + 100000;
+    }
+    return true;
+}
+
+static bool was_done(const struct model *model, const struct player_command *command)
+{
+    struct model_page page;
+    struct player_name name;
+    uint16_t generation;
+    memcpy(&generation, command->body, sizeof generation);
+    if (command->kind == RECORD_ENTER || command->kind == RECORD_RENEW)
+        return model_had_token(model, command->hunt, &command->player, generation);
+    if (command->kind == RECORD_ERASE)
+        return model_player(model, command->hunt, (const struct player_id *)command->body, &page);
+    CHECK(player_name_set(&name, command->body, command->bytes) == STATUS_OK);
+    return model_was_called(model, command->hunt, &command->player, name.text);
+}
+
+void organiser_check(struct world *world, const struct model *model)
+{
+    const struct world_player_commands *commands = &world->player_commands;
+    for (uint32_t i = 0; i < commands->done_count; i++) {
+        if (!hunts_ending(world, commands->done[i].hunt) && !was_done(model, &commands->done[i]))
+            world_fail(world, "P1: something was done to a player, and no log has it");
+    }
+}
