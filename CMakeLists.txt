@@ -327,7 +327,7 @@ cairn_library(cairn_cluster
         cluster/step/query_events.c
         cluster/step/query_read.c
         cluster/step/query_before.c
-        cluster/step/query_all.c
+        cluster/step/scatter.c
         cluster/recovery/recovery_boards.c
         cluster/recovery/recovery_choose.c
         cluster/recovery/recovery_conflicts.c
@@ -487,11 +487,11 @@ cairn_library(cairn_node SYSTEM
         node/http/http_client.c
         node/http/http_option.c
         node/http/proxy.c
-        node/peers/questions_text.c
-        node/peers/questions_asking.c
-        node/peers/questions_answering.c
-        node/peers/questions.c
-        node/peers/questions_http.c
+        node/peers/rpc_payload.c
+        node/peers/rpc_client.c
+        node/peers/rpc_server.c
+        node/peers/rpc.c
+        node/peers/rpc_http.c
         node/hunts/hunt_file_fault.c
         node/hunts/hunt_file_scalar.c
         node/hunts/hunt_file_section.c

@@ -202,9 +202,9 @@ static enum status measure(struct bench *bench)
     const uint64_t claims = bench->options->claims;
     const uint32_t lookups = claims < LOOKUPS_MAX ? (uint32_t)claims : LOOKUPS_MAX;
     const uint64_t rank_ns = bench_lookups_rank(&bench->ranges, bench->players.count, lookups);
-    const uint32_t questions = lookups < AROUND_MAX ? lookups : AROUND_MAX;
+    const uint32_t queries = lookups < AROUND_MAX ? lookups : AROUND_MAX;
     bench->report->around_ns =
-        bench_lookups_around(&bench->ranges, bench->players.count, questions) / questions;
+        bench_lookups_around(&bench->ranges, bench->players.count, queries) / queries;
     uint64_t update_ns;
     status = bench_lookups_update(&bench->hunt, bench->players.count, lookups, &update_ns);
     if (status != STATUS_OK)

@@ -11,36 +11,36 @@
 
 #define SEED UINT64_C(20270606)
 
-struct question {
+struct bench_lookup {
     int64_t score;
     struct player_id player;
 };
 
-static void ask(const struct bench_ranges *ranges, uint32_t number, struct question *question)
+static void ask(const struct bench_ranges *ranges, uint32_t number, struct bench_lookup *lookup)
 {
-    question->player = bench_players_id(number);
-    const uint32_t range = bench_ranges_of(&question->player);
+    lookup->player = bench_players_id(number);
+    const uint32_t range = bench_ranges_of(&lookup->player);
     struct board_entry place;
     const bool known = engine_place(range_state_engine(ranges->states[range]), BENCH_HUNT,
-                                    &question->player, &place);
+                                    &lookup->player, &place);
     CHECK(known);
-    question->score = place.score;
+    lookup->score = place.score;
 }
 
 uint64_t bench_lookups_rank(const struct bench_ranges *ranges, uint32_t players, uint32_t count)
 {
-    static struct question questions[LOT];
+    static struct bench_lookup queries[LOT];
     struct rng rng;
     rng_init(&rng, SEED);
     uint64_t ns = 0, best = UINT64_MAX;
     for (uint32_t done = 0; done < count;) {
         const uint32_t lot = count - done < LOT ? count - done : LOT;
         for (uint32_t i = 0; i < lot; i++)
-            ask(ranges, (uint32_t)rng_below(&rng, players), &questions[i]);
+            ask(ranges, (uint32_t)rng_below(&rng, players), &queries[i]);
         const uint64_t started = bench_clock_ns();
         for (uint32_t i = 0; i < lot; i++) {
-            const uint64_t rank = global_board_rank(ranges->board, BENCH_HUNT, questions[i].score,
-                                                    &questions[i].player);
+            const uint64_t rank =
+                global_board_rank(ranges->board, BENCH_HUNT, queries[i].score, &queries[i].player);
             best = rank < best ? rank : best;
         }
         ns += bench_clock_ns() - started;

@@ -25,7 +25,7 @@
 #include "cluster/step/pausing.h"
 #include "cluster/step/pulse.h"
 #include "cluster/step/query.h"
-#include "cluster/step/query_all.h"
+#include "cluster/step/scatter.h"
 #include "cluster/step/restore.h"
 #include "cluster/step/rollout.h"
 #include "cluster/step/settle.h"
@@ -74,7 +74,7 @@ void cluster_free(struct cluster *cluster)
     stream_free(cluster);
     restore_free(cluster);
     moves_turn_end(cluster);
-    query_all_free(cluster);
+    scatter_free(cluster);
     player_commands_free(cluster);
     groups_free(cluster);
     forward_free(cluster);
@@ -137,10 +137,10 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
         stream_taken(cluster, event->received.node, &message->snapshot_taken);
         break;
     case MESSAGE_ASK:
-        query_asked(cluster, event->received.node, message->ask);
+        scatter_serve(cluster, event->received.node, message->ask);
         break;
     case MESSAGE_TOLD:
-        query_told(cluster, event->received.node, message->told);
+        scatter_answered(cluster, event->received.node, message->told);
         break;
     case MESSAGE_PLAYER_COMMAND:
         player_commands_received(cluster, event->received.node, message->command);
@@ -343,7 +343,7 @@ void cluster_turn_end(struct cluster *cluster)
     snapshots_turn_end(cluster);
     stream_turn_end(cluster);
     moves_turn_end(cluster);
-    query_turn_end(cluster);
+    scatter_turn_end(cluster);
     cluster->ticket++;
 }
 

@@ -28,7 +28,7 @@
 #include "cluster/step/planning.h"
 #include "cluster/step/pulse.h"
 #include "cluster/step/query.h"
-#include "cluster/step/query_all.h"
+#include "cluster/step/scatter.h"
 #include "cluster/step/rollout.h"
 #include "cluster/step/secret.h"
 #include "cluster/step/settle.h"
@@ -336,7 +336,7 @@ static void tick_node(struct cluster *cluster)
 {
     forward_flush(cluster);
     behind_tick(cluster);
-    query_tick(cluster);
+    scatter_tick(cluster);
     player_commands_tick(cluster);
     if (cluster->system_replica != NULL) {
         tick_group(cluster, cluster->system_replica->group);

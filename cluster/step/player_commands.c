@@ -37,8 +37,8 @@ struct waiting_player_command {
     struct waiting_player_command *next;
     struct player_command command;
     uint32_t range;
-    uint64_t asker;  /* the node that passed it on; 0: it is a request of ours */
-    uint64_t number; /* the asker's; or the request's token */
+    uint64_t requester; /* the node that passed it on; 0: it is a request of ours */
+    uint64_t number;    /* the asker's; or the request's token */
     uint64_t deadline_ms, not_before_ms;
     uint64_t node, sent_ms, sent_number; /* where it was sent; 0: it was not */
     uint64_t index, term;                /* in the log of the range; 0: it is not there */
@@ -104,15 +104,15 @@ static bool asks_first(struct player_command *command, const struct player_comma
 static void finish(struct cluster *cluster, struct waiting_player_command *waiting,
                    const struct player_command_result *done)
 {
-    if (waiting->asker == 0 && asks_first(&waiting->command, done)) {
+    if (waiting->requester == 0 && asks_first(&waiting->command, done)) {
         waiting->node = 0;
         waiting->index = 0;
         return;
     }
-    if (waiting->asker == 0)
+    if (waiting->requester == 0)
         reply(cluster, waiting->number, STATUS_OK, done);
     else
-        tell(cluster, waiting->asker,
+        tell(cluster, waiting->requester,
              &(struct player_command_result_message){
                  .number = waiting->number, .known = true, .done = *done});
     forget(cluster, waiting);
@@ -120,10 +120,10 @@ static void finish(struct cluster *cluster, struct waiting_player_command *waiti
 
 static void give_up(struct cluster *cluster, struct waiting_player_command *waiting)
 {
-    if (waiting->asker == 0)
+    if (waiting->requester == 0)
         reply(cluster, waiting->number, STATUS_NOT_LEADER, NULL);
     else
-        tell_leader(cluster, waiting->asker, waiting->number, waiting->range);
+        tell_leader(cluster, waiting->requester, waiting->number, waiting->range);
     forget(cluster, waiting);
 }
 
@@ -232,7 +232,7 @@ static void go_on(struct cluster *cluster, struct waiting_player_command *waitin
         put_into_log(cluster, waiting);
         return;
     }
-    if (waiting->asker != 0) {
+    if (waiting->requester != 0) {
         give_up(cluster, waiting);
         return;
     }
@@ -336,7 +336,7 @@ void player_commands_take(struct cluster *cluster, const struct event *event)
 static bool is_known(const struct cluster *cluster, uint64_t node, uint64_t number)
 {
     const struct waiting_player_command *waiting = cluster->player_commands.first;
-    while (waiting != NULL && (waiting->asker != node || waiting->number != number))
+    while (waiting != NULL && (waiting->requester != node || waiting->number != number))
         waiting = waiting->next;
     return waiting != NULL;
 }
@@ -357,7 +357,7 @@ void player_commands_received(struct cluster *cluster, uint64_t node,
     struct waiting_player_command *waiting = add(cluster, &message->command);
     if (waiting == NULL)
         return;
-    waiting->asker = node;
+    waiting->requester = node;
     waiting->number = message->number;
     go_on(cluster, waiting);
 }

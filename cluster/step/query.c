@@ -1,5 +1,5 @@
 /* Reading a player's state where it is led, and the groups' present state. Questions to all ranges
- * are in query_all.c. */
+ * are in scatter.c. */
 #include "cluster/step/query.h"
 
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/step/groups.h"
-#include "cluster/step/query_all.h"
+#include "cluster/step/scatter.h"
 #include "cluster/step/state.h"
 
 void query_answer(struct cluster *cluster, uint64_t token, const struct query_reply *reply)
@@ -274,7 +274,7 @@ void query_take(struct cluster *cluster, const struct query *query)
         return;
     }
     if (query->kind >= QUERY_AWARDS) {
-        query_take_all(cluster, query);
+        scatter_start(cluster, query);
         return;
     }
     struct slot *slot = slot_to_read(cluster, &query->player);

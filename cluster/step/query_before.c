@@ -3,7 +3,7 @@
 #include "cluster/base/check.h"
 #include "cluster/step/groups.h"
 #include "cluster/step/query.h"
-#include "cluster/step/query_all.h"
+#include "cluster/step/scatter.h"
 #include "cluster/step/state.h"
 
 static uint64_t last_epoch(const struct cluster *cluster, const struct query *query)

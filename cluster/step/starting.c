@@ -22,7 +22,7 @@
 #include "cluster/step/level.h"
 #include "cluster/step/membership.h"
 #include "cluster/step/query.h"
-#include "cluster/step/query_all.h"
+#include "cluster/step/scatter.h"
 #include "cluster/step/snapshot_file.h"
 #include "cluster/step/start.h"
 #include "cluster/step/state.h"
@@ -469,7 +469,7 @@ enum status starts_tick(struct cluster *cluster)
     if (!cluster->started) {
         cluster->next_tick_us = cluster->now.monotonic_us + TICK_US;
         last_addresses_dial(cluster);
-        query_tick(cluster);
+        scatter_tick(cluster);
     }
     if (!starting->began || starting->decided || cluster->stopping)
         return STATUS_OK;
@@ -480,15 +480,15 @@ enum status starts_tick(struct cluster *cluster)
 /* The answer "empty" lets a node with a smaller id found. So this node must not found before it has
  * heard from that one too, whether or not cluster.join resolves to it here; and it must not give
  * that answer once it has decided to found, or knows of a cluster. */
-bool starts_asked(struct cluster *cluster, const struct witness_message *question)
+bool starts_asked(struct cluster *cluster, const struct witness_message *scatter)
 {
     const struct starting *starting = &cluster->starting;
     if (!starting->founds || cluster_settings(cluster) != NULL)
         return true;
     if (starting->decided)
         return false;
-    const bool rival = starting->joins && question->founds && question->node < cluster->config.node;
-    return !rival || inquiry_add_rival(cluster, question->node, question->address);
+    const bool rival = starting->joins && scatter->founds && scatter->node < cluster->config.node;
+    return !rival || inquiry_add_rival(cluster, scatter->node, scatter->address);
 }
 
 enum status starts_answered(struct cluster *cluster, const struct witness_message *answer)

@@ -47,7 +47,7 @@ bool cluster_has_work(const struct cluster *cluster)
             return true;
     }
     return !rollout_finished(cluster) || cluster->forwards.count > 0 ||
-           cluster->questions.count > 0 || cluster->player_commands.count > 0 ||
+           cluster->scatters.count > 0 || cluster->player_commands.count > 0 ||
            grow_handing_over(cluster);
 }
 

@@ -27,7 +27,7 @@
 #include "cluster/step/membership.h"
 #include "cluster/step/moves.h"
 #include "cluster/step/pausing.h"
-#include "cluster/step/query_all.h"
+#include "cluster/step/scatter.h"
 #include "cluster/step/planning.h"
 #include "cluster/step/pulse.h"
 #include "cluster/step/restore.h"
@@ -74,7 +74,7 @@ struct cluster {
     struct router router;
     struct behind behind;
     struct forwards forwards;
-    struct questions questions;
+    struct scatters scatters;
     struct player_commands player_commands;
 
     /* Epochs. */

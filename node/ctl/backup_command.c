@@ -488,7 +488,7 @@ static void note_whole(struct backup *backup)
     struct ctl_answer answer;
     (void)snprintf(target, sizeof target, "/v1/backup?epoch=%" PRIu64, backup->head.epoch);
     for (uint32_t asked = 1;; asked++, rest()) {
-        answer = ctl_ask(backup->ctl, &(struct ctl_question){.method = "POST", .target = target});
+        answer = ctl_ask(backup->ctl, &(struct ctl_request){.method = "POST", .target = target});
         if (answer.status != 503 || asked == BUSY_MAX)
             break;
         json_decref(answer.json);

@@ -46,17 +46,17 @@ struct ctl_answer ctl_problem(const char *detail)
         .json = json_pack("{s:s, s:s}", "type", "about:blank", "detail", detail)};
 }
 
-static void put(struct ctl *ctl, const struct ctl_question *question,
+static void put(struct ctl *ctl, const struct ctl_request *request,
                 struct http_response *ret_response)
 {
     http_client_wait(ctl->client,
                      &(struct http_call){
-                         .method = question->method,
-                         .target = question->target,
+                         .method = request->method,
+                         .target = request->target,
                          .token = ctl->token,
-                         .content_type = question->content_type,
-                         .body = question->body,
-                         .body_bytes = question->body_bytes,
+                         .content_type = request->content_type,
+                         .body = request->body,
+                         .body_bytes = request->body_bytes,
                      },
                      ret_response);
 }
@@ -81,10 +81,10 @@ static struct ctl_answer read_answer(const struct ctl *ctl, const struct http_re
     return answer;
 }
 
-struct ctl_answer ctl_ask(struct ctl *ctl, const struct ctl_question *question)
+struct ctl_answer ctl_ask(struct ctl *ctl, const struct ctl_request *request)
 {
     struct http_response response;
-    put(ctl, question, &response);
+    put(ctl, request, &response);
     return read_answer(ctl, &response);
 }
 
@@ -92,7 +92,7 @@ struct ctl_answer ctl_get_bytes(struct ctl *ctl, const char *target, const char 
                                 size_t *ret_bytes)
 {
     struct http_response response;
-    put(ctl, &(struct ctl_question){.method = "GET", .target = target}, &response);
+    put(ctl, &(struct ctl_request){.method = "GET", .target = target}, &response);
     if (response.failure != HTTP_FAILURE_NONE || response.status != 200)
         return read_answer(ctl, &response);
     *ret_data = response.body;
@@ -102,7 +102,7 @@ struct ctl_answer ctl_get_bytes(struct ctl *ctl, const char *target, const char 
 
 struct ctl_answer ctl_get(struct ctl *ctl, const char *target)
 {
-    return ctl_ask(ctl, &(struct ctl_question){.method = "GET", .target = target});
+    return ctl_ask(ctl, &(struct ctl_request){.method = "GET", .target = target});
 }
 
 json_t *ctl_list_faults(const struct hunt_faults *faults)

@@ -30,7 +30,7 @@ struct ctl {
 MUST_USE enum status ctl_open(struct ctl *ctl);
 void ctl_close(struct ctl *ctl);
 
-struct ctl_question {
+struct ctl_request {
     const char *method;
     const char *target;
     const char *content_type; /* NULL: no body */
@@ -46,7 +46,7 @@ struct ctl_answer {
     json_t *json;
 };
 
-struct ctl_answer ctl_ask(struct ctl *ctl, const struct ctl_question *question);
+struct ctl_answer ctl_ask(struct ctl *ctl, const struct ctl_request *request);
 struct ctl_answer ctl_get(struct ctl *ctl, const char *target);
 
 /* The same of what is no JSON: where it is ok, there is no `json`, and the bytes stay until the

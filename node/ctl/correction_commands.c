@@ -111,12 +111,12 @@ static struct ctl_answer order(struct ctl *ctl, const char *method, const char *
         free(text);
         return ctl_problem(text == NULL ? "what is said is no UTF-8" : "the words are too long");
     }
-    const struct ctl_question question = {.method = method,
-                                          .target = target,
-                                          .content_type = "application/json",
-                                          .body = text,
-                                          .body_bytes = strlen(text)};
-    const struct ctl_answer answer = ctl_ask(ctl, &question);
+    const struct ctl_request request = {.method = method,
+                                        .target = target,
+                                        .content_type = "application/json",
+                                        .body = text,
+                                        .body_bytes = strlen(text)};
+    const struct ctl_answer answer = ctl_ask(ctl, &request);
     free(text);
     return answer;
 }

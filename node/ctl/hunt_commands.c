@@ -191,7 +191,7 @@ static struct ctl_answer put(struct ctl *ctl, const struct file *file, bool dry_
         return check_here(file);
     CHECK(ctl_target(target, dry_run ? "/v1/hunts/{}?dry_run=true" : "/v1/hunts/{}",
                      (const char *const[]){id.text, NULL}));
-    return ctl_ask(ctl, &(struct ctl_question){
+    return ctl_ask(ctl, &(struct ctl_request){
                             .method = "PUT",
                             .target = target,
                             .content_type = format_of(file) == HUNT_FILE_JSON ? "application/json"

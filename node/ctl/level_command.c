@@ -62,7 +62,7 @@ static int order(struct ctl *ctl, const char *plain, const char *pattern, const 
     const char *const words[] = {word, NULL};
     struct ctl_answer answer =
         ctl_target(target, word != NULL ? pattern : plain, words)
-            ? ctl_ask(ctl, &(struct ctl_question){.method = "POST", .target = target})
+            ? ctl_ask(ctl, &(struct ctl_request){.method = "POST", .target = target})
             : ctl_problem("the names are too long");
     return ctl_finish(ctl, &answer, ctl_print_level);
 }

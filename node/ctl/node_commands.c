@@ -31,7 +31,7 @@ static struct ctl_answer change_node(struct ctl *ctl, const char *method, const 
     char target[CTL_TARGET_BYTES];
     const char *const words[] = {name, NULL};
     return ctl_target(target, pattern, words)
-               ? ctl_ask(ctl, &(struct ctl_question){.method = method, .target = target})
+               ? ctl_ask(ctl, &(struct ctl_request){.method = method, .target = target})
                : ctl_problem("the node's name is too long");
 }
 

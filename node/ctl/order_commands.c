@@ -52,13 +52,13 @@ static struct ctl_answer change_hunt(struct ctl *ctl, const char *method, const 
     if (!ctl_target(target, pattern, (const char *const[]){hunt, NULL}))
         return ctl_problem("the hunt's id is too long");
     char *text = body != NULL ? json_dumps(body, JSON_COMPACT) : NULL;
-    struct ctl_question question = {.method = method, .target = target};
+    struct ctl_request request = {.method = method, .target = target};
     if (text != NULL) {
-        question.content_type = "application/json";
-        question.body = text;
-        question.body_bytes = strlen(text);
+        request.content_type = "application/json";
+        request.body = text;
+        request.body_bytes = strlen(text);
     }
-    struct ctl_answer answer = ctl_ask(ctl, &question);
+    struct ctl_answer answer = ctl_ask(ctl, &request);
     free(text);
     return answer;
 }

@@ -258,11 +258,11 @@ int ctl_name(struct ctl *ctl, const struct ctl_arguments *arguments)
     else if (!ctl_target(target, "/v1/hunts/{}/players/{}/name", words))
         answer = ctl_problem("what was given is too long");
     else
-        answer = ctl_ask(ctl, &(struct ctl_question){.method = "PUT",
-                                                     .target = target,
-                                                     .content_type = "application/json",
-                                                     .body = body,
-                                                     .body_bytes = strlen(body)});
+        answer = ctl_ask(ctl, &(struct ctl_request){.method = "PUT",
+                                                    .target = target,
+                                                    .content_type = "application/json",
+                                                    .body = body,
+                                                    .body_bytes = strlen(body)});
     free(body);
     json_decref(object);
     return ctl_finish(ctl, &answer, show_named);
@@ -294,10 +294,10 @@ int ctl_token(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (!ctl_target(target, "/v1/hunts/{}/players/{}/token", arguments->words))
         answer = ctl_problem("what was given is too long");
     else
-        answer = ctl_ask(ctl, &(struct ctl_question){.method = "PUT",
-                                                     .target = target,
-                                                     .content_type = "application/json",
-                                                     .body = ""});
+        answer = ctl_ask(ctl, &(struct ctl_request){.method = "PUT",
+                                                    .target = target,
+                                                    .content_type = "application/json",
+                                                    .body = ""});
     if (answer.ok)
         add_link(answer.json, arguments->words[0]);
     return ctl_finish(ctl, &answer, show_token);
@@ -341,12 +341,12 @@ static struct ctl_answer erase(struct ctl *ctl, const char *const *words)
     char target[CTL_TARGET_BYTES];
     if (!ctl_target(target, "/v1/hunts/{}/players/{}", words))
         return ctl_problem("what was given is too long");
-    const struct ctl_question question = {.method = "DELETE", .target = target};
-    struct ctl_answer answer = ctl_ask(ctl, &question);
+    const struct ctl_request request = {.method = "DELETE", .target = target};
+    struct ctl_answer answer = ctl_ask(ctl, &request);
     for (int s = 0; s < PENDING_S && answer.status == 409; s++) {
         json_decref(answer.json);
         (void)nanosleep(&second, NULL);
-        answer = ctl_ask(ctl, &question);
+        answer = ctl_ask(ctl, &request);
     }
     return answer;
 }

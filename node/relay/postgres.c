@@ -55,18 +55,18 @@ static const char drop_events[] =
     "and exists (select from moved) returning 1) "
     "select case when exists (select from moved) then (select count(*) from gone) end";
 
-struct question {
+struct postgres_statement {
     const char *text;
     int count;
     const char *values[VALUES_MAX]; /* of $1, $2, ... */
 };
 
 /* `ret_answer`: the first value of the first row, if there is one. */
-static enum status ask(struct postgres *postgres, const struct question *question,
+static enum status ask(struct postgres *postgres, const struct postgres_statement *statement,
                        char ret_answer[CURSOR_BYTES], struct outlet_fault *fault)
 {
-    PGresult *result = PQexecParams(postgres->connection, question->text, question->count, NULL,
-                                    question->values, NULL, NULL, 0);
+    PGresult *result = PQexecParams(postgres->connection, statement->text, statement->count, NULL,
+                                    statement->values, NULL, NULL, 0);
     const ExecStatusType state = PQresultStatus(result);
     enum status status = STATUS_IO;
     if (state == PGRES_TUPLES_OK && PQntuples(result) == 1) {
@@ -114,12 +114,13 @@ static enum status connect_postgres(struct postgres *postgres, struct outlet_fau
 static enum status make_tables(struct postgres *postgres, struct outlet_fault *fault)
 {
     char there[CURSOR_BYTES] = "";
-    enum status status = ask(postgres, &(struct question){.text = find_tables}, there, fault);
+    enum status status =
+        ask(postgres, &(struct postgres_statement){.text = find_tables}, there, fault);
     if (status != STATUS_OK || strcmp(there, "t") == 0)
         return status;
-    status = ask(postgres, &(struct question){.text = make_events}, there, fault);
+    status = ask(postgres, &(struct postgres_statement){.text = make_events}, there, fault);
     if (status == STATUS_OK)
-        status = ask(postgres, &(struct question){.text = make_cursors}, there, fault);
+        status = ask(postgres, &(struct postgres_statement){.text = make_cursors}, there, fault);
     return status;
 }
 
@@ -133,9 +134,9 @@ static enum status open_postgres(struct outlet *outlet, struct place *ret_place,
     if (status == STATUS_OK)
         status = make_tables(postgres, fault);
     if (status == STATUS_OK)
-        status = ask(postgres, &(struct question){make_cursor, 1, {hunt}}, cursor, fault);
+        status = ask(postgres, &(struct postgres_statement){make_cursor, 1, {hunt}}, cursor, fault);
     if (status == STATUS_OK)
-        status = ask(postgres, &(struct question){read_cursor, 1, {hunt}}, cursor, fault);
+        status = ask(postgres, &(struct postgres_statement){read_cursor, 1, {hunt}}, cursor, fault);
     if (status == STATUS_OK && cursor[0] != '\0' && !cursor_is_valid(cursor)) {
         outlet_fault_set(fault, "hunt_cursors has what is no cursor: ", cursor);
         status = STATUS_INVALID;
@@ -151,12 +152,12 @@ static enum status put_postgres(struct outlet *outlet, struct batch *batch,
                                 struct outlet_fault *fault)
 {
     struct postgres *postgres = (struct postgres *)outlet;
-    const struct question question = {
+    const struct postgres_statement statement = {
         put_events,
         4,
         {postgres->settings->hunt, batch_array(batch), batch->cursor, postgres->cursor}};
     char moved[CURSOR_BYTES] = "";
-    const enum status status = ask(postgres, &question, moved, fault);
+    const enum status status = ask(postgres, &statement, moved, fault);
     if (status != STATUS_OK)
         return status;
     if (strcmp(moved, "1") != 0)
@@ -171,9 +172,9 @@ static enum status drop_postgres(struct outlet *outlet, const char *cursor,
     struct postgres *postgres = (struct postgres *)outlet;
     char stamp[24], count[CURSOR_BYTES] = "";
     (void)snprintf(stamp, sizeof stamp, "%llu", (unsigned long long)cursor_stamp(cursor));
-    const struct question question = {
+    const struct postgres_statement statement = {
         drop_events, 4, {postgres->settings->hunt, cursor, stamp, postgres->cursor}};
-    const enum status status = ask(postgres, &question, count, fault);
+    const enum status status = ask(postgres, &statement, count, fault);
     if (status != STATUS_OK)
         return status;
     if (count[0] == '\0')

@@ -41,8 +41,8 @@
 enum stage { STAGE_KEPT, STAGE_DUE, STAGE_ASKING, STAGE_WRITING, STAGE_ANSWERING };
 
 /* Who waits; the request holds it. */
-struct asker {
-    TAILQ_ENTRY(asker) entry;
+struct requester {
+    TAILQ_ENTRY(requester) entry;
     struct list *list;
     struct http_request *request;
 };
@@ -62,7 +62,7 @@ struct list {
     struct proof_wish wish;
     enum stage stage;
     bool too_long; /* a list only grows, so it is not gathered again */
-    TAILQ_HEAD(, asker) askers;
+    TAILQ_HEAD(, requester) requesters;
     uint32_t waiting,
         owed;          /* askers, and how many of them, the first, get the text that there is */
     uint64_t asked_us; /* for, last */
@@ -93,17 +93,17 @@ struct proofs {
 /* Answered, or the server is closed. */
 static void let_go(void *context)
 {
-    struct asker *asker = context;
-    TAILQ_REMOVE(&asker->list->askers, asker, entry);
-    asker->list->waiting--;
-    free(asker);
+    struct requester *requester = context;
+    TAILQ_REMOVE(&requester->list->requesters, requester, entry);
+    requester->list->waiting--;
+    free(requester);
 }
 
 /* NULL: all are answered. */
 static struct http_request *next_request(const struct list *list)
 {
-    const struct asker *asker = TAILQ_FIRST(&list->askers);
-    return asker != NULL ? asker->request : NULL;
+    const struct requester *requester = TAILQ_FIRST(&list->requesters);
+    return requester != NULL ? requester->request : NULL;
 }
 
 static void share_text(void *context)
@@ -146,7 +146,7 @@ static void keep_text(struct list *list, struct proof_text *text)
 
 static void free_list(struct list *list)
 {
-    CHECK(TAILQ_EMPTY(&list->askers));
+    CHECK(TAILQ_EMPTY(&list->requesters));
     keep_text(list, NULL);
     TAILQ_REMOVE(&list->proofs->lists, list, entry);
     list->proofs->count--;
@@ -198,7 +198,7 @@ static struct list *new_list(struct proofs *proofs, const struct proof_wish *wis
     }
     list->proofs = proofs;
     list->wish = *wish;
-    TAILQ_INIT(&list->askers);
+    TAILQ_INIT(&list->requesters);
     TAILQ_INSERT_TAIL(&proofs->lists, list, entry);
     if (proofs->count++ == 0)
         loop_timer_after(proofs->tidy, TIDY_US);
@@ -451,14 +451,14 @@ void proofs_answer(struct proofs *proofs, const struct proof_wish *wish,
         proof_gather_refuse_too_long(request);
         return;
     }
-    struct asker *asker = list != NULL ? calloc(1, sizeof *asker) : NULL;
-    if (asker == NULL) {
+    struct requester *requester = list != NULL ? calloc(1, sizeof *requester) : NULL;
+    if (requester == NULL) {
         routes_refuse_memory(request);
         return;
     }
-    *asker = (struct asker){.list = list, .request = request};
-    TAILQ_INSERT_TAIL(&list->askers, asker, entry);
-    http_request_hold(request, asker, let_go);
+    *requester = (struct requester){.list = list, .request = request};
+    TAILQ_INSERT_TAIL(&list->requesters, requester, entry);
+    http_request_hold(request, requester, let_go);
     list->asked_us = node_now(proofs->node).monotonic_us;
     TAILQ_REMOVE(&proofs->lists, list, entry);
     TAILQ_INSERT_TAIL(&proofs->lists, list, entry);

@@ -16,7 +16,7 @@
 #include "node/config/config.h"
 #include "node/feed/feeds.h"
 #include "node/http/gzip.h"
-#include "node/peers/questions_http.h"
+#include "node/peers/rpc_http.h"
 #include "node/routes/description.h"
 #include "node/routes/proofs.h"
 #include "node/routes/routes.h"
@@ -458,7 +458,7 @@ bool routes_sees_all(const struct call *call)
     struct http_request *request = call->request;
     const struct routes *routes = call->routes;
     if (http_request_is_inside(request))
-        return http_request_header(request, QUESTIONS_SEES_ALL) != NULL;
+        return http_request_header(request, RPC_SEES_ALL) != NULL;
     if (has_token(request, &routes->admin) || has_token(request, &routes->backend))
         return true;
     return routes->admin.text == NULL && !routes_is_player(call) &&

@@ -2,7 +2,7 @@
  *
  * A request is passed on once: a node that gets it by a wrong hint answers 503. The exception is a
  * follower of the system group, which passes it to its leader (may_pass). It goes over the link
- * to the other node as a question (questions.h). Nodes of the first release say nothing of
+ * to the other node as a question (rpc.h). Nodes of the first release say nothing of
  * questions: as long as the cluster's level allows them, they are asked over HTTP, as they ask
  * (proxy.h).
  *
@@ -18,8 +18,8 @@
 #include "cluster/base/hash.h"
 #include "node/base/address.h"
 #include "node/base/loop.h"
-#include "node/peers/questions.h"
-#include "node/peers/questions_http.h"
+#include "node/peers/rpc.h"
+#include "node/peers/rpc_http.h"
 #include "node/routes/routes.h"
 #include "node/routes/routes_internal.h"
 #include "node/turn/metrics.h"
@@ -35,7 +35,7 @@
 #define NEW_TICKS  60
 
 /* Besides the head; a hunt file that may be put is shorter by far. */
-#define PASSED_BYTES_MAX (QUESTIONS_BYTES_MAX - (UINT32_C(128) << 10))
+#define PASSED_BYTES_MAX (RPC_BYTES_MAX - (UINT32_C(128) << 10))
 
 /* A request that another node has. */
 struct passage {
@@ -52,7 +52,7 @@ TAILQ_HEAD(passages, passage);
 struct passing {
     struct routes *routes;
     struct http_server *server; /* whose handler answers other nodes; NULL: nobody yet */
-    struct questions *questions;
+    struct rpc *rpc;
     struct loop_event *tick, *work;
     uint32_t ticks;
     struct passages lost;
@@ -118,7 +118,7 @@ static void let_go(void *state)
 {
     struct passage *passage = state;
     if (passage->number != 0)
-        questions_forget(passage->passing->questions, passage->number);
+        rpc_cancel(passage->passing->rpc, passage->number);
     else
         TAILQ_REMOVE(&passage->passing->lost, passage, entry);
     free_passage(passage);
@@ -129,9 +129,9 @@ static void refuse_crowd(struct http_request *request)
     routes_refuse(request, 503, "overloaded", NULL, "too many requests wait for another node");
 }
 
-static void tell_end(struct http_request *request, enum question_end end)
+static void tell_end(struct http_request *request, enum rpc_outcome end)
 {
-    if (end == QUESTION_REFUSED)
+    if (end == RPC_REJECTED)
         refuse_crowd(request);
     else if (may_repeat(request))
         routes_refuse(request, 503, "no_leader", NULL, "the node that knows does not answer");
@@ -141,20 +141,20 @@ static void tell_end(struct http_request *request, enum question_end end)
                       "you repeat it");
 }
 
-static void ended(void *context, enum question_end end, const char *answer, size_t bytes)
+static void ended(void *context, enum rpc_outcome end, const char *answer, size_t bytes)
 {
     struct passage *passage = context;
     struct passing *passing = passage->passing;
     struct http_request *request = passage->request;
     passage->number = 0;
-    if (end == QUESTION_LOST && may_repeat(request) && !passage->again) {
+    if (end == RPC_LOST && may_repeat(request) && !passage->again) {
         TAILQ_INSERT_TAIL(&passing->lost, passage, entry);
         loop_timer_now(passing->work);
         return;
     }
     http_request_take_back(request);
     free_passage(passage);
-    if (end != QUESTION_ANSWERED || !questions_reply(request, answer, bytes))
+    if (end != RPC_ANSWERED || !rpc_reply(request, answer, bytes))
         tell_end(request, end);
 }
 
@@ -163,11 +163,11 @@ static void ask(const struct call *call, uint64_t node)
     struct passing *passing = call->routes->passing;
     struct http_request *request = call->request;
     const uint64_t now_ms = node_monotonic_us(call->routes->node) / 1000;
-    struct question question = {.node = node, .ended = ended};
+    struct rpc_call outgoing = {.node = node, .ended = ended};
     struct passage *passage = calloc(1, sizeof *passage);
-    question.text.body = http_request_body(request);
-    question.text.body_bytes = http_request_body_bytes(request);
-    char *head = questions_write_head(request, routes_sees_all(call), &question.text.head_bytes);
+    outgoing.text.body = http_request_body(request);
+    outgoing.text.body_bytes = http_request_body_bytes(request);
+    char *head = rpc_write_head(request, routes_sees_all(call), &outgoing.text.head_bytes);
     if (passage == NULL || head == NULL) {
         free(passage);
         free(head);
@@ -179,10 +179,10 @@ static void ask(const struct call *call, uint64_t node)
                                 .head = head,
                                 .node = node,
                                 .again = passing->again == request};
-    question.text.head = head;
-    question.until_ms = now_ms + (may_repeat(request) ? READ_MS : CHANGE_MS);
-    question.context = passage;
-    passage->number = questions_ask(passing->questions, &question);
+    outgoing.text.head = head;
+    outgoing.until_ms = now_ms + (may_repeat(request) ? READ_MS : CHANGE_MS);
+    outgoing.context = passage;
+    passage->number = rpc_start(passing->rpc, &outgoing);
     if (passage->number != 0) {
         http_request_hold(request, passage, let_go);
         return;
@@ -225,15 +225,15 @@ static bool may_pass(const struct call *call, uint64_t node)
     if (!http_request_is_inside(call->request))
         return !proxy_was_passed(call->request);
     return node == routes_system_node(call) && cluster_voters(core_of(call), GROUP_SYSTEM) > 0 &&
-           http_request_header(call->request, QUESTIONS_SECOND_HOP) == NULL &&
-           questions_may_ask(call->routes->passing->questions, node);
+           http_request_header(call->request, RPC_SECOND_HOP) == NULL &&
+           rpc_supported(call->routes->passing->rpc, node);
 }
 
 bool routes_pass_on(const struct call *call, uint64_t node)
 {
     if (node == 0 || !may_pass(call, node))
         return false;
-    if (!questions_may_ask(call->routes->passing->questions, node))
+    if (!rpc_supported(call->routes->passing->rpc, node))
         return pass_over_http(call, node);
     if (http_request_body_bytes(call->request) > PASSED_BYTES_MAX) {
         routes_refuse(call->request, 413, "body_too_large", NULL, "the body is too large");
@@ -248,10 +248,10 @@ bool routes_pass_on(const struct call *call, uint64_t node)
 static void answered_inside(void *context, const void *head, size_t head_bytes, const void *body,
                             size_t body_bytes)
 {
-    questions_answer(context, &(struct question_text){.head = head,
-                                                      .head_bytes = head_bytes,
-                                                      .body = body,
-                                                      .body_bytes = body_bytes});
+    rpc_respond(context, &(struct rpc_payload){.head = head,
+                                               .head_bytes = head_bytes,
+                                               .body = body,
+                                               .body_bytes = body_bytes});
 }
 
 /* One, for others are waiting for the loop too. False: there is none. */
@@ -259,11 +259,11 @@ static bool answer_next(struct passing *passing)
 {
     const char *text;
     size_t bytes;
-    struct asked *asked = questions_next(passing->questions, &text, &bytes);
+    struct rpc_request *asked = rpc_next_request(passing->rpc, &text, &bytes);
     if (asked == NULL)
         return false;
     if (http_server_take_inside(passing->server, text, bytes, answered_inside, asked) != STATUS_OK)
-        questions_refuse(asked);
+        rpc_reject(asked);
     return true;
 }
 
@@ -313,10 +313,9 @@ static void on_piece(void *context, const struct node_piece *piece)
     const struct passing *passing = context;
     const struct peer_piece taken = {
         .kind = piece->kind, .data = piece->data, .bytes = (uint32_t)piece->bytes};
-    const struct question_peer from = {piece->from, piece->boot};
+    const struct rpc_peer from = {piece->from, piece->boot};
     struct node *node = passing->routes->node;
-    if (piece->to_us &&
-        !questions_received(passing->questions, from, &taken, node_monotonic_us(node) / 1000))
+    if (piece->to_us && !rpc_received(passing->rpc, from, &taken, node_monotonic_us(node) / 1000))
         node_metrics(node)->messages_dropped++;
 }
 
@@ -329,9 +328,9 @@ static void look_at_nodes(struct passing *passing)
         if (members[i].id == node_id(node))
             continue;
         if (members[i].liveness == LIVENESS_FAILED || members[i].liveness == LIVENESS_LEFT)
-            questions_gone(passing->questions, members[i].id);
+            rpc_peer_gone(passing->rpc, members[i].id);
         else
-            questions_greet(passing->questions, members[i].id);
+            rpc_greet(passing->rpc, members[i].id);
     }
 }
 
@@ -342,9 +341,9 @@ static void on_tick(void *context)
         look_at_nodes(passing);
     passing->ticks++;
     const uint64_t now_ms = node_monotonic_us(passing->routes->node) / 1000;
-    questions_tick(passing->questions, now_ms);
+    rpc_tick(passing->rpc, now_ms);
     proxy_tick(passing->routes->proxy, now_ms);
-    loop_timer_beat(passing->tick, QUESTIONS_TICK_MS * 1000);
+    loop_timer_beat(passing->tick, RPC_TICK_MS * 1000);
 }
 
 struct passing *routes_passing_new(struct routes *routes)
@@ -352,15 +351,14 @@ struct passing *routes_passing_new(struct routes *routes)
     struct passing *passing = calloc(1, sizeof *passing);
     if (passing == NULL)
         return NULL;
-    const struct questions_settings settings = {
-        .send = on_send, .asked = on_asked, .context = passing};
+    const struct rpc_settings settings = {.send = on_send, .asked = on_asked, .context = passing};
     struct event_base *base = node_base(routes->node);
     passing->routes = routes;
     TAILQ_INIT(&passing->lost);
-    passing->questions = questions_new(&settings);
+    passing->rpc = rpc_new(&settings);
     passing->tick = loop_timer_new(base, LOOP_REQUESTS, on_tick, passing);
     passing->work = loop_timer_new(base, LOOP_REQUESTS, on_work, passing);
-    if (passing->questions != NULL && passing->tick != NULL && passing->work != NULL)
+    if (passing->rpc != NULL && passing->tick != NULL && passing->work != NULL)
         return passing;
     routes_passing_free(passing);
     return NULL;
@@ -373,7 +371,7 @@ void routes_passing_free(struct passing *passing)
     CHECK(TAILQ_EMPTY(&passing->lost)); /* the server let go of them */
     loop_event_free(passing->tick);
     loop_event_free(passing->work);
-    questions_free(passing->questions);
+    rpc_free(passing->rpc);
     free(passing);
 }
 
@@ -381,7 +379,7 @@ void routes_serve_nodes(struct routes *routes, struct http_server *server)
 {
     struct passing *passing = routes->passing;
     passing->server = server;
-    for (unsigned kind = QUESTIONS_PIECE_HELLO; kind <= QUESTIONS_PIECE_LAST; kind++)
+    for (unsigned kind = RPC_PIECE_HELLO; kind <= RPC_PIECE_LAST; kind++)
         node_take_pieces(routes->node, (uint8_t)kind, on_piece, passing);
     loop_timer_after(passing->tick, 0);
     routes_share_with_nodes(routes, server);

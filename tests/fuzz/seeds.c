@@ -429,7 +429,7 @@ static void write_peer_rest(void)
     end("peer_message", "rest");
 }
 
-static void write_peer_questions(void)
+static void write_peer_queries(void)
 {
     static const struct told_treasure treasure = {.treasure = 1, .supply = 2, .awarded = 1};
     static const struct award_winner winner = {.range = 1, .award = {.treasure = 1, .place = 1}};
@@ -479,7 +479,7 @@ static void write_peer_questions(void)
 /* --- Questions -------------------------------------------------------------------------------- */
 
 /* A step of the target's script: a piece with one whole text. */
-static void put_question(uint8_t kind, uint64_t number, const char *text)
+static void put_request(uint8_t kind, uint64_t number, const char *text)
 {
     const size_t bytes = strlen(text);
     put_u8(&out, kind);
@@ -490,22 +490,22 @@ static void put_question(uint8_t kind, uint64_t number, const char *text)
     put_bytes(&out, text, bytes);
 }
 
-static void write_questions(void)
+static void write_rpc(void)
 {
     static const char ask[] = "GET /v1/hunts?limit=3 HTTP/1.1\r\nHost: cairn\r\n\r\n";
     static const char put[] = "PUT /v1/hunts/a HTTP/1.1\r\nHost: cairn\r\nContent-Type: "
                               "application/yaml\r\nContent-Length: 8\r\n\r\nhunt: a\n";
     static const char answer[] = "HTTP/1.1 200 OK\r\nDate: now\r\nContent-Type: text/plain\r\n"
                                  "ETag: \"1\"\r\nContent-Length: 3\r\n\r\nyes";
-    enum { HELLO, QUESTION, QUESTION_TAKEN, ANSWER, ANSWER_TAKEN, REFUSED };
+    enum { HELLO, REQUEST, REQUEST_ACK, ANSWER, ANSWER_TAKEN, REFUSED };
     begin();
-    put_question(QUESTION, 1, ask);
-    put_question(ANSWER, 1, answer);
-    put_question(QUESTION, 2, put);
+    put_request(REQUEST, 1, ask);
+    put_request(ANSWER, 1, answer);
+    put_request(REQUEST, 2, put);
     put_part(NULL, 0); /* an empty HELLO is none */
-    end("questions", "texts");
+    end("rpc", "texts");
     begin();
-    put_u8(&out, QUESTION_TAKEN);
+    put_u8(&out, REQUEST_ACK);
     put_u16(&out, 12);
     put_u64(&out, 3);
     put_u32(&out, 2);
@@ -519,7 +519,7 @@ static void write_questions(void)
         put_u8(&out, index / 2);
     }
     put_u8(&out, 0xff); /* time passes */
-    end("questions", "pieces");
+    end("rpc", "pieces");
 }
 
 /* --- The system group ------------------------------------------------------------------------- */
@@ -584,7 +584,7 @@ int main(int argc, char **argv)
     write_peer_lists();
     write_peer_groups();
     write_peer_rest();
-    write_peer_questions();
-    write_questions();
+    write_peer_queries();
+    write_rpc();
     return 0;
 }

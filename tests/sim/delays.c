@@ -25,11 +25,11 @@
 #define NEVER UINT64_MAX
 
 /* Hundreds of questions may be open, and each answer looks for its own. */
-#define QUESTION_LISTS 64
+#define QUERY_LISTS 64
 
 /* An attempt of a client at one node. */
-struct question {
-    struct question *next;
+struct timed_query {
+    struct timed_query *next;
     uint64_t token, asked_us;
     uint32_t node, left;
     uint64_t boot;
@@ -42,7 +42,7 @@ struct delays {
     uint64_t linked_us[WORLD_NODES_MAX][WORLD_NODES_MAX];
     uint64_t led_us[WORLD_RANGES_MAX]; /* when somebody led the range last */
     bool grown[WORLD_RANGES_MAX];
-    struct question *questions[QUESTION_LISTS]; /* by token */
+    struct timed_query *queries[QUERY_LISTS]; /* by token */
 };
 
 struct delays *delays_new(const struct world *world)
@@ -56,18 +56,18 @@ struct delays *delays_new(const struct world *world)
     return delays;
 }
 
-static struct question **list_of(struct delays *delays, uint64_t token)
+static struct timed_query **list_of(struct delays *delays, uint64_t token)
 {
-    return &delays->questions[token % QUESTION_LISTS];
+    return &delays->queries[token % QUERY_LISTS];
 }
 
 void delays_free(struct delays *delays)
 {
-    for (uint32_t i = 0; i < QUESTION_LISTS; i++) {
-        while (delays->questions[i] != NULL) {
-            struct question *question = delays->questions[i];
-            delays->questions[i] = question->next;
-            free(question);
+    for (uint32_t i = 0; i < QUERY_LISTS; i++) {
+        while (delays->queries[i] != NULL) {
+            struct timed_query *timed = delays->queries[i];
+            delays->queries[i] = timed->next;
+            free(timed);
         }
     }
     free(delays);
@@ -200,35 +200,35 @@ static bool all_grown(const struct world *world)
     return true;
 }
 
-static void note_wait(struct world *world, const struct question *question)
+static void note_wait(struct world *world, const struct timed_query *timed)
 {
     if (!all_grown(world))
         return;
-    const uint64_t since_us = majority_since(world, UINT32_C(1) << question->node);
-    const uint64_t us = passed(world, later(since_us, question->asked_us));
+    const uint64_t since_us = majority_since(world, UINT32_C(1) << timed->node);
+    const uint64_t us = passed(world, later(since_us, timed->asked_us));
     world->report->waited_us = later(world->report->waited_us, us);
     if (us > WAIT_US_MAX)
         world_fail(world, "delays: an action waits for its answer by n%u for %llu ms",
-                   question->node + 1, (unsigned long long)(us / 1000));
+                   timed->node + 1, (unsigned long long)(us / 1000));
 }
 
 void delays_asked(struct world *world, const struct node *node, uint64_t token, uint32_t count)
 {
-    struct question **list = list_of(world->delays, token);
-    struct question *question = calloc(1, sizeof *question);
-    CHECK(question != NULL);
-    *question = (struct question){.next = *list,
+    struct timed_query **list = list_of(world->delays, token);
+    struct timed_query *timed = calloc(1, sizeof *timed);
+    CHECK(timed != NULL);
+    *timed = (struct timed_query){.next = *list,
                                   .token = token,
                                   .asked_us = world->now_us,
                                   .node = node->number,
                                   .left = count,
                                   .boot = node->boot};
-    *list = question;
+    *list = timed;
 }
 
 void delays_answered(struct world *world, const struct node *node, const struct reply *reply)
 {
-    struct question *each = *list_of(world->delays, reply->token);
+    struct timed_query *each = *list_of(world->delays, reply->token);
     for (; each != NULL; each = each->next) {
         if (each->token != reply->token || each->node != node->number || each->left == 0)
             continue;
@@ -239,19 +239,19 @@ void delays_answered(struct world *world, const struct node *node, const struct 
 }
 
 /* Those that wait still, and those that are over: all is answered, or the node has stopped. */
-static void look_at_questions(struct world *world, struct question **link)
+static void look_at_queries(struct world *world, struct timed_query **link)
 {
     while (*link != NULL) {
-        struct question *question = *link;
-        const struct node *node = &world->nodes[question->node];
-        if (question->left > 0 && node->core != NULL && node->boot == question->boot) {
-            if (passed(world, question->asked_us) > WAIT_US_MAX)
-                note_wait(world, question);
-            link = &question->next;
+        struct timed_query *timed = *link;
+        const struct node *node = &world->nodes[timed->node];
+        if (timed->left > 0 && node->core != NULL && node->boot == timed->boot) {
+            if (passed(world, timed->asked_us) > WAIT_US_MAX)
+                note_wait(world, timed);
+            link = &timed->next;
             continue;
         }
-        *link = question->next;
-        free(question);
+        *link = timed->next;
+        free(timed);
     }
 }
 
@@ -263,6 +263,6 @@ void delays_look(struct world *world)
     look_at_clocks(world);
     look_at_nodes(world);
     look_at_leaders(world);
-    for (uint32_t i = 0; i < QUESTION_LISTS; i++)
-        look_at_questions(world, &world->delays->questions[i]);
+    for (uint32_t i = 0; i < QUERY_LISTS; i++)
+        look_at_queries(world, &world->delays->queries[i]);
 }

@@ -14,7 +14,7 @@
 
 /* The defaults that are private to the files that enforce them. */
 #define WAITING_MAX     (8 * ENTRY_ACTIONS_MAX)
-#define QUESTIONS_MAX   256
+#define QUERIES_MAX     256
 #define LOOKS_MAX       65536
 #define PULL_MAX        64
 #define TURN_CHUNKS_MAX 2
@@ -195,15 +195,15 @@ static void a_query_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
     begin(3, 1);
     const uint32_t follower = (rig_leader(&play.rig, 0) + 1) % 3;
     play.rig.answered = count_ok;
-    for (uint32_t i = 0; i <= QUESTIONS_MAX; i++)
+    for (uint32_t i = 0; i <= QUERIES_MAX; i++)
         rig_ask(&play.rig, follower, &query);
     assert_int_equal(play.rig.answer_count, 1);
     assert_int_equal(play.rig.answer.status, STATUS_FULL);
     rig_run(&play.rig, 50);
-    assert_int_equal(answers_ok, QUESTIONS_MAX);
+    assert_int_equal(answers_ok, QUERIES_MAX);
     rig_ask(&play.rig, follower, &query);
     rig_run(&play.rig, 50);
-    assert_int_equal(answers_ok, QUESTIONS_MAX + 1);
+    assert_int_equal(answers_ok, QUERIES_MAX + 1);
     play_fini(&play);
 }
 

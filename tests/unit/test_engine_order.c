@@ -16,7 +16,7 @@
 #define LIMIT     12
 #define TREASURES 20
 #define ROUNDS    4
-#define QUESTIONS 4
+#define QUERIES   4
 
 static struct stage stage;
 static struct rng rng;
@@ -109,7 +109,7 @@ static void neighbours_are_right_while_players_come_and_score(void **state)
         for (uint32_t round = 0; round < ROUNDS; round++) {
             for (uint32_t i = 0; i < players / 2; i++)
                 click(players);
-            for (uint32_t i = 0; i < QUESTIONS; i++)
+            for (uint32_t i = 0; i < QUERIES; i++)
                 ask();
         }
     }

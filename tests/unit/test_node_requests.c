@@ -198,13 +198,13 @@ static void questions_and_definitions_are_answered_or_given_up(void **state)
 {
     struct fixture *fixture = *state;
     const struct query_reply yes = {.status = STATUS_OK};
-    const uint64_t question = requests_add(fixture->requests, 0);
-    requests_call_answer(fixture->requests, question, on_answer, fixture);
+    const uint64_t timed = requests_add(fixture->requests, 0);
+    requests_call_answer(fixture->requests, timed, on_answer, fixture);
     const uint64_t definition = requests_add(fixture->requests, 0);
     requests_call_defined(fixture->requests, definition, on_defined, fixture);
     requests_call_answer(fixture->requests, requests_add(fixture->requests, 0), on_answer, fixture);
 
-    requests_answer(fixture->requests, question, &yes);
+    requests_answer(fixture->requests, timed, &yes);
     const struct effect conflict = {
         .kind = EFFECT_DEFINED,
         .defined = {.token = definition, .status = STATUS_CONFLICT},

@@ -13,7 +13,7 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/values/settings.h"
-#include "node/peers/questions.h"
+#include "node/peers/rpc.h"
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
@@ -44,14 +44,14 @@ static bool take_piece(uint64_t to, const struct peer_piece *piece)
 {
     struct reader reader;
     assert_int_equal(to, OTHER_NODE);
-    if (piece->kind == QUESTIONS_PIECE_HELLO)
+    if (piece->kind == RPC_PIECE_HELLO)
         return true;
     assert_true(piece_count < PIECES_MAX);
     struct piece *taken = &pieces[piece_count++];
     *taken = (struct piece){.kind = piece->kind};
     reader_init(&reader, piece->data, piece->bytes);
     taken->number = take_u64(&reader);
-    if (piece->kind != QUESTIONS_PIECE_QUESTION && piece->kind != QUESTIONS_PIECE_ANSWER)
+    if (piece->kind != RPC_PIECE_REQUEST && piece->kind != RPC_PIECE_RESPONSE)
         return true;
     assert_int_equal(take_u32(&reader), piece->bytes - 16); /* one piece is all of it */
     assert_int_equal(take_u32(&reader), 0);
@@ -90,7 +90,7 @@ static void say_refused(struct stage *stage, uint64_t number)
     struct writer writer;
     writer_init(&writer, data, sizeof data);
     put_u64(&writer, number);
-    say(stage, QUESTIONS_PIECE_REFUSED, data, sizeof data);
+    say(stage, RPC_PIECE_REJECTED, data, sizeof data);
 }
 
 static void take_http(struct http_request *request, void *context)
@@ -117,7 +117,7 @@ static struct http_server *serve(struct stage *stage, http_handler *handle, void
     struct http_settings settings;
     http_settings_init(&settings);
     settings.listen = "127.0.0.1:0";
-    settings.body_bytes_max = QUESTIONS_BYTES_MAX;
+    settings.body_bytes_max = RPC_BYTES_MAX;
     assert_int_equal(http_server_start(&server, &settings, stage->base, handle, context),
                      STATUS_OK);
     return server;
@@ -193,7 +193,7 @@ static int open_pair(void **state)
 {
     const uint8_t heard = 1;
     (void)open_strangers(state);
-    say(*state, QUESTIONS_PIECE_HELLO, &heard, 1);
+    say(*state, RPC_PIECE_HELLO, &heard, 1);
     return 0;
 }
 
@@ -259,7 +259,7 @@ static void a_request_and_its_answer_go_over_the_link_as_they_are(void **state)
                                                             "Authorization: Bearer sesame\r\n"
                                                             "Origin: https://play.example\r\n"});
     wait_for_pieces(stage, 1);
-    assert_int_equal(pieces[0].kind, QUESTIONS_PIECE_QUESTION);
+    assert_int_equal(pieces[0].kind, RPC_PIECE_REQUEST);
     const char *text = pieces[0].text;
     assert_int_equal(strncmp(text, "GET /v1/hunts/a%2Db?limit=3&cursor=x HTTP/1.1\r\n", 47), 0);
     assert_true(says(text, "\r\nIf-None-Match: \"tag\"\r\n"));
@@ -267,7 +267,7 @@ static void a_request_and_its_answer_go_over_the_link_as_they_are(void **state)
     /* That was judged here. */
     assert_false(says(text, "sesame"));
     assert_false(says(text, "Origin"));
-    say_text(stage, QUESTIONS_PIECE_ANSWER, pieces[0].number,
+    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number,
              "HTTP/1.1 200 OK\r\nDate: then\r\nContent-Type: application/json\r\n"
              "Content-Length: 4\r\nETag: \"new\"\r\nX-Later: yes\r\nConnection: close\r\n\r\n1234");
     end(stage, fd);
@@ -288,7 +288,7 @@ static void a_players_token_goes_along_however_it_is_written(void **state)
                                                  .headers = "Authorization: bearer   p1.x\r\n"});
     wait_for_pieces(stage, 1);
     assert_true(says(pieces[0].text, "\r\nAuthorization: bearer   p1.x\r\n"));
-    say_text(stage, QUESTIONS_PIECE_ANSWER, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
+    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
     end(stage, fd);
     assert_status(200);
 }
@@ -306,7 +306,7 @@ static void a_body_goes_along(void **state)
     assert_true(says(pieces[0].text, "\r\nContent-Type: application/yaml\r\n"));
     assert_true(says(pieces[0].text, "\r\nIf-Match: \"3\"\r\n"));
     assert_true(says(pieces[0].text, "\r\nContent-Length: 8\r\n\r\nhunt: a\n"));
-    say_text(stage, QUESTIONS_PIECE_ANSWER, pieces[0].number,
+    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number,
              "HTTP/1.1 422 Unprocessable Content\r\nContent-Type: application/problem+json\r\n\r\n"
              "{\"code\":\"invalid_hunt\"}");
     end(stage, fd);
@@ -315,7 +315,7 @@ static void a_body_goes_along(void **state)
 
 static void a_body_beyond_the_limit_of_a_link_is_413(void **state)
 {
-    static char body[QUESTIONS_BYTES_MAX];
+    static char body[RPC_BYTES_MAX];
     char head[128];
     struct stage *stage = *state;
     const time_t since = time(NULL);
@@ -341,7 +341,7 @@ static void head_is_asked_as_get_and_has_no_body(void **state)
     const int fd = begin(stage, &(struct asking){.method = "HEAD", .path = "/v1/hunts/a"});
     wait_for_pieces(stage, 1);
     assert_true(says(pieces[0].text, "GET /v1/hunts/a HTTP/1.1\r\n"));
-    say_text(stage, QUESTIONS_PIECE_ANSWER, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
+    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
     end(stage, fd);
     assert_status(200);
     assert_true(says(reply.head, "\r\nContent-Length: 4"));
@@ -406,8 +406,8 @@ static void what_is_lost_is_read_once_more(void **state)
     assert_string_equal(pieces[0].text, pieces[1].text);
     assert_true(pieces[1].number > pieces[0].number);
     /* The first one's answer is too late. */
-    say_text(stage, QUESTIONS_PIECE_ANSWER, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\nlate");
-    say_text(stage, QUESTIONS_PIECE_ANSWER, pieces[1].number, "HTTP/1.1 200 OK\r\n\r\ngood");
+    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\nlate");
+    say_text(stage, RPC_PIECE_RESPONSE, pieces[1].number, "HTTP/1.1 200 OK\r\n\r\ngood");
     end(stage, fd);
     assert_status(200);
     assert_string_equal(reply.body, "good");
@@ -459,7 +459,7 @@ static void an_answer_that_cannot_be_read_is_none(void **state)
     for (uint32_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
         wait_for_pieces(stage, i + 1);
-        say_text(stage, QUESTIONS_PIECE_ANSWER, pieces[i].number, bad[i]);
+        say_text(stage, RPC_PIECE_RESPONSE, pieces[i].number, bad[i]);
         end(stage, fd);
         assert_problem(503, "no_leader", "");
     }
@@ -467,11 +467,11 @@ static void an_answer_that_cannot_be_read_is_none(void **state)
 
 static void so_many_wait_for_a_node_and_no_more(void **state)
 {
-    static int fds[QUESTIONS_WAITING_MAX];
+    static int fds[RPC_WAITING_MAX];
     struct stage *stage = *state;
     const struct asking asking = {.method = "GET", .path = "/v1/hunts"};
     stage->node.frozen = true;
-    for (uint32_t i = 0; i < QUESTIONS_WAITING_MAX; i++) {
+    for (uint32_t i = 0; i < RPC_WAITING_MAX; i++) {
         fds[i] = begin(stage, &asking);
         /* No time passes here, or the first would be lost. */
         while (piece_count <= i)
@@ -481,11 +481,11 @@ static void so_many_wait_for_a_node_and_no_more(void **state)
     struct pollfd readable = {.fd = fd, .events = POLLIN};
     while (poll(&readable, 1, 0) == 0)
         assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
-    for (uint32_t i = 0; i < QUESTIONS_WAITING_MAX; i++)
-        say_text(stage, QUESTIONS_PIECE_ANSWER, pieces[i].number, "HTTP/1.1 200 OK\r\n\r\n");
+    for (uint32_t i = 0; i < RPC_WAITING_MAX; i++)
+        say_text(stage, RPC_PIECE_RESPONSE, pieces[i].number, "HTTP/1.1 200 OK\r\n\r\n");
     end(stage, fd);
     assert_problem(503, "overloaded", "");
-    for (uint32_t i = 0; i < QUESTIONS_WAITING_MAX; i++)
+    for (uint32_t i = 0; i < RPC_WAITING_MAX; i++)
         (void)close(fds[i]);
 }
 
@@ -497,7 +497,7 @@ static void what_still_waits_at_the_end_is_forgotten(void **state)
     wait_for_pieces(stage, 1);
     http_server_close(passing);
     passing = NULL;
-    say_text(stage, QUESTIONS_PIECE_ANSWER, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n");
+    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n");
     (void)close(fd);
 }
 
@@ -510,7 +510,7 @@ static void what_still_waits_at_the_end_is_forgotten(void **state)
 static void ask_here(struct stage *stage, uint64_t number, const char *text)
 {
     const uint32_t count = piece_count;
-    say_text(stage, QUESTIONS_PIECE_QUESTION, number, text);
+    say_text(stage, RPC_PIECE_REQUEST, number, text);
     assert_int_equal(piece_count, count); /* not within the message */
     wait_for_pieces(stage, count + 1);
     assert_int_equal(pieces[count].number, number);
@@ -520,7 +520,7 @@ static void what_others_pass_on_is_answered(void **state)
 {
     struct stage *stage = *state;
     ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\nContent-Length: 0\r\n\r\n");
-    assert_int_equal(pieces[0].kind, QUESTIONS_PIECE_ANSWER);
+    assert_int_equal(pieces[0].kind, RPC_PIECE_RESPONSE);
     assert_true(says(pieces[0].text, "HTTP/1.1 200 OK\r\n"));
     assert_true(says(pieces[0].text, "\r\n\r\n{\"hunts\":[]}"));
     assert_int_equal(http_server_busy(stage->server), 0);
@@ -562,7 +562,7 @@ static void a_question_is_not_passed_on(void **state)
     routes_serve_nodes(stage->routes, passing);
     ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\n\r\n");
     assert_int_equal(piece_count, 1);
-    assert_int_equal(pieces[0].kind, QUESTIONS_PIECE_ANSWER);
+    assert_int_equal(pieces[0].kind, RPC_PIECE_RESPONSE);
     assert_true(says(pieces[0].text, "HTTP/1.1 503 "));
     assert_true(says(pieces[0].text, "no_leader"));
     assert_int_equal(other_asked, 0);
@@ -571,7 +571,7 @@ static void a_question_is_not_passed_on(void **state)
 static void an_unreadable_piece_is_counted_as_dropped(void **state)
 {
     struct stage *stage = *state;
-    say(stage, QUESTIONS_PIECE_QUESTION, "x", 1);
+    say(stage, RPC_PIECE_REQUEST, "x", 1);
     assert_int_equal(stage->node.metrics.messages_dropped, 1);
 }
 
@@ -588,7 +588,7 @@ static void what_is_no_request_is_refused(void **state)
     struct stage *stage = *state;
     for (uint32_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         ask_here(stage, i + 1, bad[i]);
-        assert_int_equal(pieces[i].kind, QUESTIONS_PIECE_REFUSED);
+        assert_int_equal(pieces[i].kind, RPC_PIECE_REJECTED);
     }
     assert_int_equal(http_server_busy(stage->server), 0);
 }

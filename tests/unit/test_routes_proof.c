@@ -58,7 +58,7 @@ static void end(struct stage *stage, int fd)
     (void)close(fd);
 }
 
-static void wait_for_question(struct stage *stage, enum query_kind kind)
+static void wait_for_query(struct stage *stage, enum query_kind kind)
 {
     const uint64_t until_us = clock_monotonic_us() + UINT64_C(10000000);
     while (stage->node.kept.kind != kind) {
@@ -91,13 +91,13 @@ static void what_a_replica_here_has_not_heard_is_waited_for(void **state)
     static const struct event_positions nothing;
     struct stage *stage = *state;
     const int fd = begin(stage);
-    wait_for_question(stage, QUERY_AWARDS);
+    wait_for_query(stage, QUERY_AWARDS);
     let_core_answer(stage);
-    wait_for_question(stage, QUERY_EVENTS);
+    wait_for_query(stage, QUERY_EVENTS);
     const uint64_t before = stage->node.kept.before;
     answer(stage, &(struct query_reply){.status = STATUS_OK,
                                         .events = {.told = &nothing, .complete = before - 2}});
-    wait_for_question(stage, QUERY_EVENTS);
+    wait_for_query(stage, QUERY_EVENTS);
     stage->node.deaf = false;
     let_core_answer(stage);
     end(stage, fd);
@@ -113,11 +113,11 @@ static void what_was_taken_back_is_asked_for_before_any_epoch_is_settled(void **
     const struct award_winner winner = {.award = {.place = 1, .epoch = last}};
     struct stage *stage = *state;
     const int fd = begin(stage);
-    wait_for_question(stage, QUERY_AWARDS);
+    wait_for_query(stage, QUERY_AWARDS);
     answer(stage, &(struct query_reply){
                       .status = STATUS_OK,
                       .awards = {.settled_through = last, .winners = &winner, .winner_count = 1}});
-    wait_for_question(stage, QUERY_EVENTS);
+    wait_for_query(stage, QUERY_EVENTS);
     assert_true(stage->node.kept.before == epoch_start(last + 1, STAGE_EPOCH_MS));
     stage->node.deaf = false;
     let_core_answer(stage);
@@ -130,7 +130,7 @@ static void a_treasure_may_be_new_to_this_node(void **state)
     static const struct award_winner winner = {.award = {.treasure = 1, .place = 1}};
     struct stage *stage = *state;
     const int fd = begin(stage);
-    wait_for_question(stage, QUERY_AWARDS);
+    wait_for_query(stage, QUERY_AWARDS);
     stage->node.deaf = false;
     answer(stage, &(struct query_reply){.status = STATUS_OK,
                                         .awards = {.settled = true,
@@ -164,7 +164,7 @@ static void a_crowd_that_asks_at_once_costs_one_list(void **state)
     stage->routes->proofs = proofs_new(&stage->node);
     const uint64_t asked = stage->node.last_token;
     crowd[0] = begin(stage);
-    wait_for_question(stage, QUERY_AWARDS);
+    wait_for_query(stage, QUERY_AWARDS);
     for (size_t i = 1; i < 50; i++) {
         crowd[i] = stage_connect(stage);
         stage_send(crowd[i], &(struct asking){.method = "GET", .path = PATH "/proof"});
@@ -207,9 +207,9 @@ static void a_node_may_stop_while_a_list_is_written(void **state)
 {
     struct stage *stage = *state;
     const int fd = begin(stage);
-    wait_for_question(stage, QUERY_AWARDS);
+    wait_for_query(stage, QUERY_AWARDS);
     let_core_answer(stage);
-    wait_for_question(stage, QUERY_EVENTS);
+    wait_for_query(stage, QUERY_EVENTS);
     let_core_answer(stage);
     assert_true(proofs_writing(stage->routes->proofs));
     (void)close(fd);
@@ -258,7 +258,7 @@ static void a_replica_that_stays_behind_is_not_awaited_for_ever(void **state)
     const int fd = begin(stage);
     tell_winners(stage, 1);
     for (uint32_t i = 0; i <= 60; i++) {
-        wait_for_question(stage, QUERY_EVENTS);
+        wait_for_query(stage, QUERY_EVENTS);
         answer(stage, &(struct query_reply){.status = STATUS_OK, .events = {.told = &nothing}});
     }
     end(stage, fd);

@@ -1,4 +1,4 @@
-/* tests/sim/test_questions_lists.c -- Who plays, and who claimed a treasure, on a cluster of which
+/* tests/sim/test_queries_lists.c -- Who plays, and who claimed a treasure, on a cluster of which
  * no node holds all ranges. What is listed is compared with what players were answered. */
 #include <stdarg.h>
 #include <stddef.h>

@@ -5,11 +5,11 @@
 #include <event2/event.h>
 
 #include "node/http/http.h"
-#include "node/peers/questions.h"
-#include "node/peers/questions_http.h"
+#include "node/peers/rpc.h"
+#include "node/peers/rpc_http.h"
 #include "tests/fuzz/fuzz.h"
 
-#define PEER ((struct question_peer){7, 1})
+#define PEER ((struct rpc_peer){7, 1})
 
 /* Steps of a script. */
 #define FULL_PIECE 0x80 /* a piece of a long text, which the script would be too short for */
@@ -22,7 +22,7 @@ static struct http_server *server;
 static const char reading[] = "GET / HTTP/1.1\r\nHost: cairn\r\n\r\n";
 
 static struct play {
-    struct questions *questions;
+    struct rpc *rpc;
     uint64_t now_ms;
     bool full; /* the link */
     bool over[ASKED];
@@ -38,7 +38,7 @@ static void handle(struct http_request *request, void *context)
     (void)context;
     CHECK(http_request_is_inside(request));
     CHECK(((const char *)http_request_body(request))[http_request_body_bytes(request)] == '\0');
-    if (play.answer != NULL && questions_reply(request, play.answer, play.answer_bytes))
+    if (play.answer != NULL && rpc_reply(request, play.answer, play.answer_bytes))
         return;
     http_reply(request, &(struct http_answer){.status = 200,
                                               .body = http_request_body(request),
@@ -59,10 +59,10 @@ static void count_answer(void *context, const void *head, size_t head_bytes, con
 static void answer_peer(void *context, const void *head, size_t head_bytes, const void *body,
                         size_t body_bytes)
 {
-    questions_answer(context, &(struct question_text){.head = head,
-                                                      .head_bytes = head_bytes,
-                                                      .body = body,
-                                                      .body_bytes = body_bytes});
+    rpc_respond(context, &(struct rpc_payload){.head = head,
+                                               .head_bytes = head_bytes,
+                                               .body = body,
+                                               .body_bytes = body_bytes});
 }
 
 static void start_server(void)
@@ -82,7 +82,7 @@ static bool take_piece(void *context, uint64_t node, const struct peer_piece *pi
     (void)context;
     CHECK(node == PEER.node);
     CHECK(piece->kind >= PEER_PIECE_NODE);
-    CHECK(piece->kind <= QUESTIONS_PIECE_LAST);
+    CHECK(piece->kind <= RPC_PIECE_LAST);
     return !play.full;
 }
 
@@ -91,13 +91,13 @@ static void note_asked(void *context)
     (void)context;
 }
 
-static void note_end(void *context, enum question_end end, const char *answer, size_t bytes)
+static void note_end(void *context, enum rpc_outcome end, const char *answer, size_t bytes)
 {
     bool *over = context;
     CHECK(!*over);
     *over = true;
     CHECK(answer[bytes] == '\0');
-    if (end != QUESTION_ANSWERED)
+    if (end != RPC_ANSWERED)
         return;
     const uint32_t before = play.answered;
     play.answer = answer;
@@ -111,15 +111,15 @@ static void note_end(void *context, enum question_end end, const char *answer, s
 /* One of each length: of one piece, of some, and of more than may be on their way. */
 static void ask_all(void)
 {
-    static char text[(QUESTIONS_WINDOW + 2) * QUESTIONS_PIECE_BYTES];
-    static const size_t lengths[ASKED] = {10, 2 * QUESTIONS_PIECE_BYTES, sizeof text};
+    static char text[(RPC_WINDOW + 2) * RPC_PIECE_BYTES];
+    static const size_t lengths[ASKED] = {10, 2 * RPC_PIECE_BYTES, sizeof text};
     for (uint32_t i = 0; i < ASKED; i++) {
-        const struct question question = {.node = PEER.node,
-                                          .text = {.head = text, .head_bytes = lengths[i]},
-                                          .until_ms = 5000,
-                                          .ended = note_end,
-                                          .context = &play.over[i]};
-        CHECK(questions_ask(play.questions, &question) == i + 1);
+        const struct rpc_call call = {.node = PEER.node,
+                                      .text = {.head = text, .head_bytes = lengths[i]},
+                                      .until_ms = 5000,
+                                      .ended = note_end,
+                                      .context = &play.over[i]};
+        CHECK(rpc_start(play.rpc, &call) == i + 1);
     }
 }
 
@@ -127,12 +127,12 @@ static void answer_all(void)
 {
     const char *text;
     size_t bytes;
-    struct asked *asked = questions_next(play.questions, &text, &bytes);
+    struct rpc_request *asked = rpc_next_request(play.rpc, &text, &bytes);
     while (asked != NULL) {
         CHECK(text[bytes] == '\0');
         if (http_server_take_inside(server, text, bytes, answer_peer, asked) != STATUS_OK)
-            questions_refuse(asked);
-        asked = questions_next(play.questions, &text, &bytes);
+            rpc_reject(asked);
+        asked = rpc_next_request(play.rpc, &text, &bytes);
     }
 }
 
@@ -141,7 +141,7 @@ static void answer_all(void)
 static void receive(uint8_t kind, const uint8_t *data, size_t bytes)
 {
     const struct peer_piece piece = {.kind = kind, .data = data, .bytes = (uint32_t)bytes};
-    questions_received(play.questions, PEER, &piece, play.now_ms);
+    rpc_received(play.rpc, PEER, &piece, play.now_ms);
 }
 
 static void receive_written(struct fuzz_input *input, uint8_t step)
@@ -154,32 +154,32 @@ static void receive_written(struct fuzz_input *input, uint8_t step)
 
 static void receive_full(struct fuzz_input *input, uint8_t step)
 {
-    static uint8_t data[16 + QUESTIONS_PIECE_BYTES];
+    static uint8_t data[16 + RPC_PIECE_BYTES];
     struct writer writer;
     writer_init(&writer, data, sizeof data);
     put_u64(&writer, fuzz_u8(input));
-    const uint32_t pieces = 1 + fuzz_u8(input) % QUESTIONS_PIECES_MAX;
-    put_u32(&writer, pieces * QUESTIONS_PIECE_BYTES);
+    const uint32_t pieces = 1 + fuzz_u8(input) % RPC_PIECES_MAX;
+    put_u32(&writer, pieces * RPC_PIECE_BYTES);
     put_u32(&writer, fuzz_u8(input) % pieces);
-    receive(step % 2 == 0 ? QUESTIONS_PIECE_QUESTION : QUESTIONS_PIECE_ANSWER, data, sizeof data);
+    receive(step % 2 == 0 ? RPC_PIECE_REQUEST : RPC_PIECE_RESPONSE, data, sizeof data);
 }
 
 static void pass(uint8_t step)
 {
     play.full = step % 2 == 1;
     play.now_ms += (step & 0x3e) * UINT64_C(50);
-    questions_tick(play.questions, play.now_ms);
+    rpc_tick(play.rpc, play.now_ms);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fuzz_input input = {data, size};
-    const struct questions_settings settings = {.send = take_piece, .asked = note_asked};
+    const struct rpc_settings settings = {.send = take_piece, .asked = note_asked};
     if (server == NULL)
         start_server();
-    play = (struct play){.questions = questions_new(&settings)};
-    CHECK(play.questions != NULL);
-    receive(QUESTIONS_PIECE_HELLO, (const uint8_t[]){1}, 1);
+    play = (struct play){.rpc = rpc_new(&settings)};
+    CHECK(play.rpc != NULL);
+    receive(RPC_PIECE_HELLO, (const uint8_t[]){1}, 1);
     ask_all();
     while (input.left > 0) {
         const uint8_t step = fuzz_u8(&input);
@@ -190,14 +190,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         else
             receive_written(&input, step);
         answer_all();
-        CHECK(questions_measure(play.questions).held_bytes <= QUESTIONS_HELD_BYTES_MAX);
+        CHECK(rpc_get_stats(play.rpc).held_bytes <= RPC_HELD_BYTES_MAX);
     }
     play.full = false;
-    questions_tick(play.questions, play.now_ms + 5000);
+    rpc_tick(play.rpc, play.now_ms + 5000);
     for (uint32_t i = 0; i < ASKED; i++)
         CHECK(play.over[i]);
-    CHECK(questions_measure(play.questions).asking == 0);
+    CHECK(rpc_get_stats(play.rpc).asking == 0);
     CHECK(http_server_busy(server) == 0);
-    questions_free(play.questions);
+    rpc_free(play.rpc);
     return 0;
 }

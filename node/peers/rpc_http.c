@@ -1,4 +1,4 @@
-#include "node/peers/questions_http.h"
+#include "node/peers/rpc_http.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -66,7 +66,7 @@ static void put_line(struct writer *writer, const struct http_request *request)
     put_text(writer, " HTTP/1.1\r\nHost: cairn\r\n");
 }
 
-char *questions_write_head(const struct http_request *request, bool sees_all, size_t *ret_bytes)
+char *rpc_write_head(const struct http_request *request, bool sees_all, size_t *ret_bytes)
 {
     char length[48];
     const size_t room = head_room(request);
@@ -90,9 +90,9 @@ char *questions_write_head(const struct http_request *request, bool sees_all, si
     put_text(&writer, token != NULL ? token : "");
     put_text(&writer, token != NULL ? "\r\n" : "");
     if (sees_all)
-        put_text(&writer, QUESTIONS_SEES_ALL ": 1\r\n");
+        put_text(&writer, RPC_SEES_ALL ": 1\r\n");
     if (http_request_is_inside(request))
-        put_text(&writer, QUESTIONS_SECOND_HOP ": 1\r\n");
+        put_text(&writer, RPC_SECOND_HOP ": 1\r\n");
     (void)snprintf(length, sizeof length, "Content-Length: %zu\r\n\r\n",
                    http_request_body_bytes(request));
     put_text(&writer, length);
@@ -173,7 +173,7 @@ static bool read_head(struct answer_head *head, char *text)
     return head->status != 0;
 }
 
-bool questions_reply(struct http_request *request, const char *answer, size_t bytes)
+bool rpc_reply(struct http_request *request, const char *answer, size_t bytes)
 {
     struct http_scan scan = {0};
     struct answer_head head = {0};

@@ -1,4 +1,4 @@
-/* tests/sim/test_questions.c -- Questions to all ranges, where no node needs to hold them all: six
+/* tests/sim/test_queries.c -- Questions to all ranges, where no node needs to hold them all: six
  * nodes with three replicas of each range. What is answered is compared with what the ranges'
  * leaders hold. */
 #include <stdarg.h>
@@ -368,10 +368,10 @@ static void replicas_without_a_leader_say_since_when(void **state)
     (void)state;
     begin();
     settle(claim_rare(0, PLAY_RARE));
-    uint32_t asker = 0;
-    while (disk_find(&play.rig.nodes[asker].disk, 3) != NULL)
-        asker++;
-    struct cluster *core = play.rig.nodes[asker].core;
+    uint32_t requester = 0;
+    while (disk_find(&play.rig.nodes[requester].disk, 3) != NULL)
+        requester++;
+    struct cluster *core = play.rig.nodes[requester].core;
     router_learn(&core->router, 3, play.rig.members[rig_leader(&play.rig, 3)].id,
                  router_term(&core->router, 3) + 1);
     assert_true(cluster_all_behind_since_ms(core) == 0);
@@ -380,7 +380,7 @@ static void replicas_without_a_leader_say_since_when(void **state)
     assert_true(cluster_all_behind_since_ms(core) != 0);
     const struct query query = awards_query(10);
     play.rig.fate = note_since;
-    ask(asker, &query);
+    ask(requester, &query);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_true(told_since_ms != 0);
     assert_true(heard.reply.behind_since_ms == told_since_ms);

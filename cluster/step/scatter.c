@@ -13,7 +13,7 @@
  * Each arrow waits until every range has spoken, once. A range whose leader does not answer, or
  * does not lead any more, is asked for again; after HOLD_MS the question fails, and names it. Only
  * events are told without it. */
-#include "cluster/step/query_all.h"
+#include "cluster/step/scatter.h"
 
 #include <stdlib.h>
 
@@ -31,7 +31,7 @@
 #include "cluster/step/state.h"
 
 /* Each holds up to 500 KB. */
-#define QUESTIONS_MAX 256
+#define SCATTERS_MAX 256
 
 /* As long as a claim waits for a leader: an election, and one more. */
 #define HOLD_MS 3000
@@ -46,8 +46,8 @@ struct asked {
     struct range_set ranges;
 };
 
-struct question {
-    struct question *next;
+struct scatter {
+    struct scatter *next;
     struct query query;
     uint64_t deadline_ms;
     uint64_t not_before_ms;     /* is anybody asked again */
@@ -134,53 +134,53 @@ uint64_t cluster_whole_node(const struct cluster *cluster, uint64_t but)
 
 /* --- What a question holds -------------------------------------------------------------------- */
 
-static void free_question(struct question *question)
+static void free_scatter(struct scatter *scatter)
 {
-    if (question->standings.board != NULL)
-        query_standings_close(&question->standings);
-    events_free(question->events);
-    free(question->room);
-    free(question);
+    if (scatter->standings.board != NULL)
+        query_standings_close(&scatter->standings);
+    events_free(scatter->events);
+    free(scatter->room);
+    free(scatter);
 }
 
-static void free_list(struct question **list)
+static void free_list(struct scatter **list)
 {
     while (*list != NULL) {
-        struct question *question = *list;
-        *list = question->next;
-        free_question(question);
+        struct scatter *scatter = *list;
+        *list = scatter->next;
+        free_scatter(scatter);
     }
 }
 
-void query_turn_end(struct cluster *cluster)
+void scatter_turn_end(struct cluster *cluster)
 {
-    free_list(&cluster->questions.ended);
+    free_list(&cluster->scatters.ended);
 }
 
-void query_all_free(struct cluster *cluster)
+void scatter_free(struct cluster *cluster)
 {
-    free_list(&cluster->questions.ended);
-    free_list(&cluster->questions.open);
+    free_list(&cluster->scatters.ended);
+    free_list(&cluster->scatters.open);
 }
 
 /* Answers, which may point into the question: it goes with the turn. */
-static void end_question(struct cluster *cluster, struct question *question,
-                         const struct query_reply *reply)
+static void end_scatter(struct cluster *cluster, struct scatter *scatter,
+                        const struct query_reply *reply)
 {
-    struct questions *questions = &cluster->questions;
-    struct question **link = &questions->open;
-    while (*link != question)
+    struct scatters *scatters = &cluster->scatters;
+    struct scatter **link = &scatters->open;
+    while (*link != scatter)
         link = &(*link)->next;
-    *link = question->next;
-    question->next = questions->ended;
-    questions->ended = question;
-    questions->count--;
-    query_answer(cluster, question->query.token, reply);
+    *link = scatter->next;
+    scatter->next = scatters->ended;
+    scatters->ended = scatter;
+    scatters->count--;
+    query_answer(cluster, scatter->query.token, reply);
 }
 
-static void refuse(struct cluster *cluster, struct question *question, enum status status)
+static void refuse(struct cluster *cluster, struct scatter *scatter, enum status status)
 {
-    end_question(cluster, question, query_new_reply(cluster, status));
+    end_scatter(cluster, scatter, query_new_reply(cluster, status));
 }
 
 static bool is_list(const struct query *query)
@@ -189,79 +189,79 @@ static bool is_list(const struct query *query)
 }
 
 /* Room for the lists, which are of one kind. False: no memory. */
-static bool make_room(struct question *question)
+static bool make_room(struct scatter *scatter)
 {
-    const uint32_t limit = question->ask.limit;
-    if (question->query.kind == QUERY_EVENTS) {
-        question->events = events_new(&question->query);
-        if (question->events != NULL)
-            question->ask.told = events_from(question->events);
-        return question->events != NULL;
+    const uint32_t limit = scatter->ask.limit;
+    if (scatter->query.kind == QUERY_EVENTS) {
+        scatter->events = events_new(&scatter->query);
+        if (scatter->events != NULL)
+            scatter->ask.told = events_from(scatter->events);
+        return scatter->events != NULL;
     }
-    if (is_list(&question->query)) {
-        question->room = malloc(lines_bytes(limit));
-        if (question->room != NULL)
-            lines_init(&question->lines, limit, question->room);
-        return question->room != NULL;
+    if (is_list(&scatter->query)) {
+        scatter->room = malloc(lines_bytes(limit));
+        if (scatter->room != NULL)
+            lines_init(&scatter->lines, limit, scatter->room);
+        return scatter->room != NULL;
     }
     const size_t winners = 2 * limit * sizeof(struct award_winner);
     const size_t neighbours = 4 * limit * sizeof(struct neighbour);
-    question->room = malloc(question->query.kind == QUERY_AWARDS ? winners : neighbours);
-    if (question->room == NULL)
+    scatter->room = malloc(scatter->query.kind == QUERY_AWARDS ? winners : neighbours);
+    if (scatter->room == NULL)
         return false;
-    struct award_winner *list = question->room;
-    struct neighbour *side = question->room;
-    if (question->query.kind == QUERY_AWARDS) {
-        question->winners = (struct winners){.room = limit, .list = list, .spare = list + limit};
+    struct award_winner *list = scatter->room;
+    struct neighbour *side = scatter->room;
+    if (scatter->query.kind == QUERY_AWARDS) {
+        scatter->winners = (struct winners){.room = limit, .list = list, .spare = list + limit};
         return true;
     }
-    question->above =
+    scatter->above =
         (struct neighbours){.above = true, .room = limit, .list = side, .spare = side + limit};
-    question->below =
+    scatter->below =
         (struct neighbours){.room = limit, .list = side + 2 * limit, .spare = side + 3 * limit};
     return true;
 }
 
 /* --- What they say ---------------------------------------------------------------------------- */
 
-static void take_awards(struct question *question, const struct told_message *told)
+static void take_awards(struct scatter *scatter, const struct told_message *told)
 {
-    winners_merge(&question->winners, told->winners, told->winner_count);
+    winners_merge(&scatter->winners, told->winners, told->winner_count);
     /* A version becomes active everywhere in the same epoch, which ranges open within a moment. */
     for (uint32_t i = 0; i < told->treasure_count; i++) {
         const struct told_treasure *treasure = &told->treasures[i];
-        uint32_t *supply = &question->supply[treasure->treasure];
-        uint32_t *awarded = &question->awarded[treasure->treasure];
+        uint32_t *supply = &scatter->supply[treasure->treasure];
+        uint32_t *awarded = &scatter->awarded[treasure->treasure];
         *supply = treasure->supply > *supply ? treasure->supply : *supply;
         *awarded = treasure->awarded > *awarded ? treasure->awarded : *awarded;
     }
 }
 
-static void take(struct question *question, const struct told_message *told)
+static void take(struct scatter *scatter, const struct told_message *told)
 {
-    question->behind_since_ms = behind_earlier(question->behind_since_ms, told->behind_since_ms);
+    scatter->behind_since_ms = behind_earlier(scatter->behind_since_ms, told->behind_since_ms);
     switch (told->kind) {
     case ASK_SETTLED:
-        if (told->settled_next < question->settled_next)
-            question->settled_next = told->settled_next;
+        if (told->settled_next < scatter->settled_next)
+            scatter->settled_next = told->settled_next;
         return;
     case ASK_AWARDS:
-        take_awards(question, told);
+        take_awards(scatter, told);
         return;
     case ASK_PLACE:
-        question->known = told->known;
-        question->self = told->self;
+        scatter->known = told->known;
+        scatter->self = told->self;
         return;
     case ASK_AROUND:
-        neighbours_merge(&question->above, told->above, told->above_count);
-        neighbours_merge(&question->below, told->below, told->below_count);
+        neighbours_merge(&scatter->above, told->above, told->above_count);
+        neighbours_merge(&scatter->below, told->below, told->below_count);
         return;
     case ASK_PLAYERS:
     case ASK_FINDERS:
-        lines_take(&question->lines, told);
+        lines_take(&scatter->lines, told);
         return;
     case ASK_EVENTS:
-        events_take(question->events, told);
+        events_take(scatter->events, told);
         return;
     }
     UNREACHABLE();
@@ -270,26 +270,26 @@ static void take(struct question *question, const struct told_message *told)
 /* --- Asking ----------------------------------------------------------------------------------- */
 
 /* Of a node that leads nothing of what was asked for there is nothing to read. */
-static void read_here(struct cluster *cluster, struct question *question)
+static void read_here(struct cluster *cluster, struct scatter *scatter)
 {
     struct told_message told;
-    query_read(cluster, &question->ask, &told);
+    query_read(cluster, &scatter->ask, &told);
     if (range_set_empty(&told.ranges))
         return;
-    range_set_remove(&question->ask.ranges, &told.ranges);
-    take(question, &told);
+    range_set_remove(&scatter->ask.ranges, &told.ranges);
+    take(scatter, &told);
 }
 
 /* Where to note that the node is asked for one more range now; NULL: no place is left. */
-static struct asked *find_asked(struct question *question, uint32_t first, uint64_t node)
+static struct asked *find_asked(struct scatter *scatter, uint32_t first, uint64_t node)
 {
-    for (uint32_t i = first; i < question->asked_count; i++) {
-        if (question->asked[i].node == node)
-            return &question->asked[i];
+    for (uint32_t i = first; i < scatter->asked_count; i++) {
+        if (scatter->asked[i].node == node)
+            return &scatter->asked[i];
     }
-    if (question->asked_count == NODES_MAX)
+    if (scatter->asked_count == NODES_MAX)
         return NULL;
-    struct asked *asked = &question->asked[question->asked_count++];
+    struct asked *asked = &scatter->asked[scatter->asked_count++];
     *asked = (struct asked){.node = node};
     return asked;
 }
@@ -297,15 +297,14 @@ static struct asked *find_asked(struct question *question, uint32_t first, uint6
 /* An answer to an earlier start of this node finds nobody. */
 static uint64_t next_number(struct cluster *cluster)
 {
-    return cluster->config.self.boot << 32 | ++cluster->questions.last_number;
+    return cluster->config.self.boot << 32 | ++cluster->scatters.last_number;
 }
 
-static void send_asked(struct cluster *cluster, const struct question *question,
-                       struct asked *asked)
+static void send_asked(struct cluster *cluster, const struct scatter *scatter, struct asked *asked)
 {
     struct ask_message *ask = arena_take(&cluster->arena, sizeof *ask);
     asked->number = next_number(cluster);
-    *ask = question->ask;
+    *ask = scatter->ask;
     ask->number = asked->number;
     ask->ranges = asked->ranges;
     asked->sent_ms = cluster_now_ms(cluster);
@@ -313,66 +312,65 @@ static void send_asked(struct cluster *cluster, const struct question *question,
 }
 
 /* The ranges' leaders, each once for all of its ranges. */
-static void ask_others(struct cluster *cluster, struct question *question)
+static void ask_others(struct cluster *cluster, struct scatter *scatter)
 {
-    const uint32_t first = question->asked_count;
+    const uint32_t first = scatter->asked_count;
     const uint32_t ranges = cluster_settings(cluster)->ranges;
-    question->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;
+    scatter->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;
     if (!effects_room(cluster->effects, GROUP_EFFECTS_MAX + NODES_MAX))
         return;
     for (uint32_t range = 0; range < ranges; range++) {
-        if (!range_set_has(&question->ask.ranges, range))
+        if (!range_set_has(&scatter->ask.ranges, range))
             continue;
         const uint64_t leader = leaders_to_ask(cluster, range);
         if (leader == 0 || leader == cluster->config.node || membership_gone(cluster, leader))
             continue;
-        struct asked *asked = find_asked(question, first, leader);
+        struct asked *asked = find_asked(scatter, first, leader);
         if (asked == NULL)
             break; /* the rest with a later tick */
         range_set_add(&asked->ranges, range);
-        range_set_drop(&question->ask.ranges, range);
+        range_set_drop(&scatter->ask.ranges, range);
     }
-    for (uint32_t i = first; i < question->asked_count; i++)
-        send_asked(cluster, question, &question->asked[i]);
+    for (uint32_t i = first; i < scatter->asked_count; i++)
+        send_asked(cluster, scatter, &scatter->asked[i]);
 }
 
 /* Whoever was asked leads these no more, or is silent. */
-static void take_back(struct cluster *cluster, struct question *question,
+static void take_back(struct cluster *cluster, struct scatter *scatter,
                       const struct range_set *ranges, uint64_t node)
 {
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         if (range_set_has(ranges, range))
             router_forget(&cluster->router, range, node);
     }
-    range_set_unite(&question->ask.ranges, ranges);
+    range_set_unite(&scatter->ask.ranges, ranges);
 }
 
-static void drop_asked(struct question *question, struct asked *asked)
+static void drop_asked(struct scatter *scatter, struct asked *asked)
 {
-    *asked = question->asked[--question->asked_count];
+    *asked = scatter->asked[--scatter->asked_count];
 }
 
 /* --- From one thing to the next --------------------------------------------------------------- */
 
-static void begin(struct cluster *cluster, struct question *question, enum ask_kind kind)
+static void begin(struct cluster *cluster, struct scatter *scatter, enum ask_kind kind)
 {
-    question->ask.kind = kind;
+    scatter->ask.kind = kind;
     if (kind == ASK_PLACE) {
         const uint32_t ranges = cluster_settings(cluster)->ranges;
-        range_set_add(&question->ask.ranges,
-                      hash_range(hash_player(&question->ask.player), ranges));
+        range_set_add(&scatter->ask.ranges, hash_range(hash_player(&scatter->ask.player), ranges));
         return;
     }
     for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++)
-        range_set_add(&question->ask.ranges, range);
+        range_set_add(&scatter->ask.ranges, range);
 }
 
 /* The treasures of a page reach from the one it goes on after to the one of its last winner, on the
  * last page to the end. */
-static void list_treasures(struct cluster *cluster, const struct question *question,
+static void list_treasures(struct cluster *cluster, const struct scatter *scatter,
                            struct awards_answer *awards)
 {
-    const struct engine_award_position *after = &question->query.after;
+    const struct engine_award_position *after = &scatter->query.after;
     const uint32_t end = awards->more
                              ? awards->winners[awards->winner_count - 1].award.treasure + 1U
                              : TREASURE_NUMBERS_MAX;
@@ -381,8 +379,8 @@ static void list_treasures(struct cluster *cluster, const struct question *quest
     for (uint32_t number = after->treasure; number < end; number++) {
         struct treasure_awards *treasure = &list[awards->treasure_count];
         *treasure = (struct treasure_awards){.treasure = (uint16_t)number,
-                                             .supply = question->supply[number],
-                                             .awarded = question->awarded[number],
+                                             .supply = scatter->supply[number],
+                                             .awarded = scatter->awarded[number],
                                              .first = winner};
         while (winner < awards->winner_count && awards->winners[winner].award.treasure == number)
             winner++;
@@ -395,32 +393,32 @@ static void list_treasures(struct cluster *cluster, const struct question *quest
     awards->treasures = list;
 }
 
-static void answer_awards(struct cluster *cluster, struct question *question)
+static void answer_awards(struct cluster *cluster, struct scatter *scatter)
 {
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    reply->behind_since_ms = question->behind_since_ms;
+    reply->behind_since_ms = scatter->behind_since_ms;
     struct awards_answer *awards = &reply->awards;
-    const uint32_t limit = question->query.limit;
-    const uint64_t settled_next = question->ask.settled_next;
+    const uint32_t limit = scatter->query.limit;
+    const uint64_t settled_next = scatter->ask.settled_next;
     awards->settled = settled_next > cluster_settings(cluster)->first_epoch;
     awards->settled_through = settled_next > 0 ? settled_next - 1 : 0;
-    awards->more = question->winners.count > limit;
-    awards->winners = question->winners.list;
-    awards->winner_count = awards->more ? limit : question->winners.count;
-    list_treasures(cluster, question, awards);
-    end_question(cluster, question, reply);
+    awards->more = scatter->winners.count > limit;
+    awards->winners = scatter->winners.list;
+    awards->winner_count = awards->more ? limit : scatter->winners.count;
+    list_treasures(cluster, scatter, awards);
+    end_scatter(cluster, scatter, reply);
 }
 
 /* As of which epoch: a pinned one, if that is settled, else the last. What is before the first one
  * is settled, too: a recovered cluster has awards from there. False: it was refused. */
-static bool choose_epoch(struct cluster *cluster, struct question *question)
+static bool choose_epoch(struct cluster *cluster, struct scatter *scatter)
 {
-    const struct query *query = &question->query;
-    if (query->pinned && query->epoch >= question->settled_next) {
-        refuse(cluster, question, STATUS_NOT_FOUND);
+    const struct query *query = &scatter->query;
+    if (query->pinned && query->epoch >= scatter->settled_next) {
+        refuse(cluster, scatter, STATUS_NOT_FOUND);
         return false;
     }
-    question->ask.settled_next = query->pinned ? query->epoch + 1 : question->settled_next;
+    scatter->ask.settled_next = query->pinned ? query->epoch + 1 : scatter->settled_next;
     return true;
 }
 
@@ -436,12 +434,12 @@ static uint32_t leave_out(struct neighbours *side, const struct player_id *playe
     return kept;
 }
 
-static struct around_entry rank_one(const struct question *question,
+static struct around_entry rank_one(const struct scatter *scatter,
                                     const struct neighbour *neighbour)
 {
     struct around_entry entry = {.entry = neighbour->entry};
     if (neighbour->counted)
-        entry.rank = global_board_rank(question->standings.board, question->query.hunt,
+        entry.rank = global_board_rank(scatter->standings.board, scatter->query.hunt,
                                        neighbour->score, &neighbour->entry.player);
     return entry;
 }
@@ -452,121 +450,121 @@ static uint32_t least(uint32_t a, uint32_t b)
 }
 
 /* Himself in the middle; what one side has not, the other fills. */
-static void list_around(struct cluster *cluster, struct question *question,
+static void list_around(struct cluster *cluster, struct scatter *scatter,
                         struct around_answer *around)
 {
-    const uint32_t limit = question->query.limit;
-    const uint32_t above_count = leave_out(&question->above, &question->query.player);
-    const uint32_t below_count = leave_out(&question->below, &question->query.player);
+    const uint32_t limit = scatter->query.limit;
+    const uint32_t above_count = leave_out(&scatter->above, &scatter->query.player);
+    const uint32_t below_count = leave_out(&scatter->below, &scatter->query.player);
     struct around_entry *list = arena_take(&cluster->arena, limit * sizeof *list);
     const uint32_t half = least(above_count, limit / 2);
     const uint32_t below = least(below_count, limit - 1 - half);
     const uint32_t above = least(above_count, limit - 1 - below);
     for (uint32_t i = above; i > 0; i--)
-        list[around->count++] = rank_one(question, &question->above.list[i - 1]);
-    list[around->count++] = rank_one(question, &question->self);
+        list[around->count++] = rank_one(scatter, &scatter->above.list[i - 1]);
+    list[around->count++] = rank_one(scatter, &scatter->self);
     around->rank = list[above].rank;
     for (uint32_t i = 0; i < below; i++)
-        list[around->count++] = rank_one(question, &question->below.list[i]);
+        list[around->count++] = rank_one(scatter, &scatter->below.list[i]);
     CHECK(around->count <= limit);
     around->entries = list;
 }
 
-static void answer_around(struct cluster *cluster, struct question *question)
+static void answer_around(struct cluster *cluster, struct scatter *scatter)
 {
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    reply->behind_since_ms = question->behind_since_ms;
+    reply->behind_since_ms = scatter->behind_since_ms;
     struct around_answer *around = &reply->around;
-    const struct standings *standings = &question->standings;
-    const struct global_hunt *played = global_board_hunt(standings->board, question->query.hunt);
+    const struct standings *standings = &scatter->standings;
+    const struct global_hunt *played = global_board_hunt(standings->board, scatter->query.hunt);
     around->epoch = standings->epoch;
     around->players = played != NULL ? played->players : 0;
-    if (question->known)
-        list_around(cluster, question, around);
-    end_question(cluster, question, reply);
+    if (scatter->known)
+        list_around(cluster, scatter, around);
+    end_scatter(cluster, scatter, reply);
 }
 
-static void answer_list(struct cluster *cluster, struct question *question)
+static void answer_list(struct cluster *cluster, struct scatter *scatter)
 {
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    const struct standings *standings = &question->standings;
-    struct lines *lines = &question->lines;
-    reply->behind_since_ms = question->behind_since_ms;
-    reply->list = lines_page(lines, question->query.limit);
+    const struct standings *standings = &scatter->standings;
+    struct lines *lines = &scatter->lines;
+    reply->behind_since_ms = scatter->behind_since_ms;
+    reply->list = lines_page(lines, scatter->query.limit);
     reply->list.epoch = standings->epoch;
-    for (uint32_t i = 0; question->query.kind == QUERY_PLAYERS && i < reply->list.count; i++) {
+    for (uint32_t i = 0; scatter->query.kind == QUERY_PLAYERS && i < reply->list.count; i++) {
         struct list_line *line = &lines->list[i];
         line->rank =
-            global_board_rank(standings->board, question->query.hunt, line->score, &line->player);
+            global_board_rank(standings->board, scatter->query.hunt, line->score, &line->player);
     }
-    end_question(cluster, question, reply);
+    end_scatter(cluster, scatter, reply);
 }
 
-static struct range_set silent_ranges(const struct question *question)
+static struct range_set silent_ranges(const struct scatter *scatter)
 {
-    struct range_set silent = question->ask.ranges;
-    for (uint32_t i = 0; i < question->asked_count; i++)
-        range_set_unite(&silent, &question->asked[i].ranges);
+    struct range_set silent = scatter->ask.ranges;
+    for (uint32_t i = 0; i < scatter->asked_count; i++)
+        range_set_unite(&silent, &scatter->asked[i].ranges);
     return silent;
 }
 
-static void answer_events(struct cluster *cluster, struct question *question)
+static void answer_events(struct cluster *cluster, struct scatter *scatter)
 {
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    const struct range_set silent = silent_ranges(question);
-    reply->behind_since_ms = question->behind_since_ms;
-    events_answer(cluster, question->events, &silent, &reply->events);
-    end_question(cluster, question, reply);
+    const struct range_set silent = silent_ranges(scatter);
+    reply->behind_since_ms = scatter->behind_since_ms;
+    events_answer(cluster, scatter->events, &silent, &reply->events);
+    end_scatter(cluster, scatter, reply);
 }
 
 /* All ranges have spoken. False: that was the answer, and the question has ended. */
-static bool next(struct cluster *cluster, struct question *question)
+static bool next(struct cluster *cluster, struct scatter *scatter)
 {
-    switch (question->ask.kind) {
+    switch (scatter->ask.kind) {
     case ASK_SETTLED:
-        if (!choose_epoch(cluster, question))
+        if (!choose_epoch(cluster, scatter))
             return false;
-        begin(cluster, question, ASK_AWARDS);
+        begin(cluster, scatter, ASK_AWARDS);
         return true;
     case ASK_AWARDS:
-        answer_awards(cluster, question);
+        answer_awards(cluster, scatter);
         return false;
     case ASK_PLACE:
-        if (question->known) {
-            question->ask.place = question->self.entry;
-            begin(cluster, question, ASK_AROUND);
+        if (scatter->known) {
+            scatter->ask.place = scatter->self.entry;
+            begin(cluster, scatter, ASK_AROUND);
             return true;
         }
-        answer_around(cluster, question);
+        answer_around(cluster, scatter);
         return false;
     case ASK_AROUND:
-        answer_around(cluster, question);
+        answer_around(cluster, scatter);
         return false;
     case ASK_PLAYERS:
     case ASK_FINDERS:
-        answer_list(cluster, question);
+        answer_list(cluster, scatter);
         return false;
     case ASK_EVENTS:
-        answer_events(cluster, question);
+        answer_events(cluster, scatter);
         return false;
     }
     UNREACHABLE();
 }
 
-static bool is_answered(const struct question *question)
+static bool is_answered(const struct scatter *scatter)
 {
-    return question->asked_count == 0 && range_set_empty(&question->ask.ranges);
+    return scatter->asked_count == 0 && range_set_empty(&scatter->ask.ranges);
 }
 
 /* Asks for what nobody has been asked for, and goes on as far as the answers are there. */
-static void go_on(struct cluster *cluster, struct question *question)
+static void go_on(struct cluster *cluster, struct scatter *scatter)
 {
     do {
-        if (!range_set_empty(&question->ask.ranges))
-            read_here(cluster, question);
-        if (!range_set_empty(&question->ask.ranges))
-            ask_others(cluster, question);
-    } while (is_answered(question) && next(cluster, question));
+        if (!range_set_empty(&scatter->ask.ranges))
+            read_here(cluster, scatter);
+        if (!range_set_empty(&scatter->ask.ranges))
+            ask_others(cluster, scatter);
+    } while (is_answered(scatter) && next(cluster, scatter));
 }
 
 /* --- Events ----------------------------------------------------------------------------------- */
@@ -584,47 +582,47 @@ static bool open_standings(const struct cluster *cluster, const struct query *qu
            query->kind == QUERY_EVENTS;
 }
 
-static enum status open_question(struct cluster *cluster, const struct query *query,
-                                 struct question **ret_question)
+static enum status open_scatter(struct cluster *cluster, const struct query *query,
+                                struct scatter **ret_scatter)
 {
-    struct questions *questions = &cluster->questions;
+    struct scatters *scatters = &cluster->scatters;
     struct standings standings = {0};
-    if (questions->count == caps_or(cluster->config.caps.queries, QUESTIONS_MAX))
+    if (scatters->count == caps_or(cluster->config.caps.queries, SCATTERS_MAX))
         return STATUS_FULL;
     if (!open_standings(cluster, query, &standings))
         return STATUS_NOT_FOUND;
-    struct question *question = calloc(1, sizeof *question);
-    if (question != NULL) {
-        question->query = *query;
-        question->standings = standings;
-        question->ask = (struct ask_message){.hunt = query->hunt,
-                                             .limit = query->limit,
-                                             .after = query->after,
-                                             .player = query->player,
-                                             .before = standings.end,
-                                             .beyond = query->beyond,
-                                             .treasure = query->treasure,
-                                             .types = query->types,
-                                             .newest = query->newest,
-                                             .until = query->before};
+    struct scatter *scatter = calloc(1, sizeof *scatter);
+    if (scatter != NULL) {
+        scatter->query = *query;
+        scatter->standings = standings;
+        scatter->ask = (struct ask_message){.hunt = query->hunt,
+                                            .limit = query->limit,
+                                            .after = query->after,
+                                            .player = query->player,
+                                            .before = standings.end,
+                                            .beyond = query->beyond,
+                                            .treasure = query->treasure,
+                                            .types = query->types,
+                                            .newest = query->newest,
+                                            .until = query->before};
         /* One more tells whether there is another page. */
-        question->ask.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
+        scatter->ask.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
         if (query->before == 0)
-            question->ask.until = UINT64_MAX;
+            scatter->ask.until = UINT64_MAX;
     }
-    if (question == NULL || !make_room(question)) {
-        free(question);
+    if (scatter == NULL || !make_room(scatter)) {
+        free(scatter);
         if (standings.board != NULL)
             query_standings_close(&standings);
         return STATUS_FULL;
     }
-    question->deadline_ms =
+    scatter->deadline_ms =
         cluster_now_ms(cluster) + (query->kind == QUERY_EVENTS ? EVENTS_HOLD_MS : HOLD_MS);
-    question->settled_next = UINT64_MAX;
-    question->next = questions->open;
-    questions->open = question;
-    questions->count++;
-    *ret_question = question;
+    scatter->settled_next = UINT64_MAX;
+    scatter->next = scatters->open;
+    scatters->open = scatter;
+    scatters->count++;
+    *ret_scatter = scatter;
     return STATUS_OK;
 }
 
@@ -647,11 +645,11 @@ static enum ask_kind first_kind(enum query_kind kind)
     UNREACHABLE();
 }
 
-void query_take_all(struct cluster *cluster, const struct query *query)
+void scatter_start(struct cluster *cluster, const struct query *query)
 {
     CHECK(query->limit >= 1);
     CHECK(query->limit <= QUERY_LIMIT_MAX);
-    struct question *question = NULL;
+    struct scatter *scatter = NULL;
     if (query->kind == QUERY_EVENTS && cluster_level(cluster) < EVENTS_LEVEL) {
         query_answer(cluster, query->token, query_new_reply(cluster, STATUS_UNSUPPORTED));
         return;
@@ -659,17 +657,17 @@ void query_take_all(struct cluster *cluster, const struct query *query)
     const bool can_ask =
         cluster->started && (cluster_level(cluster) >= ASK_LEVEL || reads_all(cluster));
     const enum status status = cluster_settings(cluster) != NULL && can_ask
-                                   ? open_question(cluster, query, &question)
+                                   ? open_scatter(cluster, query, &scatter)
                                    : STATUS_NOT_LEADER;
     if (status != STATUS_OK) {
         query_answer(cluster, query->token, query_new_reply(cluster, status));
         return;
     }
-    begin(cluster, question, first_kind(query->kind));
-    go_on(cluster, question);
+    begin(cluster, scatter, first_kind(query->kind));
+    go_on(cluster, scatter);
 }
 
-void query_asked(struct cluster *cluster, uint64_t node, const struct ask_message *ask)
+void scatter_serve(struct cluster *cluster, uint64_t node, const struct ask_message *ask)
 {
     if (cluster_settings(cluster) == NULL || node == 0)
         return;
@@ -679,79 +677,79 @@ void query_asked(struct cluster *cluster, uint64_t node, const struct ask_messag
 }
 
 /* NULL: it has been asked for again, or nobody wants to know any more. */
-static struct asked *find_number(struct question *question, uint64_t node, uint64_t number)
+static struct asked *find_number(struct scatter *scatter, uint64_t node, uint64_t number)
 {
-    for (uint32_t i = 0; i < question->asked_count; i++) {
-        if (question->asked[i].number == number && question->asked[i].node == node)
-            return &question->asked[i];
+    for (uint32_t i = 0; i < scatter->asked_count; i++) {
+        if (scatter->asked[i].number == number && scatter->asked[i].node == node)
+            return &scatter->asked[i];
     }
     return NULL;
 }
 
-void query_told(struct cluster *cluster, uint64_t node, const struct told_message *told)
+void scatter_answered(struct cluster *cluster, uint64_t node, const struct told_message *told)
 {
-    struct question *question = cluster->questions.open;
+    struct scatter *scatter = cluster->scatters.open;
     struct asked *asked = NULL;
-    for (; question != NULL; question = question->next) {
-        asked = find_number(question, node, told->number);
+    for (; scatter != NULL; scatter = scatter->next) {
+        asked = find_number(scatter, node, told->number);
         if (asked != NULL)
             break;
     }
-    if (asked == NULL || told->kind != question->ask.kind ||
+    if (asked == NULL || told->kind != scatter->ask.kind ||
         !range_set_holds(&asked->ranges, &told->ranges))
         return;
     struct range_set left = asked->ranges;
     range_set_remove(&left, &told->ranges);
-    drop_asked(question, asked);
+    drop_asked(scatter, asked);
     if (!range_set_empty(&told->ranges))
-        take(question, told);
-    take_back(cluster, question, &left, node);
-    if (is_answered(question))
-        go_on(cluster, question);
+        take(scatter, told);
+    take_back(cluster, scatter, &left, node);
+    if (is_answered(scatter))
+        go_on(cluster, scatter);
 }
 
 /* Those who are silent, or gone, are not waited for. */
-static void recall(struct cluster *cluster, struct question *question)
+static void recall(struct cluster *cluster, struct scatter *scatter)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    for (uint32_t i = question->asked_count; i-- > 0;) {
-        struct asked *asked = &question->asked[i];
+    for (uint32_t i = scatter->asked_count; i-- > 0;) {
+        struct asked *asked = &scatter->asked[i];
         if (now_ms - asked->sent_ms < RESEND_MS && !membership_gone(cluster, asked->node))
             continue;
-        take_back(cluster, question, &asked->ranges, asked->node);
-        drop_asked(question, asked);
+        take_back(cluster, scatter, &asked->ranges, asked->node);
+        drop_asked(scatter, asked);
     }
 }
 
 /* It names the ranges that have not spoken. */
-static void give_up(struct cluster *cluster, struct question *question)
+static void give_up(struct cluster *cluster, struct scatter *scatter)
 {
-    if (question->query.kind == QUERY_EVENTS && cluster->started) {
-        answer_events(cluster, question);
+    if (scatter->query.kind == QUERY_EVENTS && cluster->started) {
+        answer_events(cluster, scatter);
         return;
     }
     struct query_reply *reply = query_new_reply(cluster, STATUS_NOT_LEADER);
-    const struct range_set left = silent_ranges(question);
+    const struct range_set left = silent_ranges(scatter);
     uint32_t *list = arena_take(&cluster->arena, RANGES_MAX * sizeof *list);
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         if (range_set_has(&left, range))
             list[reply->missing.count++] = range;
     }
     reply->missing.list = list;
-    end_question(cluster, question, reply);
+    end_scatter(cluster, scatter, reply);
 }
 
-void query_tick(struct cluster *cluster)
+void scatter_tick(struct cluster *cluster)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    struct question *question = cluster->questions.open;
-    while (question != NULL && cluster_has_room(cluster)) {
-        struct question *following = question->next;
-        recall(cluster, question);
-        if (now_ms >= question->deadline_ms || !cluster->started)
-            give_up(cluster, question);
-        else if (!range_set_empty(&question->ask.ranges) && now_ms >= question->not_before_ms)
-            go_on(cluster, question);
-        question = following;
+    struct scatter *scatter = cluster->scatters.open;
+    while (scatter != NULL && cluster_has_room(cluster)) {
+        struct scatter *following = scatter->next;
+        recall(cluster, scatter);
+        if (now_ms >= scatter->deadline_ms || !cluster->started)
+            give_up(cluster, scatter);
+        else if (!range_set_empty(&scatter->ask.ranges) && now_ms >= scatter->not_before_ms)
+            go_on(cluster, scatter);
+        scatter = following;
     }
 }

@@ -1,4 +1,4 @@
-/* tests/sim/test_questions_moves.c -- Questions to all ranges while these move: nodes join, die,
+/* tests/sim/test_queries_moves.c -- Questions to all ranges while these move: nodes join, die,
  * are replaced and come back, and whoever is asked meanwhile says the same as before. Nobody plays
  * during the moves, so it must. */
 #include <stdarg.h>
@@ -246,15 +246,15 @@ static enum rig_fate note_told(const struct message *message)
 static bool speaks(uint32_t range, struct ask_message ask)
 {
     const uint32_t leader = rig_leader(&play.rig, range);
-    const uint32_t asker = (leader + 1) % FIRST;
+    const uint32_t requester = (leader + 1) % FIRST;
     const uint32_t before = told_count;
     ask.limit = 1;
     range_set_add(&ask.ranges, range);
     const struct message message = {.kind = MESSAGE_ASK, .ask = &ask};
     const struct event event = {
         .kind = EVENT_MESSAGE,
-        .received = {.node = play.rig.members[asker].id,
-                     .boot = play.rig.nodes[asker].boot,
+        .received = {.node = play.rig.members[requester].id,
+                     .boot = play.rig.nodes[requester].boot,
                      .stamp = hlc_from_us(RIG_START_US + play.rig.now_us),
                      .message = &message},
     };

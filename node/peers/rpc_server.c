@@ -2,11 +2,11 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "node/peers/questions_parts.h"
+#include "node/peers/rpc_internal.h"
 
-static struct asked *find(const struct questions_node *node, uint64_t number)
+static struct rpc_request *find(const struct rpc_node *node, uint64_t number)
 {
-    struct asked *asked;
+    struct rpc_request *asked;
     TAILQ_FOREACH(asked, &node->asked, entry)
     {
         if (asked->number == number && !asked->gone)
@@ -15,20 +15,20 @@ static struct asked *find(const struct questions_node *node, uint64_t number)
     return NULL;
 }
 
-static void drop(struct asked *asked)
+static void drop(struct rpc_request *asked)
 {
-    struct questions *questions = asked->questions;
+    struct rpc *rpc = asked->rpc;
     if (asked->state == ASKED_WHOLE)
-        TAILQ_REMOVE(&questions->whole, asked, next);
+        TAILQ_REMOVE(&rpc->whole, asked, next);
     TAILQ_REMOVE(&asked->node->asked, asked, entry);
     asked->node->asked_count--;
-    incoming_fini(questions, &asked->question);
-    questions_give(questions, asked->answer_data, asked->answer_bytes);
-    questions_give(questions, asked, sizeof *asked);
+    incoming_fini(rpc, &asked->call);
+    rpc_give(rpc, asked->answer_data, asked->answer_bytes);
+    rpc_give(rpc, asked, sizeof *asked);
 }
 
 /* False: it has begun before, or is so old that nobody knows. Nothing is done twice. */
-static bool note_begun(struct questions_node *node, uint64_t number)
+static bool note_begun(struct rpc_node *node, uint64_t number)
 {
     if (number > node->begun_last) {
         const uint64_t ahead = number - node->begun_last;
@@ -48,91 +48,88 @@ static bool note_begun(struct questions_node *node, uint64_t number)
 }
 
 /* NULL: there is no room for another one. */
-static struct asked *begin(struct questions *questions, struct questions_node *node,
-                           uint64_t number)
+static struct rpc_request *begin(struct rpc *rpc, struct rpc_node *node, uint64_t number)
 {
-    if (node->asked_count == QUESTIONS_WAITING_MAX)
+    if (node->asked_count == RPC_WAITING_MAX)
         return NULL;
-    struct asked *asked = questions_take(questions, sizeof *asked);
+    struct rpc_request *asked = rpc_take(rpc, sizeof *asked);
     if (asked == NULL)
         return NULL;
-    asked->questions = questions;
+    asked->rpc = rpc;
     asked->node = node;
     asked->number = number;
     asked->state = ASKED_COMING;
-    asked->until_ms = questions->now_ms + QUESTIONS_MOVE_MS;
+    asked->until_ms = rpc->now_ms + RPC_MOVE_MS;
     TAILQ_INSERT_TAIL(&node->asked, asked, entry);
     node->asked_count++;
     return asked;
 }
 
-static void take_piece(struct questions *questions, struct asked *asked,
-                       const struct text_piece *piece)
+static void take_piece(struct rpc *rpc, struct rpc_request *asked, const struct text_piece *piece)
 {
-    switch (incoming_take(questions, &asked->question, piece)) {
+    switch (incoming_take(rpc, &asked->call, piece)) {
     case INCOMING_PASSED:
-        questions->passed_by++;
+        rpc->passed_by++;
         return;
     case INCOMING_FULL:
-        questions_send_refused(questions, asked->node->node, asked->number);
+        rpc_send_rejected(rpc, asked->node->node, asked->number);
         drop(asked);
         return;
     case INCOMING_MORE:
-        questions_send_taken(questions, asked->node->node, QUESTIONS_PIECE_QUESTION_TAKEN,
-                             asked->number, asked->question.taken);
+        rpc_send_ack(rpc, asked->node->node, RPC_PIECE_REQUEST_ACK, asked->number,
+                     asked->call.taken);
         return;
     case INCOMING_WHOLE:
         asked->state = ASKED_WHOLE;
-        TAILQ_INSERT_TAIL(&questions->whole, asked, next);
-        questions->settings.asked(questions->settings.context);
+        TAILQ_INSERT_TAIL(&rpc->whole, asked, next);
+        rpc->settings.asked(rpc->settings.context);
         return;
     }
     UNREACHABLE();
 }
 
-void asked_question(struct questions *questions, struct questions_node *node,
-                    const struct text_piece *piece)
+void incoming_request(struct rpc *rpc, struct rpc_node *node, const struct text_piece *piece)
 {
-    struct asked *asked = find(node, piece->number);
+    struct rpc_request *asked = find(node, piece->number);
     if (asked == NULL && !note_begun(node, piece->number)) {
-        questions->passed_by++;
+        rpc->passed_by++;
         return;
     }
     if (asked == NULL)
-        asked = begin(questions, node, piece->number);
+        asked = begin(rpc, node, piece->number);
     if (asked == NULL)
-        questions_send_refused(questions, node->node, piece->number);
+        rpc_send_rejected(rpc, node->node, piece->number);
     else if (asked->state == ASKED_COMING)
-        take_piece(questions, asked, piece);
+        take_piece(rpc, asked, piece);
     else
-        questions->passed_by++;
+        rpc->passed_by++;
 }
 
-struct asked *questions_next(struct questions *questions, const char **ret_text, size_t *ret_bytes)
+struct rpc_request *rpc_next_request(struct rpc *rpc, const char **ret_text, size_t *ret_bytes)
 {
-    struct asked *asked = TAILQ_FIRST(&questions->whole);
+    struct rpc_request *asked = TAILQ_FIRST(&rpc->whole);
     if (asked == NULL)
         return NULL;
-    TAILQ_REMOVE(&questions->whole, asked, next);
+    TAILQ_REMOVE(&rpc->whole, asked, next);
     asked->state = ASKED_HANDLED;
-    *ret_text = asked->question.data;
-    *ret_bytes = asked->question.bytes;
+    *ret_text = asked->call.data;
+    *ret_bytes = asked->call.bytes;
     return asked;
 }
 
 /* Sends what may leave, and forgets it when that is all. False: the link has no room. */
-static bool send_answer(struct asked *asked)
+static bool send_answer(struct rpc_request *asked)
 {
-    const bool room = questions_send_text(asked->questions, asked->node->node,
-                                          QUESTIONS_PIECE_ANSWER, asked->number, &asked->answer);
+    const bool room = rpc_send_payload(asked->rpc, asked->node->node, RPC_PIECE_RESPONSE,
+                                       asked->number, &asked->answer);
     if (outgoing_is_sent(&asked->answer))
         drop(asked);
     return room;
 }
 
-void asked_taken(struct questions_node *node, uint64_t number, uint32_t pieces)
+void asked_taken(struct rpc_node *node, uint64_t number, uint32_t pieces)
 {
-    struct asked *asked = find(node, number);
+    struct rpc_request *asked = find(node, number);
     if (asked == NULL || asked->state != ASKED_ANSWERED)
         return; /* the last pieces are not waited for */
     outgoing_taken(&asked->answer, pieces);
@@ -140,13 +137,13 @@ void asked_taken(struct questions_node *node, uint64_t number, uint32_t pieces)
 }
 
 /* False: there is no room. */
-static bool keep_answer(struct asked *asked, const struct question_text *answer)
+static bool keep_answer(struct rpc_request *asked, const struct rpc_payload *answer)
 {
-    struct questions *questions = asked->questions;
+    struct rpc *rpc = asked->rpc;
     const size_t bytes = answer->head_bytes + answer->body_bytes;
-    if (bytes > QUESTIONS_BYTES_MAX)
+    if (bytes > RPC_BYTES_MAX)
         return false;
-    asked->answer_data = questions_take(questions, bytes);
+    asked->answer_data = rpc_take(rpc, bytes);
     if (asked->answer_data == NULL)
         return false;
     asked->answer_bytes = bytes;
@@ -154,11 +151,11 @@ static bool keep_answer(struct asked *asked, const struct question_text *answer)
     if (answer->body_bytes > 0)
         memcpy(asked->answer_data + answer->head_bytes, answer->body, answer->body_bytes);
     outgoing_init(&asked->answer,
-                  &(struct question_text){.head = asked->answer_data, .head_bytes = bytes});
+                  &(struct rpc_payload){.head = asked->answer_data, .head_bytes = bytes});
     return true;
 }
 
-void questions_answer(struct asked *asked, const struct question_text *answer)
+void rpc_respond(struct rpc_request *asked, const struct rpc_payload *answer)
 {
     CHECK(asked->state == ASKED_HANDLED);
     CHECK(answer->head_bytes > 0);
@@ -167,27 +164,27 @@ void questions_answer(struct asked *asked, const struct question_text *answer)
         drop(asked);
         return;
     }
-    incoming_fini(asked->questions, &asked->question);
+    incoming_fini(asked->rpc, &asked->call);
     asked->state = ASKED_ANSWERED;
-    asked->until_ms = asked->questions->now_ms + QUESTIONS_MOVE_MS;
+    asked->until_ms = asked->rpc->now_ms + RPC_MOVE_MS;
     (void)send_answer(asked);
 }
 
-void questions_refuse(struct asked *asked)
+void rpc_reject(struct rpc_request *asked)
 {
     CHECK(asked->state == ASKED_HANDLED);
     if (!asked->gone)
-        questions_send_refused(asked->questions, asked->node->node, asked->number);
+        rpc_send_rejected(asked->rpc, asked->node->node, asked->number);
     drop(asked);
 }
 
-void asked_tick(struct questions_node *node)
+void asked_tick(struct rpc_node *node)
 {
-    struct asked *asked = TAILQ_FIRST(&node->asked);
+    struct rpc_request *asked = TAILQ_FIRST(&node->asked);
     bool room = true;
     while (asked != NULL) {
-        struct asked *next = TAILQ_NEXT(asked, entry);
-        if (asked->state != ASKED_HANDLED && asked->questions->now_ms >= asked->until_ms)
+        struct rpc_request *next = TAILQ_NEXT(asked, entry);
+        if (asked->state != ASKED_HANDLED && asked->rpc->now_ms >= asked->until_ms)
             drop(asked);
         else if (asked->state == ASKED_ANSWERED && room)
             room = send_answer(asked);
@@ -195,11 +192,11 @@ void asked_tick(struct questions_node *node)
     }
 }
 
-void asked_abandon(struct questions_node *node)
+void asked_abandon(struct rpc_node *node)
 {
-    struct asked *asked = TAILQ_FIRST(&node->asked);
+    struct rpc_request *asked = TAILQ_FIRST(&node->asked);
     while (asked != NULL) {
-        struct asked *next = TAILQ_NEXT(asked, entry);
+        struct rpc_request *next = TAILQ_NEXT(asked, entry);
         asked->gone = true;
         if (asked->state != ASKED_HANDLED)
             drop(asked);
@@ -207,7 +204,7 @@ void asked_abandon(struct questions_node *node)
     }
 }
 
-void asked_free_all(struct questions_node *node)
+void asked_free_all(struct rpc_node *node)
 {
     while (!TAILQ_EMPTY(&node->asked))
         drop(TAILQ_FIRST(&node->asked));

@@ -3,18 +3,18 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "node/peers/questions_parts.h"
+#include "node/peers/rpc_internal.h"
 
 static uint32_t pieces_of(uint32_t bytes)
 {
-    return (bytes + QUESTIONS_PIECE_BYTES - 1) / QUESTIONS_PIECE_BYTES;
+    return (bytes + RPC_PIECE_BYTES - 1) / RPC_PIECE_BYTES;
 }
 
 /* The last piece has the rest. */
 static uint32_t piece_bytes(uint32_t bytes, uint32_t index)
 {
-    const uint32_t left = bytes - index * QUESTIONS_PIECE_BYTES;
-    return left < QUESTIONS_PIECE_BYTES ? left : QUESTIONS_PIECE_BYTES;
+    const uint32_t left = bytes - index * RPC_PIECE_BYTES;
+    return left < RPC_PIECE_BYTES ? left : RPC_PIECE_BYTES;
 }
 
 bool text_piece_read(struct text_piece *ret_piece, const struct peer_piece *piece)
@@ -23,8 +23,8 @@ bool text_piece_read(struct text_piece *ret_piece, const struct peer_piece *piec
     reader_init(&reader, piece->data, piece->bytes);
     struct text_piece read = {
         .number = take_u64(&reader), .bytes = take_u32(&reader), .index = take_u32(&reader)};
-    if (!reader_ok(&reader) || read.number == 0 || read.bytes == 0 ||
-        read.bytes > QUESTIONS_BYTES_MAX || read.index >= pieces_of(read.bytes))
+    if (!reader_ok(&reader) || read.number == 0 || read.bytes == 0 || read.bytes > RPC_BYTES_MAX ||
+        read.index >= pieces_of(read.bytes))
         return false;
     read.data_bytes = piece_bytes(read.bytes, read.index);
     read.data = take_bytes(&reader, read.data_bytes);
@@ -36,28 +36,28 @@ bool text_piece_read(struct text_piece *ret_piece, const struct peer_piece *piec
 
 /* --- Out -------------------------------------------------------------------------------------- */
 
-void outgoing_init(struct outgoing *outgoing, const struct question_text *text)
+void outgoing_init(struct rpc_outgoing *outgoing, const struct rpc_payload *text)
 {
     const size_t bytes = text->head_bytes + text->body_bytes;
     CHECK(bytes > 0);
-    CHECK(bytes <= QUESTIONS_BYTES_MAX);
-    *outgoing = (struct outgoing){
+    CHECK(bytes <= RPC_BYTES_MAX);
+    *outgoing = (struct rpc_outgoing){
         .text = *text, .bytes = (uint32_t)bytes, .pieces = pieces_of((uint32_t)bytes)};
 }
 
-bool outgoing_is_sent(const struct outgoing *outgoing)
+bool outgoing_is_sent(const struct rpc_outgoing *outgoing)
 {
     return outgoing->sent == outgoing->pieces;
 }
 
-void outgoing_taken(struct outgoing *outgoing, uint32_t pieces)
+void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t pieces)
 {
     if (pieces > outgoing->taken && pieces <= outgoing->sent)
         outgoing->taken = pieces;
 }
 
 /* Bytes from `from` on, of whichever part they are in. */
-static void put_text(struct writer *writer, const struct question_text *text, size_t from,
+static void put_text(struct writer *writer, const struct rpc_payload *text, size_t from,
                      size_t bytes)
 {
     size_t of_head = 0;
@@ -71,27 +71,26 @@ static void put_text(struct writer *writer, const struct question_text *text, si
 }
 
 /* The next one. */
-static struct peer_piece write_piece(struct questions *questions, uint8_t kind, uint64_t number,
-                                     const struct outgoing *outgoing)
+static struct peer_piece write_piece(struct rpc *rpc, uint8_t kind, uint64_t number,
+                                     const struct rpc_outgoing *outgoing)
 {
     struct writer writer;
     const uint32_t bytes = piece_bytes(outgoing->bytes, outgoing->sent);
-    writer_init(&writer, questions->room, sizeof questions->room);
+    writer_init(&writer, rpc->room, sizeof rpc->room);
     put_u64(&writer, number);
     put_u32(&writer, outgoing->bytes);
     put_u32(&writer, outgoing->sent);
-    put_text(&writer, &outgoing->text, (size_t)outgoing->sent * QUESTIONS_PIECE_BYTES, bytes);
+    put_text(&writer, &outgoing->text, (size_t)outgoing->sent * RPC_PIECE_BYTES, bytes);
     CHECK(writer_ok(&writer));
-    return (struct peer_piece){
-        .kind = kind, .data = questions->room, .bytes = (uint32_t)writer.used};
+    return (struct peer_piece){.kind = kind, .data = rpc->room, .bytes = (uint32_t)writer.used};
 }
 
-bool questions_send_text(struct questions *questions, uint64_t node, uint8_t kind, uint64_t number,
-                         struct outgoing *outgoing)
+bool rpc_send_payload(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number,
+                      struct rpc_outgoing *outgoing)
 {
-    while (!outgoing_is_sent(outgoing) && outgoing->sent - outgoing->taken < QUESTIONS_WINDOW) {
-        const struct peer_piece piece = write_piece(questions, kind, number, outgoing);
-        if (!questions->settings.send(questions->settings.context, node, &piece))
+    while (!outgoing_is_sent(outgoing) && outgoing->sent - outgoing->taken < RPC_WINDOW) {
+        const struct peer_piece piece = write_piece(rpc, kind, number, outgoing);
+        if (!rpc->settings.send(rpc->settings.context, node, &piece))
             return false;
         outgoing->sent++;
     }
@@ -101,7 +100,7 @@ bool questions_send_text(struct questions *questions, uint64_t node, uint8_t kin
 /* --- In --------------------------------------------------------------------------------------- */
 
 /* Room for the first `bytes`, and a zero. */
-static bool make_room(struct questions *questions, struct incoming *incoming, size_t bytes)
+static bool make_room(struct rpc *rpc, struct incoming *incoming, size_t bytes)
 {
     if (bytes < incoming->capacity)
         return true;
@@ -109,11 +108,11 @@ static bool make_room(struct questions *questions, struct incoming *incoming, si
     capacity = capacity > bytes ? capacity : bytes + 1;
     capacity = capacity < incoming->bytes ? capacity : (size_t)incoming->bytes + 1;
     const size_t more = capacity - incoming->capacity;
-    if (!questions_hold(questions, more))
+    if (!rpc_hold(rpc, more))
         return false;
     char *data = realloc(incoming->data, capacity);
     if (data == NULL) {
-        questions_let_go(questions, more);
+        rpc_release(rpc, more);
         return false;
     }
     incoming->data = data;
@@ -125,19 +124,18 @@ static bool make_room(struct questions *questions, struct incoming *incoming, si
 static bool fits(const struct incoming *incoming, const struct text_piece *piece)
 {
     const bool here = (incoming->have[piece->index / 64] >> piece->index % 64 & 1) != 0;
-    return piece->bytes == incoming->bytes && !here &&
-           piece->index < incoming->taken + QUESTIONS_WINDOW;
+    return piece->bytes == incoming->bytes && !here && piece->index < incoming->taken + RPC_WINDOW;
 }
 
-enum incoming_step incoming_take(struct questions *questions, struct incoming *incoming,
+enum incoming_step incoming_take(struct rpc *rpc, struct incoming *incoming,
                                  const struct text_piece *piece)
 {
     if (incoming->bytes == 0)
         incoming->bytes = piece->bytes;
     if (!fits(incoming, piece))
         return INCOMING_PASSED;
-    const size_t from = (size_t)piece->index * QUESTIONS_PIECE_BYTES;
-    if (!make_room(questions, incoming, from + piece->data_bytes))
+    const size_t from = (size_t)piece->index * RPC_PIECE_BYTES;
+    if (!make_room(rpc, incoming, from + piece->data_bytes))
         return INCOMING_FULL;
     memcpy(incoming->data + from, piece->data, piece->data_bytes);
     incoming->have[piece->index / 64] |= UINT64_C(1) << piece->index % 64;
@@ -149,9 +147,9 @@ enum incoming_step incoming_take(struct questions *questions, struct incoming *i
     return INCOMING_WHOLE;
 }
 
-void incoming_fini(struct questions *questions, struct incoming *incoming)
+void incoming_fini(struct rpc *rpc, struct incoming *incoming)
 {
-    questions_let_go(questions, incoming->capacity);
+    rpc_release(rpc, incoming->capacity);
     free(incoming->data);
     *incoming = (struct incoming){0};
 }

@@ -1,4 +1,4 @@
-/* tests/unit/test_questions.c -- Questions between two nodes, over a link that the test moves by
+/* tests/unit/test_rpc.c -- Questions between two nodes, over a link that the test moves by
  * hand: it may lose a piece, turn the order round, or bring one twice. */
 #include <stdarg.h>
 #include <stddef.h>
@@ -11,11 +11,11 @@
 #include <string.h>
 
 #include "cluster/base/bytes.h"
-#include "node/peers/questions.h"
+#include "node/peers/rpc.h"
 
 #define ONE          UINT64_C(101)
 #define TWO          UINT64_C(202)
-#define PIECE        QUESTIONS_PIECE_BYTES
+#define PIECE        RPC_PIECE_BYTES
 #define RECORD_BYTES 1024 /* more than a question takes without its text */
 #define LETTERS      2048
 #define ENDED_MAX    600
@@ -24,7 +24,7 @@
 /* A piece on its way. */
 struct letter {
     uint64_t to;
-    struct question_peer from;
+    struct rpc_peer from;
     uint8_t kind;
     uint8_t *data;
     uint32_t bytes;
@@ -33,7 +33,7 @@ struct letter {
 /* What became of a question. */
 struct ending {
     bool over;
-    enum question_end end;
+    enum rpc_outcome end;
     size_t bytes;
     uint64_t sum;
 };
@@ -43,7 +43,7 @@ struct world;
 struct side {
     struct world *world;
     uint64_t node, boot;
-    struct questions *questions;
+    struct rpc *rpc;
     uint32_t asked; /* how often it was told of one */
     bool full;      /* its link takes nothing */
 };
@@ -84,7 +84,7 @@ static void read_letter(struct world *world, const struct letter *letter)
     struct side *to = letter->to == ONE ? &world->one : &world->two;
     const struct peer_piece piece = {
         .kind = letter->kind, .data = letter->data, .bytes = letter->bytes};
-    questions_received(to->questions, letter->from, &piece, world->now_ms);
+    rpc_received(to->rpc, letter->from, &piece, world->now_ms);
 }
 
 static struct letter take_letter(struct world *world, uint32_t at)
@@ -119,8 +119,8 @@ static void deliver_all(struct world *world)
 static void pass(struct world *world, uint64_t ms)
 {
     world->now_ms += ms;
-    questions_tick(world->one.questions, world->now_ms);
-    questions_tick(world->two.questions, world->now_ms);
+    rpc_tick(world->one.rpc, world->now_ms);
+    rpc_tick(world->two.rpc, world->now_ms);
 }
 
 /* --- Both sides ------------------------------------------------------------------------------- */
@@ -128,10 +128,10 @@ static void pass(struct world *world, uint64_t ms)
 static void open_side(struct world *world, struct side *side, uint64_t node, uint64_t boot)
 {
     *side = (struct side){.world = world, .node = node, .boot = boot};
-    const struct questions_settings settings = {
+    const struct rpc_settings settings = {
         .send = send_letter, .asked = count_asked, .context = side};
-    side->questions = questions_new(&settings);
-    assert_non_null(side->questions);
+    side->rpc = rpc_new(&settings);
+    assert_non_null(side->rpc);
 }
 
 static int open_strangers(void **state)
@@ -149,10 +149,10 @@ static int open_world(void **state)
 {
     (void)open_strangers(state);
     struct world *world = *state;
-    questions_greet(world->one.questions, TWO);
+    rpc_greet(world->one.rpc, TWO);
     deliver_all(world);
-    assert_true(questions_may_ask(world->one.questions, TWO));
-    assert_true(questions_may_ask(world->two.questions, ONE));
+    assert_true(rpc_supported(world->one.rpc, TWO));
+    assert_true(rpc_supported(world->two.rpc, ONE));
     return 0;
 }
 
@@ -161,8 +161,8 @@ static int close_world(void **state)
     struct world *world = *state;
     while (world->count > 0)
         lose(world, 0);
-    questions_free(world->one.questions);
-    questions_free(world->two.questions);
+    rpc_free(world->one.rpc);
+    rpc_free(world->two.rpc);
     free(world);
     return 0;
 }
@@ -182,7 +182,7 @@ static uint64_t sum_of(const char *text, size_t bytes)
     return sum;
 }
 
-static void note_end(void *context, enum question_end end, const char *answer, size_t bytes)
+static void note_end(void *context, enum rpc_outcome end, const char *answer, size_t bytes)
 {
     struct ending *ending = context;
     assert_false(ending->over);
@@ -192,48 +192,48 @@ static void note_end(void *context, enum question_end end, const char *answer, s
 }
 
 /* What all questions begin with. */
-static char question_text[QUESTIONS_BYTES_MAX];
+static char rpc_payload[RPC_BYTES_MAX];
 
 /* Asks something of so many bytes, which lies in two parts. */
 static uint64_t ask(struct side *side, size_t bytes, struct ending *ending)
 {
     const size_t head_bytes = bytes < 100 ? bytes : 100;
-    const struct question question = {
+    const struct rpc_call call = {
         .node = side->node == ONE ? TWO : ONE,
-        .text = {.head = question_text,
+        .text = {.head = rpc_payload,
                  .head_bytes = head_bytes,
-                 .body = question_text + head_bytes,
+                 .body = rpc_payload + head_bytes,
                  .body_bytes = bytes - head_bytes},
         .until_ms = side->world->now_ms + 5000,
         .ended = note_end,
         .context = ending,
     };
-    return questions_ask(side->questions, &question);
+    return rpc_start(side->rpc, &call);
 }
 
 /* Answers the next question with so many bytes; it must be as it was asked. */
-static void answer(struct side *side, size_t question_bytes, size_t answer_bytes)
+static void answer(struct side *side, size_t rpc_bytes, size_t answer_bytes)
 {
-    static char text[QUESTIONS_BYTES_MAX];
-    const char *question;
+    static char text[RPC_BYTES_MAX];
+    const char *call;
     size_t bytes;
-    struct asked *asked = questions_next(side->questions, &question, &bytes);
+    struct rpc_request *asked = rpc_next_request(side->rpc, &call, &bytes);
     assert_non_null(asked);
-    assert_int_equal(bytes, question_bytes);
-    assert_memory_equal(question, question_text, bytes);
-    assert_int_equal(question[bytes], '\0');
+    assert_int_equal(bytes, rpc_bytes);
+    assert_memory_equal(call, rpc_payload, bytes);
+    assert_int_equal(call[bytes], '\0');
     fill(text, answer_bytes, 5);
-    questions_answer(asked, &(struct question_text){.head = text,
-                                                    .head_bytes = 1,
-                                                    .body = text + 1,
-                                                    .body_bytes = answer_bytes - 1});
+    rpc_respond(asked, &(struct rpc_payload){.head = text,
+                                             .head_bytes = 1,
+                                             .body = text + 1,
+                                             .body_bytes = answer_bytes - 1});
 }
 
 static void assert_answered(const struct ending *ending, size_t bytes)
 {
-    static char text[QUESTIONS_BYTES_MAX];
+    static char text[RPC_BYTES_MAX];
     assert_true(ending->over);
-    assert_int_equal(ending->end, QUESTION_ANSWERED);
+    assert_int_equal(ending->end, RPC_ANSWERED);
     assert_int_equal(ending->bytes, bytes);
     fill(text, bytes, 5);
     assert_int_equal(ending->sum, sum_of(text, bytes));
@@ -241,8 +241,8 @@ static void assert_answered(const struct ending *ending, size_t bytes)
 
 static void assert_nothing_is_held(const struct world *world)
 {
-    const struct questions_measures one = questions_measure(world->one.questions);
-    const struct questions_measures two = questions_measure(world->two.questions);
+    const struct rpc_stats one = rpc_get_stats(world->one.rpc);
+    const struct rpc_stats two = rpc_get_stats(world->two.rpc);
     assert_int_equal(one.asking + one.answering + two.asking + two.answering, 0);
     assert_int_equal(one.held_bytes + two.held_bytes, 0);
 }
@@ -252,27 +252,27 @@ static void assert_nothing_is_held(const struct world *world)
 static void who_has_said_nothing_is_not_asked(void **state)
 {
     struct world *world = *state;
-    assert_false(questions_may_ask(world->one.questions, TWO));
-    assert_false(questions_may_ask(world->one.questions, 0));
-    questions_greet(world->one.questions, TWO);
+    assert_false(rpc_supported(world->one.rpc, TWO));
+    assert_false(rpc_supported(world->one.rpc, 0));
+    rpc_greet(world->one.rpc, TWO);
     /* That one greets says nothing of the other. */
-    assert_false(questions_may_ask(world->one.questions, TWO));
+    assert_false(rpc_supported(world->one.rpc, TWO));
     deliver(world, 0);
-    assert_true(questions_may_ask(world->two.questions, ONE));
-    assert_false(questions_may_ask(world->one.questions, TWO));
+    assert_true(rpc_supported(world->two.rpc, ONE));
+    assert_false(rpc_supported(world->one.rpc, TWO));
     deliver_all(world);
-    assert_true(questions_may_ask(world->one.questions, TWO));
+    assert_true(rpc_supported(world->one.rpc, TWO));
 }
 
 static void a_greeting_is_repeated_until_it_was_heard(void **state)
 {
     struct world *world = *state;
-    questions_greet(world->one.questions, TWO);
+    rpc_greet(world->one.rpc, TWO);
     lose(world, 0);
-    questions_greet(world->one.questions, TWO);
+    rpc_greet(world->one.rpc, TWO);
     assert_int_equal(world->count, 1);
     deliver_all(world);
-    questions_greet(world->one.questions, TWO);
+    rpc_greet(world->one.rpc, TWO);
     assert_int_equal(world->count, 0);
 }
 
@@ -280,20 +280,20 @@ static void a_greeting_is_repeated_until_it_was_heard(void **state)
 static void a_node_that_started_anew_must_say_it_again(void **state)
 {
     struct world *world = *state;
-    questions_free(world->two.questions);
+    rpc_free(world->two.rpc);
     open_side(world, &world->two, TWO, 9);
     const uint8_t unknown = 0;
-    const struct peer_piece piece = {.kind = QUESTIONS_PIECE_LAST, .data = &unknown, .bytes = 1};
-    questions_received(world->one.questions, (struct question_peer){TWO, 9}, &piece, 1000);
-    assert_false(questions_may_ask(world->one.questions, TWO));
-    questions_greet(world->one.questions, TWO);
+    const struct peer_piece piece = {.kind = RPC_PIECE_LAST, .data = &unknown, .bytes = 1};
+    rpc_received(world->one.rpc, (struct rpc_peer){TWO, 9}, &piece, 1000);
+    assert_false(rpc_supported(world->one.rpc, TWO));
+    rpc_greet(world->one.rpc, TWO);
     deliver_all(world);
-    assert_true(questions_may_ask(world->one.questions, TWO));
+    assert_true(rpc_supported(world->one.rpc, TWO));
 }
 
 /* --- Questions and answers -------------------------------------------------------------------- */
 
-static void a_question_is_answered(void **state)
+static void a_rpc_is_answered(void **state)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 20, &world->endings[0]) != 0);
@@ -302,15 +302,14 @@ static void a_question_is_answered(void **state)
     answer(&world->two, 20, 30);
     deliver_all(world);
     assert_answered(&world->endings[0], 30);
-    assert_null(questions_next(world->two.questions, &(const char *){NULL}, &(size_t){0}));
+    assert_null(rpc_next_request(world->two.rpc, &(const char *){NULL}, &(size_t){0}));
     assert_nothing_is_held(world);
 }
 
 /* At the ends of pieces, and as long as can be. */
 static void texts_of_all_lengths_arrive(void **state)
 {
-    static const size_t lengths[] = {1,         PIECE - 1, PIECE,
-                                     PIECE + 1, 9 * PIECE, QUESTIONS_BYTES_MAX};
+    static const size_t lengths[] = {1, PIECE - 1, PIECE, PIECE + 1, 9 * PIECE, RPC_BYTES_MAX};
     struct world *world = *state;
     const size_t count = sizeof lengths / sizeof lengths[0];
     for (size_t i = 0; i < count; i++) {
@@ -356,9 +355,9 @@ static void both_ask_at_once(void **state)
         size_t bytes;
         static char same[ANSWER_MAX];
         fill(same, 2 * PIECE, 5);
-        const struct question_text told = {.head = same, .head_bytes = 2 * PIECE};
-        questions_answer(questions_next(world->one.questions, &text, &bytes), &told);
-        questions_answer(questions_next(world->two.questions, &text, &bytes), &told);
+        const struct rpc_payload told = {.head = same, .head_bytes = 2 * PIECE};
+        rpc_respond(rpc_next_request(world->one.rpc, &text, &bytes), &told);
+        rpc_respond(rpc_next_request(world->two.rpc, &text, &bytes), &told);
     }
     deliver_all(world);
     for (uint32_t i = 0; i < 20; i++)
@@ -373,10 +372,10 @@ static void a_refused_question_ends_at_once(void **state)
     deliver_all(world);
     const char *text;
     size_t bytes;
-    questions_refuse(questions_next(world->two.questions, &text, &bytes));
+    rpc_reject(rpc_next_request(world->two.rpc, &text, &bytes));
     deliver_all(world);
     assert_true(world->endings[0].over);
-    assert_int_equal(world->endings[0].end, QUESTION_REFUSED);
+    assert_int_equal(world->endings[0].end, RPC_REJECTED);
     assert_nothing_is_held(world);
 }
 
@@ -389,8 +388,8 @@ static void assert_lost_in_time(struct world *world, const struct ending *ending
     assert_false(ending->over);
     pass(world, 1);
     assert_true(ending->over);
-    assert_int_equal(ending->end, QUESTION_LOST);
-    pass(world, QUESTIONS_MOVE_MS);
+    assert_int_equal(ending->end, RPC_LOST);
+    pass(world, RPC_MOVE_MS);
     deliver_all(world);
     assert_nothing_is_held(world);
 }
@@ -412,7 +411,7 @@ static void what_loses_a_piece_is_lost_and_nothing_stays(void **state)
         lose(world, i - 3);
         assert_lost_in_time(world, &world->endings[i]);
     }
-    assert_int_equal(questions_measure(world->one.questions).lost, 6);
+    assert_int_equal(rpc_get_stats(world->one.rpc).lost, 6);
 }
 
 /* As when a link is replaced while messages are on the old one. */
@@ -452,7 +451,7 @@ static void what_comes_twice_is_done_once(void **state)
         deliver_twice(world);
         assert_answered(&world->endings[i], bytes);
     }
-    assert_null(questions_next(world->two.questions, &(const char *){NULL}, &(size_t){0}));
+    assert_null(rpc_next_request(world->two.rpc, &(const char *){NULL}, &(size_t){0}));
     assert_nothing_is_held(world);
 }
 
@@ -488,14 +487,14 @@ static void what_finds_no_room_on_the_link_follows(void **state)
     assert_true(ask(&world->one, 2 * PIECE, &world->endings[1]) != 0);
     assert_int_equal(world->count, 0);
     world->one.full = false;
-    pass(world, QUESTIONS_TICK_MS);
+    pass(world, RPC_TICK_MS);
     deliver_all(world);
     world->two.full = true;
     answer(&world->two, 2 * PIECE, 2 * PIECE);
     answer(&world->two, 2 * PIECE, 2 * PIECE);
     assert_int_equal(world->count, 0);
     world->two.full = false;
-    pass(world, QUESTIONS_TICK_MS);
+    pass(world, RPC_TICK_MS);
     deliver_all(world);
     assert_answered(&world->endings[0], 2 * PIECE);
     assert_answered(&world->endings[1], 2 * PIECE);
@@ -510,13 +509,13 @@ static void questions_to_a_start_that_is_over_are_lost_at_once(void **state)
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
     assert_true(ask(&world->one, 6 * PIECE, &world->endings[1]) != 0);
     deliver_all(world);
-    questions_free(world->two.questions);
+    rpc_free(world->two.rpc);
     open_side(world, &world->two, TWO, 9);
-    questions_greet(world->two.questions, ONE);
+    rpc_greet(world->two.rpc, ONE);
     deliver_all(world);
     for (uint32_t i = 0; i < 2; i++) {
         assert_true(world->endings[i].over);
-        assert_int_equal(world->endings[i].end, QUESTION_LOST);
+        assert_int_equal(world->endings[i].end, RPC_LOST);
     }
     /* And it is asked again. */
     assert_true(ask(&world->one, 10, &world->endings[2]) != 0);
@@ -536,16 +535,16 @@ static void who_starts_anew_may_ask_anew(void **state)
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
     assert_true(ask(&world->one, 5 * PIECE, &world->endings[1]) != 0);
     deliver(world, 0);
-    struct asked *asked = questions_next(world->two.questions, &text, &bytes);
+    struct rpc_request *asked = rpc_next_request(world->two.rpc, &text, &bytes);
     while (world->count > 0)
         lose(world, 0);
-    questions_free(world->one.questions);
+    rpc_free(world->one.rpc);
     open_side(world, &world->one, ONE, 8);
-    questions_greet(world->one.questions, TWO);
+    rpc_greet(world->one.rpc, TWO);
     deliver_all(world);
     assert_true(ask(&world->one, 40, &world->endings[2]) != 0);
     deliver_all(world);
-    questions_answer(asked, &(struct question_text){.head = "old", .head_bytes = 3});
+    rpc_respond(asked, &(struct rpc_payload){.head = "old", .head_bytes = 3});
     deliver_all(world);
     assert_false(world->endings[2].over);
     answer(&world->two, 40, 50);
@@ -558,32 +557,32 @@ static void a_node_that_is_gone_loses_its_questions_at_once(void **state)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
-    questions_gone(world->one.questions, TWO);
+    rpc_peer_gone(world->one.rpc, TWO);
     assert_true(world->endings[0].over);
-    assert_int_equal(world->endings[0].end, QUESTION_LOST);
+    assert_int_equal(world->endings[0].end, RPC_LOST);
 }
 
 /* Questions that begin and never end cost little, for a time, and leave room for others. */
 static void a_node_that_never_ends_its_questions_is_bounded(void **state)
 {
     struct world *world = *state;
-    for (uint32_t i = 0; i < QUESTIONS_WAITING_MAX; i++) {
-        assert_true(ask(&world->one, QUESTIONS_BYTES_MAX, &world->endings[i]) != 0);
+    for (uint32_t i = 0; i < RPC_WAITING_MAX; i++) {
+        assert_true(ask(&world->one, RPC_BYTES_MAX, &world->endings[i]) != 0);
         deliver(world, 0);
         while (world->count > 0)
             lose(world, 0);
     }
-    const struct questions_measures held = questions_measure(world->two.questions);
-    assert_int_equal(held.answering, QUESTIONS_WAITING_MAX);
-    assert_true(held.held_bytes <= QUESTIONS_WAITING_MAX * ((size_t)PIECE + RECORD_BYTES));
+    const struct rpc_stats held = rpc_get_stats(world->two.rpc);
+    assert_int_equal(held.answering, RPC_WAITING_MAX);
+    assert_true(held.held_bytes <= RPC_WAITING_MAX * ((size_t)PIECE + RECORD_BYTES));
     /* One more is refused on either side. */
     assert_int_equal(ask(&world->one, 10, &world->endings[500]), 0);
     assert_false(world->endings[500].over);
-    questions_gone(world->one.questions, TWO);
+    rpc_peer_gone(world->one.rpc, TWO);
     assert_true(ask(&world->one, 10, &world->endings[501]) != 0);
     deliver_all(world);
-    assert_int_equal(world->endings[501].end, QUESTION_REFUSED);
-    pass(world, QUESTIONS_MOVE_MS);
+    assert_int_equal(world->endings[501].end, RPC_REJECTED);
+    pass(world, RPC_MOVE_MS);
     assert_nothing_is_held(world);
     assert_true(ask(&world->one, 10, &world->endings[502]) != 0);
     deliver_all(world);
@@ -598,25 +597,25 @@ static void memory_for_texts_is_bounded(void **state)
     struct world *world = *state;
     uint32_t refused = 0;
     for (uint32_t i = 0; i < 20; i++) {
-        assert_true(ask(&world->one, QUESTIONS_BYTES_MAX, &world->endings[i]) != 0);
+        assert_true(ask(&world->one, RPC_BYTES_MAX, &world->endings[i]) != 0);
         deliver_all(world);
         refused += world->endings[i].over;
-        assert_true(questions_measure(world->two.questions).held_bytes <= QUESTIONS_HELD_BYTES_MAX);
+        assert_true(rpc_get_stats(world->two.rpc).held_bytes <= RPC_HELD_BYTES_MAX);
     }
-    assert_int_equal(refused, 20 - QUESTIONS_HELD_BYTES_MAX / (QUESTIONS_BYTES_MAX + 1));
-    assert_int_equal(world->endings[19].end, QUESTION_REFUSED);
+    assert_int_equal(refused, 20 - RPC_HELD_BYTES_MAX / (RPC_BYTES_MAX + 1));
+    assert_int_equal(world->endings[19].end, RPC_REJECTED);
 }
 
 static void a_forgotten_question_ends_in_silence(void **state)
 {
     struct world *world = *state;
     const uint64_t number = ask(&world->one, 10, &world->endings[0]);
-    questions_forget(world->one.questions, number);
-    questions_forget(world->one.questions, number);
+    rpc_cancel(world->one.rpc, number);
+    rpc_cancel(world->one.rpc, number);
     deliver_all(world);
     answer(&world->two, 10, 5 * PIECE);
     deliver_all(world);
-    pass(world, QUESTIONS_MOVE_MS);
+    pass(world, RPC_MOVE_MS);
     assert_false(world->endings[0].over);
     assert_nothing_is_held(world);
 }
@@ -637,32 +636,32 @@ static void receive_text(struct world *world, uint8_t kind, const struct written
     put_u32(&writer, text->whole);
     put_u32(&writer, text->index);
     const struct peer_piece piece = {.kind = kind, .data = data, .bytes = 16 + text->bytes};
-    questions_received(world->two.questions, (struct question_peer){ONE, 7}, &piece, world->now_ms);
+    rpc_received(world->two.rpc, (struct rpc_peer){ONE, 7}, &piece, world->now_ms);
 }
 
 static void lengths_are_checked_before_memory_is_taken(void **state)
 {
     static const struct written bad[] = {
-        {0, 10, 0, 10},                                   /* no number */
-        {1, 0, 0, 0},                                     /* nothing */
-        {1, QUESTIONS_BYTES_MAX + 1, 0, PIECE},           /* too long */
-        {1, UINT32_MAX, 0, PIECE},                        /* ... by far */
-        {1, 10, 1, 10},                                   /* behind its end */
-        {1, 10, 0, 9},                                    /* too short a piece */
-        {1, 10, 0, 11},                                   /* too long a one */
-        {1, 2 * PIECE, 0, PIECE - 1},                     /* only the last may be short */
-        {1, 2 * PIECE, 1, PIECE + 1},                     /* and none longer */
-        {1, QUESTIONS_BYTES_MAX, UINT32_MAX, PIECE},      /* no such piece */
-        {1, QUESTIONS_BYTES_MAX, QUESTIONS_WINDOW, PIECE} /* further ahead than may be */
+        {0, 10, 0, 10},                        /* no number */
+        {1, 0, 0, 0},                          /* nothing */
+        {1, RPC_BYTES_MAX + 1, 0, PIECE},      /* too long */
+        {1, UINT32_MAX, 0, PIECE},             /* ... by far */
+        {1, 10, 1, 10},                        /* behind its end */
+        {1, 10, 0, 9},                         /* too short a piece */
+        {1, 10, 0, 11},                        /* too long a one */
+        {1, 2 * PIECE, 0, PIECE - 1},          /* only the last may be short */
+        {1, 2 * PIECE, 1, PIECE + 1},          /* and none longer */
+        {1, RPC_BYTES_MAX, UINT32_MAX, PIECE}, /* no such piece */
+        {1, RPC_BYTES_MAX, RPC_WINDOW, PIECE}  /* further ahead than may be */
     };
     struct world *world = *state;
     const size_t count = sizeof bad / sizeof bad[0];
-    const uint64_t before = questions_measure(world->two.questions).passed_by;
+    const uint64_t before = rpc_get_stats(world->two.rpc).passed_by;
     for (size_t i = 0; i < count; i++) {
-        receive_text(world, QUESTIONS_PIECE_QUESTION, &bad[i]);
-        assert_true(questions_measure(world->two.questions).held_bytes < RECORD_BYTES);
+        receive_text(world, RPC_PIECE_REQUEST, &bad[i]);
+        assert_true(rpc_get_stats(world->two.rpc).held_bytes < RECORD_BYTES);
     }
-    assert_int_equal(questions_measure(world->two.questions).passed_by, before + count);
+    assert_int_equal(rpc_get_stats(world->two.rpc).passed_by, before + count);
     assert_int_equal(world->two.asked, 0);
 }
 
@@ -671,19 +670,19 @@ static void the_highest_number_is_one_as_others(void **state)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 2; i++)
-        receive_text(world, QUESTIONS_PIECE_QUESTION, &(struct written){UINT64_MAX, 10, 0, 10});
+        receive_text(world, RPC_PIECE_REQUEST, &(struct written){UINT64_MAX, 10, 0, 10});
     assert_int_equal(world->two.asked, 1);
 }
 
 static void answers_that_nobody_waits_for_are_passed_by(void **state)
 {
     struct world *world = *state;
-    receive_text(world, QUESTIONS_PIECE_ANSWER, &(struct written){1, 10, 0, 10});
+    receive_text(world, RPC_PIECE_RESPONSE, &(struct written){1, 10, 0, 10});
     assert_true(ask(&world->two, 6 * PIECE, &world->endings[0]) != 0);
     /* Before it was even asked in full. */
-    receive_text(world, QUESTIONS_PIECE_ANSWER, &(struct written){1, 10, 0, 10});
+    receive_text(world, RPC_PIECE_RESPONSE, &(struct written){1, 10, 0, 10});
     assert_false(world->endings[0].over);
-    assert_true(questions_measure(world->two.questions).held_bytes < RECORD_BYTES);
+    assert_true(rpc_get_stats(world->two.rpc).held_bytes < RECORD_BYTES);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_world, close_world)
@@ -696,7 +695,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_greeting_is_repeated_until_it_was_heard, open_strangers,
                                         close_world),
         TEST(a_node_that_started_anew_must_say_it_again),
-        TEST(a_question_is_answered),
+        TEST(a_rpc_is_answered),
         TEST(texts_of_all_lengths_arrive),
         TEST(only_four_pieces_are_on_their_way),
         TEST(both_ask_at_once),
@@ -716,6 +715,6 @@ int main(void)
         TEST(the_highest_number_is_one_as_others),
         TEST(answers_that_nobody_waits_for_are_passed_by),
     };
-    fill(question_text, sizeof question_text, 0);
+    fill(rpc_payload, sizeof rpc_payload, 0);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

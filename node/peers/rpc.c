@@ -1,0 +1,284 @@
+#include "node/peers/rpc.h"
+
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "node/peers/rpc_internal.h"
+
+struct rpc *rpc_new(const struct rpc_settings *settings)
+{
+    CHECK(settings->send != NULL);
+    CHECK(settings->asked != NULL);
+    struct rpc *rpc = calloc(1, sizeof *rpc);
+    if (rpc == NULL)
+        return NULL;
+    rpc->settings = *settings;
+    TAILQ_INIT(&rpc->whole);
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        TAILQ_INIT(&rpc->nodes[i].asking);
+        TAILQ_INIT(&rpc->nodes[i].asked);
+    }
+    return rpc;
+}
+
+void rpc_free(struct rpc *rpc)
+{
+    if (rpc == NULL)
+        return;
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        asking_free_all(rpc, &rpc->nodes[i]);
+        asked_free_all(&rpc->nodes[i]);
+    }
+    CHECK(rpc->held_bytes == 0);
+    free(rpc);
+}
+
+bool rpc_hold(struct rpc *rpc, size_t bytes)
+{
+    if (bytes > RPC_HELD_BYTES_MAX - rpc->held_bytes)
+        return false;
+    rpc->held_bytes += bytes;
+    return true;
+}
+
+void rpc_release(struct rpc *rpc, size_t bytes)
+{
+    CHECK(bytes <= rpc->held_bytes);
+    rpc->held_bytes -= bytes;
+}
+
+void *rpc_take(struct rpc *rpc, size_t bytes)
+{
+    if (!rpc_hold(rpc, bytes))
+        return NULL;
+    void *memory = calloc(1, bytes);
+    if (memory == NULL)
+        rpc_release(rpc, bytes);
+    return memory;
+}
+
+void rpc_give(struct rpc *rpc, void *memory, size_t bytes)
+{
+    rpc_release(rpc, bytes);
+    free(memory);
+}
+
+/* --- Nodes ------------------------------------------------------------------------------------ */
+
+struct rpc_node *rpc_find(const struct rpc *rpc, uint64_t node)
+{
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        if (rpc->nodes[i].node == node)
+            return (struct rpc_node *)(uintptr_t)&rpc->nodes[i];
+    }
+    return NULL;
+}
+
+/* A place that is free, or of a node that has nothing to do with us now: if it comes again, it says
+ * again what it can. */
+static struct rpc_node *add_node(struct rpc *rpc, uint64_t node)
+{
+    struct rpc_node *place = rpc_find(rpc, 0);
+    for (uint32_t i = 0; i < NODES_MAX && place == NULL; i++) {
+        if (rpc->nodes[i].asking_count + rpc->nodes[i].asked_count == 0)
+            place = &rpc->nodes[i];
+    }
+    if (place == NULL)
+        return NULL;
+    *place = (struct rpc_node){.node = node};
+    TAILQ_INIT(&place->asking);
+    TAILQ_INIT(&place->asked);
+    return place;
+}
+
+/* It has started anew: what it knew is gone, and so is whoever waited there. */
+static void start_anew(struct rpc *rpc, struct rpc_node *node, uint64_t boot)
+{
+    node->boot = boot;
+    node->answers = false;
+    node->heard_us = false;
+    node->begun_last = 0;
+    for (uint32_t i = 0; i < BEGUN_MAX / 64; i++)
+        node->begun[i] = 0;
+    asked_abandon(node);
+    asking_expire(rpc, node, true);
+}
+
+/* NULL: it speaks of a start that is over, or there is no place. */
+static struct rpc_node *sender_of(struct rpc *rpc, struct rpc_peer from)
+{
+    CHECK(from.node != 0);
+    struct rpc_node *node = rpc_find(rpc, from.node);
+    if (node == NULL)
+        node = add_node(rpc, from.node);
+    if (node == NULL || from.boot < node->boot)
+        return NULL;
+    if (from.boot > node->boot)
+        start_anew(rpc, node, from.boot);
+    return node;
+}
+
+/* --- Small pieces ----------------------------------------------------------------------------- */
+
+/* One that finds no room is as good as lost on the way. */
+static void send_small(struct rpc *rpc, uint64_t node, const struct peer_piece *piece)
+{
+    (void)rpc->settings.send(rpc->settings.context, node, piece);
+}
+
+static void send_hello(struct rpc *rpc, uint64_t node, bool heard)
+{
+    const uint8_t content = heard;
+    send_small(rpc, node,
+               &(struct peer_piece){.kind = RPC_PIECE_HELLO, .data = &content, .bytes = 1});
+}
+
+void rpc_send_ack(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number, uint32_t pieces)
+{
+    uint8_t content[12];
+    struct writer writer;
+    writer_init(&writer, content, sizeof content);
+    put_u64(&writer, number);
+    put_u32(&writer, pieces);
+    send_small(rpc, node,
+               &(struct peer_piece){.kind = kind, .data = content, .bytes = sizeof content});
+}
+
+void rpc_send_rejected(struct rpc *rpc, uint64_t node, uint64_t number)
+{
+    uint8_t content[8];
+    struct writer writer;
+    writer_init(&writer, content, sizeof content);
+    put_u64(&writer, number);
+    send_small(
+        rpc, node,
+        &(struct peer_piece){.kind = RPC_PIECE_REJECTED, .data = content, .bytes = sizeof content});
+}
+
+void rpc_greet(struct rpc *rpc, uint64_t node)
+{
+    const struct rpc_node *known = rpc_find(rpc, node);
+    if (known == NULL || !known->heard_us)
+        send_hello(rpc, node, false);
+}
+
+bool rpc_supported(const struct rpc *rpc, uint64_t node)
+{
+    const struct rpc_node *known = node != 0 ? rpc_find(rpc, node) : NULL;
+    return known != NULL && known->answers;
+}
+
+/* --- Coming in -------------------------------------------------------------------------------- */
+
+/* Whoever does not know yet that we heard is told. */
+static bool take_hello(struct rpc *rpc, struct rpc_node *node, const struct peer_piece *piece)
+{
+    if (piece->bytes != 1 || piece->data[0] > 1)
+        return false;
+    node->answers = true;
+    if (piece->data[0] == 1)
+        node->heard_us = true;
+    else
+        send_hello(rpc, node->node, true);
+    return true;
+}
+
+static bool take_text(struct rpc *rpc, struct rpc_node *node, const struct peer_piece *piece)
+{
+    struct text_piece text;
+    if (!text_piece_read(&text, piece))
+        return false;
+    if (piece->kind == RPC_PIECE_REQUEST)
+        incoming_request(rpc, node, &text);
+    else
+        asking_answer(rpc, node, &text);
+    return true;
+}
+
+static bool take_small(struct rpc *rpc, struct rpc_node *node, const struct peer_piece *piece)
+{
+    struct reader reader;
+    reader_init(&reader, piece->data, piece->bytes);
+    const uint64_t number = take_u64(&reader);
+    const uint32_t pieces = piece->kind != RPC_PIECE_REJECTED ? take_u32(&reader) : 0;
+    if (!reader_done(&reader))
+        return false;
+    if (piece->kind == RPC_PIECE_REQUEST_ACK)
+        asking_taken(rpc, node, number, pieces);
+    else if (piece->kind == RPC_PIECE_RESPONSE_ACK)
+        asked_taken(node, number, pieces);
+    else
+        asking_refused(rpc, node, number);
+    return true;
+}
+
+static void take(struct rpc *rpc, struct rpc_peer from, const struct peer_piece *piece)
+{
+    struct rpc_node *node = sender_of(rpc, from);
+    bool taken = false;
+    if (node == NULL) {
+        rpc->passed_by++;
+        return;
+    }
+    switch (piece->kind) {
+    case RPC_PIECE_HELLO:
+        taken = take_hello(rpc, node, piece);
+        break;
+    case RPC_PIECE_REQUEST:
+    case RPC_PIECE_RESPONSE:
+        taken = take_text(rpc, node, piece);
+        break;
+    case RPC_PIECE_REQUEST_ACK:
+    case RPC_PIECE_RESPONSE_ACK:
+    case RPC_PIECE_REJECTED:
+        taken = take_small(rpc, node, piece);
+        break;
+    default: /* of a later version */
+        break;
+    }
+    rpc->passed_by += !taken;
+}
+
+bool rpc_received(struct rpc *rpc, struct rpc_peer from, const struct peer_piece *piece,
+                  uint64_t now_ms)
+{
+    const uint64_t passed_by = rpc->passed_by;
+    rpc->now_ms = now_ms;
+    take(rpc, from, piece);
+    if (rpc->passed_by == passed_by)
+        return true;
+    drop_log_note(&rpc->drops, DROP_UNEXPECTED, log_id("node", from.node), 1, now_ms);
+    return false;
+}
+
+void rpc_peer_gone(struct rpc *rpc, uint64_t node)
+{
+    struct rpc_node *known = rpc_find(rpc, node);
+    if (known != NULL)
+        asking_expire(rpc, known, true);
+}
+
+void rpc_tick(struct rpc *rpc, uint64_t now_ms)
+{
+    rpc->now_ms = now_ms;
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        struct rpc_node *node = &rpc->nodes[i];
+        if (node->asked_count > 0)
+            asked_tick(node);
+        if (node->asking_count > 0) {
+            asking_expire(rpc, node, false);
+            asking_send(rpc, node);
+        }
+    }
+}
+
+struct rpc_stats rpc_get_stats(const struct rpc *rpc)
+{
+    struct rpc_stats measures = {
+        .held_bytes = rpc->held_bytes, .lost = rpc->lost, .passed_by = rpc->passed_by};
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        measures.asking += rpc->nodes[i].asking_count;
+        measures.answering += rpc->nodes[i].asked_count;
+    }
+    return measures;
+}
