@@ -557,7 +557,7 @@ cairn_library(cairn_node SYSTEM
         node/routes/page_cache.c
         node/routes/routes_cursor.c
         node/routes/routes_common.c
-        node/routes/routes_pass.c
+        node/routes/routes_forward.c
         node/routes/routes_reply.c
         node/routes/routes_reading.c
         node/routes/routes_wire.c

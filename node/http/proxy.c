@@ -20,15 +20,15 @@
 #define TARGET_BYTES  8192
 
 /* A request under way, or waiting. The server calls it off by release(). */
-struct passage {
-    struct passage *next;         /* while it waits */
+struct proxy_exchange {
+    struct proxy_exchange *next;  /* while it waits */
     struct http_request *request; /* NULL: called off */
 };
 
 struct connection {
     struct upstream *upstream;
     struct http_client *client;
-    struct passage *passage; /* NULL: it is free */
+    struct proxy_exchange *exchange; /* NULL: it is free */
 };
 
 /* Another node. */
@@ -38,7 +38,7 @@ struct upstream {
     uint64_t used_ms;
     struct http_url url;
     struct connection connections[CONNECTIONS_MAX];
-    struct passage *first, **end; /* waiting */
+    struct proxy_exchange *first, **end; /* waiting */
     uint32_t waiting;
 };
 
@@ -63,12 +63,12 @@ static void free_upstream(struct upstream **link)
     *link = upstream->next;
     for (uint32_t at = 0; at < CONNECTIONS_MAX; at++) {
         http_client_free(upstream->connections[at].client);
-        free(upstream->connections[at].passage);
+        free(upstream->connections[at].exchange);
     }
     while (upstream->first != NULL) {
-        struct passage *passage = upstream->first;
-        upstream->first = passage->next;
-        free(passage);
+        struct proxy_exchange *exchange = upstream->first;
+        upstream->first = exchange->next;
+        free(exchange);
     }
     free(upstream);
 }
@@ -85,7 +85,7 @@ void proxy_free(struct proxy *proxy)
 static bool is_busy(const struct upstream *upstream)
 {
     for (uint32_t i = 0; i < CONNECTIONS_MAX; i++) {
-        if (upstream->connections[i].passage != NULL)
+        if (upstream->connections[i].exchange != NULL)
             return true;
     }
     return upstream->first != NULL;
@@ -116,8 +116,8 @@ static void refuse(struct http_request *request, const char *code, const char *d
 /* The request is over: answered by us, or called off by the server that closes. */
 static void let_go(void *state)
 {
-    struct passage *passage = state;
-    passage->request = NULL;
+    struct proxy_exchange *exchange = state;
+    exchange->request = NULL;
 }
 
 /* --- Answering -------------------------------------------------------------------------------- */
@@ -158,24 +158,24 @@ static void pass_back(struct http_request *request, const struct http_response *
     http_reply(request, &answer);
 }
 
-static void begin(struct connection *connection, struct passage *passage);
+static void begin(struct connection *connection, struct proxy_exchange *exchange);
 
 static void answered(void *context, const struct http_response *response)
 {
     struct connection *connection = context;
     struct upstream *upstream = connection->upstream;
-    struct passage *passage = connection->passage;
-    struct http_request *request = passage->request;
-    connection->passage = NULL;
+    struct proxy_exchange *exchange = connection->exchange;
+    struct http_request *request = exchange->request;
+    connection->exchange = NULL;
     if (request != NULL && response->failure == HTTP_FAILURE_NONE && response->status >= 200)
         pass_back(request, response);
     else if (request != NULL && response->failure == HTTP_FAILURE_TOO_LARGE)
         refuse(request, "no_leader", "the answer is too large to be passed on; ask another node");
     else if (request != NULL)
         refuse(request, "no_leader", "the node that knows does not answer");
-    free(passage); /* the answer has let go of it */
-    while (connection->passage == NULL && upstream->first != NULL) {
-        struct passage *next = upstream->first;
+    free(exchange); /* the answer has let go of it */
+    while (connection->exchange == NULL && upstream->first != NULL) {
+        struct proxy_exchange *next = upstream->first;
         upstream->first = next->next;
         if (upstream->first == NULL)
             upstream->end = &upstream->first;
@@ -212,21 +212,21 @@ static bool write_target(const struct http_request *request, char *text, size_t 
     return used > 0 && (size_t)used < bytes;
 }
 
-static void begin(struct connection *connection, struct passage *passage)
+static void begin(struct connection *connection, struct proxy_exchange *exchange)
 {
     char headers[HEADERS_BYTES], target[TARGET_BYTES];
-    const struct http_request *request = passage->request;
+    const struct http_request *request = exchange->request;
     if (request == NULL) {
-        free(passage);
+        free(exchange);
         return;
     }
     if (!write_headers(request, headers, sizeof headers) ||
         !write_target(request, target, sizeof target)) {
-        refuse(passage->request, "no_leader", "the request is too long to be passed on");
-        free(passage);
+        refuse(exchange->request, "no_leader", "the request is too long to be passed on");
+        free(exchange);
         return;
     }
-    connection->passage = passage;
+    connection->exchange = exchange;
     const size_t body_bytes = http_request_body_bytes(request);
     const struct http_call call = {
         /* The body of an answer to HEAD is left out when we pass it back. */
@@ -272,7 +272,7 @@ static struct connection *free_connection(struct upstream *upstream)
 {
     for (uint32_t i = 0; i < CONNECTIONS_MAX; i++) {
         struct connection *connection = &upstream->connections[i];
-        if (connection->passage != NULL)
+        if (connection->exchange != NULL)
             continue;
         if (connection->client == NULL) {
             const struct http_client_settings settings = {
@@ -289,29 +289,29 @@ static struct connection *free_connection(struct upstream *upstream)
     return NULL;
 }
 
-void proxy_pass(struct proxy *proxy, struct http_request *request, const char *address)
+void proxy_forward(struct proxy *proxy, struct http_request *request, const char *address)
 {
     struct upstream *upstream = find_upstream(proxy, address);
-    struct passage *passage = calloc(1, sizeof *passage);
-    if (upstream == NULL || passage == NULL) {
-        free(passage);
+    struct proxy_exchange *exchange = calloc(1, sizeof *exchange);
+    if (upstream == NULL || exchange == NULL) {
+        free(exchange);
         refuse(request, "no_leader", "the node that knows cannot be asked");
         return;
     }
-    passage->request = request;
+    exchange->request = request;
     upstream->used_ms = proxy->now_ms;
     struct connection *connection = free_connection(upstream);
     if (connection == NULL && upstream->waiting == WAITING_MAX) {
-        free(passage);
+        free(exchange);
         refuse(request, "overloaded", "too many requests wait for another node");
         return;
     }
-    http_request_hold(request, passage, let_go);
+    http_request_hold(request, exchange, let_go);
     if (connection != NULL) {
-        begin(connection, passage);
+        begin(connection, exchange);
         return;
     }
-    *upstream->end = passage;
-    upstream->end = &passage->next;
+    *upstream->end = exchange;
+    upstream->end = &exchange->next;
     upstream->waiting++;
 }

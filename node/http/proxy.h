@@ -24,7 +24,7 @@ struct proxy *proxy_new(struct event_base *base);
 void proxy_free(struct proxy *proxy);
 
 /* Answers the request with what the server at `address` ("127.0.0.1:7802") answers. */
-void proxy_pass(struct proxy *proxy, struct http_request *request, const char *address);
+void proxy_forward(struct proxy *proxy, struct http_request *request, const char *address);
 
 /* Closes the connections to addresses that were not used for PROXY_IDLE_MS, such as those of
  * removed members, and forgets them. To be called regularly, with a monotonic time. */

@@ -325,7 +325,7 @@ static void get_receipt(const struct call *call, bool is_signed)
         routes_challenge(call->request, "this is for the player himself, with his token");
         return;
     }
-    if (routes_pass_on(call, routes_player_node(call, &query.player)))
+    if (routes_forward(call, routes_player_node(call, &query.player)))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

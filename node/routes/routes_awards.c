@@ -170,7 +170,7 @@ void routes_get_awards(const struct call *call)
     const bool dated = query.pinned;
     const bool named = take_cursor(call, hunt, &query);
     const char *field = dated ? "epoch" : query.pinned ? "cursor" : NULL;
-    if (!named || !take_frozen(call, hunt, &query) || routes_pass_on(call, routes_whole_node(call)))
+    if (!named || !take_frozen(call, hunt, &query) || routes_forward(call, routes_whole_node(call)))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

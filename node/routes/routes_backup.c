@@ -36,7 +36,7 @@ static bool admit(const struct call *call)
     }
     if (member->id == node_id(call->routes->node))
         return true;
-    if (!routes_pass_on(call, member->id))
+    if (!routes_forward(call, member->id))
         routes_refuse(call->request, 503, "no_leader", "node", "the node does not answer");
     return false;
 }
@@ -189,7 +189,7 @@ void routes_note_backup(const struct call *call)
                       "program");
         return;
     }
-    if (routes_pass_on(call, routes_system_node(call)))
+    if (routes_forward(call, routes_system_node(call)))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting != NULL)

@@ -343,7 +343,7 @@ void routes_get_around(const struct call *call)
         reply_frozen_around(call, hunt, &query, last);
         return;
     }
-    if (routes_pass_on(call, routes_whole_node(call)))
+    if (routes_forward(call, routes_whole_node(call)))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

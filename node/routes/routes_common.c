@@ -54,7 +54,7 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->pages = calloc(1, sizeof *routes->pages);
     routes->room = calloc(1, sizeof *routes->room);
     routes->proxy = proxy_new(node_base(node));
-    routes->passing = routes_passing_new(routes);
+    routes->forwarder = routes_forwarder_new(routes);
     routes->player_keys = calloc(1, sizeof *routes->player_keys);
     routes->under_way = calloc(1, sizeof *routes->under_way);
     routes->body_reader = body_reader_new(node_base(node));
@@ -62,7 +62,7 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->feeds = routes_feeds_new(routes);
     routes->proofs = proofs_new(node);
     if (routes->pages == NULL || routes->room == NULL || routes->proxy == NULL ||
-        routes->passing == NULL || routes->body_reader == NULL || routes->site == NULL ||
+        routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
         routes->player_keys == NULL || routes->under_way == NULL || routes->feeds == NULL ||
         routes->proofs == NULL)
         return false;
@@ -113,7 +113,7 @@ void routes_free(struct routes *routes)
     feeds_free(routes->feeds);
     proofs_free(routes->proofs);
     proxy_free(routes->proxy);
-    routes_passing_free(routes->passing);
+    routes_forwarder_free(routes->forwarder);
     if (routes->pages != NULL)
         page_cache_fini(routes->pages);
     free(routes->pages);
@@ -212,7 +212,7 @@ void routes_refuse_unknown_hunt(const struct call *call)
     const uint64_t node = routes_system_node(call);
     if (node == 0 && cluster_system_read(node_cluster(call->routes->node)))
         routes_refuse(call->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
-    else if (node == 0 || !routes_pass_on(call, node))
+    else if (node == 0 || !routes_forward(call, node))
         routes_refuse_leaderless(call->request);
 }
 
@@ -240,7 +240,7 @@ const struct hunt *routes_find_hunt(const struct call *call, const struct name *
         routes_refuse_unknown_hunt(call);
     else if (!cluster_hunt_outdated(node_cluster(call->routes->node), hunt))
         return hunt;
-    else if (!routes_pass_on(call, routes_system_node(call)))
+    else if (!routes_forward(call, routes_system_node(call)))
         routes_refuse_leaderless(call->request);
     return NULL;
 }

@@ -181,7 +181,7 @@ static bool decides(const struct call *call, const struct correction *correction
         routes_refuse_level(call, NULL, what, CORRECTIONS_LEVEL);
         return false;
     }
-    return !routes_pass_on(call, routes_player_node(call, &correction->player)) &&
+    return !routes_forward(call, routes_player_node(call, &correction->player)) &&
            routes_admit_growth(call);
 }
 

@@ -118,7 +118,7 @@ void routes_get_done(const struct call *call)
         return;
     }
     struct waiting *waiting =
-        routes_pass_on(call, routes_player_node(call, &query.player)) ? NULL : routes_wait(call);
+        routes_forward(call, routes_player_node(call, &query.player)) ? NULL : routes_wait(call);
     if (waiting == NULL)
         return;
     query.hunt = hunt->number;

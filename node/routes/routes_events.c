@@ -407,7 +407,7 @@ void routes_get_events(const struct call *call)
         routes_stream_events(call, &wish);
         return;
     }
-    if (routes_pass_on(call, routes_whole_node(call)))
+    if (routes_forward(call, routes_whole_node(call)))
         return;
     struct reading_events *reading = malloc(sizeof *reading);
     if (reading == NULL) {

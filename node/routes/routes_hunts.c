@@ -456,7 +456,7 @@ void routes_put_hunt(const struct call *call)
         routes_flag_parameter(call, "understood", &how.wants_all) &&
         take_format(call, &how.file.format) && routes_body_is_plain(call) &&
         routes_settings(call) != NULL &&
-        (how.dry_run || !routes_pass_on(call, routes_system_node(call))))
+        (how.dry_run || !routes_forward(call, routes_system_node(call))))
         open_file(call, &how);
 }
 

@@ -18,7 +18,7 @@
 #include "proto/request.h"
 
 struct feeds;
-struct passing;
+struct forwarder;
 struct proofs;
 struct site;
 struct wire_room;
@@ -26,7 +26,7 @@ struct wire_room;
 struct routes {
     struct node *node;
     struct proxy *proxy;
-    struct passing *passing;
+    struct forwarder *forwarder;
     struct page_cache *pages;        /* of complete boards */
     struct wire_room *room;          /* of POST /hunt */
     struct body_reader *body_reader; /* reads large bodies */
@@ -118,17 +118,17 @@ void routes_refuse(struct http_request *request, int status, const char *code, c
 
 /* Passes the request on to another node, which answers it. False: nobody is known who could, or it
  * may not be passed on again; it is the caller's still. */
-bool routes_pass_on(const struct call *call, uint64_t node);
+bool routes_forward(const struct call *call, uint64_t node);
 /* The node that leads the player's range, that leads the system group, or that can answer questions
  * to all ranges, if that is not this one; else 0. */
 uint64_t routes_player_node(const struct call *call, const struct player_id *player);
 uint64_t routes_system_node(const struct call *call);
 uint64_t routes_whole_node(const struct call *call);
 
-/* What is passed on, and what others pass on to us (routes_pass.c); NULL: no memory. */
-struct passing *routes_passing_new(struct routes *routes);
+/* What is passed on, and what others pass on to us (routes_forward.c); NULL: no memory. */
+struct forwarder *routes_forwarder_new(struct routes *routes);
 /* Accepts NULL. */
-void routes_passing_free(struct passing *passing);
+void routes_forwarder_free(struct forwarder *forwarder);
 
 /* 503: the range, or the system group, has no leader here to ask. */
 void routes_refuse_leaderless(struct http_request *request);

@@ -161,7 +161,7 @@ static bool take_cursor(const struct call *call, uint16_t treasure, struct query
 
 static void ask(const struct call *call, struct query *query, uint16_t treasure)
 {
-    if (!take_cursor(call, treasure, query) || routes_pass_on(call, routes_whole_node(call)))
+    if (!take_cursor(call, treasure, query) || routes_forward(call, routes_whole_node(call)))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

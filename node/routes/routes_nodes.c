@@ -186,7 +186,7 @@ static void order(const struct call *call, enum standing standing, bool forced)
         refuse_unknown(call->request);
         return;
     }
-    if (refuse_level(call) || refuse_only(call, standing) || routes_pass_on(call, leader))
+    if (refuse_level(call) || refuse_only(call, standing) || routes_forward(call, leader))
         return;
     if (member == NULL) {
         refuse_unknown(call->request);

@@ -176,7 +176,7 @@ static const struct hunt *admit(const struct call *call)
     const struct hunt *hunt = admit_orders(call) ? routes_path_hunt(call) : NULL;
     if (hunt == NULL)
         return NULL;
-    if (routes_pass_on(call, routes_system_node(call)))
+    if (routes_forward(call, routes_system_node(call)))
         return NULL;
     if (hunt_newest_active(hunt) != NULL)
         return routes_admit_growth(call) ? hunt : NULL;
@@ -352,7 +352,7 @@ void routes_delete_hunt(const struct call *call)
         cluster_system(node_cluster(call->routes->node)), call->path->segments[2]);
     if (hunt == NULL || !hunt_cancelled(hunt))
         hunt = admit(call);
-    else if (routes_pass_on(call, routes_system_node(call)) || !routes_admit_growth(call))
+    else if (routes_forward(call, routes_system_node(call)) || !routes_admit_growth(call))
         return;
     if (hunt != NULL)
         order(call, hunt, &(struct hunt_order){.kind = HUNT_DELETE}, deleted);

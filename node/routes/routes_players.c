@@ -171,7 +171,7 @@ void routes_get_player(const struct call *call)
         return;
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || !routes_take_own(call, hunt, &query.player, &query.generation) ||
-        routes_pass_on(call, routes_player_node(call, &query.player)))
+        routes_forward(call, routes_player_node(call, &query.player)))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

@@ -86,7 +86,7 @@ void routes_get_proof(const struct call *call)
     const struct hunt *hunt = routes_admit_load(call) ? routes_path_hunt(call) : NULL;
     struct proof_wish wish = {0};
     if (hunt == NULL || open_proof(call, hunt, &wish.name) == NULL ||
-        routes_pass_on(call, routes_whole_node(call)))
+        routes_forward(call, routes_whole_node(call)))
         return;
     wish.hunt = hunt->number;
     /* What is known of a frozen hunt is what its last board counts, as with awards. */

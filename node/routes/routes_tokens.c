@@ -48,7 +48,7 @@ static void refuse_other_number(const struct call *call)
     const uint64_t node = routes_system_node(call);
     if (node == 0 && cluster_system_read(node_cluster(call->routes->node)))
         routes_refuse_token(call->request);
-    else if (!routes_pass_on(call, node))
+    else if (!routes_forward(call, node))
         routes_refuse_leaderless(call->request);
 }
 

@@ -40,7 +40,7 @@ struct world {
 static void pass(struct http_request *request, void *context)
 {
     struct world *world = context;
-    proxy_pass(world->proxy, request, http_server_address(world->nodes[world->target]));
+    proxy_forward(world->proxy, request, http_server_address(world->nodes[world->target]));
 }
 
 static void ignore(void *context)

@@ -20,7 +20,7 @@ CODES_NOT_PROVOKED = {
     "overloaded": "50 000 actions waiting: tests/unit/test_routes.c",
     "ranges_unavailable": "a sole node has all ranges",
     "unavailable": "a request that is not known to be judged: tests/unit/test_routes.c",
-    "unknown": "a node that falls silent during a change: tests/unit/test_routes_pass.c",
+    "unknown": "a node that falls silent during a change: tests/unit/test_routes_forward.c",
 }
 OUTCOMES_NOT_PROVOKED = {
     "unavailable": "as above",

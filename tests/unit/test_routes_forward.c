@@ -1,5 +1,6 @@
-/* tests/unit/test_routes_pass.c -- Requests that another node answers, and those that others pass
- * on to this one. The other node is the test: it reads what is sent to it, and says what it likes.
+/* tests/unit/test_routes_forward.c -- Requests that another node answers, and those that others
+ * pass on to this one. The other node is the test: it reads what is sent to it, and says what it
+ * likes.
  */
 #include <stdarg.h>
 #include <stddef.h>
@@ -34,7 +35,7 @@ static uint32_t piece_count;
 
 /* A server whose handler passes everything on to the other node, as routes do that cannot answer;
  * and what would be the other node's, over HTTP. */
-static struct http_server *passing, *other;
+static struct http_server *forwarder, *other;
 static uint32_t other_asked;
 static uint64_t waits_since_us; /* the request that was passed on last */
 
@@ -107,7 +108,7 @@ static void pass_on(struct http_request *request, void *context)
 {
     waits_since_us = http_request_received_us(request);
     const struct call call = {.routes = context, .request = request};
-    if (!routes_pass_on(&call, OTHER_NODE))
+    if (!routes_forward(&call, OTHER_NODE))
         routes_refuse_leaderless(request);
 }
 
@@ -135,7 +136,7 @@ static int open_strangers(void **state)
     piece_count = 0;
     other_asked = 0;
     stage->node.sends = take_piece;
-    passing = serve(stage, pass_on, stage->routes);
+    forwarder = serve(stage, pass_on, stage->routes);
     other = serve(stage, take_http, NULL);
     return 0;
 }
@@ -199,7 +200,7 @@ static int open_pair(void **state)
 
 static int close_pair(void **state)
 {
-    http_server_close(passing);
+    http_server_close(forwarder);
     http_server_close(other);
     return close_stage(state);
 }
@@ -208,7 +209,7 @@ static int close_pair(void **state)
 static int begin(struct stage *stage, const struct asking *asking)
 {
     const uint16_t port = stage->port;
-    stage->port = port_of(passing);
+    stage->port = port_of(forwarder);
     const int fd = stage_connect(stage);
     stage->port = port;
     stage_send(fd, asking);
@@ -319,7 +320,7 @@ static void a_body_beyond_the_limit_of_a_link_is_413(void **state)
     char head[128];
     struct stage *stage = *state;
     const time_t since = time(NULL);
-    stage->port = port_of(passing);
+    stage->port = port_of(forwarder);
     const int fd = stage_connect(stage);
     const int bytes = snprintf(head, sizeof head,
                                "PUT /v1/hunts/a HTTP/1.1\r\nHost: x\r\nConnection: close\r\n"
@@ -495,8 +496,8 @@ static void what_still_waits_at_the_end_is_forgotten(void **state)
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
     wait_for_pieces(stage, 1);
-    http_server_close(passing);
-    passing = NULL;
+    http_server_close(forwarder);
+    forwarder = NULL;
     say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n");
     (void)close(fd);
 }
@@ -559,7 +560,7 @@ static void who_may_read_events_is_judged_here(void **state)
 static void a_question_is_not_passed_on(void **state)
 {
     struct stage *stage = *state;
-    routes_serve_nodes(stage->routes, passing);
+    routes_serve_nodes(stage->routes, forwarder);
     ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\n\r\n");
     assert_int_equal(piece_count, 1);
     assert_int_equal(pieces[0].kind, RPC_PIECE_RESPONSE);

@@ -1,7 +1,7 @@
 /* Requests that another node can answer and this one cannot, and those that others pass on to us.
  *
  * A request is passed on once: a node that gets it by a wrong hint answers 503. The exception is a
- * follower of the system group, which passes it to its leader (may_pass). It goes over the link
+ * follower of the system group, which passes it to its leader (may_forward). It goes over the link
  * to the other node as a question (rpc.h). Nodes of the first release say nothing of
  * questions: as long as the cluster's level allows them, they are asked over HTTP, as they ask
  * (proxy.h).
@@ -38,24 +38,25 @@
 #define PASSED_BYTES_MAX (RPC_BYTES_MAX - (UINT32_C(128) << 10))
 
 /* A request that another node has. */
-struct passage {
-    TAILQ_ENTRY(passage) entry; /* among those that are lost, until they are asked again */
-    struct passing *passing;
+struct forwarded_request {
+    TAILQ_ENTRY(forwarded_request)
+    entry; /* among those that are lost, until they are asked again */
+    struct forwarder *forwarder;
     struct http_request *request;
     char *head;
     uint64_t node;
     uint64_t number; /* of the question; 0: it is lost */
     bool again;      /* it was lost before */
 };
-TAILQ_HEAD(passages, passage);
+TAILQ_HEAD(in_flight, forwarded_request);
 
-struct passing {
+struct forwarder {
     struct routes *routes;
     struct http_server *server; /* whose handler answers other nodes; NULL: nobody yet */
     struct rpc *rpc;
     struct loop_event *tick, *work;
     uint32_t ticks;
-    struct passages lost;
+    struct in_flight lost;
     const struct http_request *again; /* it is being asked again ... */
     uint64_t lost_by;                 /* ... rather of another node than this */
 };
@@ -88,8 +89,8 @@ uint64_t routes_system_node(const struct call *call)
 
 uint64_t routes_whole_node(const struct call *call)
 {
-    const struct passing *passing = call->routes->passing;
-    const uint64_t but = passing->again == call->request ? passing->lost_by : 0;
+    const struct forwarder *forwarder = call->routes->forwarder;
+    const uint64_t but = forwarder->again == call->request ? forwarder->lost_by : 0;
     return unless_own(call, cluster_whole_node(core_of(call), but));
 }
 
@@ -107,21 +108,21 @@ static bool may_repeat(const struct http_request *request)
            strncmp(path, hunts, sizeof hunts - 1) != 0 || strstr(path, "/players/") != NULL;
 }
 
-static void free_passage(struct passage *passage)
+static void free_forwarded(struct forwarded_request *forwarded)
 {
-    free(passage->head);
-    free(passage);
+    free(forwarded->head);
+    free(forwarded);
 }
 
 /* The server is closed. */
 static void let_go(void *state)
 {
-    struct passage *passage = state;
-    if (passage->number != 0)
-        rpc_cancel(passage->passing->rpc, passage->number);
+    struct forwarded_request *forwarded = state;
+    if (forwarded->number != 0)
+        rpc_cancel(forwarded->forwarder->rpc, forwarded->number);
     else
-        TAILQ_REMOVE(&passage->passing->lost, passage, entry);
-    free_passage(passage);
+        TAILQ_REMOVE(&forwarded->forwarder->lost, forwarded, entry);
+    free_forwarded(forwarded);
 }
 
 static void refuse_crowd(struct http_request *request)
@@ -143,51 +144,51 @@ static void tell_end(struct http_request *request, enum rpc_outcome end)
 
 static void ended(void *context, enum rpc_outcome end, const char *answer, size_t bytes)
 {
-    struct passage *passage = context;
-    struct passing *passing = passage->passing;
-    struct http_request *request = passage->request;
-    passage->number = 0;
-    if (end == RPC_LOST && may_repeat(request) && !passage->again) {
-        TAILQ_INSERT_TAIL(&passing->lost, passage, entry);
-        loop_timer_now(passing->work);
+    struct forwarded_request *forwarded = context;
+    struct forwarder *forwarder = forwarded->forwarder;
+    struct http_request *request = forwarded->request;
+    forwarded->number = 0;
+    if (end == RPC_LOST && may_repeat(request) && !forwarded->again) {
+        TAILQ_INSERT_TAIL(&forwarder->lost, forwarded, entry);
+        loop_timer_now(forwarder->work);
         return;
     }
     http_request_take_back(request);
-    free_passage(passage);
+    free_forwarded(forwarded);
     if (end != RPC_ANSWERED || !rpc_reply(request, answer, bytes))
         tell_end(request, end);
 }
 
 static void ask(const struct call *call, uint64_t node)
 {
-    struct passing *passing = call->routes->passing;
+    struct forwarder *forwarder = call->routes->forwarder;
     struct http_request *request = call->request;
     const uint64_t now_ms = node_monotonic_us(call->routes->node) / 1000;
     struct rpc_call outgoing = {.node = node, .ended = ended};
-    struct passage *passage = calloc(1, sizeof *passage);
+    struct forwarded_request *forwarded = calloc(1, sizeof *forwarded);
     outgoing.text.body = http_request_body(request);
     outgoing.text.body_bytes = http_request_body_bytes(request);
     char *head = rpc_write_head(request, routes_sees_all(call), &outgoing.text.head_bytes);
-    if (passage == NULL || head == NULL) {
-        free(passage);
+    if (forwarded == NULL || head == NULL) {
+        free(forwarded);
         free(head);
         routes_refuse_memory(request);
         return;
     }
-    *passage = (struct passage){.passing = passing,
-                                .request = request,
-                                .head = head,
-                                .node = node,
-                                .again = passing->again == request};
+    *forwarded = (struct forwarded_request){.forwarder = forwarder,
+                                            .request = request,
+                                            .head = head,
+                                            .node = node,
+                                            .again = forwarder->again == request};
     outgoing.text.head = head;
     outgoing.until_ms = now_ms + (may_repeat(request) ? READ_MS : CHANGE_MS);
-    outgoing.context = passage;
-    passage->number = rpc_start(passing->rpc, &outgoing);
-    if (passage->number != 0) {
-        http_request_hold(request, passage, let_go);
+    outgoing.context = forwarded;
+    forwarded->number = rpc_start(forwarder->rpc, &outgoing);
+    if (forwarded->number != 0) {
+        http_request_hold(request, forwarded, let_go);
         return;
     }
-    free_passage(passage);
+    free_forwarded(forwarded);
     refuse_crowd(request);
 }
 
@@ -208,33 +209,33 @@ static bool http_address(const struct member *member, char *text, size_t bytes)
     return used > 0 && (size_t)used < bytes;
 }
 
-static bool pass_over_http(const struct call *call, uint64_t node)
+static bool forward_over_http(const struct call *call, uint64_t node)
 {
     char address[ADDRESS_LENGTH_MAX + 1];
     const struct member *member = system_state_find_member(cluster_system(core_of(call)), node);
     if (cluster_level(core_of(call)) != RULES_FIRST || member == NULL ||
         !http_address(member, address, sizeof address))
         return false;
-    proxy_pass(call->routes->proxy, call->request, address);
+    proxy_forward(call->routes->proxy, call->request, address);
     return true;
 }
 
 /* A node without a replica of the system group knows only who holds one, not who leads. */
-static bool may_pass(const struct call *call, uint64_t node)
+static bool may_forward(const struct call *call, uint64_t node)
 {
     if (!http_request_is_inside(call->request))
         return !proxy_was_passed(call->request);
     return node == routes_system_node(call) && cluster_voters(core_of(call), GROUP_SYSTEM) > 0 &&
            http_request_header(call->request, RPC_SECOND_HOP) == NULL &&
-           rpc_supported(call->routes->passing->rpc, node);
+           rpc_supported(call->routes->forwarder->rpc, node);
 }
 
-bool routes_pass_on(const struct call *call, uint64_t node)
+bool routes_forward(const struct call *call, uint64_t node)
 {
-    if (node == 0 || !may_pass(call, node))
+    if (node == 0 || !may_forward(call, node))
         return false;
-    if (!rpc_supported(call->routes->passing->rpc, node))
-        return pass_over_http(call, node);
+    if (!rpc_supported(call->routes->forwarder->rpc, node))
+        return forward_over_http(call, node);
     if (http_request_body_bytes(call->request) > PASSED_BYTES_MAX) {
         routes_refuse(call->request, 413, "body_too_large", NULL, "the body is too large");
         return true;
@@ -255,33 +256,34 @@ static void answered_inside(void *context, const void *head, size_t head_bytes, 
 }
 
 /* One, for others are waiting for the loop too. False: there is none. */
-static bool answer_next(struct passing *passing)
+static bool answer_next(struct forwarder *forwarder)
 {
     const char *text;
     size_t bytes;
-    struct rpc_request *asked = rpc_next_request(passing->rpc, &text, &bytes);
+    struct rpc_request *asked = rpc_next_request(forwarder->rpc, &text, &bytes);
     if (asked == NULL)
         return false;
-    if (http_server_take_inside(passing->server, text, bytes, answered_inside, asked) != STATUS_OK)
+    if (http_server_take_inside(forwarder->server, text, bytes, answered_inside, asked) !=
+        STATUS_OK)
         rpc_reject(asked);
     return true;
 }
 
 /* As if it had just come: somebody else may lead by now, even this node. */
-static bool ask_again(struct passing *passing)
+static bool ask_again(struct forwarder *forwarder)
 {
-    struct passage *passage = TAILQ_FIRST(&passing->lost);
-    if (passage == NULL)
+    struct forwarded_request *forwarded = TAILQ_FIRST(&forwarder->lost);
+    if (forwarded == NULL)
         return false;
-    struct http_request *request = passage->request;
-    const uint64_t lost_by = passage->node;
-    TAILQ_REMOVE(&passing->lost, passage, entry);
+    struct http_request *request = forwarded->request;
+    const uint64_t lost_by = forwarded->node;
+    TAILQ_REMOVE(&forwarder->lost, forwarded, entry);
     http_request_take_back(request);
-    free_passage(passage);
-    passing->again = request;
-    passing->lost_by = lost_by;
+    free_forwarded(forwarded);
+    forwarder->again = request;
+    forwarder->lost_by = lost_by;
     http_request_handle_again(request);
-    passing->again = NULL;
+    forwarder->again = NULL;
     return true;
 }
 
@@ -289,98 +291,98 @@ static bool ask_again(struct passing *passing)
 
 static void on_work(void *context)
 {
-    struct passing *passing = context;
-    const bool answered = answer_next(passing);
-    if (ask_again(passing) || answered)
-        loop_timer_now(passing->work);
+    struct forwarder *forwarder = context;
+    const bool answered = answer_next(forwarder);
+    if (ask_again(forwarder) || answered)
+        loop_timer_now(forwarder->work);
 }
 
 static void on_asked(void *context)
 {
-    const struct passing *passing = context;
-    loop_timer_now(passing->work);
+    const struct forwarder *forwarder = context;
+    loop_timer_now(forwarder->work);
 }
 
 static bool on_send(void *context, uint64_t node, const struct peer_piece *piece)
 {
-    const struct passing *passing = context;
-    return node_send_piece(passing->routes->node, node, piece);
+    const struct forwarder *forwarder = context;
+    return node_send_piece(forwarder->routes->node, node, piece);
 }
 
 /* Only from who knows this start of ours: nobody else can mean an answer to us, or have one. */
 static void on_piece(void *context, const struct node_piece *piece)
 {
-    const struct passing *passing = context;
+    const struct forwarder *forwarder = context;
     const struct peer_piece taken = {
         .kind = piece->kind, .data = piece->data, .bytes = (uint32_t)piece->bytes};
     const struct rpc_peer from = {piece->from, piece->boot};
-    struct node *node = passing->routes->node;
-    if (piece->to_us && !rpc_received(passing->rpc, from, &taken, node_monotonic_us(node) / 1000))
+    struct node *node = forwarder->routes->node;
+    if (piece->to_us && !rpc_received(forwarder->rpc, from, &taken, node_monotonic_us(node) / 1000))
         node_metrics(node)->messages_dropped++;
 }
 
-static void look_at_nodes(struct passing *passing)
+static void look_at_nodes(struct forwarder *forwarder)
 {
     struct cluster_member members[NODES_MAX];
-    const struct node *node = passing->routes->node;
+    const struct node *node = forwarder->routes->node;
     const uint32_t count = cluster_members(node_cluster(node), members);
     for (uint32_t i = 0; i < count; i++) {
         if (members[i].id == node_id(node))
             continue;
         if (members[i].liveness == LIVENESS_FAILED || members[i].liveness == LIVENESS_LEFT)
-            rpc_peer_gone(passing->rpc, members[i].id);
+            rpc_peer_gone(forwarder->rpc, members[i].id);
         else
-            rpc_greet(passing->rpc, members[i].id);
+            rpc_greet(forwarder->rpc, members[i].id);
     }
 }
 
 static void on_tick(void *context)
 {
-    struct passing *passing = context;
-    if (passing->ticks < NEW_TICKS || passing->ticks % LOOK_TICKS == 0)
-        look_at_nodes(passing);
-    passing->ticks++;
-    const uint64_t now_ms = node_monotonic_us(passing->routes->node) / 1000;
-    rpc_tick(passing->rpc, now_ms);
-    proxy_tick(passing->routes->proxy, now_ms);
-    loop_timer_beat(passing->tick, RPC_TICK_MS * 1000);
+    struct forwarder *forwarder = context;
+    if (forwarder->ticks < NEW_TICKS || forwarder->ticks % LOOK_TICKS == 0)
+        look_at_nodes(forwarder);
+    forwarder->ticks++;
+    const uint64_t now_ms = node_monotonic_us(forwarder->routes->node) / 1000;
+    rpc_tick(forwarder->rpc, now_ms);
+    proxy_tick(forwarder->routes->proxy, now_ms);
+    loop_timer_beat(forwarder->tick, RPC_TICK_MS * 1000);
 }
 
-struct passing *routes_passing_new(struct routes *routes)
+struct forwarder *routes_forwarder_new(struct routes *routes)
 {
-    struct passing *passing = calloc(1, sizeof *passing);
-    if (passing == NULL)
+    struct forwarder *forwarder = calloc(1, sizeof *forwarder);
+    if (forwarder == NULL)
         return NULL;
-    const struct rpc_settings settings = {.send = on_send, .asked = on_asked, .context = passing};
+    const struct rpc_settings settings = {.send = on_send, .asked = on_asked, .context = forwarder};
     struct event_base *base = node_base(routes->node);
-    passing->routes = routes;
-    TAILQ_INIT(&passing->lost);
-    passing->rpc = rpc_new(&settings);
-    passing->tick = loop_timer_new(base, LOOP_REQUESTS, on_tick, passing);
-    passing->work = loop_timer_new(base, LOOP_REQUESTS, on_work, passing);
-    if (passing->rpc != NULL && passing->tick != NULL && passing->work != NULL)
-        return passing;
-    routes_passing_free(passing);
+    forwarder->routes = routes;
+    TAILQ_INIT(&forwarder->lost);
+    forwarder->rpc = rpc_new(&settings);
+    forwarder->tick = loop_timer_new(base, LOOP_REQUESTS, on_tick, forwarder);
+    forwarder->work = loop_timer_new(base, LOOP_REQUESTS, on_work, forwarder);
+    if (forwarder->rpc != NULL && forwarder->tick != NULL && forwarder->work != NULL)
+        return forwarder;
+    routes_forwarder_free(forwarder);
     return NULL;
 }
 
-void routes_passing_free(struct passing *passing)
+void routes_forwarder_free(struct forwarder *forwarder)
 {
-    if (passing == NULL)
+    if (forwarder == NULL)
         return;
-    CHECK(TAILQ_EMPTY(&passing->lost)); /* the server let go of them */
-    loop_event_free(passing->tick);
-    loop_event_free(passing->work);
-    rpc_free(passing->rpc);
-    free(passing);
+    CHECK(TAILQ_EMPTY(&forwarder->lost)); /* the server let go of them */
+    loop_event_free(forwarder->tick);
+    loop_event_free(forwarder->work);
+    rpc_free(forwarder->rpc);
+    free(forwarder);
 }
 
 void routes_serve_nodes(struct routes *routes, struct http_server *server)
 {
-    struct passing *passing = routes->passing;
-    passing->server = server;
+    struct forwarder *forwarder = routes->forwarder;
+    forwarder->server = server;
     for (unsigned kind = RPC_PIECE_HELLO; kind <= RPC_PIECE_LAST; kind++)
-        node_take_pieces(routes->node, (uint8_t)kind, on_piece, passing);
-    loop_timer_after(passing->tick, 0);
+        node_take_pieces(routes->node, (uint8_t)kind, on_piece, forwarder);
+    loop_timer_after(forwarder->tick, 0);
     routes_share_with_nodes(routes, server);
 }
