@@ -266,7 +266,7 @@ cairn_library(cairn_cluster
         cluster/snapshot/snapshot_writer.c
         cluster/snapshot/snapshot_reader.c
         cluster/snapshot/snapshot_head.c
-        cluster/snapshot/snapshot_told.c
+        cluster/snapshot/snapshot_info.c
         cluster/ranges/range_snapshot.c
         cluster/ranges/range_restore.c
         cluster/ranges/range_recover.c
@@ -371,7 +371,7 @@ cairn_library(cairn_proto
     LINKS cairn_cluster cairn_schema PkgConfig::LZ4 PkgConfig::SODIUM
     SOURCES
         proto/request.c
-        proto/told.c
+        proto/result_fields.c
         proto/frame_lz4.c
         proto/envelope.c
         proto/base64.c

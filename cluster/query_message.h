@@ -32,7 +32,7 @@ enum ask_kind {
 #define LIST_TREASURES_MAX 16384
 
 /* To a node that is believed to lead these ranges. */
-struct ask_message {
+struct query_message {
     uint64_t number; /* the sender's; comes back */
     enum ask_kind kind;
     struct range_set ranges;
@@ -54,7 +54,7 @@ struct ask_message {
 };
 
 /* Of a limited treasure, as far as these ranges know. */
-struct told_treasure {
+struct treasure_report {
     uint16_t treasure;
     uint32_t supply, awarded;
 };
@@ -67,7 +67,7 @@ struct neighbour {
 };
 
 /* What the ranges say together that the sender leads, of those it was asked for. */
-struct told_message {
+struct query_reply_message {
     uint64_t number;
     enum ask_kind kind;
     struct range_set ranges;
@@ -78,7 +78,7 @@ struct told_message {
     /* AWARDS: winners by rising (treasure, place), the first `limit` of them; treasures by rising
      * number, from where the question goes on, where the list is full to its last one. */
     uint32_t treasure_count, winner_count;
-    const struct told_treasure *treasures;
+    const struct treasure_report *treasures;
     const struct award_winner *winners;
     /* AROUND: before the place and after it, the nearest first. */
     uint32_t above_count, below_count;

@@ -15,7 +15,7 @@ _Static_assert(HEAD_BYTES + QUERY_LIMIT_MAX * EVENT_BYTES + HUNT_EVENT_TEXTS_MAX
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "events need not be cut into parts");
 
-size_t peer_events_bytes(const struct told_message *told)
+size_t peer_events_bytes(const struct query_reply_message *told)
 {
     size_t bytes = HEAD_BYTES + told->event_count * (size_t)EVENT_BYTES;
     for (uint32_t i = 0; i < told->event_count; i++)
@@ -43,7 +43,7 @@ static const struct event_positions *read_positions(const struct range_set *rang
     return positions;
 }
 
-void peer_events_ask_write(const struct ask_message *ask, struct writer *writer)
+void peer_events_ask_write(const struct query_message *ask, struct writer *writer)
 {
     put_u32(writer, ask->types);
     put_u8(writer, ask->newest);
@@ -51,7 +51,7 @@ void peer_events_ask_write(const struct ask_message *ask, struct writer *writer)
     write_positions(ask->told, &ask->ranges, writer);
 }
 
-bool peer_events_ask_read(struct ask_message *ask, struct arena *arena, struct reader *reader)
+bool peer_events_ask_read(struct query_message *ask, struct arena *arena, struct reader *reader)
 {
     ask->types = take_u32(reader);
     const uint8_t newest = take_u8(reader);
@@ -156,7 +156,7 @@ static bool is_earlier(const struct hunt_event *a, const struct hunt_event *b)
     return a->hlc != b->hlc ? a->hlc < b->hlc : a->range < b->range;
 }
 
-void peer_events_write(const struct told_message *told, struct writer *writer)
+void peer_events_write(const struct query_reply_message *told, struct writer *writer)
 {
     CHECK(told->event_count <= QUERY_LIMIT_MAX);
     put_u8(writer, told->more);
@@ -166,7 +166,7 @@ void peer_events_write(const struct told_message *told, struct writer *writer)
         write_event(&told->events[i], writer);
 }
 
-bool peer_events_read(struct told_message *told, struct arena *arena, struct reader *reader)
+bool peer_events_read(struct query_reply_message *told, struct arena *arena, struct reader *reader)
 {
     const uint8_t more = take_u8(reader);
     told->more = more == 1;

@@ -24,13 +24,13 @@
 
 /* What each takes at most. */
 #define PEER_EVENTS_ASK_BYTES (4 + 1 + 8 + RANGES_MAX * 8)
-size_t peer_events_bytes(const struct told_message *told);
+size_t peer_events_bytes(const struct query_reply_message *told);
 
-void peer_events_ask_write(const struct ask_message *ask, struct writer *writer);
-void peer_events_write(const struct told_message *told, struct writer *writer);
+void peer_events_ask_write(const struct query_message *ask, struct writer *writer);
+void peer_events_write(const struct query_reply_message *told, struct writer *writer);
 
 /* False: malformed, though the reader may be well. */
-bool peer_events_ask_read(struct ask_message *ask, struct arena *arena, struct reader *reader);
-bool peer_events_read(struct told_message *told, struct arena *arena, struct reader *reader);
+bool peer_events_ask_read(struct query_message *ask, struct arena *arena, struct reader *reader);
+bool peer_events_read(struct query_reply_message *told, struct arena *arena, struct reader *reader);
 
 #endif

@@ -42,10 +42,10 @@ size_t peer_message_bytes_max(const struct message *message)
         return NUMBERS_BYTES + message->level.order->without_count * sizeof(uint64_t);
     case MESSAGE_WITNESS:
         return NUMBERS_BYTES + strlen(message->witness.address);
-    case MESSAGE_ASK:
-        return peer_ask_bytes(message->ask);
-    case MESSAGE_TOLD:
-        return PEER_PIECE_HEAD + peer_told_bytes(message->told);
+    case MESSAGE_QUERY:
+        return peer_query_bytes(message->ask);
+    case MESSAGE_QUERY_REPLY:
+        return PEER_PIECE_HEAD + peer_query_reply_bytes(message->told);
     case MESSAGE_PLAYER_COMMAND:
         return NUMBERS_BYTES + message->command->command.bytes;
     case MESSAGE_PLAYER_COMMAND_RESULT:
@@ -211,7 +211,7 @@ static bool read_witness(struct witness_message *witness, struct arena *arena,
     const uint8_t flags = take_u8(reader);
     const uint8_t bytes = take_u8(reader);
     const uint8_t *address = take_bytes(reader, bytes);
-    if (!reader_ok(reader) || kind < WITNESS_TOLD || kind > WITNESS_ANSWERED ||
+    if (!reader_ok(reader) || kind < WITNESS_REPORT || kind > WITNESS_RESPONSE ||
         (flags & ~WITNESS_FLAGS) != 0 || witness->node == 0 || memchr(address, 0, bytes) != NULL)
         return false;
     witness->kind = (enum witness_kind)kind;
@@ -249,9 +249,9 @@ static bool read_gossip(struct message *message, struct arena *arena, struct rea
 
 static bool read_ask(struct message *message, struct arena *arena, struct reader *reader)
 {
-    struct ask_message *ask = arena_take(arena, sizeof *ask);
+    struct query_message *ask = arena_take(arena, sizeof *ask);
     message->ask = ask;
-    return peer_ask_read(ask, arena, reader);
+    return peer_query_read(ask, arena, reader);
 }
 
 static bool read_player_command(struct message *message, struct arena *arena, struct reader *reader)
@@ -269,11 +269,11 @@ static bool read_player_command_result(struct message *message, struct arena *ar
     return peer_player_command_result_read(done, reader);
 }
 
-static bool read_told(struct message *message, struct arena *arena, struct reader *reader)
+static bool read_query_reply(struct message *message, struct arena *arena, struct reader *reader)
 {
-    struct told_message *told = arena_take(arena, sizeof *told);
+    struct query_reply_message *told = arena_take(arena, sizeof *told);
     message->told = told;
-    return peer_told_read(told, arena, reader);
+    return peer_query_reply_read(told, arena, reader);
 }
 
 #define LEVEL_ASKS     1
@@ -391,11 +391,11 @@ static void write_content(const struct message *message, struct writer *writer)
     case MESSAGE_WITNESS:
         write_witness(&message->witness, writer);
         return;
-    case MESSAGE_ASK:
-        peer_ask_write(message->ask, writer);
+    case MESSAGE_QUERY:
+        peer_query_write(message->ask, writer);
         return;
-    case MESSAGE_TOLD:
-        peer_told_write(message->told, writer);
+    case MESSAGE_QUERY_REPLY:
+        peer_query_reply_write(message->told, writer);
         return;
     case MESSAGE_PLAYER_COMMAND:
         peer_player_command_write(message->command, writer);
@@ -503,10 +503,10 @@ static bool read_content(struct message *message, struct arena *arena, struct re
         return read_level(&message->level, arena, reader);
     case MESSAGE_WITNESS:
         return read_witness(&message->witness, arena, reader);
-    case MESSAGE_ASK:
+    case MESSAGE_QUERY:
         return read_ask(message, arena, reader);
-    case MESSAGE_TOLD:
-        return read_told(message, arena, reader);
+    case MESSAGE_QUERY_REPLY:
+        return read_query_reply(message, arena, reader);
     case MESSAGE_PLAYER_COMMAND:
         return read_player_command(message, arena, reader);
     case MESSAGE_PLAYER_COMMAND_RESULT:

@@ -56,12 +56,12 @@ static uint32_t treasures_of(const struct list_line *line)
     return line->found + (uint32_t)line->won;
 }
 
-size_t peer_ask_bytes(const struct ask_message *ask)
+size_t peer_query_bytes(const struct query_message *ask)
 {
     return ASK_BYTES + (ask->kind == ASK_EVENTS ? PEER_EVENTS_ASK_BYTES : 0);
 }
 
-size_t peer_told_bytes(const struct told_message *told)
+size_t peer_query_reply_bytes(const struct query_reply_message *told)
 {
     if (told->kind == ASK_EVENTS)
         return peer_events_bytes(told);
@@ -151,7 +151,7 @@ static bool is_kind(uint8_t kind)
 
 /* --- Questions -------------------------------------------------------------------------------- */
 
-void peer_ask_write(const struct ask_message *ask, struct writer *writer)
+void peer_query_write(const struct query_message *ask, struct writer *writer)
 {
     put_u64(writer, ask->number);
     put_u8(writer, (uint8_t)ask->kind);
@@ -178,9 +178,9 @@ void peer_ask_write(const struct ask_message *ask, struct writer *writer)
     }
 }
 
-bool peer_ask_read(struct ask_message *ask, struct arena *arena, struct reader *reader)
+bool peer_query_read(struct query_message *ask, struct arena *arena, struct reader *reader)
 {
-    *ask = (struct ask_message){.number = take_u64(reader)};
+    *ask = (struct query_message){.number = take_u64(reader)};
     const uint8_t kind = take_u8(reader);
     ask->kind = (enum ask_kind)kind;
     read_ranges(&ask->ranges, reader);
@@ -212,7 +212,7 @@ bool peer_ask_read(struct ask_message *ask, struct arena *arena, struct reader *
 
 /* --- Answers ---------------------------------------------------------------------------------- */
 
-static void write_treasures(const struct told_message *told, struct writer *writer)
+static void write_treasures(const struct query_reply_message *told, struct writer *writer)
 {
     CHECK(told->treasure_count <= TREASURE_NUMBERS_MAX);
     put_u32(writer, told->treasure_count);
@@ -223,12 +223,13 @@ static void write_treasures(const struct told_message *told, struct writer *writ
     }
 }
 
-static bool read_treasures(struct told_message *told, struct arena *arena, struct reader *reader)
+static bool read_treasures(struct query_reply_message *told, struct arena *arena,
+                           struct reader *reader)
 {
     const uint32_t count = take_u32(reader);
     if (count > TREASURE_NUMBERS_MAX || count * (size_t)TREASURE_BYTES > reader_left(reader))
         return false;
-    struct told_treasure *list = arena_take(arena, count * sizeof *list);
+    struct treasure_report *list = arena_take(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         list[i].treasure = take_u16(reader);
         list[i].supply = take_u32(reader);
@@ -241,7 +242,7 @@ static bool read_treasures(struct told_message *told, struct arena *arena, struc
     return true;
 }
 
-static void write_winners(const struct told_message *told, struct writer *writer)
+static void write_winners(const struct query_reply_message *told, struct writer *writer)
 {
     CHECK(told->winner_count <= ASK_LIMIT_MAX);
     put_u32(writer, told->winner_count);
@@ -263,7 +264,8 @@ static void write_winners(const struct told_message *told, struct writer *writer
     }
 }
 
-static bool read_winners(struct told_message *told, struct arena *arena, struct reader *reader)
+static bool read_winners(struct query_reply_message *told, struct arena *arena,
+                         struct reader *reader)
 {
     const uint32_t count = take_u32(reader);
     if (count > ASK_LIMIT_MAX || count * (size_t)WINNER_BYTES_MIN > reader_left(reader))
@@ -330,7 +332,8 @@ static const struct neighbour *read_neighbours(uint32_t count, struct arena *are
     return list;
 }
 
-static bool read_around(struct told_message *told, struct arena *arena, struct reader *reader)
+static bool read_around(struct query_reply_message *told, struct arena *arena,
+                        struct reader *reader)
 {
     told->above_count = take_u32(reader);
     told->below_count = take_u32(reader);
@@ -342,7 +345,7 @@ static bool read_around(struct told_message *told, struct arena *arena, struct r
     return told->above != NULL && told->below != NULL;
 }
 
-static bool read_self(struct told_message *told, struct reader *reader)
+static bool read_self(struct query_reply_message *told, struct reader *reader)
 {
     const uint8_t known = take_u8(reader);
     told->known = known == 1;
@@ -402,7 +405,7 @@ static bool read_finder_line(struct list_line *line, struct reader *reader)
     return voided <= 1 && outcome < OUTCOME_COUNT && outcome_accepted(line->outcome);
 }
 
-static void write_lines(const struct told_message *told, struct writer *writer)
+static void write_lines(const struct query_reply_message *told, struct writer *writer)
 {
     CHECK(told->line_count <= ASK_LIMIT_MAX);
     write_list_place(&told->through, writer);
@@ -421,7 +424,7 @@ static void write_lines(const struct told_message *told, struct writer *writer)
 }
 
 /* They come by rising place, or whoever reads on from the last one might never come to an end. */
-static bool read_lines(struct told_message *told, struct arena *arena, struct reader *reader)
+static bool read_lines(struct query_reply_message *told, struct arena *arena, struct reader *reader)
 {
     read_list_place(&told->through, reader);
     const uint8_t final = take_u8(reader);
@@ -449,7 +452,7 @@ static bool read_lines(struct told_message *told, struct arena *arena, struct re
     return true;
 }
 
-void peer_told_write(const struct told_message *told, struct writer *writer)
+void peer_query_reply_write(const struct query_reply_message *told, struct writer *writer)
 {
     put_u64(writer, told->number);
     put_u8(writer, (uint8_t)told->kind);
@@ -484,9 +487,10 @@ void peer_told_write(const struct told_message *told, struct writer *writer)
     UNREACHABLE();
 }
 
-bool peer_told_read(struct told_message *told, struct arena *arena, struct reader *reader)
+bool peer_query_reply_read(struct query_reply_message *told, struct arena *arena,
+                           struct reader *reader)
 {
-    *told = (struct told_message){.number = take_u64(reader)};
+    *told = (struct query_reply_message){.number = take_u64(reader)};
     const uint8_t kind = take_u8(reader);
     read_ranges(&told->ranges, reader);
     told->behind_since_ms = take_u64(reader);

@@ -10,15 +10,16 @@
 #include "cluster/query_message.h"
 
 /* What each takes at most. */
-size_t peer_ask_bytes(const struct ask_message *ask);
-size_t peer_told_bytes(const struct told_message *told);
+size_t peer_query_bytes(const struct query_message *ask);
+size_t peer_query_reply_bytes(const struct query_reply_message *told);
 
-void peer_ask_write(const struct ask_message *ask, struct writer *writer);
-void peer_told_write(const struct told_message *told, struct writer *writer);
+void peer_query_write(const struct query_message *ask, struct writer *writer);
+void peer_query_reply_write(const struct query_reply_message *told, struct writer *writer);
 
 /* The lists are in the arena. False: malformed, though the reader may be well. */
-bool peer_ask_read(struct ask_message *ask, struct arena *arena, struct reader *reader);
-bool peer_told_read(struct told_message *told, struct arena *arena, struct reader *reader);
+bool peer_query_read(struct query_message *ask, struct arena *arena, struct reader *reader);
+bool peer_query_reply_read(struct query_reply_message *told, struct arena *arena,
+                           struct reader *reader);
 
 /* Pieces that lists of events have too. */
 void peer_player_write(const struct player_id *player, struct writer *writer);

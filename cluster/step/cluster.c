@@ -136,10 +136,10 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
     case MESSAGE_SNAPSHOT_TAKEN:
         stream_taken(cluster, event->received.node, &message->snapshot_taken);
         break;
-    case MESSAGE_ASK:
+    case MESSAGE_QUERY:
         scatter_serve(cluster, event->received.node, message->ask);
         break;
-    case MESSAGE_TOLD:
+    case MESSAGE_QUERY_REPLY:
         scatter_answered(cluster, event->received.node, message->told);
         break;
     case MESSAGE_PLAYER_COMMAND:

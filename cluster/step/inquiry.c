@@ -107,7 +107,7 @@ static void ask(struct cluster *cluster, uint32_t place)
 {
     const struct message message = {
         .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_ASKED,
+        .witness = {.kind = WITNESS_REQUEST,
                     .node = cluster->config.node,
                     .boot = cluster->config.self.boot,
                     .write = cluster->config.directory.write,

@@ -90,7 +90,7 @@ static uint32_t count_ranges(const struct range_set *ranges)
 }
 
 /* A replica may be behind the one that was asked before. */
-static uint64_t reached(const struct cluster *cluster, const struct ask_message *ask,
+static uint64_t reached(const struct cluster *cluster, const struct query_message *ask,
                         uint32_t range, uint64_t through)
 {
     const uint64_t from = ask->told->through[range];
@@ -100,7 +100,7 @@ static uint64_t reached(const struct cluster *cluster, const struct ask_message 
     return end > from ? end : from;
 }
 
-static void mark_range(struct cluster *cluster, const struct ask_message *ask, uint32_t range,
+static void mark_range(struct cluster *cluster, const struct query_message *ask, uint32_t range,
                        struct engine_events *own, struct mark *room)
 {
     own->after = ask->newest ? 0 : ask->told->through[range];
@@ -113,8 +113,9 @@ static void mark_range(struct cluster *cluster, const struct ask_message *ask, u
         room[i] = (struct mark){.range = range, .place = own->places[i]};
 }
 
-static void find(struct cluster *cluster, const struct ask_message *ask, struct told_message *told,
-                 struct marks *marks, struct event_positions *positions)
+static void find(struct cluster *cluster, const struct query_message *ask,
+                 struct query_reply_message *told, struct marks *marks,
+                 struct event_positions *positions)
 {
     struct arena *arena = &cluster->arena;
     const uint32_t ranges = count_ranges(&told->ranges);
@@ -133,7 +134,8 @@ static void find(struct cluster *cluster, const struct ask_message *ask, struct 
 }
 
 /* Reads what is marked, as much as fits an answer: from the end where the newest are wanted. */
-static void read_marked(struct cluster *cluster, struct marks *marks, struct told_message *told)
+static void read_marked(struct cluster *cluster, struct marks *marks,
+                        struct query_reply_message *told)
 {
     struct arena *arena = &cluster->arena;
     struct hunt_event *list = arena_take(arena, (marks->count + 1U) * sizeof *list);
@@ -157,8 +159,8 @@ static void read_marked(struct cluster *cluster, struct marks *marks, struct tol
     marks->count = done;
 }
 
-void query_events_read(struct cluster *cluster, const struct ask_message *ask,
-                       struct told_message *told)
+void query_events_read(struct cluster *cluster, const struct query_message *ask,
+                       struct query_reply_message *told)
 {
     struct event_positions *positions = arena_take(&cluster->arena, sizeof *positions);
     struct marks marks = make_marks(&cluster->arena, ask->limit, ask->newest);
@@ -219,7 +221,7 @@ const struct event_positions *events_from(const struct events *events)
     return &events->from;
 }
 
-static uint32_t count_texts(const struct told_message *told)
+static uint32_t count_texts(const struct query_reply_message *told)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < told->event_count; i++)
@@ -228,7 +230,7 @@ static uint32_t count_texts(const struct told_message *told)
 }
 
 /* False: no memory. */
-static bool keep(struct events *events, const struct told_message *told)
+static bool keep(struct events *events, const struct query_reply_message *told)
 {
     const size_t list_bytes = told->event_count * sizeof told->events[0];
     struct said *said =
@@ -249,7 +251,7 @@ static bool keep(struct events *events, const struct told_message *told)
     return true;
 }
 
-void events_take(struct events *events, const struct told_message *told)
+void events_take(struct events *events, const struct query_reply_message *told)
 {
     const bool kept = told->event_count == 0 || keep(events, told);
     events->more = events->more || told->more || !kept;

@@ -23,14 +23,14 @@ void events_free(struct events *events);
 const struct event_positions *events_from(const struct events *events);
 
 /* Where there is no memory to keep it, nobody has said it. */
-void events_take(struct events *events, const struct told_message *told);
+void events_take(struct events *events, const struct query_reply_message *told);
 
 /* All that was said, in the turn's memory; `silent` has not spoken. */
 void events_answer(struct cluster *cluster, const struct events *events,
                    const struct range_set *silent, struct events_answer *ret_answer);
 
 /* What those of told->ranges say, in the turn's memory. */
-void query_events_read(struct cluster *cluster, const struct ask_message *ask,
-                       struct told_message *told);
+void query_events_read(struct cluster *cluster, const struct query_message *ask,
+                       struct query_reply_message *told);
 
 #endif

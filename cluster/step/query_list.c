@@ -75,7 +75,7 @@ void lines_merge(struct lines *lines, const struct list_line *more, uint32_t cou
         end_at(lines, made);
 }
 
-void lines_take(struct lines *lines, const struct told_message *told)
+void lines_take(struct lines *lines, const struct query_reply_message *told)
 {
     lines->through = earlier(lines->through, told->through);
     lines->final = lines->final && told->final;
@@ -106,8 +106,8 @@ static const struct engine *engine_of(const struct cluster *cluster, uint32_t ra
     return range_state_engine(cluster->slots[range]->state);
 }
 
-static void roll_range(const struct cluster *cluster, const struct ask_message *ask, uint32_t range,
-                       struct engine_roll *roll)
+static void roll_range(const struct cluster *cluster, const struct query_message *ask,
+                       uint32_t range, struct engine_roll *roll)
 {
     const struct engine *engine = engine_of(cluster, range);
     const struct list_place *beyond = &ask->beyond;
@@ -128,7 +128,7 @@ static uint32_t count_ranges(const struct cluster *cluster, const struct range_s
 
 /* Where the lines stand. What they say is read when it is known which are wanted; until then `seq`
  * is where the engine has it. */
-static void find_lines(struct cluster *cluster, const struct ask_message *ask,
+static void find_lines(struct cluster *cluster, const struct query_message *ask,
                        const struct range_set *ranges, struct lines *lines)
 {
     struct arena *arena = &cluster->arena;
@@ -152,7 +152,7 @@ static void find_lines(struct cluster *cluster, const struct ask_message *ask,
     }
 }
 
-static void read_players(struct cluster *cluster, const struct ask_message *ask,
+static void read_players(struct cluster *cluster, const struct query_message *ask,
                          struct lines *lines)
 {
     struct engine_holder *holder = arena_take(&cluster->arena, sizeof *holder);
@@ -193,7 +193,7 @@ static void read_finders(const struct cluster *cluster, struct lines *lines)
     }
 }
 
-static bool is_over(const struct cluster *cluster, const struct ask_message *ask,
+static bool is_over(const struct cluster *cluster, const struct query_message *ask,
                     const struct range_set *ranges)
 {
     for (uint32_t range = 0; range < cluster->slot_count; range++) {
@@ -204,8 +204,8 @@ static bool is_over(const struct cluster *cluster, const struct ask_message *ask
     return true;
 }
 
-void query_list_read(struct cluster *cluster, const struct ask_message *ask,
-                     struct told_message *told)
+void query_list_read(struct cluster *cluster, const struct query_message *ask,
+                     struct query_reply_message *told)
 {
     struct lines lines;
     lines_init(&lines, ask->limit, arena_take(&cluster->arena, lines_bytes(ask->limit)));

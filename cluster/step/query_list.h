@@ -25,14 +25,14 @@ size_t lines_bytes(uint32_t room);
 void lines_init(struct lines *lines, uint32_t room, void *memory);
 
 void lines_merge(struct lines *lines, const struct list_line *more, uint32_t count);
-void lines_take(struct lines *lines, const struct told_message *told);
+void lines_take(struct lines *lines, const struct query_reply_message *told);
 
 /* The first `limit` lines before which nobody is missing, and where to go on. They stay where they
  * are. */
 struct list_answer lines_page(const struct lines *lines, uint32_t limit);
 
 /* What those of told->ranges say, in the turn's memory. */
-void query_list_read(struct cluster *cluster, const struct ask_message *ask,
-                     struct told_message *told);
+void query_list_read(struct cluster *cluster, const struct query_message *ask,
+                     struct query_reply_message *told);
 
 #endif

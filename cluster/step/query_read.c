@@ -27,7 +27,7 @@ bool query_reads(const struct cluster *cluster, uint32_t range)
 /* What is being read, and of which ranges. */
 struct reading {
     struct cluster *cluster;
-    const struct ask_message *ask;
+    const struct query_message *ask;
     const struct range_set *ranges;
 };
 
@@ -49,7 +49,7 @@ static uint64_t settle_next(const struct reading *reading, uint32_t range)
     return range_state_settle_next(reading->cluster->slots[range]->state);
 }
 
-static void read_settled(const struct reading *reading, struct told_message *told)
+static void read_settled(const struct reading *reading, struct query_reply_message *told)
 {
     told->settled_next = UINT64_MAX;
     for (uint32_t range = 0; next_range(reading, &range); range++) {
@@ -61,7 +61,7 @@ static void read_settled(const struct reading *reading, struct told_message *tol
 /* --- Awards ----------------------------------------------------------------------------------- */
 
 /* Of a range that has settled further than was asked for, later claims are left out. */
-static uint32_t keep_settled(const struct ask_message *ask, uint32_t range,
+static uint32_t keep_settled(const struct query_message *ask, uint32_t range,
                              const struct engine_award *own, uint32_t count,
                              struct award_winner *kept)
 {
@@ -77,7 +77,7 @@ static uint32_t keep_settled(const struct ask_message *ask, uint32_t range,
 static void read_winners_of(const struct reading *reading, uint32_t range, struct winners *winners,
                             struct engine_award *own, struct award_winner *kept)
 {
-    const struct ask_message *ask = reading->ask;
+    const struct query_message *ask = reading->ask;
     struct engine_award_position after = ask->after;
     uint32_t read = ask->limit, good = 0;
     while (read == ask->limit && good < ask->limit) {
@@ -120,7 +120,7 @@ static const struct engine *find_level(const struct reading *reading)
 static uint32_t awarded_by_then(const struct reading *reading, const struct engine *level,
                                 uint16_t treasure)
 {
-    const struct ask_message *ask = reading->ask;
+    const struct query_message *ask = reading->ask;
     uint32_t awarded = 0;
     if (ask->settled_next == 0)
         return 0;
@@ -135,9 +135,9 @@ static uint32_t awarded_by_then(const struct reading *reading, const struct engi
 }
 
 /* A page ends at its last winner, and so before the last of a full list of ours. */
-static void read_treasures(const struct reading *reading, struct told_message *told)
+static void read_treasures(const struct reading *reading, struct query_reply_message *told)
 {
-    const struct ask_message *ask = reading->ask;
+    const struct query_message *ask = reading->ask;
     uint32_t first = 0;
     if (!next_range(reading, &first))
         return;
@@ -145,9 +145,9 @@ static void read_treasures(const struct reading *reading, struct told_message *t
     const bool full = told->winner_count == ask->limit;
     const uint32_t end =
         full ? told->winners[told->winner_count - 1].award.treasure + 1U : TREASURE_NUMBERS_MAX;
-    struct told_treasure *list = arena_take(&reading->cluster->arena, end * sizeof *list);
+    struct treasure_report *list = arena_take(&reading->cluster->arena, end * sizeof *list);
     for (uint32_t number = ask->after.treasure; number < end; number++) {
-        const struct told_treasure treasure = {
+        const struct treasure_report treasure = {
             .treasure = (uint16_t)number,
             .supply = engine_supply(any, ask->hunt, (uint16_t)number),
             .awarded = awarded_by_then(reading, level, (uint16_t)number),
@@ -158,7 +158,7 @@ static void read_treasures(const struct reading *reading, struct told_message *t
     told->treasures = list;
 }
 
-static void read_awards(const struct reading *reading, struct told_message *told)
+static void read_awards(const struct reading *reading, struct query_reply_message *told)
 {
     const struct winners winners = read_winners(reading);
     for (uint32_t i = 0; i < winners.count; i++) {
@@ -176,14 +176,14 @@ static void read_awards(const struct reading *reading, struct told_message *told
 /* What the board says of a player of these ranges. */
 static void look_up_score(const struct reading *reading, struct neighbour *neighbour)
 {
-    const struct ask_message *ask = reading->ask;
+    const struct query_message *ask = reading->ask;
     const struct engine *engine = engine_of(reading, neighbour->entry.range);
     const struct player_id *player = &neighbour->entry.player;
     neighbour->counted = engine_known_before(engine, ask->hunt, player, ask->before);
     neighbour->score = engine_score_before(engine, ask->hunt, player, ask->before);
 }
 
-static void read_place(const struct reading *reading, struct told_message *told)
+static void read_place(const struct reading *reading, struct query_reply_message *told)
 {
     for (uint32_t range = 0; next_range(reading, &range) && !told->known; range++)
         told->known = engine_place(engine_of(reading, range), reading->ask->hunt,
@@ -218,7 +218,7 @@ static void tell_side(const struct reading *reading, struct neighbours *side,
     *ret_count = side->count;
 }
 
-static void read_around(const struct reading *reading, struct told_message *told)
+static void read_around(const struct reading *reading, struct query_reply_message *told)
 {
     struct arena *arena = &reading->cluster->arena;
     const uint32_t limit = reading->ask->limit;
@@ -243,7 +243,7 @@ static void read_around(const struct reading *reading, struct told_message *told
 /* A range that lags behind what is asked says nothing: an old leader that is cut off may not have
  * settled yet what others have, or lack the end of an epoch that the board counts. Where nobody
  * else could be asked, below ASK_LEVEL or without a leader, a replica says what it knows. */
-static bool has_come_so_far(const struct cluster *cluster, const struct ask_message *ask,
+static bool has_come_so_far(const struct cluster *cluster, const struct query_message *ask,
                             uint32_t range)
 {
     const struct range_state *state = cluster->slots[range]->state;
@@ -266,13 +266,14 @@ static bool has_come_so_far(const struct cluster *cluster, const struct ask_mess
 
 /* A sender that has missed a hunt's deletion must not pass an empty answer off as that of the hunt
  * which has the id now. */
-static bool is_of_ended_hunt(const struct slot *slot, const struct ask_message *ask)
+static bool is_of_ended_hunt(const struct slot *slot, const struct query_message *ask)
 {
     return ask->kind != ASK_SETTLED && range_state_hunt_ended(slot->state, ask->hunt);
 }
 
 /* What has happened each replica can tell: it may lag behind its leader, and says how far it is. */
-static bool speaks_for(const struct cluster *cluster, const struct ask_message *ask, uint32_t range)
+static bool speaks_for(const struct cluster *cluster, const struct query_message *ask,
+                       uint32_t range)
 {
     const struct slot *slot = cluster_slot(cluster, range);
     const bool reads =
@@ -280,12 +281,12 @@ static bool speaks_for(const struct cluster *cluster, const struct ask_message *
     return reads && !is_of_ended_hunt(slot, ask) && has_come_so_far(cluster, ask, range);
 }
 
-void query_read(struct cluster *cluster, const struct ask_message *ask,
-                struct told_message *ret_told)
+void query_read(struct cluster *cluster, const struct query_message *ask,
+                struct query_reply_message *ret_told)
 {
     CHECK(ask->limit >= 1);
     CHECK(ask->limit <= ASK_LIMIT_MAX);
-    *ret_told = (struct told_message){.number = ask->number, .kind = ask->kind};
+    *ret_told = (struct query_reply_message){.number = ask->number, .kind = ask->kind};
     const struct reading reading = {.cluster = cluster, .ask = ask, .ranges = &ret_told->ranges};
     for (uint32_t range = 0; range < cluster->slot_count; range++) {
         if (!range_set_has(&ask->ranges, range) || !speaks_for(cluster, ask, range))

@@ -18,7 +18,7 @@ bool query_reads(const struct cluster *cluster, uint32_t range);
 
 /* Answers for those of the ranges that this node may speak for; what is told is in the turn's
  * memory. */
-void query_read(struct cluster *cluster, const struct ask_message *ask,
-                struct told_message *ret_told);
+void query_read(struct cluster *cluster, const struct query_message *ask,
+                struct query_reply_message *ret_told);
 
 #endif

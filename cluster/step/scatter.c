@@ -52,7 +52,7 @@ struct scatter {
     uint64_t deadline_ms;
     uint64_t not_before_ms;     /* is anybody asked again */
     struct standings standings; /* AROUND, PLAYERS; FINDERS: where there are some */
-    struct ask_message ask;     /* what is being asked; `ranges`: of whom nobody is yet */
+    struct query_message ask;   /* what is being asked; `ranges`: of whom nobody is yet */
     uint32_t asked_count;
     struct asked asked[NODES_MAX];
 
@@ -224,12 +224,12 @@ static bool make_room(struct scatter *scatter)
 
 /* --- What they say ---------------------------------------------------------------------------- */
 
-static void take_awards(struct scatter *scatter, const struct told_message *told)
+static void take_awards(struct scatter *scatter, const struct query_reply_message *told)
 {
     winners_merge(&scatter->winners, told->winners, told->winner_count);
     /* A version becomes active everywhere in the same epoch, which ranges open within a moment. */
     for (uint32_t i = 0; i < told->treasure_count; i++) {
-        const struct told_treasure *treasure = &told->treasures[i];
+        const struct treasure_report *treasure = &told->treasures[i];
         uint32_t *supply = &scatter->supply[treasure->treasure];
         uint32_t *awarded = &scatter->awarded[treasure->treasure];
         *supply = treasure->supply > *supply ? treasure->supply : *supply;
@@ -237,7 +237,7 @@ static void take_awards(struct scatter *scatter, const struct told_message *told
     }
 }
 
-static void take(struct scatter *scatter, const struct told_message *told)
+static void take(struct scatter *scatter, const struct query_reply_message *told)
 {
     scatter->behind_since_ms = behind_earlier(scatter->behind_since_ms, told->behind_since_ms);
     switch (told->kind) {
@@ -272,7 +272,7 @@ static void take(struct scatter *scatter, const struct told_message *told)
 /* Of a node that leads nothing of what was asked for there is nothing to read. */
 static void read_here(struct cluster *cluster, struct scatter *scatter)
 {
-    struct told_message told;
+    struct query_reply_message told;
     query_read(cluster, &scatter->ask, &told);
     if (range_set_empty(&told.ranges))
         return;
@@ -302,13 +302,13 @@ static uint64_t next_number(struct cluster *cluster)
 
 static void send_asked(struct cluster *cluster, const struct scatter *scatter, struct asked *asked)
 {
-    struct ask_message *ask = arena_take(&cluster->arena, sizeof *ask);
+    struct query_message *ask = arena_take(&cluster->arena, sizeof *ask);
     asked->number = next_number(cluster);
     *ask = scatter->ask;
     ask->number = asked->number;
     ask->ranges = asked->ranges;
     asked->sent_ms = cluster_now_ms(cluster);
-    cluster_send(cluster, asked->node, &(struct message){.kind = MESSAGE_ASK, .ask = ask});
+    cluster_send(cluster, asked->node, &(struct message){.kind = MESSAGE_QUERY, .ask = ask});
 }
 
 /* The ranges' leaders, each once for all of its ranges. */
@@ -595,16 +595,16 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
     if (scatter != NULL) {
         scatter->query = *query;
         scatter->standings = standings;
-        scatter->ask = (struct ask_message){.hunt = query->hunt,
-                                            .limit = query->limit,
-                                            .after = query->after,
-                                            .player = query->player,
-                                            .before = standings.end,
-                                            .beyond = query->beyond,
-                                            .treasure = query->treasure,
-                                            .types = query->types,
-                                            .newest = query->newest,
-                                            .until = query->before};
+        scatter->ask = (struct query_message){.hunt = query->hunt,
+                                              .limit = query->limit,
+                                              .after = query->after,
+                                              .player = query->player,
+                                              .before = standings.end,
+                                              .beyond = query->beyond,
+                                              .treasure = query->treasure,
+                                              .types = query->types,
+                                              .newest = query->newest,
+                                              .until = query->before};
         /* One more tells whether there is another page. */
         scatter->ask.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
         if (query->before == 0)
@@ -667,13 +667,13 @@ void scatter_start(struct cluster *cluster, const struct query *query)
     go_on(cluster, scatter);
 }
 
-void scatter_serve(struct cluster *cluster, uint64_t node, const struct ask_message *ask)
+void scatter_serve(struct cluster *cluster, uint64_t node, const struct query_message *ask)
 {
     if (cluster_settings(cluster) == NULL || node == 0)
         return;
-    struct told_message *told = arena_take(&cluster->arena, sizeof *told);
+    struct query_reply_message *told = arena_take(&cluster->arena, sizeof *told);
     query_read(cluster, ask, told);
-    cluster_send(cluster, node, &(struct message){.kind = MESSAGE_TOLD, .told = told});
+    cluster_send(cluster, node, &(struct message){.kind = MESSAGE_QUERY_REPLY, .told = told});
 }
 
 /* NULL: it has been asked for again, or nobody wants to know any more. */
@@ -686,7 +686,8 @@ static struct asked *find_number(struct scatter *scatter, uint64_t node, uint64_
     return NULL;
 }
 
-void scatter_answered(struct cluster *cluster, uint64_t node, const struct told_message *told)
+void scatter_answered(struct cluster *cluster, uint64_t node,
+                      const struct query_reply_message *told)
 {
     struct scatter *scatter = cluster->scatters.open;
     struct asked *asked = NULL;

@@ -19,8 +19,9 @@ struct scatters {
 void scatter_start(struct cluster *cluster, const struct query *query);
 
 /* Another node asks, or has answered. */
-void scatter_serve(struct cluster *cluster, uint64_t node, const struct ask_message *ask);
-void scatter_answered(struct cluster *cluster, uint64_t node, const struct told_message *told);
+void scatter_serve(struct cluster *cluster, uint64_t node, const struct query_message *ask);
+void scatter_answered(struct cluster *cluster, uint64_t node,
+                      const struct query_reply_message *told);
 
 /* Asks again what was not answered, and gives up what has waited too long, or everything where the
  * node takes no part any more. */

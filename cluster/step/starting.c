@@ -517,7 +517,7 @@ void starts_former(struct cluster *cluster, const struct event *event)
     starting->former_ms = now_ms;
     const struct message message = {
         .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_ANSWERED,
+        .witness = {.kind = WITNESS_RESPONSE,
                     .node = event->former.node,
                     .boot = event->former.boot,
                     .place = UINT32_MAX,

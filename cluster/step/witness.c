@@ -130,7 +130,7 @@ static void tell(struct cluster *cluster, uint64_t node)
         witness->told = witnesses->own;
     const struct message message = {
         .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_TOLD,
+        .witness = {.kind = WITNESS_REPORT,
                     .node = cluster->config.node,
                     .boot = cluster->config.self.boot,
                     .write = witnesses->own,
@@ -276,7 +276,7 @@ static void answer(struct cluster *cluster, const struct witness_message *asked)
     const struct member *member = system_state_find_member(cluster->system, asked->node);
     const struct message message = {
         .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_ANSWERED,
+        .witness = {.kind = WITNESS_RESPONSE,
                     .node = asked->node,
                     .boot = asked->boot,
                     .write = witness != NULL ? witness->write : 0,
@@ -296,11 +296,11 @@ static void answer(struct cluster *cluster, const struct witness_message *asked)
 enum status witness_received(struct cluster *cluster, const struct event *event)
 {
     const struct witness_message *message = &event->received.message->witness;
-    if (message->kind == WITNESS_ASKED) {
+    if (message->kind == WITNESS_REQUEST) {
         answer(cluster, message);
         return STATUS_OK;
     }
-    if (message->kind == WITNESS_ANSWERED)
+    if (message->kind == WITNESS_RESPONSE)
         return starts_answered(cluster, message);
     struct witness *witness = find_or_add(cluster, event->received.node);
     if (witness != NULL && message->node == witness->node && message->write > witness->write) {

@@ -231,9 +231,9 @@ struct level_message {
 
 /* How far disks are, and who is there: what a start is judged by (cluster/step/start.h). */
 enum witness_kind {
-    WITNESS_TOLD = 1,     /* the sender's last durable write has this number */
-    WITNESS_ASKED = 2,    /* a start asks what was heard of its node, and who answers */
-    WITNESS_ANSWERED = 3, /* to that */
+    WITNESS_REPORT = 1,   /* the sender's last durable write has this number */
+    WITNESS_REQUEST = 2,  /* a start asks what was heard of its node, and who answers */
+    WITNESS_RESPONSE = 3, /* to that */
 };
 
 struct witness_message {
@@ -260,8 +260,8 @@ struct heard_write {
 };
 
 /* Questions to all ranges, and what those of one node say (cluster/query_message.h). */
-struct ask_message;
-struct told_message;
+struct query_message;
+struct query_reply_message;
 
 enum message_kind {
     MESSAGE_GROUP = 1,
@@ -280,8 +280,8 @@ enum message_kind {
     MESSAGE_WITNESS = 14,
     MESSAGE_REMARKS = 15,
     MESSAGE_LEFT = 16,
-    MESSAGE_ASK = 17,
-    MESSAGE_TOLD = 18,
+    MESSAGE_QUERY = 17,
+    MESSAGE_QUERY_REPLY = 18,
     MESSAGE_PAUSED = 19,
     MESSAGE_PLAYER_COMMAND = 20,
     MESSAGE_PLAYER_COMMAND_RESULT = 21,
@@ -320,8 +320,8 @@ struct message {
         struct snapshot_taken_message snapshot_taken;
         struct witness_message witness;
         const struct gossip *gossip; /* of membership; what it points to lives as long */
-        const struct ask_message *ask;
-        const struct told_message *told;
+        const struct query_message *ask;
+        const struct query_reply_message *told;
         const struct player_command_message *command;
         const struct player_command_result_message *player_command_result;
         struct level_message level;

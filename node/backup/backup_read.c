@@ -12,7 +12,7 @@
 struct reading {
     struct backup_reader file;
     struct recovery *recovery;
-    struct backup_told *told;
+    struct backup_info *told;
     uint32_t groups;     /* that are whole: first the system group, then the ranges */
     uint32_t place;      /* of the one that comes next */
     uint64_t next_index; /* of the entry that comes next */
@@ -154,7 +154,7 @@ static enum status make_states(struct reading *reading, const struct recovery_co
 /* Where the group can be named it is: that is where to look in the cluster. */
 static void explain(const struct reading *reading, enum status status)
 {
-    struct backup_told *told = reading->told;
+    struct backup_info *told = reading->told;
     const char *why = reading->why != NULL          ? reading->why
                       : reading->file.fault != NULL ? reading->file.fault
                                                     : status_name(status);
@@ -169,9 +169,9 @@ static void explain(const struct reading *reading, enum status status)
 }
 
 enum status backup_read(int fd, const struct recovery_config *config, uint64_t now_us,
-                        struct recovery **ret_recovery, struct backup_told *ret_told)
+                        struct recovery **ret_recovery, struct backup_info *ret_told)
 {
-    *ret_told = (struct backup_told){.why = ""};
+    *ret_told = (struct backup_info){.why = ""};
     struct reading reading = {.told = ret_told, .place = RECOVERY_SYSTEM, .next_index = 1};
     enum status status = backup_reader_init(&reading.file, fd);
     ret_told->head = reading.file.head;
@@ -187,12 +187,12 @@ enum status backup_read(int fd, const struct recovery_config *config, uint64_t n
 }
 
 enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
-                          struct backup_told *ret_told)
+                          struct backup_info *ret_told)
 {
     struct recovery_config config = {.cluster = 1,
                                      .self = {.id = 1, .boot = 1, .name = {.text = "verify"}}};
     struct recovery *recovery = NULL;
-    *ret_told = (struct backup_told){.why = ""};
+    *ret_told = (struct backup_info){.why = ""};
     enum status status = identity_random(&config.index_secret);
     if (status == STATUS_OK)
         status = backup_read(fd, &config, now_us, &recovery, ret_told);

@@ -27,7 +27,7 @@ struct restoring {
     struct rebuild_news news;
     struct leftover directory; /* the new one */
     struct recovery *recovery;
-    struct backup_told told;
+    struct backup_info told;
 };
 
 static int fail(const struct restoring *restoring, enum status status, const char *what,

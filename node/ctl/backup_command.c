@@ -537,7 +537,7 @@ static struct ctl_answer verify(const char *path)
 {
     char why[800];
     uint64_t players = 0;
-    struct backup_told told = {.why = ""};
+    struct backup_info told = {.why = ""};
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
         (void)snprintf(why, sizeof why, "%s: %s", path, strerror(errno));

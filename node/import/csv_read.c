@@ -22,16 +22,16 @@ struct columns {
 static struct columns read_columns(const struct csv_rows *rows)
 {
     struct columns columns = {.count = rows->count};
-    bool has[TOLD_KINDS] = {false};
+    bool has[PLACE_FIELD_COUNT] = {false};
     if (columns.count > CSV_CELLS_MAX)
         columns.count = CSV_CELLS_MAX;
     for (unsigned i = 0; i < columns.count; i++) {
         columns.ranks[i] = heading_rank(rows->cells[i]);
         columns.known += columns.ranks[i] > 0;
         if (columns.ranks[i] > 0)
-            has[heading_told(columns.ranks[i])] = true;
+            has[heading_field(columns.ranks[i])] = true;
     }
-    if (!has[TOLD_BOTH] && !(has[TOLD_LATITUDE] && has[TOLD_LONGITUDE]))
+    if (!has[PLACE_FIELD_BOTH] && !(has[PLACE_FIELD_LATITUDE] && has[PLACE_FIELD_LONGITUDE]))
         columns.known = 0;
     return columns;
 }
@@ -116,7 +116,7 @@ static unsigned filled(const struct csv_rows *rows)
 }
 
 static enum status take_row(struct places *places, const struct csv_rows *rows,
-                            const struct columns *columns, struct place_told *told)
+                            const struct columns *columns, struct place_field *told)
 {
     const unsigned count = filled(rows);
     if (rows->damaged) {
@@ -145,7 +145,7 @@ static enum status take_row(struct places *places, const struct csv_rows *rows,
 static enum status read_rows(struct places *places, struct csv_rows *rows,
                              const struct columns *columns)
 {
-    struct place_told told;
+    struct place_field told;
     enum status status = STATUS_OK;
     while (status == STATUS_OK) {
         status = csv_rows_next(rows);

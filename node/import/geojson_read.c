@@ -7,7 +7,7 @@
 
 struct reading {
     struct places *places;
-    struct place_told told;
+    struct place_field told;
     unsigned shapes; /* lines, areas, and features without a place */
 };
 
@@ -40,7 +40,7 @@ static const struct tree_node *find_point(const struct tree_node *geometry)
                                                                            : NULL;
 }
 
-static void tell_properties(struct place_told *told, const struct tree_node *properties)
+static void tell_properties(struct place_field *told, const struct tree_node *properties)
 {
     const struct tree_node *member = properties != NULL ? properties->first : NULL;
     for (; member != NULL && member->key != NULL; member = member->next) {
@@ -50,7 +50,7 @@ static void tell_properties(struct place_told *told, const struct tree_node *pro
     }
 }
 
-static void set_number(struct place_told *told, enum told kind, const struct tree_node *number)
+static void set_number(struct place_field *told, enum told kind, const struct tree_node *number)
 {
     const bool told_it = number != NULL && number->kind == TREE_SCALAR;
     place_set(told, kind, told_it ? number->text : "", told_it ? strlen(number->text) : 0);
@@ -67,8 +67,9 @@ static enum status read_one(struct reading *reading, const struct tree_node *nod
     }
     place_begin(&reading->told, node->line);
     tell_properties(&reading->told, is_feature ? tree_member(node, "properties") : NULL);
-    set_number(&reading->told, TOLD_LONGITUDE, point->first);
-    set_number(&reading->told, TOLD_LATITUDE, point->first != NULL ? point->first->next : NULL);
+    set_number(&reading->told, PLACE_FIELD_LONGITUDE, point->first);
+    set_number(&reading->told, PLACE_FIELD_LATITUDE,
+               point->first != NULL ? point->first->next : NULL);
     return places_take(reading->places, &reading->told);
 }
 

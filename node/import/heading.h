@@ -5,17 +5,17 @@
 
 /* What a file can say of a place. */
 enum told {
-    TOLD_NAME,
-    TOLD_LATITUDE,
-    TOLD_LONGITUDE,
-    TOLD_BOTH, /* "52.5163, 13.3777" */
-    TOLD_RADIUS,
-    TOLD_POINTS,
-    TOLD_SUPPLY,
-    TOLD_CODE,
-    TOLD_HINT,
-    TOLD_NOTE, /* for organisers: players never see it */
-    TOLD_KINDS,
+    PLACE_FIELD_NAME,
+    PLACE_FIELD_LATITUDE,
+    PLACE_FIELD_LONGITUDE,
+    PLACE_FIELD_BOTH, /* "52.5163, 13.3777" */
+    PLACE_FIELD_RADIUS,
+    PLACE_FIELD_POINTS,
+    PLACE_FIELD_SUPPLY,
+    PLACE_FIELD_CODE,
+    PLACE_FIELD_HINT,
+    PLACE_FIELD_NOTE, /* for organisers: players never see it */
+    PLACE_FIELD_COUNT,
 };
 
 /* How well a heading names what it is about: of two that are about the same the lower one counts.
@@ -23,6 +23,6 @@ enum told {
 unsigned heading_rank(const char *heading);
 
 /* What a rank above 0 is about. */
-enum told heading_told(unsigned rank);
+enum told heading_field(unsigned rank);
 
 #endif

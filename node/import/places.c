@@ -15,10 +15,10 @@
 
 /* --- What is told ----------------------------------------------------------------------------- */
 
-void place_begin(struct place_told *told, uint32_t line)
+void place_begin(struct place_field *told, uint32_t line)
 {
     told->line = line;
-    for (unsigned i = 0; i < TOLD_KINDS; i++) {
+    for (unsigned i = 0; i < PLACE_FIELD_COUNT; i++) {
         told->ranks[i] = 0;
         told->texts[i][0] = '\0';
     }
@@ -39,16 +39,17 @@ static size_t space_before(const char *text, size_t length)
     return length > 0 && strchr(" \t\n", text[length - 1]) != NULL ? 1 : 0;
 }
 
-static void put_text(char out[TOLD_BYTES], const char *text, size_t length)
+static void put_text(char out[PLACE_FIELD_BYTES], const char *text, size_t length)
 {
-    const size_t kept = length < TOLD_BYTES ? length : utf8_prefix(text, TOLD_BYTES - 1);
+    const size_t kept =
+        length < PLACE_FIELD_BYTES ? length : utf8_prefix(text, PLACE_FIELD_BYTES - 1);
     memcpy(out, text, kept);
     out[kept] = '\0';
 }
 
-void place_tell(struct place_told *told, unsigned rank, const char *text, size_t length)
+void place_tell(struct place_field *told, unsigned rank, const char *text, size_t length)
 {
-    const enum told kind = heading_told(rank);
+    const enum told kind = heading_field(rank);
     for (size_t bytes; (bytes = space_at(text, length)) > 0; length -= bytes)
         text += bytes;
     for (size_t bytes; (bytes = space_before(text, length)) > 0;)
@@ -59,7 +60,7 @@ void place_tell(struct place_told *told, unsigned rank, const char *text, size_t
     told->ranks[kind] = rank;
 }
 
-void place_set(struct place_told *told, enum told kind, const char *text, size_t length)
+void place_set(struct place_field *told, enum told kind, const char *text, size_t length)
 {
     put_text(told->texts[kind], text, length);
     told->ranks[kind] = 0;
@@ -70,7 +71,7 @@ void place_set(struct place_told *told, enum told kind, const char *text, size_t
 /* A place that is being read. */
 struct reading {
     struct places *places;
-    const struct place_told *told;
+    const struct place_field *told;
     struct place place;
     bool failed;
 };
@@ -120,7 +121,7 @@ static void refuse_angle(struct reading *reading, enum status status, const char
 static bool read_angle(struct reading *reading, enum told kind, struct angle *ret_angle)
 {
     const char *text = reading->told->texts[kind];
-    const char *what = kind == TOLD_LATITUDE ? "latitude" : "longitude";
+    const char *what = kind == PLACE_FIELD_LATITUDE ? "latitude" : "longitude";
     if (text[0] == '\0') {
         refuse(reading, "the %s is missing", what);
         return false;
@@ -134,9 +135,9 @@ static bool read_angle(struct reading *reading, enum told kind, struct angle *re
 /* Latitude and longitude, in this order or as their letters say. */
 static bool read_angles(struct reading *reading, struct angle angles[2])
 {
-    const char *latitude = reading->told->texts[TOLD_LATITUDE];
-    const char *longitude = reading->told->texts[TOLD_LONGITUDE];
-    const char *both = reading->told->texts[TOLD_BOTH];
+    const char *latitude = reading->told->texts[PLACE_FIELD_LATITUDE];
+    const char *longitude = reading->told->texts[PLACE_FIELD_LONGITUDE];
+    const char *both = reading->told->texts[PLACE_FIELD_BOTH];
     if (latitude[0] == '\0' && longitude[0] == '\0') {
         const enum status status = both[0] != '\0' ? angle_read_pair(both, angles) : STATUS_OK;
         if (both[0] == '\0')
@@ -145,8 +146,8 @@ static bool read_angles(struct reading *reading, struct angle angles[2])
             refuse_angle(reading, status, "place", both);
         return !reading->failed;
     }
-    const bool north = read_angle(reading, TOLD_LATITUDE, &angles[0]);
-    return read_angle(reading, TOLD_LONGITUDE, &angles[1]) && north;
+    const bool north = read_angle(reading, PLACE_FIELD_LATITUDE, &angles[0]);
+    return read_angle(reading, PLACE_FIELD_LONGITUDE, &angles[1]) && north;
 }
 
 static void read_position(struct reading *reading)
@@ -176,8 +177,9 @@ static void read_position(struct reading *reading)
 static void read_number(struct reading *reading, enum told kind, struct limits limits,
                         uint32_t *ret_value)
 {
-    static const char *const names[TOLD_KINDS] = {
-        [TOLD_RADIUS] = "radius", [TOLD_POINTS] = "points", [TOLD_SUPPLY] = "supply"};
+    static const char *const names[PLACE_FIELD_COUNT] = {[PLACE_FIELD_RADIUS] = "radius",
+                                                         [PLACE_FIELD_POINTS] = "points",
+                                                         [PLACE_FIELD_SUPPLY] = "supply"};
     char plain[PLAIN_BYTES];
     char shown[QUOTED_BYTES];
     int64_t value = 0;
@@ -185,7 +187,8 @@ static void read_number(struct reading *reading, enum told kind, struct limits l
     if (plain[0] == '\0')
         return;
     const size_t digits = strspn(plain, "0123456789.,");
-    if (kind == TOLD_RADIUS && strcmp(plain + digits + strspn(plain + digits, " "), "m") == 0)
+    if (kind == PLACE_FIELD_RADIUS &&
+        strcmp(plain + digits + strspn(plain + digits, " "), "m") == 0)
         plain[digits] = '\0';
     char *comma = strchr(plain, ',');
     if (comma != NULL)
@@ -218,22 +221,24 @@ static void copy_clean(char *out, size_t size, const char *text, const char *kep
 static void read_code(struct reading *reading)
 {
     char shown[QUOTED_BYTES];
-    const char *text = reading->told->texts[TOLD_CODE];
+    const char *text = reading->told->texts[PLACE_FIELD_CODE];
     if (text[0] != '\0' && code_set(&reading->place.code, text, strlen(text)) != STATUS_OK)
         refuse(reading, "the code must be 1 to %d letters A-Z and digits, is '%s'", CODE_LENGTH_MAX,
                quoted(shown, text));
 }
 
 /* A card that hangs anywhere. */
-static bool tells_no_place(const struct place_told *told)
+static bool tells_no_place(const struct place_field *told)
 {
-    return told->texts[TOLD_CODE][0] != '\0' && told->texts[TOLD_LATITUDE][0] == '\0' &&
-           told->texts[TOLD_LONGITUDE][0] == '\0' && told->texts[TOLD_BOTH][0] == '\0';
+    return told->texts[PLACE_FIELD_CODE][0] != '\0' &&
+           told->texts[PLACE_FIELD_LATITUDE][0] == '\0' &&
+           told->texts[PLACE_FIELD_LONGITUDE][0] == '\0' &&
+           told->texts[PLACE_FIELD_BOTH][0] == '\0';
 }
 
 static void read_hint(struct reading *reading)
 {
-    const char *text = reading->told->texts[TOLD_HINT];
+    const char *text = reading->told->texts[PLACE_FIELD_HINT];
     if (strlen(text) > HINT_BYTES_MAX)
         refuse(reading, "the hint has more than %d bytes", HINT_BYTES_MAX);
     else
@@ -256,7 +261,7 @@ static enum status add(struct places *places, const struct place *place)
     return STATUS_OK;
 }
 
-enum status places_take(struct places *places, const struct place_told *told)
+enum status places_take(struct places *places, const struct place_field *told)
 {
     struct reading reading = {
         .places = places,
@@ -264,15 +269,17 @@ enum status places_take(struct places *places, const struct place_told *told)
         .place = {.line = told->line, .radius = places->radius, .points = places->points},
     };
     struct place *place = &reading.place;
-    copy_clean(place->name, sizeof place->name, told->texts[TOLD_NAME], "");
-    copy_clean(place->note, sizeof place->note, told->texts[TOLD_NOTE], "");
+    copy_clean(place->name, sizeof place->name, told->texts[PLACE_FIELD_NAME], "");
+    copy_clean(place->note, sizeof place->note, told->texts[PLACE_FIELD_NOTE], "");
     place->placeless = tells_no_place(told);
     if (!place->placeless)
         read_position(&reading);
     read_code(&reading);
-    read_number(&reading, TOLD_RADIUS, (struct limits){RADIUS_MIN, RADIUS_MAX}, &place->radius);
-    read_number(&reading, TOLD_POINTS, (struct limits){0, POINTS_MAX}, &place->points);
-    read_number(&reading, TOLD_SUPPLY, (struct limits){SUPPLY_MIN, SUPPLY_MAX}, &place->supply);
+    read_number(&reading, PLACE_FIELD_RADIUS, (struct limits){RADIUS_MIN, RADIUS_MAX},
+                &place->radius);
+    read_number(&reading, PLACE_FIELD_POINTS, (struct limits){0, POINTS_MAX}, &place->points);
+    read_number(&reading, PLACE_FIELD_SUPPLY, (struct limits){SUPPLY_MIN, SUPPLY_MAX},
+                &place->supply);
     read_hint(&reading);
     return reading.failed ? STATUS_OK : add(places, place);
 }

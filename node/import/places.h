@@ -16,24 +16,24 @@
 #include "node/import/heading.h"
 
 /* Of one text that is told, and its zero: more than any of them may have. */
-#define TOLD_BYTES 1024
+#define PLACE_FIELD_BYTES 1024
 
 /* What a file says of one place. */
-struct place_told {
+struct place_field {
     uint32_t line;
-    unsigned ranks[TOLD_KINDS]; /* of the headings that the texts stood under */
-    char texts[TOLD_KINDS][TOLD_BYTES];
+    unsigned ranks[PLACE_FIELD_COUNT]; /* of the headings that the texts stood under */
+    char texts[PLACE_FIELD_COUNT][PLACE_FIELD_BYTES];
 };
 
 /* Nothing is told yet. */
-void place_begin(struct place_told *told, uint32_t line);
+void place_begin(struct place_field *told, uint32_t line);
 
 /* A text under a heading that heading_rank gave this rank. An empty one tells nothing, and neither
  * does one under a worse heading than another of its kind. */
-void place_tell(struct place_told *told, unsigned rank, const char *text, size_t length);
+void place_tell(struct place_field *told, unsigned rank, const char *text, size_t length);
 
 /* The same where it is known what the text is; it counts more than any heading. */
-void place_set(struct place_told *told, enum told kind, const char *text, size_t length);
+void place_set(struct place_field *told, enum told kind, const char *text, size_t length);
 
 #define PLACE_TEXT_BYTES 201
 
@@ -66,7 +66,7 @@ struct places {
 void places_fini(struct places *places);
 
 /* Reads what was told. What is wrong with it becomes a fault. STATUS_NO_MEMORY. */
-MUST_USE enum status places_take(struct places *places, const struct place_told *told);
+MUST_USE enum status places_take(struct places *places, const struct place_field *told);
 
 /* After the last place: two of one name become hauptbuehne and hauptbuehne-2. */
 void places_give_ids(struct places *places);

@@ -20,13 +20,13 @@ struct reading {
 
     /* The place that is being read. */
     unsigned place_depth; /* 0: there is none */
-    struct place_told told;
+    struct place_field told;
     unsigned points; /* that it has */
     bool in_point;
     unsigned data_rank; /* of the value that comes next */
 
     /* The text of the innermost element. */
-    char text[TOLD_BYTES];
+    char text[PLACE_FIELD_BYTES];
     size_t used;
 
     unsigned routes, tracks, shapes, links;
@@ -95,8 +95,8 @@ static void begin_gpx(struct reading *reading, const char *name, const char **at
     const char *longitude = attribute(attributes, "lon");
     begin_place(reading);
     reading->points = 1;
-    place_set(&reading->told, TOLD_LATITUDE, latitude, strlen(latitude));
-    place_set(&reading->told, TOLD_LONGITUDE, longitude, strlen(longitude));
+    place_set(&reading->told, PLACE_FIELD_LATITUDE, latitude, strlen(latitude));
+    place_set(&reading->told, PLACE_FIELD_LONGITUDE, longitude, strlen(longitude));
 }
 
 static void begin_kml(struct reading *reading, const char *name, const char **attributes)
@@ -147,8 +147,8 @@ static void take_coordinates(struct reading *reading)
     const char *text = reading->text + strspn(reading->text, " \n\t");
     const size_t longitude = strcspn(text, ", \n\t");
     const char *rest = text + longitude + (text[longitude] == ',');
-    place_set(&reading->told, TOLD_LONGITUDE, text, longitude);
-    place_set(&reading->told, TOLD_LATITUDE, rest, strcspn(rest, ", \n\t"));
+    place_set(&reading->told, PLACE_FIELD_LONGITUDE, text, longitude);
+    place_set(&reading->told, PLACE_FIELD_LATITUDE, rest, strcspn(rest, ", \n\t"));
 }
 
 static void end_place(struct reading *reading)

@@ -9,7 +9,7 @@
 /* What one chunk after the other is given to. */
 struct taking {
     struct snapshot_reader reader; /* for what it says ... */
-    struct snapshot_told *told;
+    struct snapshot_info *told;
     struct state_reader *state; /* ... or for the state */
     bool done;
 };
@@ -20,7 +20,7 @@ static enum status take_told(struct taking *taking, const uint8_t *data, uint32_
     const enum status status = snapshot_take(&taking->reader, data, bytes, &item);
     if (status != STATUS_OK || !item.whole)
         return status;
-    taking->done = snapshot_told_take(taking->told, &item);
+    taking->done = snapshot_info_read(taking->told, &item);
     return taking->done ? STATUS_OK : STATUS_CORRUPT;
 }
 

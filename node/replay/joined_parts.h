@@ -8,7 +8,7 @@
 
 #include <stddef.h>
 
-#include "cluster/snapshot/snapshot_told.h"
+#include "cluster/snapshot/snapshot_info.h"
 #include "node/replay/joined.h"
 #include "node/store/archive_file.h"
 #include "node/store/archive_folder.h"
@@ -24,7 +24,7 @@ struct joined_base {
     struct snapshot_id id;
     const char *path;
     uint64_t at, bytes; /* where it is in the backup; 0 bytes: `path` is all of it */
-    struct snapshot_told told;
+    struct snapshot_info told;
     uint64_t content; /* the digest of its chunks */
 };
 

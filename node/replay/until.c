@@ -255,7 +255,7 @@ static bool write_all(struct until *until)
 /* As a restore does. */
 static bool verify(struct until *until, uint64_t *ret_players)
 {
-    struct backup_told told;
+    struct backup_info told;
     const enum status status = backup_verify(until->file.fd, physical_us(), ret_players, &told);
     if (status != STATUS_OK)
         (void)snprintf(until->why, sizeof until->why, "what was written cannot be restored: %s",

@@ -6,7 +6,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
-#include "proto/told.h"
+#include "proto/result_fields.h"
 
 /* The member's value; NULL, and refused: it is missing. */
 static const json_t *take_member(const struct request_reading *reading, const json_t *object,
@@ -406,7 +406,7 @@ static void write_remark(struct json_text *text, const struct result *result,
 
 void json_result_members(struct json_text *text, const struct result *result)
 {
-    const struct told told = result_told(result);
+    const struct told told = result_fields(result);
     json_text_key(text, "player");
     json_text_player(text, &result->player);
     json_text_key(text, "seq");

@@ -15,7 +15,7 @@ static const char *member_name(const struct system_state *system, uint64_t node)
 
 /* What is told of a range. Of one that this node has no replica of: who is to hold it, and what was
  * heard of its leader. */
-struct range_told {
+struct range_report {
     uint32_t range;
     uint64_t leader; /* 0: not known */
     uint64_t term;   /* 0: not known */
@@ -26,17 +26,17 @@ struct range_told {
     struct cluster_move move;
 };
 
-struct cluster_told {
+struct cluster_report {
     const struct routes *routes;
     const struct system_state *system;
     const struct settings *settings;
-    struct range_told *ranges; /* settings->ranges */
-    uint32_t moving;           /* of them */
+    struct range_report *ranges; /* settings->ranges */
+    uint32_t moving;             /* of them */
 };
 
 /* The configuration that a group without one of its replicas here is meant to have: its leader
  * makes as many voters as make an odd number. */
-static void tell_planned(struct range_told *told, const struct placed *placed)
+static void tell_planned(struct range_report *told, const struct placed *placed)
 {
     for (uint32_t i = 0; i < placed->count; i++) {
         if (!placed->list[i].leaving)
@@ -50,7 +50,7 @@ static void tell_planned(struct range_told *told, const struct placed *placed)
         told->replicas[i].role = i < voters ? REPLICA_VOTER : REPLICA_LEARNER;
 }
 
-static void tell_held(struct range_told *told, const struct group_view *group)
+static void tell_held(struct range_report *told, const struct group_view *group)
 {
     told->held = true;
     told->applied = group->applied_index;
@@ -59,15 +59,15 @@ static void tell_held(struct range_told *told, const struct group_view *group)
         told->replicas[i] = group->replicas[i];
 }
 
-static void tell_ranges(struct cluster_told *told, const struct query_reply *reply)
+static void tell_ranges(struct cluster_report *told, const struct query_reply *reply)
 {
     const struct cluster *cluster = node_cluster(told->routes->node);
     const struct placement *placement = system_state_placement(told->system);
     uint32_t at = 0; /* the replicas of this node come in the ranges' order */
     for (uint32_t i = 0; i < told->settings->ranges; i++) {
-        struct range_told *range = &told->ranges[i];
+        struct range_report *range = &told->ranges[i];
         const uint64_t leader = cluster_range_live_leader(cluster, i);
-        *range = (struct range_told){
+        *range = (struct range_report){
             .range = i,
             .leader = leader,
             /* Gossip names leaders without their terms. */
@@ -86,7 +86,7 @@ static void tell_ranges(struct cluster_told *told, const struct query_reply *rep
     }
 }
 
-static bool holds_replica(const struct range_told *range, uint64_t node)
+static bool holds_replica(const struct range_report *range, uint64_t node)
 {
     for (uint32_t i = 0; i < range->replica_count; i++) {
         if (range->replicas[i].node == node)
@@ -97,7 +97,7 @@ static bool holds_replica(const struct range_told *range, uint64_t node)
 
 /* How many ranges the member leads, and has a replica of. Others say themselves what they lead: a
  * node without replicas knows too little of it. */
-static uint32_t write_share(struct json_text *text, const struct cluster_told *told,
+static uint32_t write_share(struct json_text *text, const struct cluster_report *told,
                             const struct cluster_member *member, bool own)
 {
     uint32_t leads = own ? 0 : member->leads;
@@ -125,7 +125,7 @@ static bool holds_any(const struct system_state *system, uint64_t node)
 }
 
 /* Of one that drains: whether it can stop. */
-static void write_drained(struct json_text *text, const struct cluster_told *told,
+static void write_drained(struct json_text *text, const struct cluster_report *told,
                           const struct cluster_member *member, uint32_t leads)
 {
     const bool stays = member->standing == STANDING_PASSIVE;
@@ -136,7 +136,7 @@ static void write_drained(struct json_text *text, const struct cluster_told *tol
 }
 
 /* A version is known of ourselves, and a clock when it was measured against others. */
-static void write_member(struct json_text *text, const struct cluster_told *told,
+static void write_member(struct json_text *text, const struct cluster_report *told,
                          const struct cluster_member *member)
 {
     const bool own = member->id == node_id(told->routes->node);
@@ -173,7 +173,7 @@ static void write_member(struct json_text *text, const struct cluster_told *told
     json_text_object_end(text);
 }
 
-static void write_members(struct json_text *text, const struct cluster_told *told)
+static void write_members(struct json_text *text, const struct cluster_report *told)
 {
     json_text_key(text, "members");
     json_text_array(text);
@@ -185,7 +185,7 @@ static void write_members(struct json_text *text, const struct cluster_told *tol
 }
 
 static void write_replicas(struct json_text *text, const struct system_state *system,
-                           const struct range_told *range, enum replica_role role)
+                           const struct range_report *range, enum replica_role role)
 {
     json_text_key(text, role == REPLICA_VOTER ? "voters" : "learners");
     json_text_array(text);
@@ -219,8 +219,8 @@ static uint32_t first_hash(uint32_t range, uint32_t ranges)
     return (range * UINT32_C(65536) + ranges - 1) / ranges;
 }
 
-static void write_range(struct json_text *text, const struct cluster_told *told,
-                        const struct range_told *range)
+static void write_range(struct json_text *text, const struct cluster_report *told,
+                        const struct range_report *range)
 {
     const uint32_t ranges = told->settings->ranges;
     const char *leader = member_name(told->system, range->leader);
@@ -257,7 +257,7 @@ static uint64_t map_version(const struct system_state *system)
     return system_state_placement(system)->next_number - 1;
 }
 
-static void write_head(struct json_text *text, const struct cluster_told *told)
+static void write_head(struct json_text *text, const struct cluster_report *told)
 {
     json_text_key(text, "cluster_id");
     json_text_hex(text, told->settings->cluster_id);
@@ -285,7 +285,7 @@ static void write_head(struct json_text *text, const struct cluster_told *told)
     }
 }
 
-static void write_cluster(struct json_text *text, const struct cluster_told *told)
+static void write_cluster(struct json_text *text, const struct cluster_report *told)
 {
     json_text_object(text);
     write_head(text, told);
@@ -302,7 +302,7 @@ static void reply_cluster(struct http_request *request, const struct routes *rou
                           const struct query_reply *reply)
 {
     const struct system_state *system = cluster_system(node_cluster(routes->node));
-    struct cluster_told told = {
+    struct cluster_report told = {
         .routes = routes,
         .system = system,
         .settings = system_state_settings(system),

@@ -136,7 +136,7 @@ void node_concerns(const struct node *node, struct concerns *ret_concerns)
 
 /* Few copies are said once: a node that is alone on purpose is no news. The disk and moves have
  * lines of their own. */
-static void tell(struct told_concern *told, enum concern_kind kind, const char *text,
+static void tell(struct logged_concern *told, enum concern_kind kind, const char *text,
                  uint64_t now_us)
 {
     const bool is_there = *text != '\0';
@@ -146,7 +146,7 @@ static void tell(struct told_concern *told, enum concern_kind kind, const char *
         return;
     if (!is_there) {
         log_write(LOG_LEVEL_INFO, "this is over", LOG_FIELDS(log_text("what", told->text)));
-        *told = (struct told_concern){0};
+        *told = (struct logged_concern){0};
         return;
     }
     if (told->since_us != 0 && !(repeats && now_us - told->since_us >= AGAIN_US))
@@ -156,7 +156,7 @@ static void tell(struct told_concern *told, enum concern_kind kind, const char *
     log_write(LOG_LEVEL_WARNING, "this needs somebody", LOG_FIELDS(log_text("what", text)));
 }
 
-void node_tell_concerns(struct node *node)
+void node_log_concerns(struct node *node)
 {
     const uint64_t now_us = clock_monotonic_us();
     if (now_us < node->concerns_due_us)

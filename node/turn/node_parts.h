@@ -61,7 +61,7 @@ struct node_snapshots {
 };
 
 /* A concern that the log has told. */
-struct told_concern {
+struct logged_concern {
     uint64_t since_us; /* last; 0: it is none now */
     char text[CONCERN_BYTES];
 };
@@ -126,7 +126,7 @@ struct node {
     uint64_t concerns_due_us;
     uint64_t oversized_due_us; /* no oversized message is logged before */
     uint64_t certificate_end_s;
-    struct told_concern told[CONCERN_COUNT];
+    struct logged_concern told[CONCERN_COUNT];
 
     /* What is to be stepped as soon as the turn allows it. */
     bool persisted_due, tick_due, flush_due, stop_due;
@@ -238,7 +238,7 @@ void node_watch_room(struct node *node);
 /* node_concerns.c */
 
 /* To be called often; looks once a second. */
-void node_tell_concerns(struct node *node);
+void node_log_concerns(struct node *node);
 
 /* node_restore.c */
 

@@ -282,7 +282,7 @@ static const char *former_address(struct node *node, uint64_t from, const uint8_
         struct message message;
         if (piece.kind == MESSAGE_WITNESS &&
             peer_message_read(&message, &node->incoming, &piece) == STATUS_OK &&
-            message.witness.kind == WITNESS_ASKED)
+            message.witness.kind == WITNESS_REQUEST)
             return message.witness.address;
     }
     for (uint32_t i = 0; i < node->remembered.count; i++) {

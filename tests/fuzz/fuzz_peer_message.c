@@ -27,9 +27,9 @@ static void check_limits(const struct message *message)
         CHECK(message->remarks.count >= 1 && message->remarks.count <= FORWARD_ACTIONS_MAX);
     if (message->kind == MESSAGE_SNAPSHOT)
         CHECK(message->snapshot.bytes >= 1 && message->snapshot.bytes <= SNAPSHOT_CHUNK_BYTES_MAX);
-    if (message->kind == MESSAGE_ASK)
+    if (message->kind == MESSAGE_QUERY)
         CHECK(message->ask->limit >= 1 && message->ask->limit <= ASK_LIMIT_MAX);
-    if (message->kind == MESSAGE_TOLD)
+    if (message->kind == MESSAGE_QUERY_REPLY)
         CHECK(message->told->winner_count <= ASK_LIMIT_MAX &&
               message->told->above_count <= ASK_LIMIT_MAX &&
               message->told->below_count <= ASK_LIMIT_MAX &&

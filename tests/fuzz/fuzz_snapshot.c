@@ -6,7 +6,7 @@
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/snapshot/snapshot_head.h"
-#include "cluster/snapshot/snapshot_told.h"
+#include "cluster/snapshot/snapshot_info.h"
 #include "tests/fuzz/fuzz_range.h"
 #include "tests/lib/engine_checks.h"
 
@@ -146,8 +146,8 @@ static bool is_for_few(const struct snapshot_item *first)
 /* NULL: refused. What its first item says of it is so. */
 static struct range_state *read_items(const struct items *items)
 {
-    struct snapshot_told told;
-    const bool tells = snapshot_told_take(&told, &items->list[0]);
+    struct snapshot_info told;
+    const bool tells = snapshot_info_read(&told, &items->list[0]);
     struct range_restore *restore = range_restore_new(0, 2);
     CHECK(restore != NULL);
     enum status status = STATUS_OK;

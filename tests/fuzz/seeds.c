@@ -421,7 +421,7 @@ static void write_peer_rest(void)
         {.kind = MESSAGE_SNAPSHOT, .snapshot = {.group = 1, .data = some, .bytes = 10}},
         {.kind = MESSAGE_SNAPSHOT_TAKEN, .snapshot_taken = {.group = 1, .chunks = 2}},
         {.kind = MESSAGE_WITNESS,
-         .witness = {.kind = WITNESS_ASKED, .node = 1, .boot = 2, .address = "tcp://a:1"}},
+         .witness = {.kind = WITNESS_REQUEST, .node = 1, .boot = 2, .address = "tcp://a:1"}},
     };
     begin();
     for (size_t i = 0; i < sizeof list / sizeof list[0]; i++)
@@ -431,7 +431,7 @@ static void write_peer_rest(void)
 
 static void write_peer_queries(void)
 {
-    static const struct told_treasure treasure = {.treasure = 1, .supply = 2, .awarded = 1};
+    static const struct treasure_report treasure = {.treasure = 1, .supply = 2, .awarded = 1};
     static const struct award_winner winner = {.range = 1, .award = {.treasure = 1, .place = 1}};
     static const struct neighbour neighbours[2] = {{.counted = true, .score = 1}, {.score = 2}};
     static const uint16_t treasures[2] = {1, 2};
@@ -446,7 +446,7 @@ static void write_peer_queries(void)
     static const struct hunt_event events[2] = {
         {.type = HUNT_EVENT_WON, .hlc = 1},
         {.type = HUNT_EVENT_ADJUSTED, .hlc = 2, .texts = &texts}};
-    const struct told_message told = {
+    const struct query_reply_message told = {
         .ranges = {{1}},
         .event_count = 2,
         .events = events,
@@ -466,12 +466,12 @@ static void write_peer_queries(void)
     };
     begin();
     for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_EVENTS; kind++) {
-        const struct ask_message ask = {
+        const struct query_message ask = {
             .number = 1, .kind = kind, .ranges = {{1}}, .limit = 1, .until = 1, .told = &positions};
-        struct told_message answer = told;
+        struct query_reply_message answer = told;
         answer.kind = kind;
-        peer_message_write(&(struct message){.kind = MESSAGE_ASK, .ask = &ask}, &out);
-        peer_message_write(&(struct message){.kind = MESSAGE_TOLD, .told = &answer}, &out);
+        peer_message_write(&(struct message){.kind = MESSAGE_QUERY, .ask = &ask}, &out);
+        peer_message_write(&(struct message){.kind = MESSAGE_QUERY_REPLY, .told = &answer}, &out);
     }
     end("peer_message", "questions");
 }

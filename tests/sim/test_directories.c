@@ -204,7 +204,7 @@ static uint64_t silenced; /* its answers get lost */
 
 static enum rig_fate without_its_answers(const struct message *message)
 {
-    return message->kind == MESSAGE_WITNESS && message->witness.kind == WITNESS_ANSWERED &&
+    return message->kind == MESSAGE_WITNESS && message->witness.kind == WITNESS_RESPONSE &&
                    message->witness.from == silenced
                ? RIG_LOST
                : RIG_ARRIVES;

@@ -158,7 +158,7 @@ static bool answers_rival(uint32_t node, uint64_t rival)
 {
     const struct message message = {
         .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_ASKED,
+        .witness = {.kind = WITNESS_REQUEST,
                     .node = rival,
                     .boot = 1,
                     .founds = true,
@@ -168,7 +168,7 @@ static bool answers_rival(uint32_t node, uint64_t rival)
               &(struct event){.kind = EVENT_MESSAGE,
                               .received = {.node = rival, .boot = 1, .message = &message}});
     return rig->effects.count > 0 && rig->effects.list[0].kind == EFFECT_SEND &&
-           rig->effects.list[0].send.message->witness.kind == WITNESS_ANSWERED;
+           rig->effects.list[0].send.message->witness.kind == WITNESS_RESPONSE;
 }
 
 static void a_rival_for_which_there_is_no_room_is_not_answered(void **state)

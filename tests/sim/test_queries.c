@@ -356,7 +356,7 @@ static uint64_t told_since_ms;
 
 static enum rig_fate note_since(const struct message *message)
 {
-    if (message->kind == MESSAGE_TOLD && message->told->behind_since_ms != 0)
+    if (message->kind == MESSAGE_QUERY_REPLY && message->told->behind_since_ms != 0)
         told_since_ms = message->told->behind_since_ms;
     return RIG_ARRIVES;
 }
@@ -458,7 +458,8 @@ static uint32_t left_to_lose;
 
 static enum rig_fate lose_some(const struct message *message)
 {
-    if ((message->kind != MESSAGE_ASK && message->kind != MESSAGE_TOLD) || left_to_lose == 0)
+    if ((message->kind != MESSAGE_QUERY && message->kind != MESSAGE_QUERY_REPLY) ||
+        left_to_lose == 0)
         return RIG_ARRIVES;
     left_to_lose--;
     return left_to_lose % 2 == 0 ? RIG_LOST : RIG_TWICE;

@@ -235,7 +235,7 @@ static uint32_t told_count;
 
 static enum rig_fate note_told(const struct message *message)
 {
-    if (message->kind == MESSAGE_TOLD) {
+    if (message->kind == MESSAGE_QUERY_REPLY) {
         told = message->told->ranges;
         told_count++;
     }
@@ -243,14 +243,14 @@ static enum rig_fate note_told(const struct message *message)
 }
 
 /* Whether the range's leader speaks for it, when another node asks him this. */
-static bool speaks(uint32_t range, struct ask_message ask)
+static bool speaks(uint32_t range, struct query_message ask)
 {
     const uint32_t leader = rig_leader(&play.rig, range);
     const uint32_t requester = (leader + 1) % FIRST;
     const uint32_t before = told_count;
     ask.limit = 1;
     range_set_add(&ask.ranges, range);
-    const struct message message = {.kind = MESSAGE_ASK, .ask = &ask};
+    const struct message message = {.kind = MESSAGE_QUERY, .ask = &ask};
     const struct event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = play.rig.members[requester].id,
@@ -271,11 +271,12 @@ static void a_range_that_lags_says_nothing(void **state)
     play.rig.fate = note_told;
     const struct range_state *range = cluster_range_state(core(rig_leader(&play.rig, 0)), 0);
     const uint64_t settled = range_state_settle_next(range), open = range_state_open_epoch(range);
-    assert_true(speaks(0, (struct ask_message){.kind = ASK_SETTLED}));
-    assert_true(speaks(0, (struct ask_message){.kind = ASK_AWARDS, .settled_next = settled}));
-    assert_false(speaks(0, (struct ask_message){.kind = ASK_AWARDS, .settled_next = settled + 1}));
+    assert_true(speaks(0, (struct query_message){.kind = ASK_SETTLED}));
+    assert_true(speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled}));
+    assert_false(
+        speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled + 1}));
     for (enum ask_kind kind = ASK_PLACE; kind <= ASK_FINDERS; kind++) {
-        struct ask_message ask = {.kind = kind, .before = epoch_start(open, EPOCH_MS)};
+        struct query_message ask = {.kind = kind, .before = epoch_start(open, EPOCH_MS)};
         assert_true(speaks(0, ask));
         ask.before = epoch_start(open + 1, EPOCH_MS);
         assert_false(speaks(0, ask));

@@ -382,13 +382,13 @@ static void any_character_survives_in_a_hint(void **state)
 {
     (void)state;
     struct places places = {.radius = 30, .points = 10};
-    struct place_told told;
+    struct place_field told;
     place_begin(&told, 1);
-    place_set(&told, TOLD_LATITUDE, "52.5", 4);
-    place_set(&told, TOLD_LONGITUDE, "13.4", 4);
+    place_set(&told, PLACE_FIELD_LATITUDE, "52.5", 4);
+    place_set(&told, PLACE_FIELD_LONGITUDE, "13.4", 4);
     for (uint32_t next = 0x20; next < 0x30000; places_fini(&places), places.radius = 30) {
         for (unsigned i = 0; i < 1000; i++) {
-            char text[TOLD_BYTES] = "a: ";
+            char text[PLACE_FIELD_BYTES] = "a: ";
             size_t used = 3;
             for (unsigned j = 0; j < 100; j++, next++) {
                 if (next >= 0xd800 && next < 0xe000)
@@ -400,9 +400,9 @@ static void any_character_survives_in_a_hint(void **state)
                 text[used] = (char)(first[bytes] | next >> (6 * (bytes - 1)));
                 used += bytes;
             }
-            place_set(&told, TOLD_HINT, text, used);
-            place_set(&told, TOLD_NAME, text, used);
-            place_set(&told, TOLD_NOTE, text, used);
+            place_set(&told, PLACE_FIELD_HINT, text, used);
+            place_set(&told, PLACE_FIELD_NAME, text, used);
+            place_set(&told, PLACE_FIELD_NOTE, text, used);
             assert_int_equal(places_take(&places, &told), STATUS_OK);
         }
         assert_int_equal(places.count, 1000);

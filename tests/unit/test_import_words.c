@@ -169,26 +169,26 @@ static void headings_are_known_in_any_dress(void **state)
         const char *heading;
         int told; /* -1: nothing */
     } table[] = {
-        {"name", TOLD_NAME},
-        {"NAME *", TOLD_NAME},
-        {"Ort", TOLD_NAME},
-        {" Latitude ", TOLD_LATITUDE},
-        {"Lat.", TOLD_LATITUDE},
-        {"Breite [°]", TOLD_LATITUDE},
-        {"Geogr. Breite (WGS84)", TOLD_LATITUDE},
-        {"GPS_Latitude", TOLD_LATITUDE},
-        {"Länge", TOLD_LONGITUDE},
-        {"LÄNGENGRAD", TOLD_LONGITUDE},
-        {"lng", TOLD_LONGITUDE},
-        {"Lat/Lon", TOLD_BOTH},
-        {"GPS-Koordinaten", TOLD_BOTH},
-        {"GPS", TOLD_BOTH},
-        {"Radius (m)", TOLD_RADIUS},
-        {"Radius in Metern", TOLD_RADIUS},
+        {"name", PLACE_FIELD_NAME},
+        {"NAME *", PLACE_FIELD_NAME},
+        {"Ort", PLACE_FIELD_NAME},
+        {" Latitude ", PLACE_FIELD_LATITUDE},
+        {"Lat.", PLACE_FIELD_LATITUDE},
+        {"Breite [°]", PLACE_FIELD_LATITUDE},
+        {"Geogr. Breite (WGS84)", PLACE_FIELD_LATITUDE},
+        {"GPS_Latitude", PLACE_FIELD_LATITUDE},
+        {"Länge", PLACE_FIELD_LONGITUDE},
+        {"LÄNGENGRAD", PLACE_FIELD_LONGITUDE},
+        {"lng", PLACE_FIELD_LONGITUDE},
+        {"Lat/Lon", PLACE_FIELD_BOTH},
+        {"GPS-Koordinaten", PLACE_FIELD_BOTH},
+        {"GPS", PLACE_FIELD_BOTH},
+        {"Radius (m)", PLACE_FIELD_RADIUS},
+        {"Radius in Metern", PLACE_FIELD_RADIUS},
         {"Radius (km)", -1},
-        {"Punkte", TOLD_POINTS},
-        {"Hinweis", TOLD_HINT},
-        {"Beschreibung", TOLD_NOTE},
+        {"Punkte", PLACE_FIELD_POINTS},
+        {"Hinweis", PLACE_FIELD_HINT},
+        {"Beschreibung", PLACE_FIELD_NOTE},
         {"Foto", -1},
         {"(m)", -1},
         {"", -1},
@@ -196,7 +196,7 @@ static void headings_are_known_in_any_dress(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
         const unsigned rank = heading_rank(table[i].heading);
-        const int told = rank > 0 ? (int)heading_told(rank) : -1;
+        const int told = rank > 0 ? (int)heading_field(rank) : -1;
         if (told != table[i].told)
             fail_msg("%s: %d, not %d", table[i].heading, told, table[i].told);
     }

@@ -107,7 +107,7 @@ static const struct level_order an_order = {.stamp = 5,
 
 static const struct event_positions positions = {.through = {3, [2] = 4, [RANGES_MAX - 1] = 5}};
 
-static const struct ask_message asks[] = {
+static const struct query_message asks[] = {
     {.number = 1, .kind = ASK_SETTLED, .ranges = RANGES, .limit = 1},
     {.number = 2,
      .kind = ASK_AWARDS,
@@ -130,7 +130,7 @@ static const struct ask_message asks[] = {
      .told = &positions},
 };
 
-static const struct told_treasure treasures[] = {
+static const struct treasure_report treasures[] = {
     {.treasure = 1, .supply = 2}, {.treasure = TREASURE_NUMBERS_MAX - 1, .awarded = SUPPLY_MAX}};
 
 static const struct award_winner winners[] = {
@@ -186,7 +186,7 @@ static const struct hunt_event events[] = {
     {.type = HUNT_EVENT_UNBANNED, .hlc = UINT64_MAX, .texts = &texts},
 };
 
-static const struct told_message tolds[] = {
+static const struct query_reply_message tolds[] = {
     {.number = 1,
      .kind = ASK_SETTLED,
      .ranges = RANGES,
@@ -296,7 +296,7 @@ static const struct message samples[] = {
     {.kind = MESSAGE_LEVEL,
      .level = {.node = 1, .known = 3, .left_out = true, .mark = 3, .order = &an_order}},
     {.kind = MESSAGE_WITNESS,
-     .witness = {.kind = WITNESS_ASKED,
+     .witness = {.kind = WITNESS_REQUEST,
                  .node = 1,
                  .boot = 2,
                  .write = 3,
@@ -304,7 +304,7 @@ static const struct message samples[] = {
                  .founds = true,
                  .address = "tcp://n1:7901"}},
     {.kind = MESSAGE_WITNESS,
-     .witness = {.kind = WITNESS_ANSWERED,
+     .witness = {.kind = WITNESS_RESPONSE,
                  .node = 1,
                  .boot = 2,
                  .write = UINT64_MAX,
@@ -316,21 +316,21 @@ static const struct message samples[] = {
                  .votes = true,
                  .replaced = true,
                  .address = ""}},
-    {.kind = MESSAGE_ASK, .ask = &asks[0]},
-    {.kind = MESSAGE_ASK, .ask = &asks[1]},
-    {.kind = MESSAGE_ASK, .ask = &asks[2]},
-    {.kind = MESSAGE_ASK, .ask = &asks[3]},
-    {.kind = MESSAGE_TOLD, .told = &tolds[0]},
-    {.kind = MESSAGE_TOLD, .told = &tolds[1]},
-    {.kind = MESSAGE_TOLD, .told = &tolds[2]},
-    {.kind = MESSAGE_TOLD, .told = &tolds[3]},
-    {.kind = MESSAGE_TOLD, .told = &tolds[4]},
-    {.kind = MESSAGE_ASK, .ask = &asks[4]},
-    {.kind = MESSAGE_ASK, .ask = &asks[5]},
-    {.kind = MESSAGE_TOLD, .told = &tolds[5]},
-    {.kind = MESSAGE_TOLD, .told = &tolds[6]},
-    {.kind = MESSAGE_ASK, .ask = &asks[6]},
-    {.kind = MESSAGE_TOLD, .told = &tolds[7]},
+    {.kind = MESSAGE_QUERY, .ask = &asks[0]},
+    {.kind = MESSAGE_QUERY, .ask = &asks[1]},
+    {.kind = MESSAGE_QUERY, .ask = &asks[2]},
+    {.kind = MESSAGE_QUERY, .ask = &asks[3]},
+    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[0]},
+    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[1]},
+    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[2]},
+    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[3]},
+    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[4]},
+    {.kind = MESSAGE_QUERY, .ask = &asks[4]},
+    {.kind = MESSAGE_QUERY, .ask = &asks[5]},
+    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[5]},
+    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[6]},
+    {.kind = MESSAGE_QUERY, .ask = &asks[6]},
+    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[7]},
     {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[0]},
     {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[1]},
     {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[2]},
@@ -643,11 +643,11 @@ static void assert_within_limits(const struct message *message, size_t bytes)
     case MESSAGE_SNAPSHOT:
         assert_in_range(message->snapshot.bytes, 1, SNAPSHOT_CHUNK_BYTES_MAX);
         break;
-    case MESSAGE_ASK:
+    case MESSAGE_QUERY:
         assert_in_range(message->ask->limit, 1, ASK_LIMIT_MAX);
         assert_true(message->ask->hunt < HUNTS_MAX);
         break;
-    case MESSAGE_TOLD:
+    case MESSAGE_QUERY_REPLY:
         assert_true(message->told->winner_count <= ASK_LIMIT_MAX);
         assert_true(message->told->above_count <= ASK_LIMIT_MAX);
         assert_true(message->told->below_count <= ASK_LIMIT_MAX);

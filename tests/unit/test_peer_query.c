@@ -12,30 +12,30 @@
 #include "cluster/values/effects.h"
 #include "proto/peer_query.h"
 
-static struct told_treasure treasures[TREASURE_NUMBERS_MAX];
+static struct treasure_report treasures[TREASURE_NUMBERS_MAX];
 static struct award_winner winners[ASK_LIMIT_MAX];
 static struct neighbour neighbours[ASK_LIMIT_MAX];
 
-static const struct told_message awards = {.kind = ASK_AWARDS,
-                                           .treasures = treasures,
-                                           .treasure_count = TREASURE_NUMBERS_MAX,
-                                           .winners = winners,
-                                           .winner_count = ASK_LIMIT_MAX};
-static const struct told_message around = {.kind = ASK_AROUND,
-                                           .above = neighbours,
-                                           .above_count = ASK_LIMIT_MAX,
-                                           .below = neighbours,
-                                           .below_count = ASK_LIMIT_MAX};
+static const struct query_reply_message awards = {.kind = ASK_AWARDS,
+                                                  .treasures = treasures,
+                                                  .treasure_count = TREASURE_NUMBERS_MAX,
+                                                  .winners = winners,
+                                                  .winner_count = ASK_LIMIT_MAX};
+static const struct query_reply_message around = {.kind = ASK_AROUND,
+                                                  .above = neighbours,
+                                                  .above_count = ASK_LIMIT_MAX,
+                                                  .below = neighbours,
+                                                  .below_count = ASK_LIMIT_MAX};
 
 static uint16_t numbers[LIST_TREASURES_MAX];
 static struct list_line lines[ASK_LIMIT_MAX];
-static struct told_message players = {.kind = ASK_PLAYERS, .lines = lines};
-static const struct told_message finders = {
+static struct query_reply_message players = {.kind = ASK_PLAYERS, .lines = lines};
+static const struct query_reply_message finders = {
     .kind = ASK_FINDERS, .lines = lines, .line_count = ASK_LIMIT_MAX};
 
 static struct hunt_event events[QUERY_LIMIT_MAX];
 static const struct event_positions positions;
-static struct told_message happened = {
+static struct query_reply_message happened = {
     .kind = ASK_EVENTS, .events = events, .event_count = QUERY_LIMIT_MAX, .reached = &positions};
 
 /* As many players as go with all treasures that an answer may name. */
@@ -59,38 +59,39 @@ static int fill_lines(void **state)
     return 0;
 }
 
-static const struct told_message *const longest_of[] = {&awards, &around, &players, &finders,
-                                                        &happened};
+static const struct query_reply_message *const longest_of[] = {&awards, &around, &players, &finders,
+                                                               &happened};
 #define KINDS (sizeof longest_of / sizeof longest_of[0])
 
 /* The bytes are the caller's. */
-static struct writer write_answer(const struct told_message *told)
+static struct writer write_answer(const struct query_reply_message *told)
 {
-    const size_t room = peer_told_bytes(told);
+    const size_t room = peer_query_reply_bytes(told);
     uint8_t *data = malloc(room);
     assert_non_null(data);
     struct writer writer;
     writer_init(&writer, data, room);
-    peer_told_write(told, &writer);
+    peer_query_reply_write(told, &writer);
     assert_true(writer_ok(&writer));
     return writer;
 }
 
-static bool read_answer(const struct writer *written, struct told_message *told,
+static bool read_answer(const struct writer *written, struct query_reply_message *told,
                         struct arena *arena)
 {
     struct reader reader;
     reader_init(&reader, written->data, written->used);
-    return peer_told_read(told, arena, &reader) && reader_ok(&reader) && reader_left(&reader) == 0;
+    return peer_query_reply_read(told, arena, &reader) && reader_ok(&reader) &&
+           reader_left(&reader) == 0;
 }
 
 static void the_longest_answers_are_shorter_than_a_chunk(void **state)
 {
     (void)state;
     for (uint32_t i = 0; i < KINDS; i++) {
-        const struct told_message *longest = longest_of[i];
+        const struct query_reply_message *longest = longest_of[i];
         struct writer written = write_answer(longest);
-        struct told_message read;
+        struct query_reply_message read;
         struct arena arena;
         arena_init(&arena);
         assert_true(written.used < SNAPSHOT_CHUNK_BYTES_MAX);
@@ -119,7 +120,7 @@ static void a_count_beyond_the_bounds_is_refused(void **state)
     for (uint32_t i = 0; i < KINDS; i++) {
         const size_t at = i < 2 ? COUNT_AT : i < 4 ? LINES_COUNT_AT : EVENTS_COUNT_AT;
         struct writer written = write_answer(longest_of[i]);
-        struct told_message read;
+        struct query_reply_message read;
         struct arena arena;
         arena_init(&arena);
         written.data[at]++;
@@ -136,7 +137,7 @@ static void a_count_beyond_the_bounds_is_refused(void **state)
 static void lines_that_do_not_rise_are_refused(void **state)
 {
     (void)state;
-    struct told_message read;
+    struct query_reply_message read;
     struct arena arena;
     arena_init(&arena);
     lines[1].place.hlc = 0;

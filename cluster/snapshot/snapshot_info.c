@@ -1,9 +1,9 @@
-#include "cluster/snapshot/snapshot_told.h"
+#include "cluster/snapshot/snapshot_info.h"
 
-bool snapshot_told_take(struct snapshot_told *told, const struct snapshot_item *item)
+bool snapshot_info_read(struct snapshot_info *told, const struct snapshot_item *item)
 {
     struct reader reader;
-    struct snapshot_told taken = {0};
+    struct snapshot_info taken = {0};
     if (item->section != SECTION_HEAD)
         return false;
     reader_init(&reader, item->data, item->size);

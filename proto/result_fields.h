@@ -1,7 +1,7 @@
-/* proto/told.h -- Which members of a result are told, whatever it is written in: what does not
- * apply is absent. Player, seq, outcome, points and replayed always are. */
-#ifndef CAIRN_PROTO_TOLD_H
-#define CAIRN_PROTO_TOLD_H
+/* proto/result_fields.h -- Which members of a result are told, whatever it is written in: what does
+ * not apply is absent. Player, seq, outcome, points and replayed always are. */
+#ifndef CAIRN_PROTO_RESULT_FIELDS_H
+#define CAIRN_PROTO_RESULT_FIELDS_H
 
 #include <stdbool.h>
 
@@ -20,6 +20,6 @@ struct told {
     bool first_treasure; /* and that */
 };
 
-struct told result_told(const struct result *result);
+struct told result_fields(const struct result *result);
 
 #endif

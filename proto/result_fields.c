@@ -1,4 +1,4 @@
-#include "proto/told.h"
+#include "proto/result_fields.h"
 
 #include <stddef.h>
 
@@ -29,7 +29,7 @@ static void tell_remark(const struct result *result, struct told *told)
         told->first && tells_treasure(first->outcome) && result->treasure_id != NULL;
 }
 
-struct told result_told(const struct result *result)
+struct told result_fields(const struct result *result)
 {
     const enum outcome outcome = result->outcome;
     const bool logged = outcome != OUTCOME_FULL && outcome != OUTCOME_UNAVAILABLE;
