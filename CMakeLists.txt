@@ -448,9 +448,9 @@ cairn_library(cairn_node SYSTEM
         node/peers/key_ring.c
         node/peers/endpoint.c
         node/peers/sp.c
-        node/peers/reception.c
+        node/peers/peer_listener.c
         node/peers/seeds.c
-        node/peers/line.c
+        node/peers/peer_conn.c
         node/peers/lookup.c
         node/peers/closer.c
         node/peers/drop_log.c

@@ -17,7 +17,7 @@
 /* While so many sockets wait to be closed, no line gets another one. */
 #define CLOSING_MAX 64
 
-struct bulk_line {
+struct bulk_conn {
     struct bulk *bulk;
     nng_socket socket;
     nng_aio *aio;
@@ -48,42 +48,42 @@ enum status bulk_message_new(struct bulk_message *ret_message, size_t bytes)
 /* nng's thread. */
 static void on_sent(void *context)
 {
-    struct bulk_line *line = context;
-    if (nng_aio_result(line->aio) != 0) {
+    struct bulk_conn *conn = context;
+    if (nng_aio_result(conn->aio) != 0) {
         /* Only closing does this: the message was not taken. */
-        nng_msg_free(nng_aio_get_msg(line->aio));
-        nng_aio_set_msg(line->aio, NULL);
+        nng_msg_free(nng_aio_get_msg(conn->aio));
+        nng_aio_set_msg(conn->aio, NULL);
         return;
     }
-    atomic_store(&line->sending, false);
-    if (atomic_exchange(&line->wanted, false))
-        line->bulk->wake(line->bulk->context);
+    atomic_store(&conn->sending, false);
+    if (atomic_exchange(&conn->wanted, false))
+        conn->bulk->wake(conn->bulk->context);
 }
 
-enum bulk_state bulk_state(struct bulk_line *line)
+enum bulk_state bulk_state(struct bulk_conn *conn)
 {
-    if (atomic_load(&line->over))
+    if (atomic_load(&conn->over))
         return BULK_OVER;
-    if (!atomic_load(&line->sending))
+    if (!atomic_load(&conn->sending))
         return BULK_IDLE;
-    atomic_store(&line->wanted, true);
+    atomic_store(&conn->wanted, true);
     /* The callback may have come before it could see that. */
-    return atomic_load(&line->sending) ? BULK_BUSY : BULK_IDLE;
+    return atomic_load(&conn->sending) ? BULK_BUSY : BULK_IDLE;
 }
 
-void bulk_send(struct bulk_line *line, struct bulk_message *message, size_t bytes)
+void bulk_send(struct bulk_conn *conn, struct bulk_message *message, size_t bytes)
 {
-    CHECK(!atomic_load(&line->sending));
+    CHECK(!atomic_load(&conn->sending));
     CHECK(bytes <= message->bytes);
     (void)nng_msg_chop(message->message, message->bytes - bytes);
-    (void)pthread_mutex_lock(&line->mutex);
-    const bool over = atomic_load(&line->over);
+    (void)pthread_mutex_lock(&conn->mutex);
+    const bool over = atomic_load(&conn->over);
     if (!over) {
-        atomic_store(&line->sending, true);
-        nng_aio_set_msg(line->aio, message->message);
-        nng_send_aio(line->socket, line->aio);
+        atomic_store(&conn->sending, true);
+        nng_aio_set_msg(conn->aio, message->message);
+        nng_send_aio(conn->socket, conn->aio);
     }
-    (void)pthread_mutex_unlock(&line->mutex);
+    (void)pthread_mutex_unlock(&conn->mutex);
     if (over)
         nng_msg_free(message->message); /* lost, like what was on its way */
     *message = (struct bulk_message){0};
@@ -94,79 +94,79 @@ void bulk_send(struct bulk_line *line, struct bulk_message *message, size_t byte
 /* nng's thread. It dials again by itself: what it reaches then is turned away. */
 static void on_connecting(nng_pipe pipe, nng_pipe_ev event, void *context)
 {
-    struct bulk_line *line = context;
+    struct bulk_conn *conn = context;
     (void)event;
-    if (atomic_load(&line->over))
+    if (atomic_load(&conn->over))
         (void)nng_pipe_close(pipe);
 }
 
 /* nng's thread, which frees the connection when this returns. */
 static void on_ended(nng_pipe pipe, nng_pipe_ev event, void *context)
 {
-    struct bulk_line *line = context;
+    struct bulk_conn *conn = context;
     (void)pipe;
     (void)event;
-    (void)pthread_mutex_lock(&line->mutex);
-    const bool first = !atomic_exchange(&line->over, true);
-    (void)pthread_mutex_unlock(&line->mutex);
+    (void)pthread_mutex_lock(&conn->mutex);
+    const bool first = !atomic_exchange(&conn->over, true);
+    (void)pthread_mutex_unlock(&conn->mutex);
     if (first)
-        line->bulk->wake(line->bulk->context);
+        conn->bulk->wake(conn->bulk->context);
 }
 
 /* Callbacks come until this returns, and it may block: the closer's thread. */
-static void line_free(void *thing)
+static void conn_free(void *thing)
 {
-    struct bulk_line *line = thing;
-    (void)nng_close(line->socket);
-    if (line->aio != NULL) {
-        nng_aio_stop(line->aio);
-        nng_aio_free(line->aio);
+    struct bulk_conn *conn = thing;
+    (void)nng_close(conn->socket);
+    if (conn->aio != NULL) {
+        nng_aio_stop(conn->aio);
+        nng_aio_free(conn->aio);
     }
-    (void)pthread_mutex_destroy(&line->mutex);
-    free(line);
+    (void)pthread_mutex_destroy(&conn->mutex);
+    free(conn);
 }
 
-static int set_up(struct bulk_line *line, const char *endpoint)
+static int set_up(struct bulk_conn *conn, const char *endpoint)
 {
-    int failed = nng_socket_set_ms(line->socket, NNG_OPT_RECONNMINT, REDIAL_MS_MIN);
+    int failed = nng_socket_set_ms(conn->socket, NNG_OPT_RECONNMINT, REDIAL_MS_MIN);
     if (failed == 0)
-        failed = nng_socket_set_ms(line->socket, NNG_OPT_RECONNMAXT, REDIAL_MS_MAX);
+        failed = nng_socket_set_ms(conn->socket, NNG_OPT_RECONNMAXT, REDIAL_MS_MAX);
     if (failed == 0)
-        failed = nng_pipe_notify(line->socket, NNG_PIPE_EV_ADD_PRE, on_connecting, line);
+        failed = nng_pipe_notify(conn->socket, NNG_PIPE_EV_ADD_PRE, on_connecting, conn);
     if (failed == 0)
-        failed = nng_pipe_notify(line->socket, NNG_PIPE_EV_REM_POST, on_ended, line);
+        failed = nng_pipe_notify(conn->socket, NNG_PIPE_EV_REM_POST, on_ended, conn);
     if (failed == 0)
-        failed = nng_aio_alloc(&line->aio, on_sent, line);
+        failed = nng_aio_alloc(&conn->aio, on_sent, conn);
     if (failed == 0) {
-        nng_aio_set_timeout(line->aio, NNG_DURATION_INFINITE);
-        failed = nng_dial(line->socket, endpoint, NULL, NNG_FLAG_NONBLOCK);
+        nng_aio_set_timeout(conn->aio, NNG_DURATION_INFINITE);
+        failed = nng_dial(conn->socket, endpoint, NULL, NNG_FLAG_NONBLOCK);
     }
     return failed;
 }
 
-struct bulk_line *bulk_dial(struct bulk *bulk, const char *endpoint)
+struct bulk_conn *bulk_dial(struct bulk *bulk, const char *endpoint)
 {
     if (closer_waiting(bulk->closer) >= CLOSING_MAX)
         return NULL;
-    struct bulk_line *line = calloc(1, sizeof *line);
-    if (line == NULL)
+    struct bulk_conn *conn = calloc(1, sizeof *conn);
+    if (conn == NULL)
         return NULL;
-    line->bulk = bulk;
-    if (nng_push0_open(&line->socket) != 0) {
-        free(line);
+    conn->bulk = bulk;
+    if (nng_push0_open(&conn->socket) != 0) {
+        free(conn);
         return NULL;
     }
-    (void)pthread_mutex_init(&line->mutex, NULL);
-    if (set_up(line, endpoint) == 0)
-        return line;
-    line_free(line);
+    (void)pthread_mutex_init(&conn->mutex, NULL);
+    if (set_up(conn, endpoint) == 0)
+        return conn;
+    conn_free(conn);
     return NULL;
 }
 
-void bulk_hang_up(struct bulk_line *line)
+void bulk_hang_up(struct bulk_conn *conn)
 {
-    if (line != NULL)
-        closer_take(line->bulk->closer, line);
+    if (conn != NULL)
+        closer_take(conn->bulk->closer, conn);
 }
 
 /* --- Life ------------------------------------------------------------------------------------- */
@@ -176,7 +176,7 @@ enum status bulk_open(struct bulk **ret_bulk, void (*wake)(void *context), void 
     struct bulk *bulk = calloc(1, sizeof *bulk);
     if (bulk == NULL)
         return STATUS_NO_MEMORY;
-    *bulk = (struct bulk){.wake = wake, .context = context, .closer = closer_new(line_free)};
+    *bulk = (struct bulk){.wake = wake, .context = context, .closer = closer_new(conn_free)};
     if (bulk->closer == NULL) {
         free(bulk);
         return STATUS_NO_MEMORY;

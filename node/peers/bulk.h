@@ -1,4 +1,4 @@
-/* node/peers/bulk.h -- Bulk to other nodes over nng, beside the lines (line.h): summaries of
+/* node/peers/bulk.h -- Bulk to other nodes over nng, beside the lines (peer_conn.h): summaries of
  * epochs, snapshots and questions pass nng's own threads, so that they cost the thinking thread
  * little and never stand before a heartbeat. A message in or out of nng wakes several threads,
  * which is too much for each claim.
@@ -30,7 +30,7 @@
 #include "cluster/base/status.h"
 
 struct bulk;
-struct bulk_line;
+struct bulk_conn;
 
 /* STATUS_NO_MEMORY. */
 MUST_USE enum status bulk_open(struct bulk **ret_bulk, void (*wake)(void *context), void *context);
@@ -42,16 +42,16 @@ bool bulk_close(struct bulk *bulk);
 uint32_t bulk_stuck(struct bulk *bulk);
 
 /* Begins to dial. NULL: no memory, no such address, or too many sockets wait to be closed. */
-struct bulk_line *bulk_dial(struct bulk *bulk, const char *endpoint);
+struct bulk_conn *bulk_dial(struct bulk *bulk, const char *endpoint);
 /* Accepts NULL. */
-void bulk_hang_up(struct bulk_line *line);
+void bulk_hang_up(struct bulk_conn *conn);
 
 enum bulk_state {
     BULK_IDLE, /* bulk_send may be called */
     BULK_BUSY, /* a message waits for a connection, or for room on it; `wake` follows */
     BULK_OVER, /* its connection has ended */
 };
-enum bulk_state bulk_state(struct bulk_line *line);
+enum bulk_state bulk_state(struct bulk_conn *conn);
 
 /* A message in memory of nng's. */
 struct bulk_message {
@@ -64,6 +64,6 @@ struct bulk_message {
 MUST_USE enum status bulk_message_new(struct bulk_message *ret_message, size_t bytes);
 
 /* Takes the message over, cut to `bytes`. */
-void bulk_send(struct bulk_line *line, struct bulk_message *message, size_t bytes);
+void bulk_send(struct bulk_conn *conn, struct bulk_message *message, size_t bytes);
 
 #endif

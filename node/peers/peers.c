@@ -288,7 +288,7 @@ static void on_timer(void *context)
 {
     struct peers *peers = context;
     const uint64_t now_ms = peers_now_ms();
-    reception_watch(peers->reception, now_ms);
+    peer_listener_watch(peers->listener, now_ms);
     for (uint32_t i = 0; i < peers->links_end; i++) {
         struct link *link = &peers->links[i];
         if (link->in_use && link->until_ms != 0 && now_ms >= link->until_ms)
@@ -478,7 +478,7 @@ void peers_flush(struct peers *peers, uint64_t stamp)
 
 static enum status begin(struct peers *peers)
 {
-    const struct reception_settings settings = {
+    const struct peer_listener_settings settings = {
         .listen = peers->settings.listen,
         .message_bytes_max = ENVELOPE_MESSAGE_MAX,
         .node = peers->settings.node,
@@ -499,7 +499,7 @@ static enum status begin(struct peers *peers)
         return STATUS_NO_MEMORY;
     enum status status = bulk_open(&peers->bulk, wake_loop, peers);
     if (status == STATUS_OK)
-        status = reception_open(&peers->reception, &settings, peers->base);
+        status = peer_listener_open(&peers->listener, &settings, peers->base);
     if (status == STATUS_OK)
         loop_timer_beat(peers->timer, TICK_US);
     return status;
@@ -535,7 +535,7 @@ void peers_close(struct peers *peers)
         if (peers->links[i].in_use)
             close_link(&peers->links[i]);
     }
-    reception_close(peers->reception);
+    peer_listener_close(peers->listener);
     const bool closed = bulk_close(peers->bulk);
     loop_event_free(peers->woken);
     loop_event_free(peers->timer);
@@ -552,7 +552,7 @@ void peers_close(struct peers *peers)
 
 uint16_t peers_port(const struct peers *peers)
 {
-    return reception_port(peers->reception);
+    return peer_listener_port(peers->listener);
 }
 
 void peers_set_cluster(struct peers *peers, uint64_t cluster)

@@ -6,7 +6,7 @@
  * than none. Anything may be lost, come late or, after a link was replaced, out of order; nothing
  * comes twice, and nothing from strangers.
  *
- * Two connections lead to a peer: a line on our own loop (line.h), and one of nng's for bulk
+ * Two connections lead to a peer: a line on our own loop (peer_conn.h), and one of nng's for bulk
  * (bulk.h): summaries of epochs, snapshots, questions of clients that another node answers. Bulk
  * has a queue of its own and is numbered apart, so that neither waits for the other. Nodes of the
  * first release take numbers in one row only: to them bulk fills what the rest leaves on the line,
@@ -38,7 +38,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
-#include "node/peers/reception.h"
+#include "node/peers/peer_listener.h"
 #include "proto/envelope.h"
 
 /* Temporary links, for answers to addresses (peers_send_to). */
@@ -154,7 +154,8 @@ struct peers_measures {
     uint64_t received, received_bytes;    /* good ones */
     uint64_t dropped_full, dropped_stale; /* pieces */
     uint64_t dropped_unlinked;            /* pieces for which there was no link, or no longer */
-    uint64_t connections_dropped; /* incoming ones that were closed by this node (reception.h) */
+    uint64_t
+        connections_dropped; /* incoming ones that were closed by this node (peer_listener.h) */
     uint64_t refused[ENVELOPE_FAULTS]; /* messages, by why */
     uint64_t replayed;                 /* messages with a number or a boot that is over */
     uint64_t replaced;                 /* sockets of links */

@@ -12,10 +12,10 @@
 #include "node/base/loop.h"
 #include "node/peers/bulk.h"
 #include "node/peers/drop_log.h"
-#include "node/peers/line.h"
+#include "node/peers/peer_conn.h"
 #include "node/peers/lookup.h"
 #include "node/peers/peers.h"
-#include "node/peers/reception.h"
+#include "node/peers/peer_listener.h"
 
 /* In the number of a message that came, or goes, as bulk apart from the rest. */
 #define NUMBER_APART (UINT64_C(1) << 63)
@@ -78,14 +78,14 @@ struct link {
     uint64_t until_ms; /* then it is given up; 0: it stays */
     char address[ADDRESS_LENGTH_MAX + 1];
     struct whereabouts where;
-    struct line *line; /* NULL: it is dialled at `dial_ms` */
+    struct peer_conn *conn; /* NULL: it is dialled at `dial_ms` */
     uint64_t dial_ms, dialled_ms;
     uint64_t redial_ms;           /* so long after nobody was there; more each time */
     uint64_t told_ms;             /* when that was told last; 0: not since there was somebody */
     bool told_refused;            /* and that nobody listens there */
     bool told_other;              /* that a different node listens there was logged */
     char dialled[ENDPOINT_BYTES]; /* by the line */
-    struct bulk_line *apart;      /* beside the line, for bulk; NULL: none yet */
+    struct bulk_conn *apart;      /* beside the line, for bulk; NULL: none yet */
     uint64_t apart_ms;            /* when the last message was given to it, or it was dialled */
     bool up;                      /* there is a connection */
     bool works;                   /* and what is sent arrives */
@@ -102,7 +102,7 @@ struct link {
 struct peers {
     struct peers_settings settings;
     struct event_base *base;
-    struct reception *reception;
+    struct peer_listener *listener;
     struct bulk *bulk;
     int wake; /* an eventfd: nng has news */
     struct loop_event *woken, *timer;

@@ -24,7 +24,7 @@ static struct envelope address_to(struct peers *peers, const struct link *link)
     const struct sender *sender = peers_sender(peers, link->peer);
     /* A peer that has restarted would reject everything that names its earlier start, and may have
      * no link of its own over which to tell us of the new one. */
-    if (sender != NULL && (link->line == NULL || line_boot(link->line) <= sender->boot)) {
+    if (sender != NULL && (link->conn == NULL || peer_conn_boot(link->conn) <= sender->boot)) {
         envelope.to_boot = sender->boot;
         envelope.heard = sender->number;
     }
@@ -40,13 +40,13 @@ static void count_sent(struct peers *peers, size_t bytes)
 /* Sends the first `bytes` of the queue; 0: a message that only confirms. False: no memory. */
 static bool send_envelope(struct peers *peers, struct link *link, size_t bytes, uint64_t now_ms)
 {
-    uint8_t *room = line_room(link->line, envelope_bytes_max(bytes));
+    uint8_t *room = peer_conn_reserve(link->conn, envelope_bytes_max(bytes));
     if (room == NULL)
         return false;
     const struct envelope envelope = address_to(peers, link);
     const size_t size =
         envelope_close(&envelope, &peers->settings.ring, link->queue.data, bytes, room);
-    line_send(link->line, size);
+    peer_conn_send(link->conn, size);
     count_sent(peers, size);
     link->owes_ms = 0;
     if (bytes == 0)
@@ -61,7 +61,7 @@ static bool send_envelope(struct peers *peers, struct link *link, size_t bytes, 
 
 void peers_send_once(struct peers *peers, struct link *link)
 {
-    if (line_idle(link->line))
+    if (peer_conn_idle(link->conn))
         (void)send_envelope(peers, link, peers_queue_first(&link->queue, PEERS_BULK_BYTES),
                             peers_now_ms());
 }
@@ -84,7 +84,7 @@ static void drop_stale(const struct link *link, struct piece_queue *queue, uint6
  * name that start, and be refused by any other. */
 static bool may_part(struct peers *peers, const struct link *link)
 {
-    const uint64_t boot = link->up ? line_boot(link->line) : 0;
+    const uint64_t boot = link->up ? peer_conn_boot(link->conn) : 0;
     const struct sender *sender = peers_sender(peers, link->peer);
     return boot != 0 && !link->is_address && sender != NULL && sender->boot == boot;
 }
@@ -182,7 +182,7 @@ static bool send_next(struct peers *peers, struct link *link, bool behind, uint6
 static bool talks_to_itself(const struct peers *peers, const struct link *link)
 {
     return link->is_address && link->up && !peers->overhears &&
-           line_node(link->line) == peers->settings.node;
+           peer_conn_node(link->conn) == peers->settings.node;
 }
 
 void peers_send_link(struct peers *peers, struct link *link)
@@ -195,7 +195,7 @@ void peers_send_link(struct peers *peers, struct link *link)
     drop_stale(link, &link->queue, PEERS_STALE_MS, now_ms);
     drop_stale(link, &link->bulk, PEERS_BULK_STALE_MS, now_ms);
     const bool behind = link->bulk.count > 0 && !may_part(peers, link);
-    while (link->up && line_idle(link->line)) {
+    while (link->up && peer_conn_idle(link->conn)) {
         if (link->queue.count == 0 && !(behind && may_send_bulk(link, now_ms)) &&
             !owes_now(link, now_ms))
             break;

@@ -27,9 +27,9 @@
 
 void peers_hang_up(struct link *link)
 {
-    line_hang_up(link->line);
+    peer_conn_close(link->conn);
     bulk_hang_up(link->apart);
-    link->line = NULL;
+    link->conn = NULL;
     link->apart = NULL;
     link->up = false;
     link->since_ms = 0;
@@ -73,7 +73,7 @@ static void dial(struct peers *peers, struct link *link, uint64_t now_ms)
         return; /* asked again at the next tick */
     (void)snprintf(link->dialled, sizeof link->dialled, "%s", endpoint);
     link->dialled_ms = now_ms;
-    link->line = line_dial(peers->base, endpoint, on_changed, link);
+    link->conn = peer_conn_dial(peers->base, endpoint, on_changed, link);
     link->dial_ms = now_ms + REDIAL_MS_MAX; /* no memory: then it is tried again */
 }
 
@@ -143,7 +143,7 @@ static void lose(struct peers *peers, struct link *link, uint64_t now_ms)
 static void replace(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     peers->measures.replaced++;
-    if (line_node(link->line) == 0) /* it may be a different node, which does not say so */
+    if (peer_conn_node(link->conn) == 0) /* it may be a different node, which does not say so */
         (void)where_missed(&link->where, ETIMEDOUT);
     peers_hang_up(link);
     give_patience(link);
@@ -161,7 +161,7 @@ static void watch_greeting(struct peers *peers, struct link *link, uint64_t now_
 
 static bool reaches_other_node(const struct link *link)
 {
-    const uint64_t node = line_node(link->line);
+    const uint64_t node = peer_conn_node(link->conn);
     return !link->is_address && node != 0 && node != link->peer;
 }
 
@@ -169,7 +169,7 @@ static bool reaches_other_node(const struct link *link)
  * before it founds one, and a recovered cluster answers the nodes of its former one. */
 static void leave_other_node(struct peers *peers, struct link *link, uint64_t now_ms)
 {
-    const uint64_t found = line_node(link->line);
+    const uint64_t found = peer_conn_node(link->conn);
     if (!link->told_other)
         log_write(LOG_LEVEL_INFO, "a different node listens at a peer's address",
                   LOG_FIELDS(log_text("address", link->address), log_text("dialled", link->dialled),
@@ -180,9 +180,9 @@ static void leave_other_node(struct peers *peers, struct link *link, uint64_t no
     miss(peers, link, WHERE_OTHER_NODE, now_ms);
 }
 
-static void watch_open_line(struct peers *peers, struct link *link, uint64_t now_ms)
+static void watch_open_conn(struct peers *peers, struct link *link, uint64_t now_ms)
 {
-    const bool identified = link->works || line_node(link->line) == link->peer;
+    const bool identified = link->works || peer_conn_node(link->conn) == link->peer;
     if (reaches_other_node(link))
         leave_other_node(peers, link, now_ms);
     else if (!link->up)
@@ -196,27 +196,27 @@ static void watch_open_line(struct peers *peers, struct link *link, uint64_t now
 void peers_watch(struct peers *peers, struct link *link)
 {
     const uint64_t now_ms = peers_now_ms();
-    if (link->line == NULL) {
+    if (link->conn == NULL) {
         if (now_ms >= link->dial_ms)
             dial(peers, link, now_ms);
         return;
     }
-    switch (line_state(link->line)) {
-    case LINE_CONNECTING:
+    switch (peer_conn_state(link->conn)) {
+    case PEER_CONN_CONNECTING:
         if (now_ms - link->dialled_ms >= CONNECT_MS_MAX)
             miss(peers, link, ETIMEDOUT, now_ms);
         return;
-    case LINE_GREETING:
+    case PEER_CONN_GREETING:
         watch_greeting(peers, link, now_ms);
         return;
-    case LINE_UP:
-        watch_open_line(peers, link, now_ms);
+    case PEER_CONN_UP:
+        watch_open_conn(peers, link, now_ms);
         return;
-    case LINE_ENDED:
+    case PEER_CONN_ENDED:
         if (link->up)
             lose(peers, link, now_ms);
         else
-            miss(peers, link, line_error(link->line), now_ms);
+            miss(peers, link, peer_conn_error(link->conn), now_ms);
         return;
     }
 }

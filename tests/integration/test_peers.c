@@ -209,10 +209,10 @@ static void start_child(struct side *side)
     }
     (void)close(out[1]);
     FILE *said = fdopen(out[0], "r");
-    char line[32];
+    char conn[32];
     assert_non_null(said);
-    assert_non_null(fgets(line, sizeof line, said));
-    side->child_port = (uint16_t)strtoul(line, NULL, 10);
+    assert_non_null(fgets(conn, sizeof conn, said));
+    side->child_port = (uint16_t)strtoul(conn, NULL, 10);
     assert_int_not_equal(0, side->child_port);
     (void)fclose(said);
 }

@@ -21,10 +21,10 @@
 #include "node/base/log.h"
 #include "node/base/loop.h"
 #include "node/peers/endpoint.h"
-#include "node/peers/line.h"
+#include "node/peers/peer_conn.h"
 #include "node/peers/peers.h"
 #include "node/peers/peers_parts.h"
-#include "node/peers/reception.h"
+#include "node/peers/peer_listener.h"
 
 #define US       UINT64_C(1001)
 #define THEM     UINT64_C(2002)
@@ -46,9 +46,9 @@ struct side {
     struct event_base *base;
     struct peers *peers;
     struct loop_event *timer; /* ends a round of the loop */
-    struct reception *other;
+    struct peer_listener *other;
     struct letter *letters, **letters_end;
-    struct line *to_us;
+    struct peer_conn *to_us;
     uint32_t refusals; /* `ready` says no so often */
     uint32_t asked;
     uint32_t taken, taken_to_us;
@@ -84,7 +84,7 @@ static void link_third(const struct side *side)
     while (peers_now_ms() == begin_ms)
         continue;
     (void)snprintf(address, sizeof address, "tcp://127.0.0.1:%u",
-                   (unsigned)reception_port(side->other));
+                   (unsigned)peer_listener_port(side->other));
     assert_int_equal(STATUS_OK, peers_link(side->peers, THIRD, address));
 }
 
@@ -149,13 +149,13 @@ static void run_a_little(struct side *side)
 
 static void open_other(struct side *side, uint64_t boot)
 {
-    const struct reception_settings settings = {.listen = "tcp://127.0.0.1:0",
-                                                .message_bytes_max = ENVELOPE_MESSAGE_MAX,
-                                                .boot = boot,
-                                                .ready = always_ready,
-                                                .take = keep_letter,
-                                                .context = side};
-    assert_int_equal(STATUS_OK, reception_open(&side->other, &settings, side->base));
+    const struct peer_listener_settings settings = {.listen = "tcp://127.0.0.1:0",
+                                                    .message_bytes_max = ENVELOPE_MESSAGE_MAX,
+                                                    .boot = boot,
+                                                    .ready = always_ready,
+                                                    .take = keep_letter,
+                                                    .context = side};
+    assert_int_equal(STATUS_OK, peer_listener_open(&side->other, &settings, side->base));
 }
 
 /* The other node takes bulk as the first release does. */
@@ -181,7 +181,7 @@ static int set_up(void **state)
     assert_int_equal(STATUS_OK, peers_open(&side.peers, &settings, side.base));
     open_other(&side, 0);
     (void)snprintf(address, sizeof address, "tcp://127.0.0.1:%u", (unsigned)peers_port(side.peers));
-    side.to_us = line_dial(side.base, address, ignore_change, NULL);
+    side.to_us = peer_conn_dial(side.base, address, ignore_change, NULL);
     assert_non_null(side.to_us);
     *state = &side;
     return 0;
@@ -190,8 +190,8 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     struct side *side = *state;
-    line_hang_up(side->to_us);
-    reception_close(side->other);
+    peer_conn_close(side->to_us);
+    peer_listener_close(side->other);
     while (side->letters != NULL) {
         struct letter *next = side->letters->next;
         free(side->letters);
@@ -206,13 +206,13 @@ static int tear_down(void **state)
 static void send_as(struct side *side, const struct envelope *envelope)
 {
     const struct seal_ring no_keys = {0};
-    while (!line_idle(side->to_us)) {
-        assert_int_not_equal(LINE_ENDED, line_state(side->to_us));
+    while (!peer_conn_idle(side->to_us)) {
+        assert_int_not_equal(PEER_CONN_ENDED, peer_conn_state(side->to_us));
         run_a_little(side);
     }
-    uint8_t *room = line_room(side->to_us, envelope_bytes_max(5));
+    uint8_t *room = peer_conn_reserve(side->to_us, envelope_bytes_max(5));
     assert_non_null(room);
-    line_send(side->to_us, envelope_close(envelope, &no_keys, "hello", 5, room));
+    peer_conn_send(side->to_us, envelope_close(envelope, &no_keys, "hello", 5, room));
 }
 
 /* Runs the loop until a message was taken. */
@@ -323,14 +323,14 @@ static void who_repeats_a_node_is_none(void **state)
     struct side *side = *state;
     static const struct envelope envelope = {
         .cluster = CLUSTER, .node = THEM, .boot = 2, .number = 1, .to_node = US};
-    int guests[RECEPTION_GUESTS_MAX];
+    int guests[PEER_LISTENER_CONNS_MAX];
     char address[64];
     send_as(side, &envelope);
     run_until_taken(side);
-    struct line *node = side->to_us;
+    struct peer_conn *node = side->to_us;
     (void)snprintf(address, sizeof address, "tcp://127.0.0.1:%u",
                    (unsigned)peers_port(side->peers));
-    side->to_us = line_dial(side->base, address, ignore_change, NULL);
+    side->to_us = peer_conn_dial(side->base, address, ignore_change, NULL);
     assert_non_null(side->to_us);
     send_as(side, &envelope);
     struct peers_measures measures = {0};
@@ -338,15 +338,15 @@ static void who_repeats_a_node_is_none(void **state)
         run_a_little(side);
         peers_measure(side->peers, &measures);
     }
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++) {
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
         guests[i] = knock(side);
         run_a_little(side);
     }
     run_a_little(side);
-    assert_int_equal(LINE_ENDED, line_state(side->to_us));
-    assert_int_equal(LINE_UP, line_state(node));
-    line_hang_up(node);
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++)
+    assert_int_equal(PEER_CONN_ENDED, peer_conn_state(side->to_us));
+    assert_int_equal(PEER_CONN_UP, peer_conn_state(node));
+    peer_conn_close(node);
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++)
         (void)close(guests[i]);
 }
 
@@ -383,11 +383,11 @@ static void a_port_that_is_taken_is_said_to_be(void **state)
 {
     struct side *side = *state;
     char address[64];
-    struct reception *second;
+    struct peer_listener *second;
     (void)snprintf(address, sizeof address, "tcp://127.0.0.1:%u",
                    (unsigned)peers_port(side->peers));
-    const struct reception_settings settings = {.listen = address, .message_bytes_max = 1000};
-    assert_int_equal(STATUS_CONFLICT, reception_open(&second, &settings, side->base));
+    const struct peer_listener_settings settings = {.listen = address, .message_bytes_max = 1000};
+    assert_int_equal(STATUS_CONFLICT, peer_listener_open(&second, &settings, side->base));
 }
 
 /* --- Bulk ------------------------------------------------------------------------------------- */
@@ -441,7 +441,7 @@ static void link_other(struct side *side)
 {
     char address[64];
     (void)snprintf(address, sizeof address, "tcp://127.0.0.1:%u",
-                   (unsigned)reception_port(side->other));
+                   (unsigned)peer_listener_port(side->other));
     assert_int_equal(STATUS_OK, peers_link(side->peers, THEM, address));
 }
 
@@ -545,7 +545,7 @@ static void bulk_goes_apart_to_whoever_takes_it_so(void **state)
 {
     struct side *side = *state;
     static const uint8_t heartbeat = 0xbe;
-    reception_close(side->other);
+    peer_listener_close(side->other);
     open_other(side, 2);
     link_other(side);
     send_as(side, &(struct envelope){.cluster = CLUSTER,

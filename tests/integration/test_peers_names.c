@@ -58,8 +58,8 @@ struct side {
     struct event_base *base;
     struct loop_event *timer;
     struct peers *ours, *theirs;
-    struct peers *third;     /* may be NULL */
-    struct reception *older; /* a port that does not say whose it is; may be NULL */
+    struct peers *third;         /* may be NULL */
+    struct peer_listener *older; /* a port that does not say whose it is; may be NULL */
     uint32_t heard, works, lost, refused, up, overheard, taken_by_older;
 };
 
@@ -151,7 +151,7 @@ static int tear_down(void **state)
     peers_close(side->ours);
     peers_close(side->theirs);
     peers_close(side->third);
-    reception_close(side->older);
+    peer_listener_close(side->older);
     loop_free(side->base);
     return 0;
 }
@@ -253,7 +253,7 @@ static bool take_as_older(void *context, const struct parcel *parcel)
 
 static void open_older(struct side *side)
 {
-    const struct reception_settings settings = {
+    const struct peer_listener_settings settings = {
         .listen = beside_theirs(side),
         .message_bytes_max = ENVELOPE_MESSAGE_MAX,
         .boot = 1,
@@ -261,7 +261,7 @@ static void open_older(struct side *side)
         .take = take_as_older,
         .context = side,
     };
-    assert_int_equal(STATUS_OK, reception_open(&side->older, &settings, side->base));
+    assert_int_equal(STATUS_OK, peer_listener_open(&side->older, &settings, side->base));
 }
 
 static void a_different_node_at_the_address_is_a_miss(void **state)

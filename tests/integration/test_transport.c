@@ -26,8 +26,8 @@
 #include "node/base/clock.h"
 #include "node/base/loop.h"
 #include "node/peers/bulk.h"
-#include "node/peers/line.h"
-#include "node/peers/reception.h"
+#include "node/peers/peer_conn.h"
+#include "node/peers/peer_listener.h"
 #include "node/peers/sp.h"
 
 /* Connections that end. One in a few ends while a message has just gone. */
@@ -96,12 +96,12 @@ static void ignore_wake(void *context)
     (void)context;
 }
 
-static void send_bulk(struct bulk_line *line)
+static void send_bulk(struct bulk_conn *conn)
 {
     struct bulk_message message;
     assert_int_equal(STATUS_OK, bulk_message_new(&message, MESSAGE_BYTES));
     memset(message.data, 1, message.bytes);
-    bulk_send(line, &message, message.bytes);
+    bulk_send(conn, &message, message.bytes);
 }
 
 static void connections_for_bulk_may_end_while_messages_leave(void **state)
@@ -113,19 +113,19 @@ static void connections_for_bulk_may_end_while_messages_leave(void **state)
     start_peer(&peer);
     write_address(address, peer.port);
     assert_int_equal(STATUS_OK, bulk_open(&bulk, ignore_wake, NULL));
-    struct bulk_line *line = NULL;
+    struct bulk_conn *conn = NULL;
     while (atomic_load(&peer.ended) < ENDS) {
-        const enum bulk_state now = line != NULL ? bulk_state(line) : BULK_OVER;
+        const enum bulk_state now = conn != NULL ? bulk_state(conn) : BULK_OVER;
         if (now == BULK_IDLE) {
-            send_bulk(line);
+            send_bulk(conn);
         } else if (now == BULK_OVER) {
-            bulk_hang_up(line);
-            line = bulk_dial(bulk, address);
+            bulk_hang_up(conn);
+            conn = bulk_dial(bulk, address);
         }
     }
     stop_peer(&peer);
     assert_int_equal(0, bulk_stuck(bulk));
-    bulk_hang_up(line);
+    bulk_hang_up(conn);
     assert_true(bulk_close(bulk));
 }
 
@@ -134,7 +134,7 @@ static void connections_for_bulk_may_end_while_messages_leave(void **state)
 struct caller {
     struct event_base *base;
     struct loop_event *timer;
-    struct line *line;
+    struct peer_conn *conn;
     char address[64];
     struct peer *peer;
 };
@@ -147,17 +147,17 @@ static void go_on(void *context)
         loop_stop(caller->base);
         return;
     }
-    if (line_state(caller->line) == LINE_ENDED) {
-        assert_int_not_equal(0, line_error(caller->line));
-        line_hang_up(caller->line);
-        caller->line = line_dial(caller->base, caller->address, go_on, caller);
-        assert_non_null(caller->line);
+    if (peer_conn_state(caller->conn) == PEER_CONN_ENDED) {
+        assert_int_not_equal(0, peer_conn_error(caller->conn));
+        peer_conn_close(caller->conn);
+        caller->conn = peer_conn_dial(caller->base, caller->address, go_on, caller);
+        assert_non_null(caller->conn);
     }
-    for (uint32_t i = 0; i < 3 && line_idle(caller->line); i++) {
-        uint8_t *room = line_room(caller->line, MESSAGE_BYTES);
+    for (uint32_t i = 0; i < 3 && peer_conn_idle(caller->conn); i++) {
+        uint8_t *room = peer_conn_reserve(caller->conn, MESSAGE_BYTES);
         assert_non_null(room);
         memset(room, 1, MESSAGE_BYTES);
-        line_send(caller->line, MESSAGE_BYTES);
+        peer_conn_send(caller->conn, MESSAGE_BYTES);
     }
 }
 
@@ -176,13 +176,13 @@ static void lines_may_end_while_messages_leave(void **state)
     start_peer(&peer);
     write_address(caller.address, peer.port);
     caller.timer = loop_timer_new(caller.base, LOOP_REQUESTS, on_timer, &caller);
-    caller.line = line_dial(caller.base, caller.address, go_on, &caller);
+    caller.conn = peer_conn_dial(caller.base, caller.address, go_on, &caller);
     assert_non_null(caller.timer);
-    assert_non_null(caller.line);
+    assert_non_null(caller.conn);
     loop_timer_after(caller.timer, 200);
     loop_run(caller.base);
     stop_peer(&peer);
-    line_hang_up(caller.line);
+    peer_conn_close(caller.conn);
     loop_event_free(caller.timer);
     loop_free(caller.base);
 }
@@ -193,7 +193,7 @@ static void lines_may_end_while_messages_leave(void **state)
 struct host {
     struct event_base *base;
     struct loop_event *timer;
-    struct reception *reception;
+    struct peer_listener *listener;
     uint32_t refusals; /* it is not ready so often */
     char came[64];     /* the last byte of each message; of later ones only the number is kept */
     uint32_t count;
@@ -239,13 +239,13 @@ static int open_host(void **state)
 {
     static struct host host;
     host = (struct host){.base = loop_new()};
-    const struct reception_settings settings = {.listen = "tcp://127.0.0.1:0",
-                                                .message_bytes_max = 1 << 20,
-                                                .boot = 7,
-                                                .ready = is_ready,
-                                                .take = take,
-                                                .context = &host};
-    assert_int_equal(STATUS_OK, reception_open(&host.reception, &settings, host.base));
+    const struct peer_listener_settings settings = {.listen = "tcp://127.0.0.1:0",
+                                                    .message_bytes_max = 1 << 20,
+                                                    .boot = 7,
+                                                    .ready = is_ready,
+                                                    .take = take,
+                                                    .context = &host};
+    assert_int_equal(STATUS_OK, peer_listener_open(&host.listener, &settings, host.base));
     host.timer = loop_timer_new(host.base, LOOP_REQUESTS, end_round, &host);
     assert_non_null(host.timer);
     *state = &host;
@@ -255,7 +255,7 @@ static int open_host(void **state)
 static int close_host(void **state)
 {
     struct host *host = *state;
-    reception_close(host->reception);
+    peer_listener_close(host->listener);
     loop_event_free(host->timer);
     loop_free(host->base);
     return 0;
@@ -276,7 +276,7 @@ static void run_until_came(struct host *host, uint32_t count)
 static int knock(const struct host *host)
 {
     const struct sockaddr_in address = {.sin_family = AF_INET,
-                                        .sin_port = htons(reception_port(host->reception)),
+                                        .sin_port = htons(peer_listener_port(host->listener)),
                                         .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     assert_true(fd >= 0);
@@ -349,9 +349,9 @@ static void who_stands_still_is_ended_and_who_is_silent_is_not(void **state)
     const int says_nothing = knock(host);
     run_until_came(host, 2);
     run_host(host);
-    reception_watch(host->reception, now_ms + RECEPTION_STALL_MS / 2);
+    peer_listener_watch(host->listener, now_ms + PEER_LISTENER_STALL_MS / 2);
     assert_false(is_over(stalls));
-    reception_watch(host->reception, now_ms + 2 * RECEPTION_STALL_MS);
+    peer_listener_watch(host->listener, now_ms + 2 * PEER_LISTENER_STALL_MS);
     run_until_over(host, stalls);
     run_until_over(host, says_nothing);
     assert_false(is_over(silent));
@@ -361,8 +361,8 @@ static void who_stands_still_is_ended_and_who_is_silent_is_not(void **state)
 static void strangers_make_room_and_nodes_do_not(void **state)
 {
     struct host *host = *state;
-    int guests[RECEPTION_GUESTS_MAX];
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++) {
+    int guests[PEER_LISTENER_CONNS_MAX];
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
         guests[i] = knock_and_greet(host);
         run_host(host);
     }
@@ -375,7 +375,7 @@ static void strangers_make_room_and_nodes_do_not(void **state)
     assert_true(is_over(guests[1]));
     assert_false(is_over(guests[2]));
     (void)close(one_more);
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++)
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++)
         (void)close(guests[i]);
 }
 
@@ -383,8 +383,8 @@ static void strangers_make_room_and_nodes_do_not(void **state)
 static void where_there_is_no_place_nobody_is_greeted(void **state)
 {
     struct host *host = *state;
-    int guests[RECEPTION_GUESTS_MAX];
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++) {
+    int guests[PEER_LISTENER_CONNS_MAX];
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
         guests[i] = knock_and_greet(host);
         say_message(guests[i], "ga");
         run_until_came(host, i + 1);
@@ -398,7 +398,7 @@ static void where_there_is_no_place_nobody_is_greeted(void **state)
     }
     assert_int_equal(0, heard);
     (void)close(one_more);
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++)
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++)
         (void)close(guests[i]);
 }
 
@@ -487,7 +487,7 @@ static void connections_wait_while_there_are_no_descriptors(void **state)
     run_host(host); /* comes back: the loop does not go round for it */
     assert_int_equal(0, setrlimit(RLIMIT_NOFILE, &before));
     assert_int_equal(-1, recv(fd, &byte, 1, MSG_DONTWAIT));
-    reception_watch(host->reception, clock_monotonic_us() / 1000);
+    peer_listener_watch(host->listener, clock_monotonic_us() / 1000);
     while (recv(fd, &byte, 1, MSG_DONTWAIT) < 0)
         run_host(host);
     (void)close(fd);

@@ -1,6 +1,6 @@
-/* node/peers/reception.h -- The port that other nodes send to: it accepts their connections and
+/* node/peers/peer_listener.h -- The port that other nodes send to: it accepts their connections and
  * reads their messages, on the thinking thread's loop and in nng's wire format (sp.h), so that
- * lines (line.h), nng's PUSH sockets (bulk.h) and nodes of the first release may come alike.
+ * lines (peer_conn.h), nng's PUSH sockets (bulk.h) and nodes of the first release may come alike.
  *
  * Behind the greeting it sends two notices, which PUSH sockets throw away. By the first a line
  * learns which node it has reached; by the second, that bulk may come on another connection, and is
@@ -11,14 +11,14 @@
  *
  * Strangers get little: a guest that speaks otherwise ends at the first wrong byte, a length above
  * the bound ends it before memory is taken, what has begun takes no more memory than has come of
- * it, twice, and ends when it stands still. There are RECEPTION_GUESTS_MAX; for one more the
+ * it, twice, and ends when it stands still. There are PEER_LISTENER_CONNS_MAX; for one more the
  * oldest goes that has never sent a good message, and where there is none, the new one. Who sends
  * on and on without one waits with the requests of clients.
  *
  * While the core can take nothing, what was read waits, and nothing more is read from that guest.
  */
-#ifndef CAIRN_NODE_PEERS_RECEPTION_H
-#define CAIRN_NODE_PEERS_RECEPTION_H
+#ifndef CAIRN_NODE_PEERS_PEER_LISTENER_H
+#define CAIRN_NODE_PEERS_PEER_LISTENER_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -28,16 +28,16 @@
 #include "cluster/base/status.h"
 
 /* Two connections of each node, and as many again while they are replaced. */
-#define RECEPTION_GUESTS_MAX (4 * NODES_MAX)
+#define PEER_LISTENER_CONNS_MAX (4 * NODES_MAX)
 
 /* A greeting or message that has begun ends its connection when nothing more of it comes for so
  * long; that of a guest who has never sent a good one, when it is not whole by then. */
-#define RECEPTION_STALL_MS 10000
+#define PEER_LISTENER_STALL_MS 10000
 
-#define RECEPTION_NOTICE_BYTES 12
+#define PEER_LISTENER_NOTICE_BYTES 12
 
 struct event_base;
-struct reception;
+struct peer_listener;
 
 /* A message that was received. */
 struct parcel {
@@ -50,7 +50,7 @@ struct parcel {
 #define PARCEL_FROM_BYTES 46
 void parcel_from(const struct parcel *parcel, char text[PARCEL_FROM_BYTES]);
 
-struct reception_settings {
+struct peer_listener_settings {
     const char *listen;           /* "tcp://127.0.0.1:7901"; port 0 takes a free one */
     size_t message_bytes_max;     /* longer ones end the connection */
     uint64_t node;                /* this node's id; 0: it does not say */
@@ -65,24 +65,25 @@ struct reception_settings {
 };
 
 /* STATUS_CONFLICT: the address is taken; STATUS_IO: it cannot be listened on; STATUS_NO_MEMORY. */
-MUST_USE enum status reception_open(struct reception **ret_reception,
-                                    const struct reception_settings *settings,
-                                    struct event_base *base);
+MUST_USE enum status peer_listener_open(struct peer_listener **ret_listener,
+                                        const struct peer_listener_settings *settings,
+                                        struct event_base *base);
 /* Not out of a call of its own. Accepts NULL. */
-void reception_close(struct reception *reception);
+void peer_listener_close(struct peer_listener *listener);
 
 /* The port that is listened on. */
-uint16_t reception_port(const struct reception *reception);
+uint16_t peer_listener_port(const struct peer_listener *listener);
 
 /* Ends what stands still: to be called now and then. */
-void reception_watch(struct reception *reception, uint64_t now_ms);
+void peer_listener_watch(struct peer_listener *listener, uint64_t now_ms);
 
 /* What the other end of a connection has said of itself; 0: not said. */
-struct reception_notices {
+struct peer_listener_notices {
     uint64_t node, boot;
 };
 
 /* Adds what a notice says. Any other message is ignored. */
-void reception_read_notice(struct reception_notices *notices, const uint8_t *notice, size_t bytes);
+void peer_listener_read_notice(struct peer_listener_notices *notices, const uint8_t *notice,
+                               size_t bytes);
 
 #endif

@@ -1,4 +1,4 @@
-#include "node/peers/reception.h"
+#include "node/peers/peer_listener.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -49,7 +49,7 @@ static const uint8_t boot_magic[MAGIC_BYTES] = {'C', 'R', 'N', 'B'};
 
 /* An accepted connection. */
 struct guest {
-    struct reception *reception;
+    struct peer_listener *listener;
     struct loop_event *readable; /* NULL: the place is free */
     int fd;
     bool good;      /* has sent a message of a node's */
@@ -64,8 +64,8 @@ struct guest {
     size_t held_at, held_bytes;
 };
 
-struct reception {
-    struct reception_settings settings;
+struct peer_listener {
+    struct peer_listener_settings settings;
     struct event_base *base;
     int fd;
     uint16_t port;
@@ -73,7 +73,7 @@ struct reception {
     bool full;                 /* of descriptors: it is looked after later */
     struct loop_event *again;  /* for what is held */
     uint8_t *read;             /* READ_BYTES */
-    struct guest guests[RECEPTION_GUESTS_MAX];
+    struct guest guests[PEER_LISTENER_CONNS_MAX];
 };
 
 static uint64_t now_ms(void)
@@ -103,18 +103,18 @@ static void end(struct guest *guest)
     *guest = (struct guest){.fd = -1};
 }
 
-static void report_drop(const struct reception *reception, int fd)
+static void report_drop(const struct peer_listener *listener, int fd)
 {
     char from[PARCEL_FROM_BYTES];
-    if (reception->settings.dropped == NULL)
+    if (listener->settings.dropped == NULL)
         return;
     parcel_from(&(struct parcel){.fd = fd}, from);
-    reception->settings.dropped(reception->settings.context, from);
+    listener->settings.dropped(listener->settings.context, from);
 }
 
 static void drop(struct guest *guest)
 {
-    report_drop(guest->reception, guest->fd);
+    report_drop(guest->listener, guest->fd);
     end(guest);
 }
 
@@ -125,7 +125,7 @@ enum taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
 /* Takes what is whole. TAKEN_SOME: the rest must wait; TAKEN_ENDED: the guest is gone. */
 static enum taken take(struct guest *guest, struct sp_bytes *read)
 {
-    const struct reception_settings *settings = &guest->reception->settings;
+    const struct peer_listener_settings *settings = &guest->listener->settings;
     struct parcel parcel = {.fd = guest->fd};
     struct sp_bytes message;
     for (uint32_t i = 0; read->bytes > 0 || guest->stream.given; i++) {
@@ -150,10 +150,10 @@ static enum taken take(struct guest *guest, struct sp_bytes *read)
 }
 
 /* When the core can take none now, later; else behind what else has happened. */
-static void offer_again(struct reception *reception)
+static void offer_again(struct peer_listener *listener)
 {
-    const bool ready = reception->settings.ready(reception->settings.context);
-    loop_timer_after(reception->again, ready ? 0 : HELD_US);
+    const bool ready = listener->settings.ready(listener->settings.context);
+    loop_timer_after(listener->again, ready ? 0 : HELD_US);
 }
 
 /* Keeps what was read and cannot be taken yet; nothing more is read meanwhile. */
@@ -168,17 +168,17 @@ static void hold(struct guest *guest, const struct sp_bytes *read)
     guest->held_at = 0;
     guest->held_bytes = read->bytes;
     loop_event_pause(guest->readable);
-    offer_again(guest->reception);
+    offer_again(guest->listener);
 }
 
 /* When strangers have begun too much, whoever has begun most goes: a node whose first message is
  * long may come while others end none. */
-static void bound_strangers(struct reception *reception)
+static void bound_strangers(struct peer_listener *listener)
 {
     size_t bytes = 0;
     struct guest *largest = NULL;
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++) {
-        struct guest *guest = &reception->guests[i];
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
+        struct guest *guest = &listener->guests[i];
         if (guest->good)
             continue;
         bytes += guest->stream.capacity;
@@ -197,9 +197,8 @@ static void choose_place(struct guest *guest)
     const bool behind = guest->good ? guest->brought > CROWD_BYTES : guest->reads >= STRANGER_READS;
     if (behind == guest->behind)
         return;
-    struct loop_event *readable =
-        loop_reader_new(guest->reception->base, guest->fd, behind ? LOOP_REQUESTS : LOOP_URGENT,
-                        on_readable, guest);
+    struct loop_event *readable = loop_reader_new(
+        guest->listener->base, guest->fd, behind ? LOOP_REQUESTS : LOOP_URGENT, on_readable, guest);
     if (readable == NULL)
         return;
     loop_event_free(guest->readable);
@@ -220,9 +219,9 @@ static void count_brought(struct guest *guest, size_t bytes)
 static void on_readable(void *context)
 {
     struct guest *guest = context;
-    struct reception *reception = guest->reception;
+    struct peer_listener *listener = guest->listener;
     const ssize_t bytes =
-        recv(guest->fd, reception->read, guest->good ? READ_BYTES : READ_STRANGER_BYTES, 0);
+        recv(guest->fd, listener->read, guest->good ? READ_BYTES : READ_STRANGER_BYTES, 0);
     if (bytes < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK))
         return;
     if (bytes <= 0) {
@@ -231,7 +230,7 @@ static void on_readable(void *context)
     }
     if (guest->good || guest->stream.used == 0)
         guest->since_ms = now_ms();
-    struct sp_bytes read = {reception->read, (size_t)bytes};
+    struct sp_bytes read = {listener->read, (size_t)bytes};
     const enum taken taken = take(guest, &read);
     if (taken == TAKEN_ENDED)
         return;
@@ -241,15 +240,15 @@ static void on_readable(void *context)
     if (taken == TAKEN_SOME)
         hold(guest, &read);
     else if (!guest->good)
-        bound_strangers(reception);
+        bound_strangers(listener);
 }
 
 static void on_again(void *context)
 {
-    struct reception *reception = context;
+    struct peer_listener *listener = context;
     bool waits = false;
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++) {
-        struct guest *guest = &reception->guests[i];
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
+        struct guest *guest = &listener->guests[i];
         if (guest->held == NULL)
             continue;
         struct sp_bytes read = {guest->held + guest->held_at, guest->held_bytes - guest->held_at};
@@ -265,17 +264,17 @@ static void on_again(void *context)
         }
     }
     if (waits)
-        offer_again(reception);
+        offer_again(listener);
 }
 
 /* --- Guests ----------------------------------------------------------------------------------- */
 
 /* A place for one more; NULL: there is none. */
-static struct guest *find_place(struct reception *reception)
+static struct guest *find_place(struct peer_listener *listener)
 {
     struct guest *stranger = NULL;
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++) {
-        struct guest *guest = &reception->guests[i];
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
+        struct guest *guest = &listener->guests[i];
         if (guest->readable == NULL)
             return guest;
         if (!guest->good && (stranger == NULL || guest->accepted_ms < stranger->accepted_ms))
@@ -289,29 +288,30 @@ static struct guest *find_place(struct reception *reception)
 static void put_notice(struct writer *writer, const uint8_t magic[MAGIC_BYTES], uint64_t value)
 {
     uint8_t length[SP_LENGTH_BYTES];
-    sp_measure(length, RECEPTION_NOTICE_BYTES);
+    sp_measure(length, PEER_LISTENER_NOTICE_BYTES);
     put_bytes(writer, length, sizeof length);
     put_bytes(writer, magic, MAGIC_BYTES);
     put_u64(writer, value);
 }
 
 /* Our greeting, and the notices behind it. */
-static bool greet(const struct reception *reception, int fd)
+static bool greet(const struct peer_listener *listener, int fd)
 {
-    uint8_t bytes[SP_GREETING_BYTES + 2 * (SP_LENGTH_BYTES + RECEPTION_NOTICE_BYTES)];
+    uint8_t bytes[SP_GREETING_BYTES + 2 * (SP_LENGTH_BYTES + PEER_LISTENER_NOTICE_BYTES)];
     struct writer notices;
     sp_greet(bytes, SP_PULL);
     writer_init(&notices, bytes + SP_GREETING_BYTES, sizeof bytes - SP_GREETING_BYTES);
-    put_notice(&notices, node_magic, reception->settings.node);
-    put_notice(&notices, boot_magic, reception->settings.boot);
+    put_notice(&notices, node_magic, listener->settings.node);
+    put_notice(&notices, boot_magic, listener->settings.boot);
     CHECK(writer_ok(&notices));
     return send(fd, bytes, sizeof bytes, MSG_NOSIGNAL) == (ssize_t)sizeof bytes;
 }
 
-void reception_read_notice(struct reception_notices *notices, const uint8_t *notice, size_t bytes)
+void peer_listener_read_notice(struct peer_listener_notices *notices, const uint8_t *notice,
+                               size_t bytes)
 {
     struct reader reader;
-    if (bytes != RECEPTION_NOTICE_BYTES)
+    if (bytes != PEER_LISTENER_NOTICE_BYTES)
         return;
     reader_init(&reader, notice + MAGIC_BYTES, sizeof(uint64_t));
     if (memcmp(notice, node_magic, MAGIC_BYTES) == 0)
@@ -320,40 +320,40 @@ void reception_read_notice(struct reception_notices *notices, const uint8_t *not
         notices->boot = take_u64(&reader);
 }
 
-static void receive(struct reception *reception, int fd)
+static void receive(struct peer_listener *listener, int fd)
 {
-    struct guest *guest = find_place(reception);
+    struct guest *guest = find_place(listener);
     struct loop_event *readable = NULL;
-    if (guest != NULL && greet(reception, fd))
-        readable = loop_reader_new(reception->base, fd, LOOP_URGENT, on_readable, guest);
+    if (guest != NULL && greet(listener, fd))
+        readable = loop_reader_new(listener->base, fd, LOOP_URGENT, on_readable, guest);
     if (guest == NULL)
-        report_drop(reception, fd);
+        report_drop(listener, fd);
     if (readable == NULL) {
         (void)close(fd);
         return;
     }
     *guest = (struct guest){
-        .reception = reception,
+        .listener = listener,
         .readable = readable,
         .fd = fd,
         .since_ms = now_ms(),
-        .stream = {.socket = SP_PUSH, .message_bytes_max = reception->settings.message_bytes_max},
+        .stream = {.socket = SP_PUSH, .message_bytes_max = listener->settings.message_bytes_max},
     };
     guest->accepted_ms = guest->since_ms;
 }
 
 static void on_knock(void *context)
 {
-    struct reception *reception = context;
+    struct peer_listener *listener = context;
     for (uint32_t i = 0; i < ROUND_GUESTS; i++) {
-        const int fd = accept4(reception->fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+        const int fd = accept4(listener->fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (fd >= 0) {
-            receive(reception, fd);
+            receive(listener, fd);
             continue;
         }
         if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM) {
-            reception->full = true; /* else the loop would spin */
-            loop_event_pause(reception->knocks);
+            listener->full = true; /* else the loop would spin */
+            loop_event_pause(listener->knocks);
         }
         if (errno != EINTR && errno != ECONNABORTED)
             return;
@@ -363,96 +363,96 @@ static void on_knock(void *context)
 static bool stands_still(const struct guest *guest, uint64_t at_ms)
 {
     return guest->held == NULL && (!guest->stream.greeted || guest->stream.used > 0) &&
-           at_ms > guest->since_ms + RECEPTION_STALL_MS;
+           at_ms > guest->since_ms + PEER_LISTENER_STALL_MS;
 }
 
-void reception_watch(struct reception *reception, uint64_t at_ms)
+void peer_listener_watch(struct peer_listener *listener, uint64_t at_ms)
 {
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++) {
-        struct guest *guest = &reception->guests[i];
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
+        struct guest *guest = &listener->guests[i];
         if (guest->readable != NULL && stands_still(guest, at_ms))
             drop(guest);
     }
-    if (reception->full) {
-        reception->full = false;
-        loop_event_resume(reception->knocks);
+    if (listener->full) {
+        listener->full = false;
+        loop_event_resume(listener->knocks);
     }
 }
 
 /* --- Life ------------------------------------------------------------------------------------- */
 
-static enum status start_listening(struct reception *reception, const char *listen_at)
+static enum status start_listening(struct peer_listener *listener, const char *listen_at)
 {
     static const int on = 1;
     struct sockaddr_storage address;
     socklen_t bytes = endpoint_read(listen_at, &address);
     if (bytes == 0)
         return STATUS_IO;
-    reception->fd = endpoint_socket(&address);
-    if (reception->fd < 0 ||
-        setsockopt(reception->fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0)
+    listener->fd = endpoint_socket(&address);
+    if (listener->fd < 0 || setsockopt(listener->fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0)
         return STATUS_IO;
-    if (bind(reception->fd, (const struct sockaddr *)&address, bytes) != 0 ||
-        listen(reception->fd, BACKLOG) != 0)
+    if (bind(listener->fd, (const struct sockaddr *)&address, bytes) != 0 ||
+        listen(listener->fd, BACKLOG) != 0)
         return errno == EADDRINUSE ? STATUS_CONFLICT : STATUS_IO;
-    if (getsockname(reception->fd, (struct sockaddr *)&address, &bytes) != 0)
+    if (getsockname(listener->fd, (struct sockaddr *)&address, &bytes) != 0)
         return STATUS_IO;
-    reception->port =
+    listener->port =
         ntohs(address.ss_family == AF_INET6 ? ((const struct sockaddr_in6 *)&address)->sin6_port
                                             : ((const struct sockaddr_in *)&address)->sin_port);
     return STATUS_OK;
 }
 
-static enum status start(struct reception *reception)
+static enum status start(struct peer_listener *listener)
 {
-    const enum status status = start_listening(reception, reception->settings.listen);
+    const enum status status = start_listening(listener, listener->settings.listen);
     if (status != STATUS_OK)
         return status;
-    reception->settings.listen = NULL; /* the caller's */
-    reception->read = malloc(READ_BYTES);
-    reception->again = loop_timer_new(reception->base, LOOP_URGENT, on_again, reception);
-    reception->knocks =
-        loop_reader_new(reception->base, reception->fd, LOOP_URGENT, on_knock, reception);
-    return reception->read != NULL && reception->again != NULL && reception->knocks != NULL
+    listener->settings.listen = NULL; /* the caller's */
+    listener->read = malloc(READ_BYTES);
+    listener->again = loop_timer_new(listener->base, LOOP_URGENT, on_again, listener);
+    listener->knocks =
+        loop_reader_new(listener->base, listener->fd, LOOP_URGENT, on_knock, listener);
+    return listener->read != NULL && listener->again != NULL && listener->knocks != NULL
                ? STATUS_OK
                : STATUS_NO_MEMORY;
 }
 
-enum status reception_open(struct reception **ret_reception,
-                           const struct reception_settings *settings, struct event_base *base)
+enum status peer_listener_open(struct peer_listener **ret_listener,
+                               const struct peer_listener_settings *settings,
+                               struct event_base *base)
 {
-    struct reception *reception = calloc(1, sizeof *reception);
-    if (reception == NULL)
+    struct peer_listener *listener = calloc(1, sizeof *listener);
+    if (listener == NULL)
         return STATUS_NO_MEMORY;
-    reception->settings = *settings;
-    reception->base = base;
-    reception->fd = -1;
-    const enum status status = start(reception);
+    listener->settings = *settings;
+    listener->base = base;
+    listener->fd = -1;
+    const enum status status = start(listener);
     if (status != STATUS_OK) {
-        reception_close(reception);
+        peer_listener_close(listener);
         return status;
     }
-    *ret_reception = reception;
+    *ret_listener = listener;
     return STATUS_OK;
 }
 
-void reception_close(struct reception *reception)
+void peer_listener_close(struct peer_listener *listener)
 {
-    if (reception == NULL)
+    if (listener == NULL)
         return;
-    for (uint32_t i = 0; i < RECEPTION_GUESTS_MAX; i++) {
-        if (reception->guests[i].readable != NULL)
-            end(&reception->guests[i]);
+    for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
+        if (listener->guests[i].readable != NULL)
+            end(&listener->guests[i]);
     }
-    loop_event_free(reception->knocks);
-    loop_event_free(reception->again);
-    if (reception->fd >= 0)
-        (void)close(reception->fd);
-    free(reception->read);
-    free(reception);
+    loop_event_free(listener->knocks);
+    loop_event_free(listener->again);
+    if (listener->fd >= 0)
+        (void)close(listener->fd);
+    free(listener->read);
+    free(listener);
 }
 
-uint16_t reception_port(const struct reception *reception)
+uint16_t peer_listener_port(const struct peer_listener *listener)
 {
-    return reception->port;
+    return listener->port;
 }
