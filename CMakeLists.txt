@@ -516,7 +516,7 @@ cairn_library(cairn_node SYSTEM
         node/store/snapshot_file.c
         node/store/archive_file.c
         node/store/archive_folder.c
-        node/store/archive_piece.c
+        node/store/archive_segment.c
         node/store/archive_old.c
         node/store/archive.c
         node/store/paced.c

@@ -38,23 +38,23 @@ struct message {
 };
 
 static bool check_text(const struct request_reading *reading, const char *name,
-                       const struct wire_piece *piece)
+                       const struct wire_field *chunk)
 {
-    const char *text = (const char *)piece->data;
-    if (memchr(text, '\0', piece->bytes) != NULL || utf8_prefix(text, piece->bytes) != piece->bytes)
+    const char *text = (const char *)chunk->data;
+    if (memchr(text, '\0', chunk->bytes) != NULL || utf8_prefix(text, chunk->bytes) != chunk->bytes)
         return request_refuse(reading, 400, "malformed", name, "must be UTF-8 without zeros");
     return true;
 }
 
-static bool check_piece(const struct request_reading *reading, const struct field *field,
-                        const struct wire_piece *piece)
+static bool check_chunk(const struct request_reading *reading, const struct field *field,
+                        const struct wire_field *chunk)
 {
     const bool whole = field->form == FORM_WHOLE || field->form == FORM_WHOLE_32;
-    if (piece->wire != (whole ? WIRE_VARINT : WIRE_BYTES))
+    if (chunk->wire != (whole ? WIRE_VARINT : WIRE_BYTES))
         return request_refuse_type(reading, field->name, whole ? "a varint" : "a length and bytes");
-    if (field->form == FORM_WHOLE_32 && piece->value > UINT32_MAX)
+    if (field->form == FORM_WHOLE_32 && chunk->value > UINT32_MAX)
         return request_refuse_range(reading, field->name, "a number of 32 bits");
-    return field->form != FORM_TEXT || check_text(reading, field->name, piece);
+    return field->form != FORM_TEXT || check_text(reading, field->name, chunk);
 }
 
 static bool refuse_bytes(const struct request_reading *reading)
@@ -71,15 +71,15 @@ struct scan {
 /* The next field that is known; false: refused. Behind the last one *ret_field is NULL. Others are
  * those of later versions, and what is in them is not looked into. */
 static bool take_field(struct scan *scan, const struct message *message, struct reader *reader,
-                       struct wire_piece *piece, const struct field **ret_field)
+                       struct wire_field *chunk, const struct field **ret_field)
 {
     *ret_field = NULL;
     while (!reader_done(reader)) {
-        if (!wire_take(reader, piece))
+        if (!wire_take(reader, chunk))
             return refuse_bytes(scan->reading);
-        if (piece->tag <= message->count) {
-            *ret_field = &message->fields[piece->tag - 1];
-            return check_piece(scan->reading, *ret_field, piece);
+        if (chunk->tag <= message->count) {
+            *ret_field = &message->fields[chunk->tag - 1];
+            return check_chunk(scan->reading, *ret_field, chunk);
         }
         if (++scan->unknown > ACTIONS_UNKNOWN_MAX)
             return request_refuse(scan->reading, 422, "out_of_range", "",
@@ -90,9 +90,9 @@ static bool take_field(struct scan *scan, const struct message *message, struct 
 }
 
 static bool check_once(const struct request_reading *reading, const struct field *field,
-                       const struct wire_piece *piece, uint32_t *seen)
+                       const struct wire_field *chunk, uint32_t *seen)
 {
-    const uint32_t bit = UINT32_C(1) << piece->tag;
+    const uint32_t bit = UINT32_C(1) << chunk->tag;
     if ((*seen & bit) != 0)
         return request_refuse(reading, 400, "malformed", field->name, "%s is there twice",
                               field->name);
@@ -100,7 +100,7 @@ static bool check_once(const struct request_reading *reading, const struct field
     return true;
 }
 
-static bool scan_action(struct scan *scan, const struct wire_piece *action, enum form form)
+static bool scan_action(struct scan *scan, const struct wire_field *action, enum form form)
 {
     const struct message message = form == FORM_CLAIM
                                        ? (struct message){claim_fields, COUNT(claim_fields)}
@@ -109,13 +109,13 @@ static bool scan_action(struct scan *scan, const struct wire_piece *action, enum
     struct reader reader;
     reader_init(&reader, action->data, action->bytes);
     for (;;) {
-        struct wire_piece piece;
+        struct wire_field chunk;
         const struct field *field;
-        if (!take_field(scan, &message, &reader, &piece, &field))
+        if (!take_field(scan, &message, &reader, &chunk, &field))
             return false;
         if (field == NULL)
             return true;
-        if (!check_once(scan->reading, field, &piece, &seen))
+        if (!check_once(scan->reading, field, &chunk, &seen))
             return false;
     }
 }
@@ -130,14 +130,14 @@ static bool check_hunt(const struct request_reading *reading, bool names_hunt, b
 
 /* A claim or a reaction; `counts` says how many there are of each. */
 static bool take_action(struct scan *scan, const struct field *field,
-                        const struct wire_piece *piece, size_t counts[2])
+                        const struct wire_field *chunk, size_t counts[2])
 {
     struct request_reading *reading = scan->reading;
     if (!request_check_count(reading, counts[0] + counts[1] + 1, field->name))
         return false;
     reading->list = field->name;
     reading->at = counts[field->form == FORM_REACTION]++;
-    return scan_action(scan, piece, field->form);
+    return scan_action(scan, chunk, field->form);
 }
 
 bool actions_scan(struct request_reading *reading, const void *body, size_t bytes, bool names_hunt)
@@ -149,15 +149,15 @@ bool actions_scan(struct request_reading *reading, const void *body, size_t byte
     struct reader reader;
     reader_init(&reader, body, bytes);
     for (;;) {
-        struct wire_piece piece;
+        struct wire_field chunk;
         const struct field *field;
         reading->list = NULL;
-        if (!take_field(&scan, &message, &reader, &piece, &field))
+        if (!take_field(&scan, &message, &reader, &chunk, &field))
             return false;
         if (field == NULL)
             return check_hunt(reading, names_hunt, seen != 0);
-        const bool good = field->form == FORM_TEXT ? check_once(reading, field, &piece, &seen)
-                                                   : take_action(&scan, field, &piece, counts);
+        const bool good = field->form == FORM_TEXT ? check_once(reading, field, &chunk, &seen)
+                                                   : take_action(&scan, field, &chunk, counts);
         if (!good)
             return false;
     }

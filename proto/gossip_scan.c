@@ -81,22 +81,22 @@ struct level {
     uint32_t times[FIELDS_MAX];
 };
 
-static bool check_form(const struct field *field, const struct wire_piece *piece)
+static bool check_form(const struct field *field, const struct wire_field *chunk)
 {
     switch (field->form) {
     case FORM_WHOLE:
-        return piece->wire == WIRE_VARINT;
+        return chunk->wire == WIRE_VARINT;
     case FORM_WHOLE_32:
-        return piece->wire == WIRE_VARINT && piece->value <= UINT32_MAX;
+        return chunk->wire == WIRE_VARINT && chunk->value <= UINT32_MAX;
     case FORM_FIXED_64:
-        return piece->wire == WIRE_FIXED_64;
+        return chunk->wire == WIRE_FIXED_64;
     case FORM_BYTES:
-        return piece->wire == WIRE_BYTES && piece->bytes <= field->bytes_max;
+        return chunk->wire == WIRE_BYTES && chunk->bytes <= field->bytes_max;
     case FORM_TEXT:
-        return piece->wire == WIRE_BYTES && piece->bytes <= field->bytes_max &&
-               memchr(piece->data, '\0', piece->bytes) == NULL;
+        return chunk->wire == WIRE_BYTES && chunk->bytes <= field->bytes_max &&
+               memchr(chunk->data, '\0', chunk->bytes) == NULL;
     case FORM_MESSAGE:
-        return piece->wire == WIRE_BYTES;
+        return chunk->wire == WIRE_BYTES;
     }
     return false;
 }
@@ -109,18 +109,18 @@ static void level_init(struct level *level, const struct shape *shape, const voi
 }
 
 /* The field's own message; NULL with true: it has none. */
-static bool scan_field(struct level *level, struct wire_piece *piece,
+static bool scan_field(struct level *level, struct wire_field *chunk,
                        const struct shape **ret_inner)
 {
     *ret_inner = NULL;
-    if (!wire_take(&level->reader, piece))
+    if (!wire_take(&level->reader, chunk))
         return false;
-    if (piece->tag > level->shape->count)
+    if (chunk->tag > level->shape->count)
         return ++level->unknown <= UNKNOWN_MAX;
-    const struct field *field = &level->shape->fields[piece->tag - 1];
+    const struct field *field = &level->shape->fields[chunk->tag - 1];
     const uint32_t times_max = field->form == FORM_MESSAGE ? field->times_max : 1;
     *ret_inner = field->shape;
-    return check_form(field, piece) && ++level->times[piece->tag - 1] <= times_max;
+    return check_form(field, chunk) && ++level->times[chunk->tag - 1] <= times_max;
 }
 
 bool gossip_scan(const void *data, size_t bytes)
@@ -136,14 +136,14 @@ bool gossip_scan(const void *data, size_t bytes)
             depth--;
             continue;
         }
-        struct wire_piece piece;
+        struct wire_field chunk;
         const struct shape *inner;
-        if (!scan_field(level, &piece, &inner))
+        if (!scan_field(level, &chunk, &inner))
             return false;
         if (inner == NULL)
             continue;
         if (++depth == DEPTH_MAX)
             return false;
-        level_init(&levels[depth], inner, piece.data, piece.bytes);
+        level_init(&levels[depth], inner, chunk.data, chunk.bytes);
     }
 }

@@ -21,7 +21,7 @@ size_t peer_message_bytes_max(const struct message *message)
 {
     switch (message->kind) {
     case MESSAGE_GROUP:
-        return PEER_PIECE_HEAD + peer_group_bytes(&message->group);
+        return PEER_FRAME_HEAD + peer_group_bytes(&message->group);
     case MESSAGE_FORWARD:
     case MESSAGE_FORWARD_TOKENS:
         return NUMBERS_BYTES +
@@ -45,7 +45,7 @@ size_t peer_message_bytes_max(const struct message *message)
     case MESSAGE_QUERY:
         return peer_query_bytes(message->ask);
     case MESSAGE_QUERY_REPLY:
-        return PEER_PIECE_HEAD + peer_query_reply_bytes(message->told);
+        return PEER_FRAME_HEAD + peer_query_reply_bytes(message->told);
     case MESSAGE_PLAYER_COMMAND:
         return NUMBERS_BYTES + message->command->command.bytes;
     case MESSAGE_PLAYER_COMMAND_RESULT:
@@ -58,11 +58,11 @@ size_t peer_message_bytes_max(const struct message *message)
     }
 }
 
-void peer_piece_write(const struct peer_piece *piece, struct writer *writer)
+void peer_frame_write(const struct peer_frame *frame, struct writer *writer)
 {
-    put_u8(writer, piece->kind);
-    put_u32(writer, piece->bytes);
-    put_bytes(writer, piece->data, piece->bytes);
+    put_u8(writer, frame->kind);
+    put_u32(writer, frame->bytes);
+    put_bytes(writer, frame->data, frame->bytes);
 }
 
 /* u32 range, u16 hunt, u32 version, u64 promise */
@@ -419,7 +419,7 @@ void peer_message_write(const struct message *message, struct writer *writer)
     put_u32(&length, (uint32_t)(writer->used - length_at - sizeof(uint32_t)));
 }
 
-bool peer_piece_next(struct reader *body, struct peer_piece *ret_piece)
+bool peer_frame_next(struct reader *body, struct peer_frame *ret_frame)
 {
     if (reader_done(body))
         return false;
@@ -428,7 +428,7 @@ bool peer_piece_next(struct reader *body, struct peer_piece *ret_piece)
     const uint8_t *data = take_bytes(body, bytes);
     if (!reader_ok(body))
         return false;
-    *ret_piece = (struct peer_piece){.kind = kind, .data = data, .bytes = bytes};
+    *ret_frame = (struct peer_frame){.kind = kind, .data = data, .bytes = bytes};
     return true;
 }
 
@@ -521,13 +521,13 @@ static bool is_known(uint8_t kind)
 }
 
 enum status peer_message_read(struct message *ret_message, struct arena *arena,
-                              const struct peer_piece *piece)
+                              const struct peer_frame *frame)
 {
-    if (!is_known(piece->kind))
+    if (!is_known(frame->kind))
         return STATUS_UNSUPPORTED;
-    struct message message = {.kind = (enum message_kind)piece->kind};
+    struct message message = {.kind = (enum message_kind)frame->kind};
     struct reader reader;
-    reader_init(&reader, piece->data, piece->bytes);
+    reader_init(&reader, frame->data, frame->bytes);
     if (!read_content(&message, arena, &reader) || !reader_done(&reader))
         return STATUS_INVALID;
     *ret_message = message;

@@ -30,16 +30,16 @@ static inline uint64_t take_number(struct reader *reader)
     return short_one ? reader->data[reader->at++] : take_long_number(reader);
 }
 
-bool wire_take(struct reader *reader, struct wire_piece *piece)
+bool wire_take(struct reader *reader, struct wire_field *chunk)
 {
     const uint64_t key = take_number(reader);
-    *piece = (struct wire_piece){.tag = key >> 3, .wire = (unsigned)(key & 7)};
-    if (piece->tag == 0 || piece->tag > TAG_MAX)
+    *chunk = (struct wire_field){.tag = key >> 3, .wire = (unsigned)(key & 7)};
+    if (chunk->tag == 0 || chunk->tag > TAG_MAX)
         return false;
     uint64_t bytes = 0;
-    switch (piece->wire) {
+    switch (chunk->wire) {
     case WIRE_VARINT:
-        piece->value = take_number(reader);
+        chunk->value = take_number(reader);
         return reader_ok(reader);
     case WIRE_FIXED_64:
         (void)take_u64(reader);
@@ -51,8 +51,8 @@ bool wire_take(struct reader *reader, struct wire_piece *piece)
         bytes = take_number(reader);
         if (bytes > reader_left(reader))
             return false;
-        piece->bytes = (size_t)bytes;
-        piece->data = take_bytes(reader, piece->bytes);
+        chunk->bytes = (size_t)bytes;
+        chunk->data = take_bytes(reader, chunk->bytes);
         return reader_ok(reader);
     default:
         return false; /* groups, which nobody writes any more */

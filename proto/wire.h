@@ -19,7 +19,7 @@ enum wire {
 };
 
 /* One field as it stands in the bytes. */
-struct wire_piece {
+struct wire_field {
     uint64_t tag;
     unsigned wire;
     uint64_t value;      /* WIRE_VARINT */
@@ -29,6 +29,6 @@ struct wire_piece {
 
 /* The next field. False: these bytes are no protobuf message. Groups, which nobody writes any more,
  * are none either. */
-bool wire_take(struct reader *reader, struct wire_piece *piece);
+bool wire_take(struct reader *reader, struct wire_field *chunk);
 
 #endif

@@ -25,7 +25,7 @@ static void put_key(struct writer *writer, unsigned tag, enum wire wire)
     put_varint(writer, tag << 3 | (unsigned)wire);
 }
 
-static void put_piece(struct writer *writer, unsigned tag, const void *bytes, size_t count)
+static void put_chunk(struct writer *writer, unsigned tag, const void *bytes, size_t count)
 {
     put_key(writer, tag, BYTES);
     put_varint(writer, count);
@@ -40,7 +40,7 @@ static void put_number(struct writer *writer, unsigned tag, uint64_t value)
 
 static void put_hunt(struct writer *writer)
 {
-    put_piece(writer, 1, BAD_FLAT_HUNT, strlen(BAD_FLAT_HUNT));
+    put_chunk(writer, 1, BAD_FLAT_HUNT, strlen(BAD_FLAT_HUNT));
 }
 
 static struct player_id player_of(const char *text)
@@ -58,7 +58,7 @@ static void add_action(struct bad_requests *requests, unsigned list, const struc
     struct writer writer;
     writer_init(&writer, bytes, sizeof bytes);
     put_hunt(&writer);
-    put_piece(&writer, list, action->data, action->used);
+    put_chunk(&writer, list, action->data, action->used);
     CHECK(writer_ok(&writer));
     add_bytes(requests, "protobuf, one action", answer, bytes, writer.used);
 }
@@ -71,7 +71,7 @@ static void add_claim(struct bad_requests *requests, const uint8_t *member, size
     struct writer writer;
     const struct player_id player = player_of(BAD_PLAYER);
     writer_init(&writer, data, sizeof data);
-    put_piece(&writer, 1, player.bytes, 16);
+    put_chunk(&writer, 1, player.bytes, 16);
     put_bytes(&writer, member, bytes);
     add_action(requests, 2, &writer, answer);
 }
@@ -115,7 +115,7 @@ static void add_players(struct bad_requests *requests)
         uint8_t text[17] = {0};
         memcpy(text, player.bytes, 16);
         writer_init(&writer, data, sizeof data);
-        put_piece(&writer, 1, text, bytes);
+        put_chunk(&writer, 1, text, bytes);
         put_number(&writer, 2, 1);
         if (bytes != 16)
             add_action(requests, 2, &writer, bytes == 0 ? &missing : &wrong);
@@ -130,11 +130,11 @@ static void add_reaction(struct bad_requests *requests, const char *emoji, bool 
     const struct player_id player = player_of(BAD_PLAYER);
     const struct player_id other = player_of(BAD_OTHER);
     writer_init(&writer, data, sizeof data);
-    put_piece(&writer, 1, player.bytes, 16);
+    put_chunk(&writer, 1, player.bytes, 16);
     put_number(&writer, 2, 1);
     if (to)
-        put_piece(&writer, 3, other.bytes, 16);
-    put_piece(&writer, 4, emoji, strlen(emoji));
+        put_chunk(&writer, 3, other.bytes, 16);
+    put_chunk(&writer, 4, emoji, strlen(emoji));
     add_action(requests, 3, &writer, answer);
 }
 
@@ -191,12 +191,12 @@ static void add_cuts(struct bad_requests *requests)
     uint8_t action[ROOM], bytes[ROOM];
     struct writer claim, writer;
     writer_init(&claim, action, sizeof action);
-    put_piece(&claim, 1, player.bytes, 16);
+    put_chunk(&claim, 1, player.bytes, 16);
     put_number(&claim, 2, 1);
     writer_init(&writer, bytes, sizeof bytes);
     put_hunt(&writer);
     const size_t named = writer.used;
-    put_piece(&writer, 2, action, claim.used);
+    put_chunk(&writer, 2, action, claim.used);
     for (size_t count = 1; count < writer.used; count++) {
         if (count != named)
             add_bytes(requests, "protobuf, cut", &malformed, bytes, count);
@@ -213,9 +213,9 @@ static void add_crowd(struct bad_requests *requests)
     writer_init(&writer, bytes, sizeof bytes);
     put_hunt(&writer);
     for (size_t i = 0; i < 1000; i++)
-        put_piece(&writer, 2, "", 0);
+        put_chunk(&writer, 2, "", 0);
     add_bytes(requests, "protobuf, a thousand", &first, bytes, writer.used);
-    put_piece(&writer, 2, "", 0);
+    put_chunk(&writer, 2, "", 0);
     CHECK(writer_ok(&writer));
     add_bytes(requests, "protobuf, crowded", &answer, bytes, writer.used);
 }

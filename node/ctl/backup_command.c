@@ -317,7 +317,7 @@ static void hold_back(const struct backup *backup)
 }
 
 /* Asks again as long as the node is only busy, and a few times when it is silent. */
-static bool get_piece(struct backup *backup, const char *target, const char **ret_data,
+static bool get_chunk(struct backup *backup, const char *target, const char **ret_data,
                       size_t *ret_bytes)
 {
     const uint64_t start_us = clock_us(CLOCK_MONOTONIC);
@@ -358,7 +358,7 @@ static bool copy_snapshot(struct backup *backup, uint32_t group, const char *nam
         (void)snprintf(target, sizeof target,
                        "/v1/backup/%s?node=%s&snapshot=%" PRIu64 "&at=%" PRIu64, name, source->node,
                        source->snapshot, at);
-        if (!get_piece(backup, target, &data, &bytes))
+        if (!get_chunk(backup, target, &data, &bytes))
             return false;
         if (bytes == 0 || bytes > source->snapshot_bytes - at)
             return give_up(backup, "a node gave out more of a snapshot than there is");
@@ -389,7 +389,7 @@ static bool copy_log(struct backup *backup, uint32_t group, const char *name,
         (void)snprintf(target, sizeof target,
                        "/v1/backup/%s?node=%s&at=%" PRIu64 "&through=%" PRIu64, name, source->node,
                        next, source->through);
-        if (!get_piece(backup, target, &data, &bytes))
+        if (!get_chunk(backup, target, &data, &bytes))
             return false;
         const struct backup_part part = {
             .kind = BACKUP_LOG,

@@ -427,12 +427,12 @@ static enum header header_of(const struct http_client *client)
     return HEADER_OTHER;
 }
 
-static void append_cut(char *text, size_t capacity, const char *piece, size_t bytes)
+static void append_cut(char *text, size_t capacity, const char *chunk, size_t bytes)
 {
     const size_t used = strlen(text);
     const size_t room = capacity - 1 - used;
     const size_t taken = bytes < room ? bytes : room;
-    memcpy(text + used, piece, taken);
+    memcpy(text + used, chunk, taken);
     text[used + taken] = '\0';
 }
 

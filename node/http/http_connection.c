@@ -16,7 +16,7 @@
 
 /* Answers to pipelined requests are gathered up to here before the client must take some. */
 #define OUTPUT_BYTES_MAX 65536
-#define PIECE_BYTES      2048
+#define CHUNK_BYTES      2048
 /* Requests of one connection before the others have their turn. */
 #define REQUESTS_PER_TURN 64
 /* A client that has taken this much of a long answer within write_ms gets as long again. */
@@ -135,18 +135,18 @@ size_t http_connection_unsent(const struct http_connection *connection)
 static ssize_t send_parts(int fd, struct iovec *parts, size_t parts_count)
 {
     const int flags = MSG_NOSIGNAL | MSG_DONTWAIT;
-    char piece[PIECE_BYTES];
+    char chunk[CHUNK_BYTES];
     size_t bytes = 0;
     for (size_t i = 0; i < parts_count; i++) {
-        if (parts[i].iov_len > sizeof piece - bytes) {
+        if (parts[i].iov_len > sizeof chunk - bytes) {
             const struct msghdr message = {.msg_iov = parts, .msg_iovlen = parts_count};
             return sendmsg(fd, &message, flags);
         }
         if (parts[i].iov_len > 0)
-            memcpy(piece + bytes, parts[i].iov_base, parts[i].iov_len);
+            memcpy(chunk + bytes, parts[i].iov_base, parts[i].iov_len);
         bytes += parts[i].iov_len;
     }
-    return send(fd, piece, bytes, flags);
+    return send(fd, chunk, bytes, flags);
 }
 
 /* Straight to the socket; what it does not take is left in `parts`. Saves the event loop a round

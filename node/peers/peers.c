@@ -424,7 +424,7 @@ static void drop_unlinked(struct peers *peers, struct log_field to)
 }
 
 /* The link that has taken the piece; NULL: it was dropped. */
-static const struct link *enqueue(struct peers *peers, uint64_t peer, bool bulk, const void *piece,
+static const struct link *enqueue(struct peers *peers, uint64_t peer, bool bulk, const void *frame,
                                   size_t bytes)
 {
     struct link *link = peers_find(peers, peer);
@@ -432,21 +432,21 @@ static const struct link *enqueue(struct peers *peers, uint64_t peer, bool bulk,
         drop_unlinked(peers, log_id("node", peer));
         return NULL;
     }
-    if (peers_queue_add(bulk ? &link->bulk : &link->queue, piece, bytes, peers_now_ms()))
+    if (peers_queue_add(bulk ? &link->bulk : &link->queue, frame, bytes, peers_now_ms()))
         return link;
     peers->measures.dropped_full++;
     peers_log_drop(link, DROP_QUEUE_FULL, 1);
     return NULL;
 }
 
-bool peers_send(struct peers *peers, uint64_t peer, const void *piece, size_t bytes)
+bool peers_send(struct peers *peers, uint64_t peer, const void *frame, size_t bytes)
 {
-    return enqueue(peers, peer, false, piece, bytes) != NULL;
+    return enqueue(peers, peer, false, frame, bytes) != NULL;
 }
 
-bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *piece, size_t bytes)
+bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *frame, size_t bytes)
 {
-    const struct link *link = enqueue(peers, peer, true, piece, bytes);
+    const struct link *link = enqueue(peers, peer, true, frame, bytes);
     if (link == NULL)
         return false;
     if (link->bulk.count == 1) /* else something is waited for already */
@@ -454,12 +454,12 @@ bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *piece, size
     return true;
 }
 
-bool peers_send_to(struct peers *peers, const char *address, bool former, const void *piece,
+bool peers_send_to(struct peers *peers, const char *address, bool former, const void *frame,
                    size_t bytes)
 {
     struct link *link;
     if (link_address(peers, address, former, peers_now_ms() + PASSING_MS, &link) == STATUS_OK)
-        return peers_send(peers, link->peer, piece, bytes);
+        return peers_send(peers, link->peer, frame, bytes);
     drop_unlinked(peers, log_text("to", address));
     return false;
 }

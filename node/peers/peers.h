@@ -136,15 +136,15 @@ const char *peers_trouble(struct peers *peers, uint64_t peer);
 /* Queues a piece for whoever listens at an address, over a link that is given up after some seconds
  * unless it is there for another reason. `former`: it is for a member of the former cluster, and
  * bears that one's id, or it would be refused there. False: dropped. */
-bool peers_send_to(struct peers *peers, const char *address, bool former, const void *piece,
+bool peers_send_to(struct peers *peers, const char *address, bool former, const void *frame,
                    size_t bytes);
 
 /* Queues a piece of a body: bodies are pieces one behind the other. At most ENVELOPE_BODY_MAX.
  * False: dropped, for there is no link, or its queue is full. */
-bool peers_send(struct peers *peers, uint64_t peer, const void *piece, size_t bytes);
+bool peers_send(struct peers *peers, uint64_t peer, const void *frame, size_t bytes);
 
 /* The same for bulk, in a queue as long. It leaves by itself, in order. */
-bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *piece, size_t bytes);
+bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *frame, size_t bytes);
 
 /* Sends what is queued, stamped, where the link is free; the rest follows when it is. */
 void peers_flush(struct peers *peers, uint64_t stamp);

@@ -21,26 +21,26 @@
 #define NUMBER_APART (UINT64_C(1) << 63)
 
 /* Pieces one behind the other, with the time at which each came. */
-struct piece_queue {
+struct frame_queue {
     uint8_t *data; /* NULL until the first; grows up to PEERS_QUEUE_BYTES */
     size_t used, capacity;
-    struct piece {
+    struct frame {
         size_t end; /* offset behind it */
         uint64_t at_ms;
-    } * pieces;
+    } * frames;
     uint32_t count, room;
 };
 
-void peers_queue_fini(struct piece_queue *queue);
+void peers_queue_fini(struct frame_queue *queue);
 /* False: no room. */
-bool peers_queue_add(struct piece_queue *queue, const void *piece, size_t bytes, uint64_t now_ms);
+bool peers_queue_add(struct frame_queue *queue, const void *frame, size_t bytes, uint64_t now_ms);
 /* Drops pieces from before `before_ms`; returns how many. */
-uint32_t peers_queue_drop_before(struct piece_queue *queue, uint64_t before_ms);
+uint32_t peers_queue_drop_before(struct frame_queue *queue, uint64_t before_ms);
 /* Bytes of the first pieces that fit into `bytes_max` together, but of one at least; 0: it is
  * empty. */
-size_t peers_queue_first(const struct piece_queue *queue, size_t bytes_max);
+size_t peers_queue_first(const struct frame_queue *queue, size_t bytes_max);
 /* Takes them off. */
-void peers_queue_take(struct piece_queue *queue, size_t bytes);
+void peers_queue_take(struct frame_queue *queue, size_t bytes);
 
 /* What is known of another node's messages: from whom, and which came last. */
 struct sender {
@@ -89,7 +89,7 @@ struct link {
     uint64_t apart_ms;            /* when the last message was given to it, or it was dialled */
     bool up;                      /* there is a connection */
     bool works;                   /* and what is sent arrives */
-    struct piece_queue queue, bulk;
+    struct frame_queue queue, bulk;
     uint64_t sent;         /* number of the newest message that is to be confirmed */
     uint64_t confirmed;    /* the highest number that the peer says it has received */
     uint64_t bulk_sent[2]; /* numbers of the newest messages with bulk, the last one first */

@@ -66,7 +66,7 @@ void peers_send_once(struct peers *peers, struct link *link)
                             peers_now_ms());
 }
 
-static void drop_stale(const struct link *link, struct piece_queue *queue, uint64_t stale_ms,
+static void drop_stale(const struct link *link, struct frame_queue *queue, uint64_t stale_ms,
                        uint64_t now_ms)
 {
     if (queue->count == 0 || now_ms <= stale_ms)

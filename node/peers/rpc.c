@@ -121,27 +121,27 @@ static struct rpc_node *sender_of(struct rpc *rpc, struct rpc_peer from)
 /* --- Small pieces ----------------------------------------------------------------------------- */
 
 /* One that finds no room is as good as lost on the way. */
-static void send_small(struct rpc *rpc, uint64_t node, const struct peer_piece *piece)
+static void send_small(struct rpc *rpc, uint64_t node, const struct peer_frame *frame)
 {
-    (void)rpc->settings.send(rpc->settings.context, node, piece);
+    (void)rpc->settings.send(rpc->settings.context, node, frame);
 }
 
 static void send_hello(struct rpc *rpc, uint64_t node, bool heard)
 {
     const uint8_t content = heard;
     send_small(rpc, node,
-               &(struct peer_piece){.kind = RPC_PIECE_HELLO, .data = &content, .bytes = 1});
+               &(struct peer_frame){.kind = RPC_FRAME_HELLO, .data = &content, .bytes = 1});
 }
 
-void rpc_send_ack(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number, uint32_t pieces)
+void rpc_send_ack(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number, uint32_t frames)
 {
     uint8_t content[12];
     struct writer writer;
     writer_init(&writer, content, sizeof content);
     put_u64(&writer, number);
-    put_u32(&writer, pieces);
+    put_u32(&writer, frames);
     send_small(rpc, node,
-               &(struct peer_piece){.kind = kind, .data = content, .bytes = sizeof content});
+               &(struct peer_frame){.kind = kind, .data = content, .bytes = sizeof content});
 }
 
 void rpc_send_rejected(struct rpc *rpc, uint64_t node, uint64_t number)
@@ -152,7 +152,7 @@ void rpc_send_rejected(struct rpc *rpc, uint64_t node, uint64_t number)
     put_u64(&writer, number);
     send_small(
         rpc, node,
-        &(struct peer_piece){.kind = RPC_PIECE_REJECTED, .data = content, .bytes = sizeof content});
+        &(struct peer_frame){.kind = RPC_FRAME_REJECTED, .data = content, .bytes = sizeof content});
 }
 
 void rpc_greet(struct rpc *rpc, uint64_t node)
@@ -171,48 +171,48 @@ bool rpc_supported(const struct rpc *rpc, uint64_t node)
 /* --- Coming in -------------------------------------------------------------------------------- */
 
 /* Whoever does not know yet that we heard is told. */
-static bool take_hello(struct rpc *rpc, struct rpc_node *node, const struct peer_piece *piece)
+static bool take_hello(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
 {
-    if (piece->bytes != 1 || piece->data[0] > 1)
+    if (frame->bytes != 1 || frame->data[0] > 1)
         return false;
     node->answers = true;
-    if (piece->data[0] == 1)
+    if (frame->data[0] == 1)
         node->heard_us = true;
     else
         send_hello(rpc, node->node, true);
     return true;
 }
 
-static bool take_text(struct rpc *rpc, struct rpc_node *node, const struct peer_piece *piece)
+static bool take_text(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
 {
-    struct text_piece text;
-    if (!text_piece_read(&text, piece))
+    struct text_frame text;
+    if (!text_frame_read(&text, frame))
         return false;
-    if (piece->kind == RPC_PIECE_REQUEST)
+    if (frame->kind == RPC_FRAME_REQUEST)
         incoming_request(rpc, node, &text);
     else
         asking_answer(rpc, node, &text);
     return true;
 }
 
-static bool take_small(struct rpc *rpc, struct rpc_node *node, const struct peer_piece *piece)
+static bool take_small(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
 {
     struct reader reader;
-    reader_init(&reader, piece->data, piece->bytes);
+    reader_init(&reader, frame->data, frame->bytes);
     const uint64_t number = take_u64(&reader);
-    const uint32_t pieces = piece->kind != RPC_PIECE_REJECTED ? take_u32(&reader) : 0;
+    const uint32_t frames = frame->kind != RPC_FRAME_REJECTED ? take_u32(&reader) : 0;
     if (!reader_done(&reader))
         return false;
-    if (piece->kind == RPC_PIECE_REQUEST_ACK)
-        asking_taken(rpc, node, number, pieces);
-    else if (piece->kind == RPC_PIECE_RESPONSE_ACK)
-        asked_taken(node, number, pieces);
+    if (frame->kind == RPC_FRAME_REQUEST_ACK)
+        asking_taken(rpc, node, number, frames);
+    else if (frame->kind == RPC_FRAME_RESPONSE_ACK)
+        asked_taken(node, number, frames);
     else
         asking_refused(rpc, node, number);
     return true;
 }
 
-static void take(struct rpc *rpc, struct rpc_peer from, const struct peer_piece *piece)
+static void take(struct rpc *rpc, struct rpc_peer from, const struct peer_frame *frame)
 {
     struct rpc_node *node = sender_of(rpc, from);
     bool taken = false;
@@ -220,18 +220,18 @@ static void take(struct rpc *rpc, struct rpc_peer from, const struct peer_piece 
         rpc->passed_by++;
         return;
     }
-    switch (piece->kind) {
-    case RPC_PIECE_HELLO:
-        taken = take_hello(rpc, node, piece);
+    switch (frame->kind) {
+    case RPC_FRAME_HELLO:
+        taken = take_hello(rpc, node, frame);
         break;
-    case RPC_PIECE_REQUEST:
-    case RPC_PIECE_RESPONSE:
-        taken = take_text(rpc, node, piece);
+    case RPC_FRAME_REQUEST:
+    case RPC_FRAME_RESPONSE:
+        taken = take_text(rpc, node, frame);
         break;
-    case RPC_PIECE_REQUEST_ACK:
-    case RPC_PIECE_RESPONSE_ACK:
-    case RPC_PIECE_REJECTED:
-        taken = take_small(rpc, node, piece);
+    case RPC_FRAME_REQUEST_ACK:
+    case RPC_FRAME_RESPONSE_ACK:
+    case RPC_FRAME_REJECTED:
+        taken = take_small(rpc, node, frame);
         break;
     default: /* of a later version */
         break;
@@ -239,12 +239,12 @@ static void take(struct rpc *rpc, struct rpc_peer from, const struct peer_piece 
     rpc->passed_by += !taken;
 }
 
-bool rpc_received(struct rpc *rpc, struct rpc_peer from, const struct peer_piece *piece,
+bool rpc_received(struct rpc *rpc, struct rpc_peer from, const struct peer_frame *frame,
                   uint64_t now_ms)
 {
     const uint64_t passed_by = rpc->passed_by;
     rpc->now_ms = now_ms;
-    take(rpc, from, piece);
+    take(rpc, from, frame);
     if (rpc->passed_by == passed_by)
         return true;
     drop_log_note(&rpc->drops, DROP_UNEXPECTED, log_id("node", from.node), 1, now_ms);

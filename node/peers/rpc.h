@@ -42,21 +42,21 @@
 #include "cluster/base/status.h"
 #include "proto/peer_message.h"
 
-/* Kinds of pieces; those up to RPC_PIECE_LAST are ours. */
-enum rpc_piece {
-    RPC_PIECE_HELLO = PEER_PIECE_NODE,
-    RPC_PIECE_REQUEST,
-    RPC_PIECE_REQUEST_ACK,
-    RPC_PIECE_RESPONSE,
-    RPC_PIECE_RESPONSE_ACK,
-    RPC_PIECE_REJECTED,
-    RPC_PIECE_LAST = PEER_PIECE_NODE + 7,
+/* Kinds of pieces; those up to RPC_FRAME_LAST are ours. */
+enum rpc_frame {
+    RPC_FRAME_HELLO = PEER_FRAME_NODE,
+    RPC_FRAME_REQUEST,
+    RPC_FRAME_REQUEST_ACK,
+    RPC_FRAME_RESPONSE,
+    RPC_FRAME_RESPONSE_ACK,
+    RPC_FRAME_REJECTED,
+    RPC_FRAME_LAST = PEER_FRAME_NODE + 7,
 };
 
-#define RPC_PIECE_BYTES (UINT32_C(32) << 10)
+#define RPC_FRAME_BYTES (UINT32_C(32) << 10)
 #define RPC_WINDOW      4                   /* pieces of one text on their way */
 #define RPC_BYTES_MAX   (UINT32_C(4) << 20) /* of a question, and of an answer */
-#define RPC_PIECES_MAX  (RPC_BYTES_MAX / RPC_PIECE_BYTES)
+#define RPC_FRAMES_MAX  (RPC_BYTES_MAX / RPC_FRAME_BYTES)
 
 /* Questions that wait for one node, and those of one node that wait here. */
 #define RPC_WAITING_MAX 256
@@ -79,7 +79,7 @@ struct rpc_payload {
 
 struct rpc_settings {
     /* Queues a piece for a node; false: there is no room now, or no link. */
-    bool (*send)(void *context, uint64_t node, const struct peer_piece *piece);
+    bool (*send)(void *context, uint64_t node, const struct peer_frame *frame);
     /* A question of another node is whole: rpc_next_request() has it. */
     void (*asked)(void *context);
     void *context;
@@ -98,7 +98,7 @@ void rpc_free(struct rpc *rpc);
 struct rpc_peer {
     uint64_t node, boot;
 };
-bool rpc_received(struct rpc *rpc, struct rpc_peer from, const struct peer_piece *piece,
+bool rpc_received(struct rpc *rpc, struct rpc_peer from, const struct peer_frame *frame,
                   uint64_t now_ms);
 
 /* Says to a node that it may ask us, unless it has said that it heard. To be called now and then

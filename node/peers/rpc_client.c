@@ -61,7 +61,7 @@ uint64_t rpc_start(struct rpc *rpc, const struct rpc_call *call)
     TAILQ_INSERT_TAIL(&node->asking, asking, entry);
     node->asking_count++;
     if (free_way)
-        (void)rpc_send_payload(rpc, node->node, RPC_PIECE_REQUEST, number, &asking->call);
+        (void)rpc_send_payload(rpc, node->node, RPC_FRAME_REQUEST, number, &asking->call);
     return number;
 }
 
@@ -76,14 +76,14 @@ void rpc_cancel(struct rpc *rpc, uint64_t number)
 
 /* An answer may come before the last pieces of a question are confirmed, not before they are sent.
  */
-void asking_answer(struct rpc *rpc, struct rpc_node *node, const struct text_piece *piece)
+void asking_answer(struct rpc *rpc, struct rpc_node *node, const struct text_frame *frame)
 {
-    struct rpc_pending *asking = find(node, piece->number);
+    struct rpc_pending *asking = find(node, frame->number);
     if (asking == NULL || !outgoing_is_sent(&asking->call)) {
         rpc->passed_by++;
         return;
     }
-    switch (incoming_take(rpc, &asking->answer, piece)) {
+    switch (incoming_take(rpc, &asking->answer, frame)) {
     case INCOMING_PASSED:
         rpc->passed_by++;
         return;
@@ -91,7 +91,7 @@ void asking_answer(struct rpc *rpc, struct rpc_node *node, const struct text_pie
         end(rpc, node, asking, RPC_LOST);
         return;
     case INCOMING_MORE:
-        rpc_send_ack(rpc, node->node, RPC_PIECE_RESPONSE_ACK, piece->number, asking->answer.taken);
+        rpc_send_ack(rpc, node->node, RPC_FRAME_RESPONSE_ACK, frame->number, asking->answer.taken);
         return;
     case INCOMING_WHOLE:
         end(rpc, node, asking, RPC_ANSWERED);
@@ -100,15 +100,15 @@ void asking_answer(struct rpc *rpc, struct rpc_node *node, const struct text_pie
     UNREACHABLE();
 }
 
-void asking_taken(struct rpc *rpc, struct rpc_node *node, uint64_t number, uint32_t pieces)
+void asking_taken(struct rpc *rpc, struct rpc_node *node, uint64_t number, uint32_t frames)
 {
     struct rpc_pending *asking = find(node, number);
     if (asking == NULL) {
         rpc->passed_by++;
         return;
     }
-    outgoing_taken(&asking->call, pieces);
-    (void)rpc_send_payload(rpc, node->node, RPC_PIECE_REQUEST, number, &asking->call);
+    outgoing_taken(&asking->call, frames);
+    (void)rpc_send_payload(rpc, node->node, RPC_FRAME_REQUEST, number, &asking->call);
 }
 
 void asking_refused(struct rpc *rpc, struct rpc_node *node, uint64_t number)
@@ -148,7 +148,7 @@ void asking_send(struct rpc *rpc, struct rpc_node *node)
     struct rpc_pending *asking;
     TAILQ_FOREACH(asking, &node->asking, entry)
     {
-        if (!rpc_send_payload(rpc, node->node, RPC_PIECE_REQUEST, asking->number, &asking->call))
+        if (!rpc_send_payload(rpc, node->node, RPC_FRAME_REQUEST, asking->number, &asking->call))
             return;
     }
 }

@@ -26,7 +26,7 @@
 /* On its way out. */
 struct rpc_outgoing {
     struct rpc_payload text; /* the caller's */
-    uint32_t bytes, pieces;
+    uint32_t bytes, frames;
     uint32_t sent, taken; /* pieces */
 };
 
@@ -36,11 +36,11 @@ struct incoming {
     size_t capacity;
     uint32_t bytes; /* 0: nothing has come yet */
     uint32_t taken; /* pieces */
-    uint64_t have[RPC_PIECES_MAX / 64];
+    uint64_t have[RPC_FRAMES_MAX / 64];
 };
 
 /* One piece of a text. */
-struct text_piece {
+struct text_frame {
     uint64_t number;
     uint32_t bytes; /* of the whole text */
     uint32_t index;
@@ -49,12 +49,12 @@ struct text_piece {
 };
 
 /* False: it is none. */
-bool text_piece_read(struct text_piece *ret_piece, const struct peer_piece *piece);
+bool text_frame_read(struct text_frame *ret_frame, const struct peer_frame *frame);
 
 void outgoing_init(struct rpc_outgoing *outgoing, const struct rpc_payload *text);
 bool outgoing_is_sent(const struct rpc_outgoing *outgoing);
 /* So many have come there. */
-void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t pieces);
+void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t frames);
 
 /* What becomes of a piece. */
 enum incoming_step {
@@ -64,7 +64,7 @@ enum incoming_step {
     INCOMING_WHOLE,
 };
 enum incoming_step incoming_take(struct rpc *rpc, struct incoming *incoming,
-                                 const struct text_piece *piece);
+                                 const struct text_frame *frame);
 void incoming_fini(struct rpc *rpc, struct incoming *incoming);
 
 /* --- Nodes ------------------------------------------------------------------------------------ */
@@ -133,7 +133,7 @@ struct rpc {
     uint64_t lost, passed_by;
     struct drop_log drops;
     /* Where a piece of a text is written. */
-    uint8_t room[TEXT_HEAD_BYTES + RPC_PIECE_BYTES];
+    uint8_t room[TEXT_HEAD_BYTES + RPC_FRAME_BYTES];
 };
 
 /* rpc.c */
@@ -153,12 +153,12 @@ void rpc_give(struct rpc *rpc, void *memory, size_t bytes);
 bool rpc_send_payload(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number,
                       struct rpc_outgoing *outgoing);
 /* ..._TAKEN with a count, REFUSED without. */
-void rpc_send_ack(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number, uint32_t pieces);
+void rpc_send_ack(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number, uint32_t frames);
 void rpc_send_rejected(struct rpc *rpc, uint64_t node, uint64_t number);
 
 /* rpc_client.c */
-void asking_answer(struct rpc *rpc, struct rpc_node *node, const struct text_piece *piece);
-void asking_taken(struct rpc *rpc, struct rpc_node *node, uint64_t number, uint32_t pieces);
+void asking_answer(struct rpc *rpc, struct rpc_node *node, const struct text_frame *frame);
+void asking_taken(struct rpc *rpc, struct rpc_node *node, uint64_t number, uint32_t frames);
 void asking_refused(struct rpc *rpc, struct rpc_node *node, uint64_t number);
 /* Ends those that are late; all: whatever their time. */
 void asking_expire(struct rpc *rpc, struct rpc_node *node, bool all);
@@ -166,8 +166,8 @@ void asking_send(struct rpc *rpc, struct rpc_node *node);
 void asking_free_all(struct rpc *rpc, struct rpc_node *node);
 
 /* rpc_server.c */
-void incoming_request(struct rpc *rpc, struct rpc_node *node, const struct text_piece *piece);
-void asked_taken(struct rpc_node *node, uint64_t number, uint32_t pieces);
+void incoming_request(struct rpc *rpc, struct rpc_node *node, const struct text_frame *frame);
+void asked_taken(struct rpc_node *node, uint64_t number, uint32_t frames);
 /* Drops those that take too long, and sends of the others what may leave. */
 void asked_tick(struct rpc_node *node);
 /* Its node has started anew: nobody waits for the answers. */

@@ -5,32 +5,32 @@
 #include "cluster/base/check.h"
 #include "node/peers/rpc_internal.h"
 
-static uint32_t pieces_of(uint32_t bytes)
+static uint32_t frames_of(uint32_t bytes)
 {
-    return (bytes + RPC_PIECE_BYTES - 1) / RPC_PIECE_BYTES;
+    return (bytes + RPC_FRAME_BYTES - 1) / RPC_FRAME_BYTES;
 }
 
 /* The last piece has the rest. */
-static uint32_t piece_bytes(uint32_t bytes, uint32_t index)
+static uint32_t frame_bytes(uint32_t bytes, uint32_t index)
 {
-    const uint32_t left = bytes - index * RPC_PIECE_BYTES;
-    return left < RPC_PIECE_BYTES ? left : RPC_PIECE_BYTES;
+    const uint32_t left = bytes - index * RPC_FRAME_BYTES;
+    return left < RPC_FRAME_BYTES ? left : RPC_FRAME_BYTES;
 }
 
-bool text_piece_read(struct text_piece *ret_piece, const struct peer_piece *piece)
+bool text_frame_read(struct text_frame *ret_frame, const struct peer_frame *frame)
 {
     struct reader reader;
-    reader_init(&reader, piece->data, piece->bytes);
-    struct text_piece read = {
+    reader_init(&reader, frame->data, frame->bytes);
+    struct text_frame read = {
         .number = take_u64(&reader), .bytes = take_u32(&reader), .index = take_u32(&reader)};
     if (!reader_ok(&reader) || read.number == 0 || read.bytes == 0 || read.bytes > RPC_BYTES_MAX ||
-        read.index >= pieces_of(read.bytes))
+        read.index >= frames_of(read.bytes))
         return false;
-    read.data_bytes = piece_bytes(read.bytes, read.index);
+    read.data_bytes = frame_bytes(read.bytes, read.index);
     read.data = take_bytes(&reader, read.data_bytes);
     if (!reader_done(&reader))
         return false;
-    *ret_piece = read;
+    *ret_frame = read;
     return true;
 }
 
@@ -42,18 +42,18 @@ void outgoing_init(struct rpc_outgoing *outgoing, const struct rpc_payload *text
     CHECK(bytes > 0);
     CHECK(bytes <= RPC_BYTES_MAX);
     *outgoing = (struct rpc_outgoing){
-        .text = *text, .bytes = (uint32_t)bytes, .pieces = pieces_of((uint32_t)bytes)};
+        .text = *text, .bytes = (uint32_t)bytes, .frames = frames_of((uint32_t)bytes)};
 }
 
 bool outgoing_is_sent(const struct rpc_outgoing *outgoing)
 {
-    return outgoing->sent == outgoing->pieces;
+    return outgoing->sent == outgoing->frames;
 }
 
-void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t pieces)
+void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t frames)
 {
-    if (pieces > outgoing->taken && pieces <= outgoing->sent)
-        outgoing->taken = pieces;
+    if (frames > outgoing->taken && frames <= outgoing->sent)
+        outgoing->taken = frames;
 }
 
 /* Bytes from `from` on, of whichever part they are in. */
@@ -71,26 +71,26 @@ static void put_text(struct writer *writer, const struct rpc_payload *text, size
 }
 
 /* The next one. */
-static struct peer_piece write_piece(struct rpc *rpc, uint8_t kind, uint64_t number,
+static struct peer_frame write_frame(struct rpc *rpc, uint8_t kind, uint64_t number,
                                      const struct rpc_outgoing *outgoing)
 {
     struct writer writer;
-    const uint32_t bytes = piece_bytes(outgoing->bytes, outgoing->sent);
+    const uint32_t bytes = frame_bytes(outgoing->bytes, outgoing->sent);
     writer_init(&writer, rpc->room, sizeof rpc->room);
     put_u64(&writer, number);
     put_u32(&writer, outgoing->bytes);
     put_u32(&writer, outgoing->sent);
-    put_text(&writer, &outgoing->text, (size_t)outgoing->sent * RPC_PIECE_BYTES, bytes);
+    put_text(&writer, &outgoing->text, (size_t)outgoing->sent * RPC_FRAME_BYTES, bytes);
     CHECK(writer_ok(&writer));
-    return (struct peer_piece){.kind = kind, .data = rpc->room, .bytes = (uint32_t)writer.used};
+    return (struct peer_frame){.kind = kind, .data = rpc->room, .bytes = (uint32_t)writer.used};
 }
 
 bool rpc_send_payload(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number,
                       struct rpc_outgoing *outgoing)
 {
     while (!outgoing_is_sent(outgoing) && outgoing->sent - outgoing->taken < RPC_WINDOW) {
-        const struct peer_piece piece = write_piece(rpc, kind, number, outgoing);
-        if (!rpc->settings.send(rpc->settings.context, node, &piece))
+        const struct peer_frame frame = write_frame(rpc, kind, number, outgoing);
+        if (!rpc->settings.send(rpc->settings.context, node, &frame))
             return false;
         outgoing->sent++;
     }
@@ -121,26 +121,26 @@ static bool make_room(struct rpc *rpc, struct incoming *incoming, size_t bytes)
 }
 
 /* Of the same text, not here yet, and not further ahead than its sender may be. */
-static bool fits(const struct incoming *incoming, const struct text_piece *piece)
+static bool fits(const struct incoming *incoming, const struct text_frame *frame)
 {
-    const bool here = (incoming->have[piece->index / 64] >> piece->index % 64 & 1) != 0;
-    return piece->bytes == incoming->bytes && !here && piece->index < incoming->taken + RPC_WINDOW;
+    const bool here = (incoming->have[frame->index / 64] >> frame->index % 64 & 1) != 0;
+    return frame->bytes == incoming->bytes && !here && frame->index < incoming->taken + RPC_WINDOW;
 }
 
 enum incoming_step incoming_take(struct rpc *rpc, struct incoming *incoming,
-                                 const struct text_piece *piece)
+                                 const struct text_frame *frame)
 {
     if (incoming->bytes == 0)
-        incoming->bytes = piece->bytes;
-    if (!fits(incoming, piece))
+        incoming->bytes = frame->bytes;
+    if (!fits(incoming, frame))
         return INCOMING_PASSED;
-    const size_t from = (size_t)piece->index * RPC_PIECE_BYTES;
-    if (!make_room(rpc, incoming, from + piece->data_bytes))
+    const size_t from = (size_t)frame->index * RPC_FRAME_BYTES;
+    if (!make_room(rpc, incoming, from + frame->data_bytes))
         return INCOMING_FULL;
-    memcpy(incoming->data + from, piece->data, piece->data_bytes);
-    incoming->have[piece->index / 64] |= UINT64_C(1) << piece->index % 64;
+    memcpy(incoming->data + from, frame->data, frame->data_bytes);
+    incoming->have[frame->index / 64] |= UINT64_C(1) << frame->index % 64;
     incoming->taken++;
-    if (incoming->taken < pieces_of(incoming->bytes))
+    if (incoming->taken < frames_of(incoming->bytes))
         return INCOMING_MORE;
     CHECK(incoming->capacity > incoming->bytes);
     incoming->data[incoming->bytes] = '\0';

@@ -65,9 +65,9 @@ static struct rpc_request *begin(struct rpc *rpc, struct rpc_node *node, uint64_
     return asked;
 }
 
-static void take_piece(struct rpc *rpc, struct rpc_request *asked, const struct text_piece *piece)
+static void take_frame(struct rpc *rpc, struct rpc_request *asked, const struct text_frame *frame)
 {
-    switch (incoming_take(rpc, &asked->call, piece)) {
+    switch (incoming_take(rpc, &asked->call, frame)) {
     case INCOMING_PASSED:
         rpc->passed_by++;
         return;
@@ -76,7 +76,7 @@ static void take_piece(struct rpc *rpc, struct rpc_request *asked, const struct 
         drop(asked);
         return;
     case INCOMING_MORE:
-        rpc_send_ack(rpc, asked->node->node, RPC_PIECE_REQUEST_ACK, asked->number,
+        rpc_send_ack(rpc, asked->node->node, RPC_FRAME_REQUEST_ACK, asked->number,
                      asked->call.taken);
         return;
     case INCOMING_WHOLE:
@@ -88,19 +88,19 @@ static void take_piece(struct rpc *rpc, struct rpc_request *asked, const struct 
     UNREACHABLE();
 }
 
-void incoming_request(struct rpc *rpc, struct rpc_node *node, const struct text_piece *piece)
+void incoming_request(struct rpc *rpc, struct rpc_node *node, const struct text_frame *frame)
 {
-    struct rpc_request *asked = find(node, piece->number);
-    if (asked == NULL && !note_begun(node, piece->number)) {
+    struct rpc_request *asked = find(node, frame->number);
+    if (asked == NULL && !note_begun(node, frame->number)) {
         rpc->passed_by++;
         return;
     }
     if (asked == NULL)
-        asked = begin(rpc, node, piece->number);
+        asked = begin(rpc, node, frame->number);
     if (asked == NULL)
-        rpc_send_rejected(rpc, node->node, piece->number);
+        rpc_send_rejected(rpc, node->node, frame->number);
     else if (asked->state == ASKED_COMING)
-        take_piece(rpc, asked, piece);
+        take_frame(rpc, asked, frame);
     else
         rpc->passed_by++;
 }
@@ -120,19 +120,19 @@ struct rpc_request *rpc_next_request(struct rpc *rpc, const char **ret_text, siz
 /* Sends what may leave, and forgets it when that is all. False: the link has no room. */
 static bool send_answer(struct rpc_request *asked)
 {
-    const bool room = rpc_send_payload(asked->rpc, asked->node->node, RPC_PIECE_RESPONSE,
+    const bool room = rpc_send_payload(asked->rpc, asked->node->node, RPC_FRAME_RESPONSE,
                                        asked->number, &asked->answer);
     if (outgoing_is_sent(&asked->answer))
         drop(asked);
     return room;
 }
 
-void asked_taken(struct rpc_node *node, uint64_t number, uint32_t pieces)
+void asked_taken(struct rpc_node *node, uint64_t number, uint32_t frames)
 {
     struct rpc_request *asked = find(node, number);
     if (asked == NULL || asked->state != ASKED_ANSWERED)
         return; /* the last pieces are not waited for */
-    outgoing_taken(&asked->answer, pieces);
+    outgoing_taken(&asked->answer, frames);
     (void)send_answer(asked);
 }
 

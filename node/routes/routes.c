@@ -60,7 +60,7 @@ static const struct http_route table[] = {
     {"/v1/backup", "GET, HEAD, POST, OPTIONS", .get = {routes_get_backup, {"node", "epoch"}},
      .post = {routes_note_backup, {"epoch"}}},
     {"/v1/backup/{group}", READ_ONLY,
-     .get = {routes_get_backup_piece, {"node", "snapshot", "at", "through"}}},
+     .get = {routes_get_backup_chunk, {"node", "snapshot", "at", "through"}}},
     {"/v1/openapi.yaml", READ_ONLY, .get = {routes_get_description, {0}}},
     {"/healthz", READ_ONLY, .get = {routes_get_health, {0}}, .any_query = true},
     {"/readyz", READ_ONLY, .get = {routes_get_ready, {0}}, .any_query = true},

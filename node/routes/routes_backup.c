@@ -13,7 +13,7 @@
 #include "node/routes/routes_internal.h"
 
 /* Of a snapshot's file, in one answer. */
-#define PIECE_BYTES ((size_t)1 << 20)
+#define CHUNK_BYTES ((size_t)1 << 20)
 
 #define SYSTEM_NAME "system"
 
@@ -198,11 +198,11 @@ void routes_note_backup(const struct call *call)
 
 /* --- Pieces ----------------------------------------------------------------------------------- */
 
-struct piece_reading {
+struct chunk_reading {
     struct reading reading; /* first: the readers know only this */
     const struct snapshots *snapshots;
     struct store *store;
-    struct snapshot_piece snapshot; /* index 0: it is of the log */
+    struct snapshot_chunk snapshot; /* index 0: it is of the log */
     struct store_span log;
     uint64_t through;
     enum status status;
@@ -210,61 +210,61 @@ struct piece_reading {
     size_t bytes;
 };
 
-static enum status read_log(struct piece_reading *piece)
+static enum status read_log(struct chunk_reading *chunk)
 {
     struct store_entries read = {.count = 0};
     struct store_error error;
-    if (piece->log.first_index > piece->through)
+    if (chunk->log.first_index > chunk->through)
         return STATUS_NOT_FOUND;
-    const enum status status = store_read(piece->store, &piece->log, &read, &error);
+    const enum status status = store_read(chunk->store, &chunk->log, &read, &error);
     if (status != STATUS_OK)
         return status;
-    const uint64_t wanted = piece->through - piece->log.first_index + 1;
+    const uint64_t wanted = chunk->through - chunk->log.first_index + 1;
     const size_t count = read.count < wanted ? read.count : (size_t)wanted;
-    const enum status encoded = backup_log_encode(read.entries, count, &piece->data, &piece->bytes);
+    const enum status encoded = backup_log_encode(read.entries, count, &chunk->data, &chunk->bytes);
     store_entries_free(&read);
     return encoded;
 }
 
-static enum status read_snapshot(struct piece_reading *piece)
+static enum status read_snapshot(struct chunk_reading *chunk)
 {
-    piece->data = malloc(piece->snapshot.room);
-    if (piece->data == NULL)
+    chunk->data = malloc(chunk->snapshot.room);
+    if (chunk->data == NULL)
         return STATUS_NO_MEMORY;
     const enum status status =
-        snapshots_copy(piece->snapshots, &piece->snapshot, piece->data, &piece->bytes);
-    return status == STATUS_OK && piece->bytes == 0 ? STATUS_NOT_FOUND : status;
+        snapshots_copy(chunk->snapshots, &chunk->snapshot, chunk->data, &chunk->bytes);
+    return status == STATUS_OK && chunk->bytes == 0 ? STATUS_NOT_FOUND : status;
 }
 
-static void read_piece(struct reading *reading)
+static void read_chunk(struct reading *reading)
 {
-    struct piece_reading *piece = (struct piece_reading *)reading;
-    piece->status = piece->snapshot.index > 0 ? read_snapshot(piece) : read_log(piece);
+    struct chunk_reading *chunk = (struct chunk_reading *)reading;
+    chunk->status = chunk->snapshot.index > 0 ? read_snapshot(chunk) : read_log(chunk);
 }
 
-static void take_piece(const struct call *call, struct reading *reading)
+static void take_chunk(const struct call *call, struct reading *reading)
 {
     static const struct http_header uncached = {"Cache-Control", "no-store"};
-    const struct piece_reading *piece = (const struct piece_reading *)reading;
-    if (piece->status == STATUS_OK)
+    const struct chunk_reading *chunk = (const struct chunk_reading *)reading;
+    if (chunk->status == STATUS_OK)
         http_reply(call->request, &(struct http_answer){.status = 200,
                                                         .content_type = "application/octet-stream",
                                                         .headers = &uncached,
                                                         .headers_count = 1,
-                                                        .body = piece->data,
-                                                        .body_bytes = piece->bytes});
-    else if (piece->status == STATUS_NO_MEMORY)
+                                                        .body = chunk->data,
+                                                        .body_bytes = chunk->bytes});
+    else if (chunk->status == STATUS_NO_MEMORY)
         routes_refuse_memory(call->request);
     else
         routes_refuse(call->request, 410, "backup_gone", NULL,
                       "this is not there, or not any more: begin the backup anew");
 }
 
-static void free_piece(struct reading *reading)
+static void free_chunk(struct reading *reading)
 {
-    struct piece_reading *piece = (struct piece_reading *)reading;
-    free(piece->data);
-    free(piece);
+    struct chunk_reading *chunk = (struct chunk_reading *)reading;
+    free(chunk->data);
+    free(chunk);
 }
 
 /* "system", or a range. */
@@ -282,12 +282,12 @@ static bool take_group(const struct call *call, uint32_t *ret_group)
     return true;
 }
 
-void routes_get_backup_piece(const struct call *call)
+void routes_get_backup_chunk(const struct call *call)
 {
     const struct number_rule snapshot_rule = {"snapshot", 1, UINT64_MAX};
     const struct number_rule through_rule = {"through", 1, UINT64_MAX - 1};
     const struct number_rule at_rule = {"at", 0, INT64_MAX / 2};
-    struct piece_reading how = {.log = {.bytes_max = LOG_READ_BYTES_MAX}};
+    struct chunk_reading how = {.log = {.bytes_max = LOG_READ_BYTES_MAX}};
     struct node *node = call->routes->node;
     uint64_t at = 0;
     if (!admit(call) || !take_group(call, &how.log.group) ||
@@ -300,15 +300,15 @@ void routes_get_backup_piece(const struct call *call)
     how.log.first_index = at > 0 ? at : 1;
     how.snapshot.group = how.log.group;
     how.snapshot.at = at;
-    how.snapshot.room = PIECE_BYTES;
+    how.snapshot.room = CHUNK_BYTES;
     how.snapshots = node_snapshot_files(node);
     how.store = node_store(node);
-    how.reading = (struct reading){.read = read_piece, .take = take_piece, .free = free_piece};
-    struct piece_reading *piece = malloc(sizeof *piece);
-    if (piece == NULL) {
+    how.reading = (struct reading){.read = read_chunk, .take = take_chunk, .free = free_chunk};
+    struct chunk_reading *chunk = malloc(sizeof *chunk);
+    if (chunk == NULL) {
         routes_refuse_memory(call->request);
         return;
     }
-    *piece = how;
-    routes_read_large(call, &piece->reading);
+    *chunk = how;
+    routes_read_large(call, &chunk->reading);
 }

@@ -303,21 +303,21 @@ static void on_asked(void *context)
     loop_timer_now(forwarder->work);
 }
 
-static bool on_send(void *context, uint64_t node, const struct peer_piece *piece)
+static bool on_send(void *context, uint64_t node, const struct peer_frame *frame)
 {
     const struct forwarder *forwarder = context;
-    return node_send_piece(forwarder->routes->node, node, piece);
+    return node_send_frame(forwarder->routes->node, node, frame);
 }
 
 /* Only from who knows this start of ours: nobody else can mean an answer to us, or have one. */
-static void on_piece(void *context, const struct node_piece *piece)
+static void on_frame(void *context, const struct node_frame *frame)
 {
     const struct forwarder *forwarder = context;
-    const struct peer_piece taken = {
-        .kind = piece->kind, .data = piece->data, .bytes = (uint32_t)piece->bytes};
-    const struct rpc_peer from = {piece->from, piece->boot};
+    const struct peer_frame taken = {
+        .kind = frame->kind, .data = frame->data, .bytes = (uint32_t)frame->bytes};
+    const struct rpc_peer from = {frame->from, frame->boot};
     struct node *node = forwarder->routes->node;
-    if (piece->to_us && !rpc_received(forwarder->rpc, from, &taken, node_monotonic_us(node) / 1000))
+    if (frame->to_us && !rpc_received(forwarder->rpc, from, &taken, node_monotonic_us(node) / 1000))
         node_metrics(node)->messages_dropped++;
 }
 
@@ -381,8 +381,8 @@ void routes_serve_nodes(struct routes *routes, struct http_server *server)
 {
     struct forwarder *forwarder = routes->forwarder;
     forwarder->server = server;
-    for (unsigned kind = RPC_PIECE_HELLO; kind <= RPC_PIECE_LAST; kind++)
-        node_take_pieces(routes->node, (uint8_t)kind, on_piece, forwarder);
+    for (unsigned kind = RPC_FRAME_HELLO; kind <= RPC_FRAME_LAST; kind++)
+        node_take_frames(routes->node, (uint8_t)kind, on_frame, forwarder);
     loop_timer_after(forwarder->tick, 0);
     routes_share_with_nodes(routes, server);
 }

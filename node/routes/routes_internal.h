@@ -75,7 +75,7 @@ route_fn routes_get_cluster, routes_get_health, routes_get_ready;
 route_fn routes_get_metrics;
 route_fn routes_drain_node, routes_keep_node, routes_remove_node;
 route_fn routes_get_level, routes_raise_level, routes_hold_level, routes_release_level;
-route_fn routes_get_backup, routes_get_backup_piece, routes_note_backup;
+route_fn routes_get_backup, routes_get_backup_chunk, routes_note_backup;
 route_fn routes_get_description;
 route_fn routes_get_site;
 

@@ -67,20 +67,21 @@ enum status archive_read_store(struct archive *archive, const struct store_span 
 
 /* --- The thread ------------------------------------------------------------------------------- */
 
-static void tell_gap(const struct archive *archive, const struct archive_piece *piece,
+static void tell_gap(const struct archive *archive, const struct archive_segment *segment,
                      const char *why)
 {
     log_write(LOG_LEVEL_WARNING,
               "a piece of the log could not be archived; the archive has a gap unless the next "
               "snapshot still finds it",
-              LOG_FIELDS(log_number("group", piece->id.group), log_number("last", piece->id.index),
+              LOG_FIELDS(log_number("group", segment->id.group),
+                         log_number("last", segment->id.index),
                          log_text("archive", archive->directory), log_text("why", why)));
 }
 
-static void carry_out(struct archive *archive, const struct archive_piece *piece)
+static void carry_out(struct archive *archive, const struct archive_segment *segment)
 {
     struct archive_outcome outcome = {.bytes = 0};
-    const enum status status = archive_write_piece(archive, piece, &outcome);
+    const enum status status = archive_write_segment(archive, segment, &outcome);
     worker_lock(&archive->worker);
     struct archive_measures *measures = &archive->measures;
     /* A log that is gone while its snapshot waits went with its replica, which has left this node.
@@ -97,7 +98,7 @@ static void carry_out(struct archive *archive, const struct archive_piece *piece
     measures->failing = missed;
     worker_unlock(&archive->worker);
     if (missed)
-        tell_gap(archive, piece, outcome.why);
+        tell_gap(archive, segment, outcome.why);
 }
 
 /* False: the archive was stopped. */
@@ -106,9 +107,9 @@ static bool do_ordered(void *context)
     struct archive *archive = context;
     worker_lock(&archive->worker);
     if (archive->ordered && !archive->stopped) {
-        const struct archive_piece piece = archive->piece;
+        const struct archive_segment segment = archive->segment;
         worker_unlock(&archive->worker);
-        carry_out(archive, &piece);
+        carry_out(archive, &segment);
         worker_lock(&archive->worker);
     }
     const bool goes_on = !archive->stopped;
@@ -192,13 +193,13 @@ static void wait_until(struct archive *archive, bool (*condition)(const struct a
     }
 }
 
-void archive_add(struct archive *archive, const struct archive_piece *piece)
+void archive_add(struct archive *archive, const struct archive_segment *segment)
 {
     worker_lock(&archive->worker);
     const bool busy = archive->ordered;
     const bool patient = clock_monotonic_us() >= archive->hurry_us;
     if (!busy && !archive->stopped) {
-        archive->piece = *piece;
+        archive->segment = *segment;
         archive->ordered = true;
         archive->late = false;
         worker_wake(&archive->worker);
@@ -214,7 +215,7 @@ void archive_add(struct archive *archive, const struct archive_piece *piece)
     archive->measures.gaps += busy && late;
     worker_unlock(&archive->worker);
     if (late)
-        tell_gap(archive, piece,
+        tell_gap(archive, segment,
                  busy ? "an earlier piece is still being written" : "it takes too long");
 }
 

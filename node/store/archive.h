@@ -64,14 +64,14 @@ void archive_stop(struct archive *archive);
 void archive_close(struct archive *archive);
 
 /* What a snapshot replaces. */
-struct archive_piece {
+struct archive_segment {
     struct snapshot_id id;        /* the snapshot, which is durable */
     uint64_t before, before_term; /* the last entry of the group's snapshot before it, which is
                                    * there, too; 0: none, the log begins with entry 1 */
 };
 
 /* Comes back when the piece is written, or could not be, or takes too long. */
-void archive_add(struct archive *archive, const struct archive_piece *piece);
+void archive_add(struct archive *archive, const struct archive_segment *segment);
 
 struct archive_measures {
     uint64_t files, bytes; /* written since the start */

@@ -111,14 +111,14 @@ MUST_USE enum status snapshots_read(struct snapshots *snapshots, const struct sn
 /* Copies a piece of a stored snapshot's file, from byte `at` on, into so much room; any thread. It
  * is shorter only where the file ends. STATUS_NOT_FOUND: there is no such file, or not any more;
  * STATUS_IO. */
-struct snapshot_piece {
+struct snapshot_chunk {
     uint32_t group;
     uint64_t index; /* of the snapshot */
     uint64_t at;
     size_t room;
 };
 MUST_USE enum status snapshots_copy(const struct snapshots *snapshots,
-                                    const struct snapshot_piece *piece, void *data,
+                                    const struct snapshot_chunk *chunk, void *data,
                                     size_t *ret_bytes);
 
 /* Removes every file of ours that `wanted` does not know: unfinished ones, and those that were not

@@ -85,13 +85,13 @@ uint32_t snapshots_clean(struct snapshots *snapshots, snapshot_wanted_fn *wanted
 
 /* --- Copying ---------------------------------------------------------------------------------- */
 
-static enum status copy_all(int fd, const struct snapshot_piece *piece, uint8_t *data,
+static enum status copy_all(int fd, const struct snapshot_chunk *chunk, uint8_t *data,
                             size_t *ret_bytes)
 {
     size_t bytes = 0;
-    while (bytes < piece->room) {
+    while (bytes < chunk->room) {
         const ssize_t got =
-            pread(fd, data + bytes, piece->room - bytes, (off_t)(piece->at + bytes));
+            pread(fd, data + bytes, chunk->room - bytes, (off_t)(chunk->at + bytes));
         if (got < 0 && errno == EINTR)
             continue;
         if (got < 0)
@@ -104,15 +104,15 @@ static enum status copy_all(int fd, const struct snapshot_piece *piece, uint8_t 
     return STATUS_OK;
 }
 
-enum status snapshots_copy(const struct snapshots *snapshots, const struct snapshot_piece *piece,
+enum status snapshots_copy(const struct snapshots *snapshots, const struct snapshot_chunk *chunk,
                            void *data, size_t *ret_bytes)
 {
     char name[SNAPSHOT_NAME_BYTES];
-    snapshots_name(name, piece->group, piece->index);
+    snapshots_name(name, chunk->group, chunk->index);
     const int fd = openat(snapshots->directory, name, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return errno == ENOENT ? STATUS_NOT_FOUND : STATUS_IO;
-    const enum status status = copy_all(fd, piece, data, ret_bytes);
+    const enum status status = copy_all(fd, chunk, data, ret_bytes);
     (void)close(fd);
     return status;
 }

@@ -136,9 +136,9 @@ static void commit(struct snapshots *snapshots, const struct order *order)
     snapshot_file_writer_fini(&snapshots->writer);
     snapshots->dropped = true; /* nothing more comes of it */
     if (closed && order->archive != NULL)
-        archive_add(order->archive, &(struct archive_piece){.id = snapshots->id,
-                                                            .before = order->before,
-                                                            .before_term = order->before_term});
+        archive_add(order->archive, &(struct archive_segment){.id = snapshots->id,
+                                                              .before = order->before,
+                                                              .before_term = order->before_term});
     report(snapshots, SNAPSHOT_NEWS_STORED, status, &sum);
 }
 

@@ -27,7 +27,7 @@ struct contacts;
 struct event_base;
 struct metrics;
 struct node;
-struct peer_piece;
+struct peer_frame;
 struct peers_measures;
 struct store_measures;
 
@@ -95,9 +95,9 @@ void node_order_hunt(struct node *node, const struct hunt_order *order, node_def
 /* What an operator wants of the cluster's next level. False: the node is busy. */
 MUST_USE bool node_order_level(struct node *node, const struct level_order *order);
 
-/* A piece that another node sent and that is not the core's: of a kind from PEER_PIECE_NODE on
+/* A piece that another node sent and that is not the core's: of a kind from PEER_FRAME_NODE on
  * (proto/peer_message.h). Nodes that do not know a kind pass over it. */
-struct node_piece {
+struct node_frame {
     uint64_t from; /* the node, known by the cluster's key where there is one */
     uint64_t boot; /* its start */
     bool to_us;    /* it named this start of this node; else it may be old, or from whoever joins */
@@ -108,13 +108,13 @@ struct node_piece {
 
 /* Pieces of this kind are handed to `fn` as they come. It may send, and must not make one of the
  * three calls above. */
-typedef void node_piece_fn(void *context, const struct node_piece *piece);
-void node_take_pieces(struct node *node, uint8_t kind, node_piece_fn *fn, void *context);
+typedef void node_frame_fn(void *context, const struct node_frame *frame);
+void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *context);
 
-/* Sends such a piece as bulk (peers.h), at most NODE_PIECE_BYTES. It may be lost. False: it is, for
+/* Sends such a piece as bulk (peers.h), at most NODE_FRAME_BYTES. It may be lost. False: it is, for
  * there is no link, or too much waits. */
-#define NODE_PIECE_BYTES (UINT32_C(256) << 10)
-bool node_send_piece(struct node *node, uint64_t to, const struct peer_piece *piece);
+#define NODE_FRAME_BYTES (UINT32_C(256) << 10)
+bool node_send_frame(struct node *node, uint64_t to, const struct peer_frame *frame);
 
 /* For reading between steps (cluster.h says what). */
 const struct cluster *node_cluster(const struct node *node);

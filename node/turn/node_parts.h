@@ -67,16 +67,16 @@ struct logged_concern {
 };
 
 /* Who is handed the pieces of one kind that is not the core's. */
-struct piece_taker {
-    node_piece_fn *fn; /* NULL: nobody, they are passed over */
+struct frame_taker {
+    node_frame_fn *fn; /* NULL: nobody, they are passed over */
     void *context;
 };
-#define PIECE_KINDS 16 /* from PEER_PIECE_NODE on */
+#define FRAME_KINDS 16 /* from PEER_FRAME_NODE on */
 
 struct node {
     const struct config *config;
     struct peers *peers;
-    struct piece_taker takers[PIECE_KINDS];
+    struct frame_taker takers[FRAME_KINDS];
     struct arena outgoing,
         incoming;        /* of the message that is written, and of the one that is read */
     struct seeds *seeds; /* cluster.join, while contacts are needed; else NULL */

@@ -62,31 +62,31 @@ void node_peers_send(struct node *node, const struct effect *effect)
         drop_oversized(node, effect, room);
         return;
     }
-    uint8_t *piece = arena_take(&node->outgoing, room);
+    uint8_t *frame = arena_take(&node->outgoing, room);
     struct writer writer;
-    writer_init(&writer, piece, room);
+    writer_init(&writer, frame, room);
     peer_message_write(message, &writer);
     const char *address = effect->send.address;
     bool sent;
     if (address != NULL)
-        sent = peers_send_to(node->peers, address, effect->send.former, piece, writer.used);
+        sent = peers_send_to(node->peers, address, effect->send.former, frame, writer.used);
     else if (is_bulk(message))
-        sent = peers_send_bulk(node->peers, effect->send.node, piece, writer.used);
+        sent = peers_send_bulk(node->peers, effect->send.node, frame, writer.used);
     else
-        sent = peers_send(node->peers, effect->send.node, piece, writer.used);
+        sent = peers_send(node->peers, effect->send.node, frame, writer.used);
     if (!sent)
         node->metrics.messages_dropped++;
     arena_reset(&node->outgoing, ARENA_KEPT);
 }
 
-bool node_send_piece(struct node *node, uint64_t to, const struct peer_piece *piece)
+bool node_send_frame(struct node *node, uint64_t to, const struct peer_frame *frame)
 {
-    CHECK(piece->kind >= PEER_PIECE_NODE);
-    CHECK(piece->bytes <= NODE_PIECE_BYTES);
-    const size_t room = PEER_PIECE_HEAD + piece->bytes;
+    CHECK(frame->kind >= PEER_FRAME_NODE);
+    CHECK(frame->bytes <= NODE_FRAME_BYTES);
+    const size_t room = PEER_FRAME_HEAD + frame->bytes;
     struct writer writer;
     writer_init(&writer, arena_take(&node->outgoing, room), room);
-    peer_piece_write(piece, &writer);
+    peer_frame_write(frame, &writer);
     const bool sent = peers_send_bulk(node->peers, to, writer.data, writer.used);
     arena_reset(&node->outgoing, ARENA_KEPT);
     return sent;
@@ -174,18 +174,18 @@ static void step_message(struct node *node, const struct peer_delivery *from,
     turn_step(node, &event);
 }
 
-void node_take_pieces(struct node *node, uint8_t kind, node_piece_fn *fn, void *context)
+void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *context)
 {
-    CHECK(kind >= PEER_PIECE_NODE);
-    CHECK(kind - PEER_PIECE_NODE < PIECE_KINDS);
-    node->takers[kind - PEER_PIECE_NODE] = (struct piece_taker){.fn = fn, .context = context};
+    CHECK(kind >= PEER_FRAME_NODE);
+    CHECK(kind - PEER_FRAME_NODE < FRAME_KINDS);
+    node->takers[kind - PEER_FRAME_NODE] = (struct frame_taker){.fn = fn, .context = context};
 }
 
 static void hand_over(struct node *node, const struct peer_delivery *from,
-                      const struct peer_piece *piece)
+                      const struct peer_frame *frame)
 {
-    const uint32_t at = piece->kind - PEER_PIECE_NODE;
-    if (at >= PIECE_KINDS || node->takers[at].fn == NULL) {
+    const uint32_t at = frame->kind - PEER_FRAME_NODE;
+    if (at >= FRAME_KINDS || node->takers[at].fn == NULL) {
         drop_incoming(node, from->node, DROP_UNKNOWN_KIND);
         return;
     }
@@ -193,13 +193,13 @@ static void hand_over(struct node *node, const struct peer_delivery *from,
         drop_incoming(node, from->node, DROP_MISADDRESSED);
         return;
     }
-    const struct node_piece handed = {
+    const struct node_frame handed = {
         .from = from->node,
         .boot = from->boot,
         .to_us = from->to_us,
-        .kind = piece->kind,
-        .data = piece->data,
-        .bytes = piece->bytes,
+        .kind = frame->kind,
+        .data = frame->data,
+        .bytes = frame->bytes,
     };
     node->takers[at].fn(node->takers[at].context, &handed);
 }
@@ -208,15 +208,15 @@ static void on_message(void *context, const struct peer_delivery *from)
 {
     struct node *node = context;
     struct reader body;
-    struct peer_piece piece;
+    struct peer_frame frame;
     reader_init(&body, from->body, from->body_bytes);
-    while (peer_piece_next(&body, &piece)) {
-        if (piece.kind >= PEER_PIECE_NODE) {
-            hand_over(node, from, &piece);
+    while (peer_frame_next(&body, &frame)) {
+        if (frame.kind >= PEER_FRAME_NODE) {
+            hand_over(node, from, &frame);
             continue;
         }
         struct message message;
-        const enum status status = peer_message_read(&message, &node->incoming, &piece);
+        const enum status status = peer_message_read(&message, &node->incoming, &frame);
         if (status == STATUS_OK)
             step_message(node, from, &message);
         else
@@ -276,12 +276,12 @@ static const char *former_address(struct node *node, uint64_t from, const uint8_
                                   size_t body_bytes)
 {
     struct reader reader;
-    struct peer_piece piece;
+    struct peer_frame frame;
     reader_init(&reader, body, body_bytes);
-    while (peer_piece_next(&reader, &piece)) {
+    while (peer_frame_next(&reader, &frame)) {
         struct message message;
-        if (piece.kind == MESSAGE_WITNESS &&
-            peer_message_read(&message, &node->incoming, &piece) == STATUS_OK &&
+        if (frame.kind == MESSAGE_WITNESS &&
+            peer_message_read(&message, &node->incoming, &frame) == STATUS_OK &&
             message.witness.kind == WITNESS_REQUEST)
             return message.witness.address;
     }

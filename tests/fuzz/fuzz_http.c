@@ -129,7 +129,7 @@ static void turn(void)
     receive();
 }
 
-static void send_piece(const uint8_t *data, size_t bytes)
+static void send_chunk(const uint8_t *data, size_t bytes)
 {
     size_t sent = 0;
     for (unsigned i = 0; sent < bytes && i < ROUNDS_MAX; i++) {
@@ -220,7 +220,7 @@ static void start_server(void)
     CHECK(play.answers != NULL);
 }
 
-static void run(const uint8_t *data, size_t bytes, size_t piece, bool forgets)
+static void run(const uint8_t *data, size_t bytes, size_t chunk, bool forgets)
 {
     int ends[2];
     char *answers = play.answers;
@@ -228,8 +228,8 @@ static void run(const uint8_t *data, size_t bytes, size_t piece, bool forgets)
     play = (struct play){.client = ends[0], .answers = answers, .forgets = forgets};
     http_server_tick(server);
     http_server_admit(server, ends[1], true);
-    for (size_t at = 0; at < bytes; at += piece)
-        send_piece(data + at, piece < bytes - at ? piece : bytes - at);
+    for (size_t at = 0; at < bytes; at += chunk)
+        send_chunk(data + at, chunk < bytes - at ? chunk : bytes - at);
     (void)shutdown(play.client, SHUT_WR);
     const struct http_counters *counters = http_server_counters(server);
     for (unsigned i = 0; counters->connections_open > 0 && i < ROUNDS_MAX; i++)
@@ -246,9 +246,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     size_t bytes;
     if (server == NULL)
         start_server();
-    const size_t piece = 1 + (size_t)fuzz_u8(&input);
+    const size_t chunk = 1 + (size_t)fuzz_u8(&input);
     uint8_t *text = fuzz_bytes(&input, SIZE_MAX, &bytes);
-    run(text, bytes, piece, false);
+    run(text, bytes, chunk, false);
     const struct play cut = play;
     run(text, bytes, SIZE_MAX / 2, true);
     CHECK(play.digest == cut.digest);

@@ -37,7 +37,7 @@ static void check_limits(const struct message *message)
               message->told->event_count <= QUERY_LIMIT_MAX);
 }
 
-static void check_written(const struct message *message, const struct peer_piece *piece)
+static void check_written(const struct message *message, const struct peer_frame *frame)
 {
     const size_t room = peer_message_bytes_max(message);
     uint8_t *data = malloc(room);
@@ -46,24 +46,24 @@ static void check_written(const struct message *message, const struct peer_piece
     writer_init(&writer, data, room);
     peer_message_write(message, &writer);
     CHECK(writer_ok(&writer));
-    CHECK(data[0] == piece->kind);
+    CHECK(data[0] == frame->kind);
     if (message->kind != MESSAGE_GOSSIP) { /* protobuf has many forms: fuzz_gossip */
-        CHECK(writer.used == PEER_PIECE_HEAD + piece->bytes);
-        CHECK(memcmp(data + PEER_PIECE_HEAD, piece->data, piece->bytes) == 0);
+        CHECK(writer.used == PEER_FRAME_HEAD + frame->bytes);
+        CHECK(memcmp(data + PEER_FRAME_HEAD, frame->data, frame->bytes) == 0);
     }
     free(data);
 }
 
-static void read_piece(struct arena *arena, const struct peer_piece *piece)
+static void read_frame(struct arena *arena, const struct peer_frame *frame)
 {
     struct message message;
-    const enum status status = peer_message_read(&message, arena, piece);
+    const enum status status = peer_message_read(&message, arena, frame);
     CHECK(status == STATUS_OK || status == STATUS_INVALID || status == STATUS_UNSUPPORTED);
     if (status != STATUS_OK)
         return;
-    CHECK(message.kind == (enum message_kind)piece->kind);
+    CHECK(message.kind == (enum message_kind)frame->kind);
     check_limits(&message);
-    check_written(&message, piece);
+    check_written(&message, frame);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -74,10 +74,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct arena arena;
     arena_init(&arena);
     struct reader body;
-    struct peer_piece piece;
+    struct peer_frame frame;
     reader_init(&body, copy, bytes);
-    while (peer_piece_next(&body, &piece))
-        read_piece(&arena, &piece);
+    while (peer_frame_next(&body, &frame))
+        read_frame(&arena, &frame);
     CHECK(!reader_ok(&body) || reader_done(&body));
     arena_fini(&arena);
     free(copy);

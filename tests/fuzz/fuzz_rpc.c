@@ -12,7 +12,7 @@
 #define PEER ((struct rpc_peer){7, 1})
 
 /* Steps of a script. */
-#define FULL_PIECE 0x80 /* a piece of a long text, which the script would be too short for */
+#define FULL_FRAME 0x80 /* a piece of a long text, which the script would be too short for */
 #define TIME       0xc0
 
 #define ASKED 3
@@ -77,12 +77,12 @@ static void start_server(void)
 
 /* --- The questions ---------------------------------------------------------------------------- */
 
-static bool take_piece(void *context, uint64_t node, const struct peer_piece *piece)
+static bool take_frame(void *context, uint64_t node, const struct peer_frame *frame)
 {
     (void)context;
     CHECK(node == PEER.node);
-    CHECK(piece->kind >= PEER_PIECE_NODE);
-    CHECK(piece->kind <= RPC_PIECE_LAST);
+    CHECK(frame->kind >= PEER_FRAME_NODE);
+    CHECK(frame->kind <= RPC_FRAME_LAST);
     return !play.full;
 }
 
@@ -111,8 +111,8 @@ static void note_end(void *context, enum rpc_outcome end, const char *answer, si
 /* One of each length: of one piece, of some, and of more than may be on their way. */
 static void ask_all(void)
 {
-    static char text[(RPC_WINDOW + 2) * RPC_PIECE_BYTES];
-    static const size_t lengths[ASKED] = {10, 2 * RPC_PIECE_BYTES, sizeof text};
+    static char text[(RPC_WINDOW + 2) * RPC_FRAME_BYTES];
+    static const size_t lengths[ASKED] = {10, 2 * RPC_FRAME_BYTES, sizeof text};
     for (uint32_t i = 0; i < ASKED; i++) {
         const struct rpc_call call = {.node = PEER.node,
                                       .text = {.head = text, .head_bytes = lengths[i]},
@@ -140,28 +140,28 @@ static void answer_all(void)
 
 static void receive(uint8_t kind, const uint8_t *data, size_t bytes)
 {
-    const struct peer_piece piece = {.kind = kind, .data = data, .bytes = (uint32_t)bytes};
-    rpc_received(play.rpc, PEER, &piece, play.now_ms);
+    const struct peer_frame frame = {.kind = kind, .data = data, .bytes = (uint32_t)bytes};
+    rpc_received(play.rpc, PEER, &frame, play.now_ms);
 }
 
 static void receive_written(struct fuzz_input *input, uint8_t step)
 {
     size_t bytes;
     uint8_t *data = fuzz_bytes(input, fuzz_u16(input), &bytes);
-    receive((uint8_t)(PEER_PIECE_NODE + step % 8), data, bytes);
+    receive((uint8_t)(PEER_FRAME_NODE + step % 8), data, bytes);
     free(data);
 }
 
 static void receive_full(struct fuzz_input *input, uint8_t step)
 {
-    static uint8_t data[16 + RPC_PIECE_BYTES];
+    static uint8_t data[16 + RPC_FRAME_BYTES];
     struct writer writer;
     writer_init(&writer, data, sizeof data);
     put_u64(&writer, fuzz_u8(input));
-    const uint32_t pieces = 1 + fuzz_u8(input) % RPC_PIECES_MAX;
-    put_u32(&writer, pieces * RPC_PIECE_BYTES);
-    put_u32(&writer, fuzz_u8(input) % pieces);
-    receive(step % 2 == 0 ? RPC_PIECE_REQUEST : RPC_PIECE_RESPONSE, data, sizeof data);
+    const uint32_t frames = 1 + fuzz_u8(input) % RPC_FRAMES_MAX;
+    put_u32(&writer, frames * RPC_FRAME_BYTES);
+    put_u32(&writer, fuzz_u8(input) % frames);
+    receive(step % 2 == 0 ? RPC_FRAME_REQUEST : RPC_FRAME_RESPONSE, data, sizeof data);
 }
 
 static void pass(uint8_t step)
@@ -174,18 +174,18 @@ static void pass(uint8_t step)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fuzz_input input = {data, size};
-    const struct rpc_settings settings = {.send = take_piece, .asked = note_asked};
+    const struct rpc_settings settings = {.send = take_frame, .asked = note_asked};
     if (server == NULL)
         start_server();
     play = (struct play){.rpc = rpc_new(&settings)};
     CHECK(play.rpc != NULL);
-    receive(RPC_PIECE_HELLO, (const uint8_t[]){1}, 1);
+    receive(RPC_FRAME_HELLO, (const uint8_t[]){1}, 1);
     ask_all();
     while (input.left > 0) {
         const uint8_t step = fuzz_u8(&input);
         if (step >= TIME)
             pass(step);
-        else if (step >= FULL_PIECE)
+        else if (step >= FULL_FRAME)
             receive_full(&input, step);
         else
             receive_written(&input, step);

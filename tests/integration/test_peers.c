@@ -103,7 +103,7 @@ struct side {
     struct peers *peers;
     struct loop_event *timer;
     bool sealed;
-    size_t piece_bytes; /* of what is sent at each tick */
+    size_t frame_bytes; /* of what is sent at each tick */
     uint64_t count;     /* put into each piece */
     uint64_t echoed;    /* the highest that came back */
     uint64_t wanted;    /* stop the loop when this came back */
@@ -121,7 +121,7 @@ static void on_echo(void *context, const struct peer_delivery *message)
     assert_true(message->node == THEM);
     assert_true(message->to_us);
     /* Bodies are pieces one behind the other. */
-    for (size_t at = 0; at + side->piece_bytes <= message->body_bytes; at += side->piece_bytes) {
+    for (size_t at = 0; at + side->frame_bytes <= message->body_bytes; at += side->frame_bytes) {
         uint64_t count;
         memcpy(&count, message->body + at, sizeof count);
         if (count > side->echoed)
@@ -139,13 +139,13 @@ static void on_news(void *context, uint64_t peer, enum peer_news news)
     side->ups += news == PEER_UP;
 }
 
-static void send_pieces(void *context)
+static void send_frames(void *context)
 {
     struct side *side = context;
-    static uint8_t piece[ENVELOPE_BODY_MAX];
+    static uint8_t frame[ENVELOPE_BODY_MAX];
     side->count++;
-    memcpy(piece, &side->count, sizeof side->count);
-    (void)peers_send(side->peers, THEM, piece, side->piece_bytes);
+    memcpy(frame, &side->count, sizeof side->count);
+    (void)peers_send(side->peers, THEM, frame, side->frame_bytes);
     peers_flush(side->peers, side->count);
     if (peers_now_ms() >= side->until_ms) {
         side->timed_out = true;
@@ -155,9 +155,9 @@ static void send_pieces(void *context)
     loop_timer_after(side->timer, 1000);
 }
 
-static void open_side(struct side *side, bool sealed, size_t piece_bytes)
+static void open_side(struct side *side, bool sealed, size_t frame_bytes)
 {
-    *side = (struct side){.sealed = sealed, .piece_bytes = piece_bytes};
+    *side = (struct side){.sealed = sealed, .frame_bytes = frame_bytes};
     side->base = loop_new();
     assert_non_null(side->base);
     const struct peers_settings settings = {
@@ -172,7 +172,7 @@ static void open_side(struct side *side, bool sealed, size_t piece_bytes)
         .context = side,
     };
     assert_int_equal(STATUS_OK, peers_open(&side->peers, &settings, side->base));
-    side->timer = loop_timer_new(side->base, LOOP_URGENT, send_pieces, side);
+    side->timer = loop_timer_new(side->base, LOOP_URGENT, send_frames, side);
     assert_non_null(side->timer);
 }
 
@@ -251,10 +251,10 @@ static void run_for(struct side *side, uint64_t ms)
     loop_run(side->base);
 }
 
-static void survives_kills(bool sealed, size_t piece_bytes, uint32_t kills)
+static void survives_kills(bool sealed, size_t frame_bytes, uint32_t kills)
 {
     struct side side;
-    open_side(&side, sealed, piece_bytes);
+    open_side(&side, sealed, frame_bytes);
     start_child(&side);
     link_child(&side);
     uint64_t worst_ms = 0;
@@ -273,7 +273,7 @@ static void survives_kills(bool sealed, size_t piece_bytes, uint32_t kills)
     peers_measure(side.peers, &measures);
     print_message("%u kills, pieces of %zu bytes: links were back after %llu ms at worst; "
                   "%llu sockets replaced\n",
-                  kills, piece_bytes, (unsigned long long)worst_ms,
+                  kills, frame_bytes, (unsigned long long)worst_ms,
                   (unsigned long long)measures.replaced);
     close_side(&side);
 }
@@ -372,21 +372,21 @@ static void a_link_on_which_nothing_is_confirmed_is_replaced(void **state)
 static void what_waits_for_a_peer_is_bounded_and_grows_stale(void **state)
 {
     (void)state;
-    static uint8_t piece[ENVELOPE_BODY_MAX];
+    static uint8_t frame[ENVELOPE_BODY_MAX];
     struct side side;
     open_side(&side, false, 200);
-    assert_false(peers_send(side.peers, THEM, piece, 1)); /* there is no link */
+    assert_false(peers_send(side.peers, THEM, frame, 1)); /* there is no link */
     /* Nobody listens there. */
     assert_int_equal(STATUS_OK, peers_link(side.peers, THEM, "tcp://127.0.0.1:9"));
-    assert_true(peers_send(side.peers, THEM, piece, ENVELOPE_BODY_MAX));
-    assert_true(peers_send(side.peers, THEM, piece, PEERS_QUEUE_BYTES - ENVELOPE_BODY_MAX));
-    assert_false(peers_send(side.peers, THEM, piece, 1));
+    assert_true(peers_send(side.peers, THEM, frame, ENVELOPE_BODY_MAX));
+    assert_true(peers_send(side.peers, THEM, frame, PEERS_QUEUE_BYTES - ENVELOPE_BODY_MAX));
+    assert_false(peers_send(side.peers, THEM, frame, 1));
     struct peers_measures measures;
     peers_measure(side.peers, &measures);
     assert_int_equal(1, measures.dropped_unlinked);
     assert_int_equal(1, measures.dropped_full);
     assert_int_equal(PEERS_QUEUE_BYTES, measures.queued_bytes);
-    side.piece_bytes = 1;
+    side.frame_bytes = 1;
     run_for(&side, PEERS_STALE_MS + 200);
     peers_measure(side.peers, &measures);
     assert_true(measures.dropped_stale >= 2);

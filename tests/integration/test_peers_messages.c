@@ -392,8 +392,8 @@ static void a_port_that_is_taken_is_said_to_be(void **state)
 
 /* --- Bulk ------------------------------------------------------------------------------------- */
 
-#define BULK_PIECE_BYTES ((size_t)32 << 10)
-#define BULK_PIECES      64
+#define BULK_FRAME_BYTES ((size_t)32 << 10)
+#define BULK_FRAMES      64
 
 /* What came in one message to the other node: the first byte of each piece, one behind the other.
  */
@@ -447,10 +447,10 @@ static void link_other(struct side *side)
 
 static void send_much_bulk(struct side *side)
 {
-    static uint8_t piece[BULK_PIECE_BYTES];
-    for (size_t i = 0; i < BULK_PIECES; i++) {
-        memset(piece, (int)i, sizeof piece);
-        assert_true(peers_send_bulk(side->peers, THEM, piece, sizeof piece));
+    static uint8_t frame[BULK_FRAME_BYTES];
+    for (size_t i = 0; i < BULK_FRAMES; i++) {
+        memset(frame, (int)i, sizeof frame);
+        assert_true(peers_send_bulk(side->peers, THEM, frame, sizeof frame));
     }
 }
 
@@ -473,14 +473,14 @@ static void bulk_leaves_in_order_and_in_portions(void **state)
     link_other(side);
     send_much_bulk(side);
     size_t bytes = 0;
-    while (bytes < BULK_PIECES * BULK_PIECE_BYTES) {
+    while (bytes < BULK_FRAMES * BULK_FRAME_BYTES) {
         const struct came came = take_next(side);
         assert_true(came.bytes <= PEERS_BULK_BYTES);
-        assert_int_equal(bytes / BULK_PIECE_BYTES, came.first);
+        assert_int_equal(bytes / BULK_FRAME_BYTES, came.first);
         bytes += came.bytes;
         confirm(side, came.number);
     }
-    assert_int_equal(BULK_PIECES * BULK_PIECE_BYTES, bytes);
+    assert_int_equal(BULK_FRAMES * BULK_FRAME_BYTES, bytes);
 }
 
 /* Who joins has no link yet on which it could confirm anything. */
@@ -491,7 +491,7 @@ static void bulk_does_not_wait_for_who_never_confirms(void **state)
     send_much_bulk(side);
     /* If each portion waited until the one before counts as lost, the last ones would be stale. */
     size_t bytes = 0;
-    while (bytes < BULK_PIECES * BULK_PIECE_BYTES)
+    while (bytes < BULK_FRAMES * BULK_FRAME_BYTES)
         bytes += take_next(side).bytes;
 }
 
@@ -559,7 +559,7 @@ static void bulk_goes_apart_to_whoever_takes_it_so(void **state)
     send_much_bulk(side);
     size_t bytes = 0;
     uint32_t beats = 0;
-    while (bytes < BULK_PIECES * BULK_PIECE_BYTES || beats < 3) {
+    while (bytes < BULK_FRAMES * BULK_FRAME_BYTES || beats < 3) {
         assert_true(peers_send(side->peers, THEM, &heartbeat, 1));
         peers_flush(side->peers, 1);
         const struct came came = take_next(side);
@@ -569,10 +569,10 @@ static void bulk_goes_apart_to_whoever_takes_it_so(void **state)
             continue;
         }
         assert_true(came.bytes <= PEERS_BULK_BYTES);
-        assert_int_equal(bytes / BULK_PIECE_BYTES, came.first);
+        assert_int_equal(bytes / BULK_FRAME_BYTES, came.first);
         bytes += came.bytes;
     }
-    assert_int_equal(BULK_PIECES * BULK_PIECE_BYTES, bytes);
+    assert_int_equal(BULK_FRAMES * BULK_FRAME_BYTES, bytes);
 }
 
 /* --- Somebody else at the address --------------------------------------------------------------

@@ -10,22 +10,22 @@
 #include "cluster/hunt/engine_internal.h"
 
 /* Enough for the longest piece, a player without his chains. */
-#define PIECE_BYTES_MAX 1024
+#define CHUNK_BYTES_MAX 1024
 
-struct piece {
+struct chunk {
     struct writer writer;
-    uint8_t bytes[PIECE_BYTES_MAX];
+    uint8_t bytes[CHUNK_BYTES_MAX];
 };
 
-static void piece_init(struct piece *piece)
+static void chunk_init(struct chunk *chunk)
 {
-    writer_init(&piece->writer, piece->bytes, sizeof piece->bytes);
+    writer_init(&chunk->writer, chunk->bytes, sizeof chunk->bytes);
 }
 
-static uint64_t piece_digest(uint64_t seed, const struct piece *piece)
+static uint64_t chunk_digest(uint64_t seed, const struct chunk *chunk)
 {
-    CHECK(writer_ok(&piece->writer));
-    return hash_chain(seed, piece->bytes, piece->writer.used);
+    CHECK(writer_ok(&chunk->writer));
+    return hash_chain(seed, chunk->bytes, chunk->writer.used);
 }
 
 static void put_id(struct writer *writer, const struct player_id *id)
@@ -45,13 +45,13 @@ static uint64_t digest_awards(const struct engine *engine, uint64_t seed,
     uint64_t digest = seed;
     const struct award *award = awards_at(&engine->awards, chain->first);
     while (award != NULL) {
-        struct piece piece;
-        piece_init(&piece);
-        put_u32(&piece.writer, award->place);
-        put_id(&piece.writer, &engine->players.records[award->player].id);
-        put_u32(&piece.writer, receipts_at(&engine->receipts, award->receipt)->seq);
-        put_u32(&piece.writer, award->uncertainty_us);
-        digest = piece_digest(digest, &piece);
+        struct chunk chunk;
+        chunk_init(&chunk);
+        put_u32(&chunk.writer, award->place);
+        put_id(&chunk.writer, &engine->players.records[award->player].id);
+        put_u32(&chunk.writer, receipts_at(&engine->receipts, award->receipt)->seq);
+        put_u32(&chunk.writer, award->uncertainty_us);
+        digest = chunk_digest(digest, &chunk);
         award = awards_at(&engine->awards, award->next);
     }
     return digest;
@@ -61,10 +61,10 @@ static uint64_t digest_emoji(uint64_t seed, const struct hunt_state *hunt)
 {
     uint64_t digest = seed;
     for (uint16_t i = 0; i < hunt->emoji_count; i++) {
-        struct piece piece;
-        piece_init(&piece);
-        put_emoji(&piece.writer, &hunt->emoji[i]);
-        digest = piece_digest(digest, &piece);
+        struct chunk chunk;
+        chunk_init(&chunk);
+        put_emoji(&chunk.writer, &hunt->emoji[i]);
+        digest = chunk_digest(digest, &chunk);
     }
     return digest;
 }
@@ -72,21 +72,21 @@ static uint64_t digest_emoji(uint64_t seed, const struct hunt_state *hunt)
 static uint64_t digest_hunt(const struct engine *engine, uint64_t seed, uint16_t number)
 {
     const struct hunt_state *hunt = engine->hunts[number];
-    struct piece piece;
-    piece_init(&piece);
-    put_u16(&piece.writer, number);
-    put_u32(&piece.writer, hunt->version);
-    put_u16(&piece.writer, hunt->names_count);
-    put_u16(&piece.writer, hunt->emoji_count);
-    uint64_t digest = piece_digest(seed, &piece);
+    struct chunk chunk;
+    chunk_init(&chunk);
+    put_u16(&chunk.writer, number);
+    put_u32(&chunk.writer, hunt->version);
+    put_u16(&chunk.writer, hunt->names_count);
+    put_u16(&chunk.writer, hunt->emoji_count);
+    uint64_t digest = chunk_digest(seed, &chunk);
     for (uint16_t i = 0; i < hunt->names_count; i++) {
-        piece_init(&piece);
-        put_bytes(&piece.writer, hunt->names[i].text, sizeof hunt->names[i].text);
-        put_u32(&piece.writer, hunt->supply[i]);
-        put_u32(&piece.writer, hunt->awarded[i]);
-        put_u32(&piece.writer, hunt->returned[i]);
-        put_u64(&piece.writer, hunt->first_epoch_plus_1[i]);
-        digest = piece_digest(digest, &piece);
+        chunk_init(&chunk);
+        put_bytes(&chunk.writer, hunt->names[i].text, sizeof hunt->names[i].text);
+        put_u32(&chunk.writer, hunt->supply[i]);
+        put_u32(&chunk.writer, hunt->awarded[i]);
+        put_u32(&chunk.writer, hunt->returned[i]);
+        put_u64(&chunk.writer, hunt->first_epoch_plus_1[i]);
+        digest = chunk_digest(digest, &chunk);
         digest = digest_awards(engine, digest, &hunt->awards[i]);
     }
     return digest_emoji(digest, hunt);
@@ -158,21 +158,21 @@ static uint64_t digest_chains(const struct engine *engine, uint64_t seed,
                               const struct player *player)
 {
     uint64_t digest = seed;
-    struct piece piece;
+    struct chunk chunk;
     const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
     while (receipt != NULL) {
-        piece_init(&piece);
-        put_receipt(&piece.writer, receipt);
-        digest = piece_digest(digest, &piece);
+        chunk_init(&chunk);
+        put_receipt(&chunk.writer, receipt);
+        digest = chunk_digest(digest, &chunk);
         receipt = receipts_at(&engine->receipts, receipt->next);
     }
     struct engine_received list[RECEIVED_KINDS_MAX];
     const uint32_t kinds = engine_reactions(engine, player->hunt, &player->id, list);
     for (uint32_t i = 0; i < kinds; i++) {
-        piece_init(&piece);
-        put_emoji(&piece.writer, &list[i].emoji);
-        put_u32(&piece.writer, list[i].count);
-        digest = piece_digest(digest, &piece);
+        chunk_init(&chunk);
+        put_emoji(&chunk.writer, &list[i].emoji);
+        put_u32(&chunk.writer, list[i].count);
+        digest = chunk_digest(digest, &chunk);
     }
     return digest;
 }
@@ -180,12 +180,12 @@ static uint64_t digest_chains(const struct engine *engine, uint64_t seed,
 static uint64_t digest_player(const struct engine *engine, uint64_t seed,
                               const struct player *player)
 {
-    struct piece piece;
-    piece_init(&piece);
-    put_record(&piece.writer, player);
-    put_window(&piece.writer, &player->window);
-    put_taps(&piece.writer, players_taps(&engine->players, player));
-    uint64_t digest = piece_digest(seed, &piece);
+    struct chunk chunk;
+    chunk_init(&chunk);
+    put_record(&chunk.writer, player);
+    put_window(&chunk.writer, &player->window);
+    put_taps(&chunk.writer, players_taps(&engine->players, player));
+    uint64_t digest = chunk_digest(seed, &chunk);
     struct player_name name;
     if (engine_name_at(engine, players_slot(&engine->players, player), &name))
         digest = hash_chain(digest, &name, sizeof name);
@@ -196,25 +196,25 @@ static uint64_t digest_player(const struct engine *engine, uint64_t seed,
 static uint64_t digest_waiting(const struct engine *engine, uint64_t seed)
 {
     uint64_t digest = seed;
-    struct piece piece;
+    struct chunk chunk;
     for (uint32_t n = 0; n < claims_count(&engine->claims); n++) {
         const struct pending_claim *claim = claims_at(&engine->claims, n);
         const struct player *player = &engine->players.records[claim->player];
-        piece_init(&piece);
-        put_u16(&piece.writer, player->hunt);
-        put_id(&piece.writer, &player->id);
-        put_u32(&piece.writer, receipts_at(&engine->receipts, claim->receipt)->seq);
-        put_u32(&piece.writer, claim->uncertainty_us);
-        digest = piece_digest(digest, &piece);
+        chunk_init(&chunk);
+        put_u16(&chunk.writer, player->hunt);
+        put_id(&chunk.writer, &player->id);
+        put_u32(&chunk.writer, receipts_at(&engine->receipts, claim->receipt)->seq);
+        put_u32(&chunk.writer, claim->uncertainty_us);
+        digest = chunk_digest(digest, &chunk);
     }
     const struct given_reaction *const *given = given_sorted(&engine->given);
     for (uint32_t i = 0; i < engine->given.count; i++) {
-        piece_init(&piece);
-        put_u16(&piece.writer, given[i]->hunt);
-        put_id(&piece.writer, &given[i]->to);
-        put_emoji(&piece.writer, &given[i]->emoji);
-        put_u32(&piece.writer, given[i]->count);
-        digest = piece_digest(digest, &piece);
+        chunk_init(&chunk);
+        put_u16(&chunk.writer, given[i]->hunt);
+        put_id(&chunk.writer, &given[i]->to);
+        put_emoji(&chunk.writer, &given[i]->emoji);
+        put_u32(&chunk.writer, given[i]->count);
+        digest = chunk_digest(digest, &chunk);
     }
     return digest;
 }
@@ -224,30 +224,30 @@ static uint64_t digest_waiting(const struct engine *engine, uint64_t seed)
 static uint64_t digest_decisions(const struct engine *engine, uint64_t seed)
 {
     uint64_t digest = seed;
-    struct piece piece;
+    struct chunk chunk;
     for (uint32_t i = 0; i < engine->decisions.count; i++) {
         const struct decision *decision = &engine->decisions.list[i];
-        piece_init(&piece);
-        put_u32(&piece.writer, decision->of);
-        put_u8(&piece.writer, decision->kind);
-        digest = piece_digest(digest, &piece);
+        chunk_init(&chunk);
+        put_u32(&chunk.writer, decision->of);
+        put_u8(&chunk.writer, decision->kind);
+        digest = chunk_digest(digest, &chunk);
     }
     for (uint32_t i = 0; i < engine->corrections.count; i++) {
         const struct corrected *corrected = &engine->corrections.list[i];
         struct name key;
         struct reason reason;
         corrections_texts(&engine->corrections, corrected, &key, &reason);
-        piece_init(&piece);
-        put_u64(&piece.writer, corrected->hlc);
-        put_u32(&piece.writer, corrected->player);
-        put_u32(&piece.writer, corrected->of);
-        put_u32(&piece.writer, corrected->undone);
-        put_i32(&piece.writer, corrected->points);
-        put_u8(&piece.writer, corrected->kind);
-        put_bytes(&piece.writer, key.text, strlen(key.text));
-        put_bytes(&piece.writer, reason.text, reason.text_bytes);
-        put_bytes(&piece.writer, reason.by, reason.by_bytes);
-        digest = piece_digest(digest, &piece);
+        chunk_init(&chunk);
+        put_u64(&chunk.writer, corrected->hlc);
+        put_u32(&chunk.writer, corrected->player);
+        put_u32(&chunk.writer, corrected->of);
+        put_u32(&chunk.writer, corrected->undone);
+        put_i32(&chunk.writer, corrected->points);
+        put_u8(&chunk.writer, corrected->kind);
+        put_bytes(&chunk.writer, key.text, strlen(key.text));
+        put_bytes(&chunk.writer, reason.text, reason.text_bytes);
+        put_bytes(&chunk.writer, reason.by, reason.by_bytes);
+        digest = chunk_digest(digest, &chunk);
     }
     return digest;
 }
@@ -263,14 +263,14 @@ static int compare_players(const void *a, const void *b)
 
 static uint64_t digest_head(const struct engine *engine)
 {
-    struct piece piece;
-    piece_init(&piece);
-    put_u32(&piece.writer, engine->players.count);
-    put_u32(&piece.writer, claims_count(&engine->claims));
-    put_u32(&piece.writer, engine->given.count);
-    put_u64(&piece.writer, engine->settled_next);
-    put_u64(&piece.writer, engine->settled_digest);
-    return piece_digest(engine->config.range, &piece);
+    struct chunk chunk;
+    chunk_init(&chunk);
+    put_u32(&chunk.writer, engine->players.count);
+    put_u32(&chunk.writer, claims_count(&engine->claims));
+    put_u32(&chunk.writer, engine->given.count);
+    put_u64(&chunk.writer, engine->settled_next);
+    put_u64(&chunk.writer, engine->settled_digest);
+    return chunk_digest(engine->config.range, &chunk);
 }
 
 uint64_t engine_digest(const struct engine *engine)

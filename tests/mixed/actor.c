@@ -13,6 +13,11 @@
 #include "cluster/ranges/range_state.h"
 #include "proto/peer_message.h"
 
+#ifndef RULES_FIRST /* the first release, whose headers use other names */
+#define peer_frame      peer_piece
+#define peer_frame_next peer_piece_next
+#endif
+
 #define READS_MAX 64
 
 struct reading {
@@ -49,19 +54,19 @@ static void wish(struct actor *actor, const struct actor_wish *wish)
 static void send_message(struct actor *actor, const struct effect *effect)
 {
     const size_t room = peer_message_bytes_max(effect->send.message);
-    uint8_t *piece = malloc(room);
-    CHECK(piece != NULL);
+    uint8_t *frame = malloc(room);
+    CHECK(frame != NULL);
     struct writer writer;
-    writer_init(&writer, piece, room);
+    writer_init(&writer, frame, room);
     peer_message_write(effect->send.message, &writer);
     wish(actor, &(struct actor_wish){
                     .kind = ACTOR_SEND,
                     .node = effect->send.node,
                     .index = actor->effects.stamp,
-                    .data = piece,
+                    .data = frame,
                     .bytes = (uint32_t)writer.used,
                 });
-    free(piece);
+    free(frame);
 }
 
 static void append(struct actor *actor, const struct effect *effect)
@@ -395,12 +400,12 @@ static void receive(struct actor *actor, struct actor_now now, const struct acto
                     uint64_t boot)
 {
     struct reader body;
-    struct peer_piece piece;
+    struct peer_frame frame;
     struct message message;
     reader_init(&body, letter->data, letter->bytes);
-    const bool found = peer_piece_next(&body, &piece);
+    const bool found = peer_frame_next(&body, &frame);
     CHECK(found);
-    const enum status status = peer_message_read(&message, &actor->incoming, &piece);
+    const enum status status = peer_message_read(&message, &actor->incoming, &frame);
     CHECK(status == STATUS_OK || status == STATUS_UNSUPPORTED);
     if (status == STATUS_OK) {
         const struct event event = {

@@ -34,12 +34,12 @@ void mail_init(struct mail *mail, const struct message *message)
     peer_message_write(message, &writer);
 
     struct reader body;
-    struct peer_piece piece;
+    struct peer_frame frame;
     reader_init(&body, mail->bytes, writer.used);
-    const bool found = peer_piece_next(&body, &piece);
+    const bool found = peer_frame_next(&body, &frame);
     CHECK(found);
     CHECK(reader_done(&body));
-    const enum status read = peer_message_read(&mail->message, &mail->arena, &piece);
+    const enum status read = peer_message_read(&mail->message, &mail->arena, &frame);
     CHECK(read == STATUS_OK);
 }
 

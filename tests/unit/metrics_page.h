@@ -57,7 +57,7 @@ static inline void page_take_type(struct page_reader *reader, const char *line)
 }
 
 /* One of the lines that belong to a histogram; `rest` is what follows its name. */
-static inline void page_take_piece(struct page_reader *reader, const char *rest, double value)
+static inline void page_take_chunk(struct page_reader *reader, const char *rest, double value)
 {
     char bound[32];
     if (sscanf(rest, "_bucket{le=\"%31[^\"]\"}", bound) == 1) {
@@ -92,7 +92,7 @@ static inline void page_take_sample(struct page_reader *reader, const char *page
     assert_int_equal(strncmp(line, family, strlen(family)), 0);
     const char *rest = line + strlen(family);
     if (strcmp(reader->type, "histogram") == 0)
-        page_take_piece(reader, rest, value);
+        page_take_chunk(reader, rest, value);
     else
         assert_true(*rest == '{' || *rest == ' ');
     memcpy(key + 1, line, (size_t)(space - line) + 1);

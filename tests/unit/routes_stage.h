@@ -62,10 +62,10 @@ struct node {
     const struct effect *defined; /* what becomes of a hunt instead of what the core would do */
     struct metrics metrics;
     struct asked asked[ASKED_MAX];
-    node_piece_fn *takes; /* what other nodes say to the routes ... */
+    node_frame_fn *takes; /* what other nodes say to the routes ... */
     void *takes_context;
     /* ... and who is told what they say to those; NULL: there is no link. */
-    bool (*sends)(uint64_t to, const struct peer_piece *piece);
+    bool (*sends)(uint64_t to, const struct peer_frame *frame);
 };
 
 struct stage {
@@ -383,16 +383,16 @@ bool node_admits(struct node *node, uint64_t received_us)
 }
 
 /* The routes take all kinds of pieces alike. */
-void node_take_pieces(struct node *node, uint8_t kind, node_piece_fn *fn, void *context)
+void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *context)
 {
     (void)kind;
     node->takes = fn;
     node->takes_context = context;
 }
 
-bool node_send_piece(struct node *node, uint64_t to, const struct peer_piece *piece)
+bool node_send_frame(struct node *node, uint64_t to, const struct peer_frame *frame)
 {
-    return node->sends != NULL && node->sends(to, piece);
+    return node->sends != NULL && node->sends(to, frame);
 }
 
 struct metrics *node_metrics(struct node *node)

@@ -94,7 +94,7 @@ static void add(struct fixture *fixture, uint64_t index, uint64_t before)
     log_through(fixture, index);
     if (before > 0)
         put_snapshot(fixture, before);
-    const struct archive_piece piece = {
+    const struct archive_segment segment = {
         .id = {.cluster = CLUSTER,
                .node = NODE,
                .group = GROUP,
@@ -103,7 +103,7 @@ static void add(struct fixture *fixture, uint64_t index, uint64_t before)
         .before = before,
         .before_term = before > 0 ? term_of(before) : 0,
     };
-    archive_add(fixture->archive, &piece);
+    archive_add(fixture->archive, &segment);
 }
 
 /* The log store drops the log. */

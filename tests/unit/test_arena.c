@@ -29,23 +29,23 @@ static void every_piece_is_aligned_for_any_type(void **state)
 static void pieces_do_not_overlap_and_stay_as_they_are(void **state)
 {
     (void)state;
-    enum { PIECES = 600 };
+    enum { CHUNKS = 600 };
     struct arena arena;
     arena_init(&arena);
     struct rng rng;
     rng_init(&rng, 1);
-    static uint8_t *places[PIECES];
-    static size_t sizes[PIECES];
+    static uint8_t *places[CHUNKS];
+    static size_t sizes[CHUNKS];
     for (int turn = 0; turn < 4; turn++) {
         size_t asked = 0;
-        for (size_t i = 0; i < PIECES; i++) {
+        for (size_t i = 0; i < CHUNKS; i++) {
             sizes[i] = (size_t)rng_below(&rng, rng_chance(&rng, 1, 100) ? LARGE : 2000);
             asked += sizes[i];
             places[i] = arena_take(&arena, sizes[i]);
             memset(places[i], (int)(i % 251), sizes[i]);
         }
         assert_true(arena.used >= asked);
-        for (size_t i = 0; i < PIECES; i++) {
+        for (size_t i = 0; i < CHUNKS; i++) {
             for (size_t at = 0; at < sizes[i]; at++)
                 assert_int_equal(places[i][at], i % 251);
         }
@@ -91,10 +91,10 @@ static void a_turn_like_the_last_one_takes_no_new_memory(void **state)
     (void)state;
     struct arena arena;
     arena_init(&arena);
-    enum { PIECES = 20 };
-    void *places[PIECES];
+    enum { CHUNKS = 20 };
+    void *places[CHUNKS];
     for (int turn = 0; turn < 5; turn++) {
-        for (size_t i = 0; i < PIECES; i++) {
+        for (size_t i = 0; i < CHUNKS; i++) {
             void *place = arena_take(&arena, 50000);
             if (turn > 0)
                 assert_ptr_equal(place, places[i]);

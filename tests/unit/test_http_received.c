@@ -33,14 +33,14 @@ static void nothing_is_lost_on_the_way(void **state)
 {
     (void)state;
     struct http_received received = {0};
-    uint8_t piece[700];
+    uint8_t chunk[700];
     uint8_t in = 0;
     uint8_t out = 0;
     for (size_t round = 0; round < 400; round++) {
-        const size_t bytes = 1 + round * 37 % sizeof piece;
+        const size_t bytes = 1 + round * 37 % sizeof chunk;
         for (size_t i = 0; i < bytes; i++)
-            piece[i] = in++;
-        assert_true(http_received_add(&received, piece, bytes));
+            chunk[i] = in++;
+        assert_true(http_received_add(&received, chunk, bytes));
         size_t taken = (received.to - received.from) * (round % 3) / 2;
         for (size_t i = 0; i < taken; i++)
             assert_int_equal((uint8_t)received.data[received.from + i], out++);

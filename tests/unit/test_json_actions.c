@@ -85,11 +85,11 @@ static const struct member reaction_members[] = {
 };
 #define MEMBERS 5
 
-static void append(char text[TEXT_MAX], const char *piece)
+static void append(char text[TEXT_MAX], const char *chunk)
 {
     const size_t used = strlen(text);
-    assert_true(used + strlen(piece) < TEXT_MAX);
-    memcpy(text + used, piece, strlen(piece) + 1);
+    assert_true(used + strlen(chunk) < TEXT_MAX);
+    memcpy(text + used, chunk, strlen(chunk) + 1);
 }
 
 /* A request with one action, with `changed` in place of its namesake, or dropped when its value is

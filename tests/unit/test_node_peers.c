@@ -169,15 +169,15 @@ static bool has_dropped_stale(void)
 static void what_overflows_expires_or_loses_its_link_is_logged(void **state)
 {
     (void)state;
-    static uint8_t piece[ENVELOPE_BODY_MAX];
+    static uint8_t frame[ENVELOPE_BODY_MAX];
     peers_close(stage.node.peers);
     stage.node.peers = NULL;
     assert_int_equal(STATUS_OK, peers_link(stage.theirs, US, stage.address));
     capture_begin(&stage.capture);
-    for (uint32_t i = 0; i <= PEERS_QUEUE_BYTES / sizeof piece; i++)
-        (void)peers_send(stage.theirs, US, piece, sizeof piece);
+    for (uint32_t i = 0; i <= PEERS_QUEUE_BYTES / sizeof frame; i++)
+        (void)peers_send(stage.theirs, US, frame, sizeof frame);
     run_until(has_dropped_stale);
-    (void)peers_send(stage.theirs, US, piece, 1);
+    (void)peers_send(stage.theirs, US, frame, 1);
     peers_unlink(stage.theirs, US);
     end_capture();
     assert_int_equal(1, count_said("the send queue is full"));
@@ -199,9 +199,9 @@ static void incoming_pieces_that_are_not_stepped_are_logged(void **state)
     writer_init(&writer, body, sizeof body);
     /* It goes to an address, and so names no start of the node. */
     peer_message_write(&(struct message){.kind = MESSAGE_PULL}, &writer);
-    peer_piece_write(&(struct peer_piece){.kind = PEER_PIECE_NODE - 1, .data = body}, &writer);
-    peer_piece_write(&(struct peer_piece){.kind = PEER_PIECE_NODE, .data = body}, &writer);
-    peer_piece_write(&(struct peer_piece){.kind = MESSAGE_PULL, .data = body}, &writer);
+    peer_frame_write(&(struct peer_frame){.kind = PEER_FRAME_NODE - 1, .data = body}, &writer);
+    peer_frame_write(&(struct peer_frame){.kind = PEER_FRAME_NODE, .data = body}, &writer);
+    peer_frame_write(&(struct peer_frame){.kind = MESSAGE_PULL, .data = body}, &writer);
     capture_begin(&stage.capture);
     const uint64_t begin_us = clock_monotonic_us();
     do { /* a loaded machine may take longer to connect than a piece waits */

@@ -75,8 +75,8 @@ static uint64_t ask(struct fixture *fixture, uint64_t now_us, uint32_t count)
 
 static void reply(struct fixture *fixture, uint64_t token, uint32_t place, enum outcome outcome)
 {
-    const struct reply piece = {.token = token, .place = place, .result = {.outcome = outcome}};
-    requests_result(fixture->requests, &piece);
+    const struct reply chunk = {.token = token, .place = place, .result = {.outcome = outcome}};
+    requests_result(fixture->requests, &chunk);
 }
 
 static uint32_t give_up_all(struct fixture *fixture)

@@ -386,11 +386,11 @@ static struct body written(const struct message *message)
 static enum status read_body(const struct body *body, struct arena *arena, struct message *ret)
 {
     struct reader reader;
-    struct peer_piece piece;
+    struct peer_frame frame;
     reader_init(&reader, body->data, body->bytes);
-    if (!peer_piece_next(&reader, &piece))
+    if (!peer_frame_next(&reader, &frame))
         return STATUS_INVALID;
-    return peer_message_read(ret, arena, &piece);
+    return peer_message_read(ret, arena, &frame);
 }
 
 static enum status read_message(const struct message *message)
@@ -565,8 +565,8 @@ static void what_is_cut_is_refused(void **state)
             /* The piece says more than there is ... */
             assert_int_equal(STATUS_INVALID, read_body(&cut, &arena, &read));
             /* ... or no more than that. */
-            if (bytes >= PEER_PIECE_HEAD) {
-                const size_t left = bytes - PEER_PIECE_HEAD;
+            if (bytes >= PEER_FRAME_HEAD) {
+                const size_t left = bytes - PEER_FRAME_HEAD;
                 for (unsigned k = 0; k < 4; k++)
                     cut.data[1 + k] = (uint8_t)(left >> (8 * k));
                 const enum status status = read_body(&cut, &arena, &read);
@@ -737,15 +737,15 @@ static enum status read_results(uint32_t count)
     struct body body = written(&message);
     const size_t each = sizeof(uint64_t) + 1 + 2 * sizeof(uint64_t);
     const size_t content = sizeof(uint32_t) + count * each;
-    uint8_t *data = calloc(1, PEER_PIECE_HEAD + content);
+    uint8_t *data = calloc(1, PEER_FRAME_HEAD + content);
     assert_non_null(data);
     memcpy(data, body.data, body.bytes);
     for (unsigned k = 0; k < 4; k++) {
         data[1 + k] = (uint8_t)(content >> (8 * k));
-        data[PEER_PIECE_HEAD + k] = (uint8_t)(count >> (8 * k));
+        data[PEER_FRAME_HEAD + k] = (uint8_t)(count >> (8 * k));
     }
     free(body.data);
-    body = (struct body){.data = data, .bytes = PEER_PIECE_HEAD + content};
+    body = (struct body){.data = data, .bytes = PEER_FRAME_HEAD + content};
     struct arena arena;
     arena_init(&arena);
     struct message read = {0};
@@ -877,7 +877,7 @@ static void the_longest_gossip_has_room(void **state)
     assert_int_equal(GOSSIP_RUMOURS_MAX, read.gossip->rumour_count);
     assert_int_equal(UINT64_MAX - 63, read.gossip->rumours[63].id);
     assert_memory_equal(hints.leads, read.gossip->rumours[63].hints->leads, sizeof hints.leads);
-    body.data[PEER_PIECE_HEAD] = 0xff; /* no field */
+    body.data[PEER_FRAME_HEAD] = 0xff; /* no field */
     assert_int_equal(STATUS_INVALID, read_body(&body, &arena, &read));
     arena_fini(&arena);
     free(body.data);
@@ -891,30 +891,30 @@ static void kinds_that_are_not_known_are_passed_over(void **state)
     uint8_t data[200];
     struct writer writer;
     writer_init(&writer, data, sizeof data);
-    const uint8_t strange[] = {0, MESSAGE_SUMMARY_PART_PULL + 1, PEER_PIECE_NODE, 255};
+    const uint8_t strange[] = {0, MESSAGE_SUMMARY_PART_PULL + 1, PEER_FRAME_NODE, 255};
     for (size_t i = 0; i < sizeof strange; i++) {
-        const struct peer_piece piece = {.kind = strange[i], .data = blob, .bytes = (uint32_t)i};
-        peer_piece_write(&piece, &writer);
+        const struct peer_frame frame = {.kind = strange[i], .data = blob, .bytes = (uint32_t)i};
+        peer_frame_write(&frame, &writer);
     }
     peer_message_write(&samples[SAMPLES - 1], &writer);
     assert_true(writer_ok(&writer));
 
     struct reader body;
-    struct peer_piece piece;
+    struct peer_frame frame;
     struct message read = {0};
     struct arena arena;
     arena_init(&arena);
     reader_init(&body, data, writer.used);
     for (size_t i = 0; i < sizeof strange; i++) {
-        assert_true(peer_piece_next(&body, &piece));
-        assert_int_equal(strange[i], piece.kind);
-        assert_int_equal(i, piece.bytes);
-        assert_int_equal(STATUS_UNSUPPORTED, peer_message_read(&read, &arena, &piece));
+        assert_true(peer_frame_next(&body, &frame));
+        assert_int_equal(strange[i], frame.kind);
+        assert_int_equal(i, frame.bytes);
+        assert_int_equal(STATUS_UNSUPPORTED, peer_message_read(&read, &arena, &frame));
     }
-    assert_true(peer_piece_next(&body, &piece));
-    assert_int_equal(STATUS_OK, peer_message_read(&read, &arena, &piece));
+    assert_true(peer_frame_next(&body, &frame));
+    assert_int_equal(STATUS_OK, peer_message_read(&read, &arena, &frame));
     assert_int_equal(MESSAGE_SNAPSHOT_TAKEN, read.kind);
-    assert_false(peer_piece_next(&body, &piece));
+    assert_false(peer_frame_next(&body, &frame));
     assert_true(reader_ok(&body));
     arena_fini(&arena);
 }
@@ -925,9 +925,9 @@ static void a_body_that_ends_within_a_piece_has_failed(void **state)
     struct body body = written(&samples[SAMPLES - 1]);
     for (size_t bytes = 1; bytes < body.bytes; bytes++) {
         struct reader reader;
-        struct peer_piece piece;
+        struct peer_frame frame;
         reader_init(&reader, body.data, bytes);
-        assert_false(peer_piece_next(&reader, &piece));
+        assert_false(peer_frame_next(&reader, &frame));
         assert_false(reader_ok(&reader));
     }
     free(body.data);

@@ -20,18 +20,18 @@
 
 #define OTHER_NODE UINT64_C(0xfedcba0987654321)
 #define BOOT       5
-#define PIECES_MAX 600
+#define FRAMES_MAX 600
 #define TEXT_BYTES 2048
 #define WAIT_S     20
 
 /* What was sent to the other node. */
-struct piece {
+struct frame {
     uint8_t kind;
     uint64_t number;
     char text[TEXT_BYTES];
 };
-static struct piece pieces[PIECES_MAX];
-static uint32_t piece_count;
+static struct frame frames[FRAMES_MAX];
+static uint32_t frame_count;
 
 /* A server whose handler passes everything on to the other node, as routes do that cannot answer;
  * and what would be the other node's, over HTTP. */
@@ -41,35 +41,35 @@ static uint64_t waits_since_us; /* the request that was passed on last */
 
 /* --- The other node --------------------------------------------------------------------------- */
 
-static bool take_piece(uint64_t to, const struct peer_piece *piece)
+static bool take_frame(uint64_t to, const struct peer_frame *frame)
 {
     struct reader reader;
     assert_int_equal(to, OTHER_NODE);
-    if (piece->kind == RPC_PIECE_HELLO)
+    if (frame->kind == RPC_FRAME_HELLO)
         return true;
-    assert_true(piece_count < PIECES_MAX);
-    struct piece *taken = &pieces[piece_count++];
-    *taken = (struct piece){.kind = piece->kind};
-    reader_init(&reader, piece->data, piece->bytes);
+    assert_true(frame_count < FRAMES_MAX);
+    struct frame *taken = &frames[frame_count++];
+    *taken = (struct frame){.kind = frame->kind};
+    reader_init(&reader, frame->data, frame->bytes);
     taken->number = take_u64(&reader);
-    if (piece->kind != RPC_PIECE_REQUEST && piece->kind != RPC_PIECE_RESPONSE)
+    if (frame->kind != RPC_FRAME_REQUEST && frame->kind != RPC_FRAME_RESPONSE)
         return true;
-    assert_int_equal(take_u32(&reader), piece->bytes - 16); /* one piece is all of it */
+    assert_int_equal(take_u32(&reader), frame->bytes - 16); /* one piece is all of it */
     assert_int_equal(take_u32(&reader), 0);
-    assert_true(piece->bytes - 16 < TEXT_BYTES);
-    memcpy(taken->text, take_bytes(&reader, piece->bytes - 16), piece->bytes - 16);
+    assert_true(frame->bytes - 16 < TEXT_BYTES);
+    memcpy(taken->text, take_bytes(&reader, frame->bytes - 16), frame->bytes - 16);
     return true;
 }
 
 static void say(struct stage *stage, uint8_t kind, const void *data, size_t bytes)
 {
-    const struct node_piece piece = {.from = OTHER_NODE,
+    const struct node_frame frame = {.from = OTHER_NODE,
                                      .boot = BOOT,
                                      .to_us = true,
                                      .kind = kind,
                                      .data = data,
                                      .bytes = bytes};
-    stage->node.takes(stage->node.takes_context, &piece);
+    stage->node.takes(stage->node.takes_context, &frame);
 }
 
 static void say_text(struct stage *stage, uint8_t kind, uint64_t number, const char *text)
@@ -91,7 +91,7 @@ static void say_refused(struct stage *stage, uint64_t number)
     struct writer writer;
     writer_init(&writer, data, sizeof data);
     put_u64(&writer, number);
-    say(stage, RPC_PIECE_REJECTED, data, sizeof data);
+    say(stage, RPC_FRAME_REJECTED, data, sizeof data);
 }
 
 static void take_http(struct http_request *request, void *context)
@@ -133,9 +133,9 @@ static int open_strangers(void **state)
 {
     (void)open_stage(state);
     struct stage *stage = *state;
-    piece_count = 0;
+    frame_count = 0;
     other_asked = 0;
-    stage->node.sends = take_piece;
+    stage->node.sends = take_frame;
     forwarder = serve(stage, pass_on, stage->routes);
     other = serve(stage, take_http, NULL);
     return 0;
@@ -194,7 +194,7 @@ static int open_pair(void **state)
 {
     const uint8_t heard = 1;
     (void)open_strangers(state);
-    say(*state, RPC_PIECE_HELLO, &heard, 1);
+    say(*state, RPC_FRAME_HELLO, &heard, 1);
     return 0;
 }
 
@@ -224,12 +224,12 @@ static void turn(struct stage *stage, time_t since)
     (void)poll(NULL, 0, 1);
 }
 
-static void wait_for_pieces(struct stage *stage, uint32_t count)
+static void wait_for_frames(struct stage *stage, uint32_t count)
 {
     const time_t since = time(NULL);
-    while (piece_count < count)
+    while (frame_count < count)
         turn(stage, since);
-    assert_int_equal(piece_count, count);
+    assert_int_equal(frame_count, count);
 }
 
 /* The whole reply is there when its connection is closed. */
@@ -259,16 +259,16 @@ static void a_request_and_its_answer_go_over_the_link_as_they_are(void **state)
                                                             "Accept-Encoding: gzip\r\n"
                                                             "Authorization: Bearer sesame\r\n"
                                                             "Origin: https://play.example\r\n"});
-    wait_for_pieces(stage, 1);
-    assert_int_equal(pieces[0].kind, RPC_PIECE_REQUEST);
-    const char *text = pieces[0].text;
+    wait_for_frames(stage, 1);
+    assert_int_equal(frames[0].kind, RPC_FRAME_REQUEST);
+    const char *text = frames[0].text;
     assert_int_equal(strncmp(text, "GET /v1/hunts/a%2Db?limit=3&cursor=x HTTP/1.1\r\n", 47), 0);
     assert_true(says(text, "\r\nIf-None-Match: \"tag\"\r\n"));
     assert_true(says(text, "\r\nAccept-Encoding: gzip\r\n"));
     /* That was judged here. */
     assert_false(says(text, "sesame"));
     assert_false(says(text, "Origin"));
-    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number,
+    say_text(stage, RPC_FRAME_RESPONSE, frames[0].number,
              "HTTP/1.1 200 OK\r\nDate: then\r\nContent-Type: application/json\r\n"
              "Content-Length: 4\r\nETag: \"new\"\r\nX-Later: yes\r\nConnection: close\r\n\r\n1234");
     end(stage, fd);
@@ -287,9 +287,9 @@ static void a_players_token_goes_along_however_it_is_written(void **state)
     const int fd = begin(stage, &(struct asking){.method = "GET",
                                                  .path = "/v1/hunts/a",
                                                  .headers = "Authorization: bearer   p1.x\r\n"});
-    wait_for_pieces(stage, 1);
-    assert_true(says(pieces[0].text, "\r\nAuthorization: bearer   p1.x\r\n"));
-    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
+    wait_for_frames(stage, 1);
+    assert_true(says(frames[0].text, "\r\nAuthorization: bearer   p1.x\r\n"));
+    say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
     end(stage, fd);
     assert_status(200);
 }
@@ -302,12 +302,12 @@ static void a_body_goes_along(void **state)
                                                  .headers = "If-Match: \"3\"\r\n",
                                                  .type = "application/yaml",
                                                  .body = "hunt: a\n"});
-    wait_for_pieces(stage, 1);
-    assert_true(says(pieces[0].text, "PUT /v1/hunts/a HTTP/1.1\r\n"));
-    assert_true(says(pieces[0].text, "\r\nContent-Type: application/yaml\r\n"));
-    assert_true(says(pieces[0].text, "\r\nIf-Match: \"3\"\r\n"));
-    assert_true(says(pieces[0].text, "\r\nContent-Length: 8\r\n\r\nhunt: a\n"));
-    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number,
+    wait_for_frames(stage, 1);
+    assert_true(says(frames[0].text, "PUT /v1/hunts/a HTTP/1.1\r\n"));
+    assert_true(says(frames[0].text, "\r\nContent-Type: application/yaml\r\n"));
+    assert_true(says(frames[0].text, "\r\nIf-Match: \"3\"\r\n"));
+    assert_true(says(frames[0].text, "\r\nContent-Length: 8\r\n\r\nhunt: a\n"));
+    say_text(stage, RPC_FRAME_RESPONSE, frames[0].number,
              "HTTP/1.1 422 Unprocessable Content\r\nContent-Type: application/problem+json\r\n\r\n"
              "{\"code\":\"invalid_hunt\"}");
     end(stage, fd);
@@ -333,16 +333,16 @@ static void a_body_beyond_the_limit_of_a_link_is_413(void **state)
     }
     end(stage, fd);
     assert_problem(413, "body_too_large", "");
-    assert_int_equal(piece_count, 0);
+    assert_int_equal(frame_count, 0);
 }
 
 static void head_is_asked_as_get_and_has_no_body(void **state)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "HEAD", .path = "/v1/hunts/a"});
-    wait_for_pieces(stage, 1);
-    assert_true(says(pieces[0].text, "GET /v1/hunts/a HTTP/1.1\r\n"));
-    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
+    wait_for_frames(stage, 1);
+    assert_true(says(frames[0].text, "GET /v1/hunts/a HTTP/1.1\r\n"));
+    say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
     end(stage, fd);
     assert_status(200);
     assert_true(says(reply.head, "\r\nContent-Length: 4"));
@@ -356,7 +356,7 @@ static void who_says_nothing_of_questions_is_asked_over_http(void **state)
     assert_status(200);
     assert_string_equal(reply.body, "by http");
     assert_int_equal(other_asked, 1);
-    assert_int_equal(piece_count, 0);
+    assert_int_equal(frame_count, 0);
 }
 
 static void an_unused_http_connection_to_a_member_is_closed(void **state)
@@ -390,7 +390,7 @@ static void what_was_passed_on_is_not_passed_on_again(void **state)
         .method = "GET", .path = "/v1/hunts/a", .headers = "Cairn-Forwarded: 1\r\n"};
     end(stage, begin(stage, &asking));
     assert_problem(503, "no_leader", "");
-    assert_int_equal(piece_count, 0);
+    assert_int_equal(frame_count, 0);
     assert_int_equal(other_asked, 0);
 }
 
@@ -399,16 +399,16 @@ static void what_is_lost_is_read_once_more(void **state)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
-    wait_for_pieces(stage, 1);
+    wait_for_frames(stage, 1);
     const uint64_t first_us = waits_since_us;
-    wait_for_pieces(stage, 2);
+    wait_for_frames(stage, 2);
     /* That the other node was slow is no sign of a crowd here. */
     assert_true(waits_since_us > first_us);
-    assert_string_equal(pieces[0].text, pieces[1].text);
-    assert_true(pieces[1].number > pieces[0].number);
+    assert_string_equal(frames[0].text, frames[1].text);
+    assert_true(frames[1].number > frames[0].number);
     /* The first one's answer is too late. */
-    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\nlate");
-    say_text(stage, RPC_PIECE_RESPONSE, pieces[1].number, "HTTP/1.1 200 OK\r\n\r\ngood");
+    say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, "HTTP/1.1 200 OK\r\n\r\nlate");
+    say_text(stage, RPC_FRAME_RESPONSE, frames[1].number, "HTTP/1.1 200 OK\r\n\r\ngood");
     end(stage, fd);
     assert_status(200);
     assert_string_equal(reply.body, "good");
@@ -420,15 +420,15 @@ static void what_is_lost_twice_is_not_read_again(void **state)
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
     end(stage, fd);
     assert_problem(503, "no_leader", "");
-    assert_int_equal(piece_count, 2);
+    assert_int_equal(frame_count, 2);
 }
 
 static void who_has_no_room_is_not_asked_again(void **state)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
-    wait_for_pieces(stage, 1);
-    say_refused(stage, pieces[0].number);
+    wait_for_frames(stage, 1);
+    say_refused(stage, frames[0].number);
     end(stage, fd);
     assert_problem(503, "overloaded", "");
 }
@@ -439,12 +439,12 @@ static void nobody_knows_what_became_of_a_lost_change(void **state)
     const struct asking asking = {
         .method = "PUT", .path = "/v1/hunts/a", .type = "application/yaml", .body = "hunt: a\n"};
     const int fd = begin(stage, &asking);
-    wait_for_pieces(stage, 1);
+    wait_for_frames(stage, 1);
     end(stage, fd);
     assert_problem(504, "unknown", "");
     assert_true(says(reply.body, "look before you repeat"));
     assert_false(says(reply.body, "retryable"));
-    assert_int_equal(piece_count, 1);
+    assert_int_equal(frame_count, 1);
 }
 
 static void an_answer_that_cannot_be_read_is_none(void **state)
@@ -459,8 +459,8 @@ static void an_answer_that_cannot_be_read_is_none(void **state)
     struct stage *stage = *state;
     for (uint32_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
-        wait_for_pieces(stage, i + 1);
-        say_text(stage, RPC_PIECE_RESPONSE, pieces[i].number, bad[i]);
+        wait_for_frames(stage, i + 1);
+        say_text(stage, RPC_FRAME_RESPONSE, frames[i].number, bad[i]);
         end(stage, fd);
         assert_problem(503, "no_leader", "");
     }
@@ -475,7 +475,7 @@ static void so_many_wait_for_a_node_and_no_more(void **state)
     for (uint32_t i = 0; i < RPC_WAITING_MAX; i++) {
         fds[i] = begin(stage, &asking);
         /* No time passes here, or the first would be lost. */
-        while (piece_count <= i)
+        while (frame_count <= i)
             assert_true(event_base_loop(stage->base, EVLOOP_ONCE) >= 0);
     }
     const int fd = begin(stage, &asking);
@@ -483,7 +483,7 @@ static void so_many_wait_for_a_node_and_no_more(void **state)
     while (poll(&readable, 1, 0) == 0)
         assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
     for (uint32_t i = 0; i < RPC_WAITING_MAX; i++)
-        say_text(stage, RPC_PIECE_RESPONSE, pieces[i].number, "HTTP/1.1 200 OK\r\n\r\n");
+        say_text(stage, RPC_FRAME_RESPONSE, frames[i].number, "HTTP/1.1 200 OK\r\n\r\n");
     end(stage, fd);
     assert_problem(503, "overloaded", "");
     for (uint32_t i = 0; i < RPC_WAITING_MAX; i++)
@@ -495,10 +495,10 @@ static void what_still_waits_at_the_end_is_forgotten(void **state)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
-    wait_for_pieces(stage, 1);
+    wait_for_frames(stage, 1);
     http_server_close(forwarder);
     forwarder = NULL;
-    say_text(stage, RPC_PIECE_RESPONSE, pieces[0].number, "HTTP/1.1 200 OK\r\n\r\n");
+    say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, "HTTP/1.1 200 OK\r\n\r\n");
     (void)close(fd);
 }
 
@@ -510,20 +510,20 @@ static void what_still_waits_at_the_end_is_forgotten(void **state)
 
 static void ask_here(struct stage *stage, uint64_t number, const char *text)
 {
-    const uint32_t count = piece_count;
-    say_text(stage, RPC_PIECE_REQUEST, number, text);
-    assert_int_equal(piece_count, count); /* not within the message */
-    wait_for_pieces(stage, count + 1);
-    assert_int_equal(pieces[count].number, number);
+    const uint32_t count = frame_count;
+    say_text(stage, RPC_FRAME_REQUEST, number, text);
+    assert_int_equal(frame_count, count); /* not within the message */
+    wait_for_frames(stage, count + 1);
+    assert_int_equal(frames[count].number, number);
 }
 
 static void what_others_pass_on_is_answered(void **state)
 {
     struct stage *stage = *state;
     ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\nContent-Length: 0\r\n\r\n");
-    assert_int_equal(pieces[0].kind, RPC_PIECE_RESPONSE);
-    assert_true(says(pieces[0].text, "HTTP/1.1 200 OK\r\n"));
-    assert_true(says(pieces[0].text, "\r\n\r\n{\"hunts\":[]}"));
+    assert_int_equal(frames[0].kind, RPC_FRAME_RESPONSE);
+    assert_true(says(frames[0].text, "HTTP/1.1 200 OK\r\n"));
+    assert_true(says(frames[0].text, "\r\n\r\n{\"hunts\":[]}"));
     assert_int_equal(http_server_busy(stage->server), 0);
 }
 
@@ -540,8 +540,8 @@ static void others_have_judged_who_may(void **state)
                    "application/yaml\r\nContent-Length: %zu\r\n\r\n%s",
                    strlen(HARBOUR), HARBOUR);
     ask_here(stage, 1, text);
-    assert_true(says(pieces[0].text, "HTTP/1.1 200 OK\r\n"));
-    assert_true(says(pieces[0].text, "\"version\":1"));
+    assert_true(says(frames[0].text, "HTTP/1.1 200 OK\r\n"));
+    assert_true(says(frames[0].text, "\"version\":1"));
 }
 
 /* But for events: which of them everybody may see, the hunt says, and it may be unknown there. */
@@ -550,10 +550,10 @@ static void who_may_read_events_is_judged_here(void **state)
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
     ask_here(stage, 1, "GET /v1/hunts/harbour/events HTTP/1.1\r\nHost: cairn\r\n\r\n");
-    assert_true(says(pieces[0].text, "HTTP/1.1 401 "));
+    assert_true(says(frames[0].text, "HTTP/1.1 401 "));
     ask_here(stage, 2,
              "GET /v1/hunts/harbour/events HTTP/1.1\r\nHost: cairn\r\nCairn-Sees-All: 1\r\n\r\n");
-    assert_true(says(pieces[1].text, "HTTP/1.1 200 OK\r\n"));
+    assert_true(says(frames[1].text, "HTTP/1.1 200 OK\r\n"));
 }
 
 /* Its asker passed it on; one more hop could be the way back. */
@@ -562,17 +562,17 @@ static void a_question_is_not_passed_on(void **state)
     struct stage *stage = *state;
     routes_serve_nodes(stage->routes, forwarder);
     ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\n\r\n");
-    assert_int_equal(piece_count, 1);
-    assert_int_equal(pieces[0].kind, RPC_PIECE_RESPONSE);
-    assert_true(says(pieces[0].text, "HTTP/1.1 503 "));
-    assert_true(says(pieces[0].text, "no_leader"));
+    assert_int_equal(frame_count, 1);
+    assert_int_equal(frames[0].kind, RPC_FRAME_RESPONSE);
+    assert_true(says(frames[0].text, "HTTP/1.1 503 "));
+    assert_true(says(frames[0].text, "no_leader"));
     assert_int_equal(other_asked, 0);
 }
 
 static void an_unreadable_piece_is_counted_as_dropped(void **state)
 {
     struct stage *stage = *state;
-    say(stage, RPC_PIECE_REQUEST, "x", 1);
+    say(stage, RPC_FRAME_REQUEST, "x", 1);
     assert_int_equal(stage->node.metrics.messages_dropped, 1);
 }
 
@@ -589,7 +589,7 @@ static void what_is_no_request_is_refused(void **state)
     struct stage *stage = *state;
     for (uint32_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         ask_here(stage, i + 1, bad[i]);
-        assert_int_equal(pieces[i].kind, RPC_PIECE_REJECTED);
+        assert_int_equal(frames[i].kind, RPC_FRAME_REJECTED);
     }
     assert_int_equal(http_server_busy(stage->server), 0);
 }

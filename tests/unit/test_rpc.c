@@ -15,11 +15,11 @@
 
 #define ONE          UINT64_C(101)
 #define TWO          UINT64_C(202)
-#define PIECE        RPC_PIECE_BYTES
+#define FRAME        RPC_FRAME_BYTES
 #define RECORD_BYTES 1024 /* more than a question takes without its text */
 #define LETTERS      2048
 #define ENDED_MAX    600
-#define ANSWER_MAX   (3 * PIECE + 1000)
+#define ANSWER_MAX   (3 * FRAME + 1000)
 
 /* A piece on its way. */
 struct letter {
@@ -58,7 +58,7 @@ struct world {
 
 /* --- The link --------------------------------------------------------------------------------- */
 
-static bool send_letter(void *context, uint64_t node, const struct peer_piece *piece)
+static bool send_letter(void *context, uint64_t node, const struct peer_frame *frame)
 {
     const struct side *side = context;
     struct world *world = side->world;
@@ -67,10 +67,10 @@ static bool send_letter(void *context, uint64_t node, const struct peer_piece *p
     assert_true(world->count < LETTERS);
     struct letter *letter = &world->letters[world->count++];
     *letter = (struct letter){
-        .to = node, .from = {side->node, side->boot}, .kind = piece->kind, .bytes = piece->bytes};
-    letter->data = malloc(piece->bytes);
+        .to = node, .from = {side->node, side->boot}, .kind = frame->kind, .bytes = frame->bytes};
+    letter->data = malloc(frame->bytes);
     assert_non_null(letter->data);
-    memcpy(letter->data, piece->data, piece->bytes);
+    memcpy(letter->data, frame->data, frame->bytes);
     return true;
 }
 
@@ -82,9 +82,9 @@ static void count_asked(void *context)
 static void read_letter(struct world *world, const struct letter *letter)
 {
     struct side *to = letter->to == ONE ? &world->one : &world->two;
-    const struct peer_piece piece = {
+    const struct peer_frame frame = {
         .kind = letter->kind, .data = letter->data, .bytes = letter->bytes};
-    rpc_received(to->rpc, letter->from, &piece, world->now_ms);
+    rpc_received(to->rpc, letter->from, &frame, world->now_ms);
 }
 
 static struct letter take_letter(struct world *world, uint32_t at)
@@ -171,7 +171,7 @@ static int close_world(void **state)
 static void fill(char *text, size_t bytes, uint64_t seed)
 {
     for (size_t i = 0; i < bytes; i++)
-        text[i] = (char)((i * 31 + i / PIECE + seed) % 251 + 1);
+        text[i] = (char)((i * 31 + i / FRAME + seed) % 251 + 1);
 }
 
 static uint64_t sum_of(const char *text, size_t bytes)
@@ -283,8 +283,8 @@ static void a_node_that_started_anew_must_say_it_again(void **state)
     rpc_free(world->two.rpc);
     open_side(world, &world->two, TWO, 9);
     const uint8_t unknown = 0;
-    const struct peer_piece piece = {.kind = RPC_PIECE_LAST, .data = &unknown, .bytes = 1};
-    rpc_received(world->one.rpc, (struct rpc_peer){TWO, 9}, &piece, 1000);
+    const struct peer_frame frame = {.kind = RPC_FRAME_LAST, .data = &unknown, .bytes = 1};
+    rpc_received(world->one.rpc, (struct rpc_peer){TWO, 9}, &frame, 1000);
     assert_false(rpc_supported(world->one.rpc, TWO));
     rpc_greet(world->one.rpc, TWO);
     deliver_all(world);
@@ -309,7 +309,7 @@ static void a_rpc_is_answered(void **state)
 /* At the ends of pieces, and as long as can be. */
 static void texts_of_all_lengths_arrive(void **state)
 {
-    static const size_t lengths[] = {1, PIECE - 1, PIECE, PIECE + 1, 9 * PIECE, RPC_BYTES_MAX};
+    static const size_t lengths[] = {1, FRAME - 1, FRAME, FRAME + 1, 9 * FRAME, RPC_BYTES_MAX};
     struct world *world = *state;
     const size_t count = sizeof lengths / sizeof lengths[0];
     for (size_t i = 0; i < count; i++) {
@@ -325,7 +325,7 @@ static void texts_of_all_lengths_arrive(void **state)
 static void only_four_pieces_are_on_their_way(void **state)
 {
     struct world *world = *state;
-    assert_true(ask(&world->one, 9 * PIECE, &world->endings[0]) != 0);
+    assert_true(ask(&world->one, 9 * FRAME, &world->endings[0]) != 0);
     assert_int_equal(world->count, 4);
     pass(world, 10);
     assert_int_equal(world->count, 4);
@@ -334,10 +334,10 @@ static void only_four_pieces_are_on_their_way(void **state)
     deliver(world, 3); /* a fifth piece */
     assert_int_equal(world->count, 4);
     deliver_all(world);
-    answer(&world->two, 9 * PIECE, 9 * PIECE);
+    answer(&world->two, 9 * FRAME, 9 * FRAME);
     assert_int_equal(world->count, 4);
     deliver_all(world);
-    assert_answered(&world->endings[0], 9 * PIECE);
+    assert_answered(&world->endings[0], 9 * FRAME);
     assert_nothing_is_held(world);
 }
 
@@ -345,8 +345,8 @@ static void both_ask_at_once(void **state)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 10; i++) {
-        assert_true(ask(&world->one, (i + 1) * PIECE / 2, &world->endings[i]) != 0);
-        assert_true(ask(&world->two, (i + 1) * PIECE / 3, &world->endings[10 + i]) != 0);
+        assert_true(ask(&world->one, (i + 1) * FRAME / 2, &world->endings[i]) != 0);
+        assert_true(ask(&world->two, (i + 1) * FRAME / 3, &world->endings[10 + i]) != 0);
     }
     deliver_all(world);
     /* They are whole in another order than they were asked in, so each is answered alike. */
@@ -354,14 +354,14 @@ static void both_ask_at_once(void **state)
         const char *text;
         size_t bytes;
         static char same[ANSWER_MAX];
-        fill(same, 2 * PIECE, 5);
-        const struct rpc_payload told = {.head = same, .head_bytes = 2 * PIECE};
+        fill(same, 2 * FRAME, 5);
+        const struct rpc_payload told = {.head = same, .head_bytes = 2 * FRAME};
         rpc_respond(rpc_next_request(world->one.rpc, &text, &bytes), &told);
         rpc_respond(rpc_next_request(world->two.rpc, &text, &bytes), &told);
     }
     deliver_all(world);
     for (uint32_t i = 0; i < 20; i++)
-        assert_answered(&world->endings[i], 2 * PIECE);
+        assert_answered(&world->endings[i], 2 * FRAME);
     assert_nothing_is_held(world);
 }
 
@@ -399,7 +399,7 @@ static void what_loses_a_piece_is_lost_and_nothing_stays(void **state)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 3; i++) {
-        assert_true(ask(&world->one, 3 * PIECE, &world->endings[i]) != 0);
+        assert_true(ask(&world->one, 3 * FRAME, &world->endings[i]) != 0);
         lose(world, i);
         assert_lost_in_time(world, &world->endings[i]);
     }
@@ -407,7 +407,7 @@ static void what_loses_a_piece_is_lost_and_nothing_stays(void **state)
     for (uint32_t i = 3; i < 6; i++) {
         assert_true(ask(&world->one, 10, &world->endings[i]) != 0);
         deliver_all(world);
-        answer(&world->two, 10, 3 * PIECE);
+        answer(&world->two, 10, 3 * FRAME);
         lose(world, i - 3);
         assert_lost_in_time(world, &world->endings[i]);
     }
@@ -418,13 +418,13 @@ static void what_loses_a_piece_is_lost_and_nothing_stays(void **state)
 static void pieces_may_come_in_any_order(void **state)
 {
     struct world *world = *state;
-    assert_true(ask(&world->one, 9 * PIECE + 5, &world->endings[0]) != 0);
+    assert_true(ask(&world->one, 9 * FRAME + 5, &world->endings[0]) != 0);
     while (world->count > 0)
         deliver(world, world->count - 1);
-    answer(&world->two, 9 * PIECE + 5, 7 * PIECE + 9);
+    answer(&world->two, 9 * FRAME + 5, 7 * FRAME + 9);
     while (world->count > 0)
         deliver(world, world->count - 1);
-    assert_answered(&world->endings[0], 7 * PIECE + 9);
+    assert_answered(&world->endings[0], 7 * FRAME + 9);
     assert_nothing_is_held(world);
 }
 
@@ -443,7 +443,7 @@ static void what_comes_twice_is_done_once(void **state)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 2; i++) {
-        const size_t bytes = i == 0 ? 10 : 6 * PIECE;
+        const size_t bytes = i == 0 ? 10 : 6 * FRAME;
         assert_true(ask(&world->one, bytes, &world->endings[i]) != 0);
         deliver_twice(world);
         assert_int_equal(world->two.asked, i + 1);
@@ -483,21 +483,21 @@ static void what_finds_no_room_on_the_link_follows(void **state)
 {
     struct world *world = *state;
     world->one.full = true;
-    assert_true(ask(&world->one, 2 * PIECE, &world->endings[0]) != 0);
-    assert_true(ask(&world->one, 2 * PIECE, &world->endings[1]) != 0);
+    assert_true(ask(&world->one, 2 * FRAME, &world->endings[0]) != 0);
+    assert_true(ask(&world->one, 2 * FRAME, &world->endings[1]) != 0);
     assert_int_equal(world->count, 0);
     world->one.full = false;
     pass(world, RPC_TICK_MS);
     deliver_all(world);
     world->two.full = true;
-    answer(&world->two, 2 * PIECE, 2 * PIECE);
-    answer(&world->two, 2 * PIECE, 2 * PIECE);
+    answer(&world->two, 2 * FRAME, 2 * FRAME);
+    answer(&world->two, 2 * FRAME, 2 * FRAME);
     assert_int_equal(world->count, 0);
     world->two.full = false;
     pass(world, RPC_TICK_MS);
     deliver_all(world);
-    assert_answered(&world->endings[0], 2 * PIECE);
-    assert_answered(&world->endings[1], 2 * PIECE);
+    assert_answered(&world->endings[0], 2 * FRAME);
+    assert_answered(&world->endings[1], 2 * FRAME);
     assert_nothing_is_held(world);
 }
 
@@ -507,7 +507,7 @@ static void questions_to_a_start_that_is_over_are_lost_at_once(void **state)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
-    assert_true(ask(&world->one, 6 * PIECE, &world->endings[1]) != 0);
+    assert_true(ask(&world->one, 6 * FRAME, &world->endings[1]) != 0);
     deliver_all(world);
     rpc_free(world->two.rpc);
     open_side(world, &world->two, TWO, 9);
@@ -533,7 +533,7 @@ static void who_starts_anew_may_ask_anew(void **state)
     const char *text;
     size_t bytes;
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
-    assert_true(ask(&world->one, 5 * PIECE, &world->endings[1]) != 0);
+    assert_true(ask(&world->one, 5 * FRAME, &world->endings[1]) != 0);
     deliver(world, 0);
     struct rpc_request *asked = rpc_next_request(world->two.rpc, &text, &bytes);
     while (world->count > 0)
@@ -574,7 +574,7 @@ static void a_node_that_never_ends_its_questions_is_bounded(void **state)
     }
     const struct rpc_stats held = rpc_get_stats(world->two.rpc);
     assert_int_equal(held.answering, RPC_WAITING_MAX);
-    assert_true(held.held_bytes <= RPC_WAITING_MAX * ((size_t)PIECE + RECORD_BYTES));
+    assert_true(held.held_bytes <= RPC_WAITING_MAX * ((size_t)FRAME + RECORD_BYTES));
     /* One more is refused on either side. */
     assert_int_equal(ask(&world->one, 10, &world->endings[500]), 0);
     assert_false(world->endings[500].over);
@@ -613,7 +613,7 @@ static void a_forgotten_question_ends_in_silence(void **state)
     rpc_cancel(world->one.rpc, number);
     rpc_cancel(world->one.rpc, number);
     deliver_all(world);
-    answer(&world->two, 10, 5 * PIECE);
+    answer(&world->two, 10, 5 * FRAME);
     deliver_all(world);
     pass(world, RPC_MOVE_MS);
     assert_false(world->endings[0].over);
@@ -629,14 +629,14 @@ struct written {
 
 static void receive_text(struct world *world, uint8_t kind, const struct written *text)
 {
-    static uint8_t data[2 * PIECE];
+    static uint8_t data[2 * FRAME];
     struct writer writer;
     writer_init(&writer, data, sizeof data);
     put_u64(&writer, text->number);
     put_u32(&writer, text->whole);
     put_u32(&writer, text->index);
-    const struct peer_piece piece = {.kind = kind, .data = data, .bytes = 16 + text->bytes};
-    rpc_received(world->two.rpc, (struct rpc_peer){ONE, 7}, &piece, world->now_ms);
+    const struct peer_frame frame = {.kind = kind, .data = data, .bytes = 16 + text->bytes};
+    rpc_received(world->two.rpc, (struct rpc_peer){ONE, 7}, &frame, world->now_ms);
 }
 
 static void lengths_are_checked_before_memory_is_taken(void **state)
@@ -644,21 +644,21 @@ static void lengths_are_checked_before_memory_is_taken(void **state)
     static const struct written bad[] = {
         {0, 10, 0, 10},                        /* no number */
         {1, 0, 0, 0},                          /* nothing */
-        {1, RPC_BYTES_MAX + 1, 0, PIECE},      /* too long */
-        {1, UINT32_MAX, 0, PIECE},             /* ... by far */
+        {1, RPC_BYTES_MAX + 1, 0, FRAME},      /* too long */
+        {1, UINT32_MAX, 0, FRAME},             /* ... by far */
         {1, 10, 1, 10},                        /* behind its end */
         {1, 10, 0, 9},                         /* too short a piece */
         {1, 10, 0, 11},                        /* too long a one */
-        {1, 2 * PIECE, 0, PIECE - 1},          /* only the last may be short */
-        {1, 2 * PIECE, 1, PIECE + 1},          /* and none longer */
-        {1, RPC_BYTES_MAX, UINT32_MAX, PIECE}, /* no such piece */
-        {1, RPC_BYTES_MAX, RPC_WINDOW, PIECE}  /* further ahead than may be */
+        {1, 2 * FRAME, 0, FRAME - 1},          /* only the last may be short */
+        {1, 2 * FRAME, 1, FRAME + 1},          /* and none longer */
+        {1, RPC_BYTES_MAX, UINT32_MAX, FRAME}, /* no such piece */
+        {1, RPC_BYTES_MAX, RPC_WINDOW, FRAME}  /* further ahead than may be */
     };
     struct world *world = *state;
     const size_t count = sizeof bad / sizeof bad[0];
     const uint64_t before = rpc_get_stats(world->two.rpc).passed_by;
     for (size_t i = 0; i < count; i++) {
-        receive_text(world, RPC_PIECE_REQUEST, &bad[i]);
+        receive_text(world, RPC_FRAME_REQUEST, &bad[i]);
         assert_true(rpc_get_stats(world->two.rpc).held_bytes < RECORD_BYTES);
     }
     assert_int_equal(rpc_get_stats(world->two.rpc).passed_by, before + count);
@@ -670,17 +670,17 @@ static void the_highest_number_is_one_as_others(void **state)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 2; i++)
-        receive_text(world, RPC_PIECE_REQUEST, &(struct written){UINT64_MAX, 10, 0, 10});
+        receive_text(world, RPC_FRAME_REQUEST, &(struct written){UINT64_MAX, 10, 0, 10});
     assert_int_equal(world->two.asked, 1);
 }
 
 static void answers_that_nobody_waits_for_are_passed_by(void **state)
 {
     struct world *world = *state;
-    receive_text(world, RPC_PIECE_RESPONSE, &(struct written){1, 10, 0, 10});
-    assert_true(ask(&world->two, 6 * PIECE, &world->endings[0]) != 0);
+    receive_text(world, RPC_FRAME_RESPONSE, &(struct written){1, 10, 0, 10});
+    assert_true(ask(&world->two, 6 * FRAME, &world->endings[0]) != 0);
     /* Before it was even asked in full. */
-    receive_text(world, RPC_PIECE_RESPONSE, &(struct written){1, 10, 0, 10});
+    receive_text(world, RPC_FRAME_RESPONSE, &(struct written){1, 10, 0, 10});
     assert_false(world->endings[0].over);
     assert_true(rpc_get_stats(world->two.rpc).held_bytes < RECORD_BYTES);
 }

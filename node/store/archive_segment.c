@@ -26,7 +26,7 @@ struct archived {
 
 struct writing {
     struct archive *archive;
-    const struct archive_piece *piece;
+    const struct archive_segment *segment;
     struct archive_outcome *outcome;
     char path[PATH_MAX];
     int folder;
@@ -49,7 +49,7 @@ static enum status fail(const struct writing *writing, enum status status, const
 /* The directory itself is not made: where it is missing, a disk may not be mounted. */
 static enum status open_folder(struct writing *writing)
 {
-    const struct snapshot_id *id = &writing->piece->id;
+    const struct snapshot_id *id = &writing->segment->id;
     char name[ARCHIVE_NAME_BYTES];
     archive_folder_write(name, id->cluster, id->node);
     const int length =
@@ -109,7 +109,7 @@ static enum status find_archived(const struct writing *writing, struct archived 
     const enum status status = archive_list_add(&list, writing->path, 0);
     if (status != STATUS_OK)
         return fail(writing, status, "reading this node's folder");
-    look_back(&list, writing->piece->id.group, ret_archived);
+    look_back(&list, writing->segment->id.group, ret_archived);
     archive_list_free(&list);
     return STATUS_OK;
 }
@@ -184,20 +184,20 @@ static bool is_too_old(const struct writing *writing)
  * long enough, another one begins with the snapshot before this one. */
 static enum status begin(struct writing *writing, const struct archived *archived)
 {
-    const struct archive_piece *piece = writing->piece;
+    const struct archive_segment *segment = writing->segment;
     const uint64_t ends_us = archived->begins_us + archive_run_us(writing->archive->keep_days);
     /* Directories of all nodes may have been put back: then another log goes on there. */
-    const bool ours = archived->last != piece->before || archived->term == piece->before_term;
+    const bool ours = archived->last != segment->before || archived->term == segment->before_term;
     if (archived->last > 0 && ours) {
         const enum status status = begin_behind(writing, archived->last, archived->term);
         const bool another =
-            status == STATUS_OK && (is_too_old(writing) || (archived->last >= piece->before &&
+            status == STATUS_OK && (is_too_old(writing) || (archived->last >= segment->before &&
                                                             writing->head.begins_us >= ends_us));
         if (status != STATUS_NOT_FOUND && !another)
             return status;
     }
-    writing->based = piece->before > 0;
-    return begin_behind(writing, piece->before, piece->before_term);
+    writing->based = segment->before > 0;
+    return begin_behind(writing, segment->before, segment->before_term);
 }
 
 /* --- The base --------------------------------------------------------------------------------- */
@@ -253,7 +253,7 @@ static enum status copy_base(const struct writing *writing, const char *path, co
 static void name_base(const struct writing *writing, char text[ARCHIVE_NAME_BYTES])
 {
     const struct archive_name name = {
-        .kind = ARCHIVE_BASE, .group = writing->head.group, .last = writing->piece->before};
+        .kind = ARCHIVE_BASE, .group = writing->head.group, .last = writing->segment->before};
     archive_name_write(text, &name);
 }
 
@@ -356,7 +356,7 @@ static enum status write_file(struct writing *writing)
     return status;
 }
 
-static enum status write_piece(struct writing *writing)
+static enum status write_segment(struct writing *writing)
 {
     struct archived archived = {0};
     enum status status = open_folder(writing);
@@ -372,23 +372,23 @@ static enum status write_piece(struct writing *writing)
     return status == STATUS_OK ? write_file(writing) : status;
 }
 
-enum status archive_write_piece(struct archive *archive, const struct archive_piece *piece,
-                                struct archive_outcome *ret_outcome)
+enum status archive_write_segment(struct archive *archive, const struct archive_segment *segment,
+                                  struct archive_outcome *ret_outcome)
 {
     struct writing writing = {
         .archive = archive,
-        .piece = piece,
+        .segment = segment,
         .outcome = ret_outcome,
         .folder = -1,
-        .head = {.cluster = piece->id.cluster,
-                 .node = piece->id.node,
-                 .group = piece->id.group,
+        .head = {.cluster = segment->id.cluster,
+                 .node = segment->id.node,
+                 .group = segment->id.group,
                  .keep_days = archive->keep_days,
-                 .last = piece->id.index,
-                 .last_term = piece->id.term},
+                 .last = segment->id.index,
+                 .last_term = segment->id.term},
     };
-    CHECK(piece->before < piece->id.index);
-    const enum status status = write_piece(&writing);
+    CHECK(segment->before < segment->id.index);
+    const enum status status = write_segment(&writing);
     store_entries_free(&writing.coming);
     if (writing.folder >= 0)
         (void)close(writing.folder);
