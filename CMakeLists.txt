@@ -292,7 +292,7 @@ cairn_library(cairn_cluster
         cluster/step/links.c
         cluster/step/starting.c
         cluster/step/inquiry.c
-        cluster/step/witness.c
+        cluster/step/watermark.c
         cluster/step/membership.c
         cluster/step/clocks.c
         cluster/step/exchange.c

@@ -40,8 +40,8 @@ size_t peer_message_bytes_max(const struct message *message)
         return NUMBERS_BYTES + message->snapshot.bytes;
     case MESSAGE_LEVEL:
         return NUMBERS_BYTES + message->level.order->without_count * sizeof(uint64_t);
-    case MESSAGE_WITNESS:
-        return NUMBERS_BYTES + strlen(message->witness.address);
+    case MESSAGE_WATERMARK:
+        return NUMBERS_BYTES + strlen(message->watermark.address);
     case MESSAGE_QUERY:
         return peer_query_bytes(message->ask);
     case MESSAGE_QUERY_REPLY:
@@ -167,64 +167,65 @@ static void read_taken(struct snapshot_taken_message *taken, struct reader *read
     taken->chunks = take_u32(reader);
 }
 
-#define WITNESS_FOUNDS   UINT8_C(1)
-#define WITNESS_MEMBER   UINT8_C(2)
-#define WITNESS_FORGOT   UINT8_C(4)
-#define WITNESS_HEARS    UINT8_C(8)
-#define WITNESS_VOTES    UINT8_C(16)
-#define WITNESS_REPLACED UINT8_C(32)
-#define WITNESS_FLAGS    63
+#define WATERMARK_FOUNDS   UINT8_C(1)
+#define WATERMARK_MEMBER   UINT8_C(2)
+#define WATERMARK_FORGOT   UINT8_C(4)
+#define WATERMARK_HEARS    UINT8_C(8)
+#define WATERMARK_VOTES    UINT8_C(16)
+#define WATERMARK_REPLACED UINT8_C(32)
+#define WATERMARK_FLAGS    63
 
 /* u8 kind, u64 node, u64 boot, u64 write, u32 place, u64 from, u64 cluster, u8 flags, u8 bytes of
  * the address, the address */
-static void write_witness(const struct witness_message *witness, struct writer *writer)
+static void write_watermark(const struct watermark_message *watermark, struct writer *writer)
 {
-    const size_t bytes = strlen(witness->address);
+    const size_t bytes = strlen(watermark->address);
     CHECK(bytes <= ADDRESS_LENGTH_MAX);
-    put_u8(writer, (uint8_t)witness->kind);
-    put_u64(writer, witness->node);
-    put_u64(writer, witness->boot);
-    put_u64(writer, witness->write);
-    put_u32(writer, witness->place);
-    put_u64(writer, witness->from);
-    put_u64(writer, witness->cluster);
-    put_u8(writer,
-           (uint8_t)((witness->founds ? WITNESS_FOUNDS : 0) |
-                     (witness->member ? WITNESS_MEMBER : 0) |
-                     (witness->forgot ? WITNESS_FORGOT : 0) | (witness->hears ? WITNESS_HEARS : 0) |
-                     (witness->votes ? WITNESS_VOTES : 0) |
-                     (witness->replaced ? WITNESS_REPLACED : 0)));
+    put_u8(writer, (uint8_t)watermark->kind);
+    put_u64(writer, watermark->node);
+    put_u64(writer, watermark->boot);
+    put_u64(writer, watermark->write);
+    put_u32(writer, watermark->place);
+    put_u64(writer, watermark->from);
+    put_u64(writer, watermark->cluster);
+    put_u8(writer, (uint8_t)((watermark->founds ? WATERMARK_FOUNDS : 0) |
+                             (watermark->member ? WATERMARK_MEMBER : 0) |
+                             (watermark->forgot ? WATERMARK_FORGOT : 0) |
+                             (watermark->hears ? WATERMARK_HEARS : 0) |
+                             (watermark->votes ? WATERMARK_VOTES : 0) |
+                             (watermark->replaced ? WATERMARK_REPLACED : 0)));
     put_u8(writer, (uint8_t)bytes);
-    put_bytes(writer, witness->address, bytes);
+    put_bytes(writer, watermark->address, bytes);
 }
 
-static bool read_witness(struct witness_message *witness, struct arena *arena,
-                         struct reader *reader)
+static bool read_watermark(struct watermark_message *watermark, struct arena *arena,
+                           struct reader *reader)
 {
     const uint8_t kind = take_u8(reader);
-    witness->node = take_u64(reader);
-    witness->boot = take_u64(reader);
-    witness->write = take_u64(reader);
-    witness->place = take_u32(reader);
-    witness->from = take_u64(reader);
-    witness->cluster = take_u64(reader);
+    watermark->node = take_u64(reader);
+    watermark->boot = take_u64(reader);
+    watermark->write = take_u64(reader);
+    watermark->place = take_u32(reader);
+    watermark->from = take_u64(reader);
+    watermark->cluster = take_u64(reader);
     const uint8_t flags = take_u8(reader);
     const uint8_t bytes = take_u8(reader);
     const uint8_t *address = take_bytes(reader, bytes);
-    if (!reader_ok(reader) || kind < WITNESS_REPORT || kind > WITNESS_RESPONSE ||
-        (flags & ~WITNESS_FLAGS) != 0 || witness->node == 0 || memchr(address, 0, bytes) != NULL)
+    if (!reader_ok(reader) || kind < WATERMARK_REPORT || kind > WATERMARK_RESPONSE ||
+        (flags & ~WATERMARK_FLAGS) != 0 || watermark->node == 0 ||
+        memchr(address, 0, bytes) != NULL)
         return false;
-    witness->kind = (enum witness_kind)kind;
-    witness->founds = (flags & WITNESS_FOUNDS) != 0;
-    witness->member = (flags & WITNESS_MEMBER) != 0;
-    witness->forgot = (flags & WITNESS_FORGOT) != 0;
-    witness->hears = (flags & WITNESS_HEARS) != 0;
-    witness->votes = (flags & WITNESS_VOTES) != 0;
-    witness->replaced = (flags & WITNESS_REPLACED) != 0;
+    watermark->kind = (enum watermark_kind)kind;
+    watermark->founds = (flags & WATERMARK_FOUNDS) != 0;
+    watermark->member = (flags & WATERMARK_MEMBER) != 0;
+    watermark->forgot = (flags & WATERMARK_FORGOT) != 0;
+    watermark->hears = (flags & WATERMARK_HEARS) != 0;
+    watermark->votes = (flags & WATERMARK_VOTES) != 0;
+    watermark->replaced = (flags & WATERMARK_REPLACED) != 0;
     char *text = arena_take(arena, (size_t)bytes + 1);
     memcpy(text, address, bytes);
     text[bytes] = '\0';
-    witness->address = text;
+    watermark->address = text;
     return true;
 }
 
@@ -388,8 +389,8 @@ static void write_content(const struct message *message, struct writer *writer)
     case MESSAGE_LEVEL:
         write_level(&message->level, writer);
         return;
-    case MESSAGE_WITNESS:
-        write_witness(&message->witness, writer);
+    case MESSAGE_WATERMARK:
+        write_watermark(&message->watermark, writer);
         return;
     case MESSAGE_QUERY:
         peer_query_write(message->ask, writer);
@@ -501,8 +502,8 @@ static bool read_content(struct message *message, struct arena *arena, struct re
         return read_gossip(message, arena, reader);
     case MESSAGE_LEVEL:
         return read_level(&message->level, arena, reader);
-    case MESSAGE_WITNESS:
-        return read_witness(&message->witness, arena, reader);
+    case MESSAGE_WATERMARK:
+        return read_watermark(&message->watermark, arena, reader);
     case MESSAGE_QUERY:
         return read_ask(message, arena, reader);
     case MESSAGE_QUERY_REPLY:

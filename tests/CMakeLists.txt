@@ -229,7 +229,7 @@ cairn_library(cairn_sim SYSTEM
         tests/sim/disk_snapshot.c
         tests/sim/generate.c
         tests/sim/group_disk.c
-        tests/sim/group_witness.c
+        tests/sim/group_checker.c
         tests/sim/group_world.c
         tests/sim/history.c
         tests/sim/mail.c

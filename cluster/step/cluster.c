@@ -37,7 +37,7 @@
 #include "cluster/step/stream.h"
 #include "cluster/step/summary_parts.h"
 #include "cluster/step/system_copy.h"
-#include "cluster/step/witness.h"
+#include "cluster/step/watermark.h"
 
 /* Kept between turns, so that usual turns allocate nothing. */
 #define TURN_BYTES_KEPT ((size_t)2 << 20)
@@ -54,7 +54,7 @@ struct cluster *cluster_new(const struct cluster_config *config)
     hlc_init(&cluster->hlc);
     arena_init(&cluster->arena);
     level_begin(cluster);
-    witness_begin(cluster);
+    watermark_begin(cluster);
     moves_begin(cluster);
     cluster->system = system_state_new();
     if (cluster->system == NULL || forward_begin(cluster) != STATUS_OK ||
@@ -150,7 +150,7 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
         break;
     case MESSAGE_GOSSIP:
     case MESSAGE_LEVEL:
-    case MESSAGE_WITNESS:
+    case MESSAGE_WATERMARK:
         UNREACHABLE(); /* receive() takes them */
     case MESSAGE_CROWDED:
         entering_crowded(cluster, &message->crowded);
@@ -179,11 +179,11 @@ static enum status receive(struct cluster *cluster, const struct event *event)
             level_received(cluster, event);
         return STATUS_OK;
     }
-    witness_heard(cluster, event->received.node, event->received.boot);
+    watermark_heard(cluster, event->received.node, event->received.boot);
     inquiry_heard(cluster, event->received.node, message->kind);
     join_heard(cluster, event->received.node, message);
-    if (message->kind == MESSAGE_WITNESS)
-        return witness_received(cluster, event);
+    if (message->kind == MESSAGE_WATERMARK)
+        return watermark_received(cluster, event);
     if (message->kind == MESSAGE_GOSSIP) {
         (void)level_heard(cluster, event->received.node, event->received.boot);
         membership_received(cluster, event);
@@ -258,7 +258,7 @@ static enum status dispatch(struct cluster *cluster, const struct event *event)
         if (event->ticket > cluster->persisted_ticket)
             cluster->persisted_ticket = event->ticket;
         level_persisted(cluster);
-        witness_persisted(cluster, event->write);
+        watermark_persisted(cluster, event->write);
         groups_sweep(cluster, SWEEP_PERSISTED);
         return STATUS_OK;
     case EVENT_LOG_READ:
@@ -329,7 +329,7 @@ enum status cluster_step(struct cluster *cluster, const struct now *now, const s
         level_mark(cluster, cluster_level(cluster));
         level_hold_back(cluster);
     }
-    witness_tell(cluster);
+    watermark_report(cluster);
     pulse_stepped(cluster, event);
     effects->stamp = hlc_now(&cluster->hlc, now->physical_us);
     cluster->effects = NULL;

@@ -5,7 +5,7 @@
 
 #include "cluster/step/groups.h"
 #include "cluster/step/state.h"
-#include "cluster/step/witness.h"
+#include "cluster/step/watermark.h"
 
 #define ASK_MS       100
 #define ASK_LATER_MS 1000
@@ -106,18 +106,18 @@ void inquiry_set_contacts(struct cluster *cluster, const struct event *event)
 static void ask(struct cluster *cluster, uint32_t place)
 {
     const struct message message = {
-        .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_REQUEST,
-                    .node = cluster->config.node,
-                    .boot = cluster->config.self.boot,
-                    .write = cluster->config.directory.write,
-                    .place = place,
-                    .founds = cluster->starting.founds,
-                    .address = cluster->config.self.peer},
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_REQUEST,
+                      .node = cluster->config.node,
+                      .boot = cluster->config.self.boot,
+                      .write = cluster->config.directory.write,
+                      .place = place,
+                      .founds = cluster->starting.founds,
+                      .address = cluster->config.self.peer},
     };
     const struct inquiry_asked *asked = &cluster->inquiry.asked[place];
     if (asked->kind == ASKED_RIVAL)
-        witness_send_to(cluster, asked->address, &message);
+        watermark_send_to(cluster, asked->address, &message);
     else
         cluster_send(cluster, asked->to, &message);
 }
@@ -201,7 +201,7 @@ void inquiry_tick(struct cluster *cluster)
 
 /* --- Hearing ---------------------------------------------------------------------------------- */
 
-bool inquiry_answered(struct cluster *cluster, const struct witness_message *answer)
+bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer)
 {
     struct inquiry *inquiry = &cluster->inquiry;
     if (answer->place >= inquiry->count || inquiry->asked[answer->place].to == 0)
@@ -263,7 +263,7 @@ void inquiry_heard(struct cluster *cluster, uint64_t node, enum message_kind kin
     if (node == 0 || place == inquiry->count)
         return;
     struct inquiry_asked *asked = &inquiry->asked[place];
-    asked->can_answer |= kind == MESSAGE_WITNESS;
+    asked->can_answer |= kind == MESSAGE_WATERMARK;
     asked->spoke_ms = cluster_now_ms(cluster);
     if (asked->linked_ms == 0) /* the link came up before the node was known to be a member */
         asked->linked_ms = asked->spoke_ms;

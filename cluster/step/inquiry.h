@@ -34,7 +34,7 @@ struct inquiry {
     struct inquiry_asked {
         uint64_t to; /* a node, or what stands for an address; 0: the place is free */
         enum asked_kind kind;
-        bool can_answer; /* it has sent a MESSAGE_WITNESS, so its program knows the question */
+        bool can_answer; /* it has sent a MESSAGE_WATERMARK, so its program knows the question */
         char address[ADDRESS_LENGTH_MAX + 1];
         uint64_t linked_ms, answered_ms; /* 0: it is not; it did not */
         uint64_t spoke_ms; /* to this start of ours or an earlier one; 0: it did not */
@@ -50,7 +50,7 @@ void inquiry_set_contacts(struct cluster *cluster, const struct event *event);
 void inquiry_tick(struct cluster *cluster);
 
 /* False: the answer is to no question that is still open. */
-bool inquiry_answered(struct cluster *cluster, const struct witness_message *answer);
+bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer);
 void inquiry_link(struct cluster *cluster, const struct event *event);
 /* The node speaks to an earlier start of this one. */
 void inquiry_overheard(struct cluster *cluster, uint64_t node);

@@ -106,7 +106,7 @@ void join_heard(struct cluster *cluster, uint64_t node, const struct message *me
 {
     const bool informed =
         message->kind == MESSAGE_GOSSIP ||
-        (message->kind == MESSAGE_WITNESS && message->witness.kind == WITNESS_REPORT);
+        (message->kind == MESSAGE_WATERMARK && message->watermark.kind == WATERMARK_REPORT);
     const uint64_t route =
         informed && cluster_needs_contacts(cluster) ? inquiry_route(cluster, node) : 0;
     if (route == 0)

@@ -7,7 +7,7 @@
 #include "cluster/step/last_addresses.h"
 #include "cluster/step/state.h"
 #include "cluster/step/system.h"
-#include "cluster/step/witness.h"
+#include "cluster/step/watermark.h"
 
 #define SEARCH_MS 1000
 
@@ -88,6 +88,6 @@ void links_tick(struct cluster *cluster)
         hang_up(cluster, i);
         last_addresses_forget(cluster, node);
         inquiry_forget(cluster, node);
-        witness_forget(cluster, node);
+        watermark_forget(cluster, node);
     }
 }

@@ -33,7 +33,7 @@ void pulse_stir(struct cluster *cluster)
 static bool is_sign_of_life(const struct message *message)
 {
     if (message->kind == MESSAGE_GOSSIP || message->kind == MESSAGE_LEVEL ||
-        message->kind == MESSAGE_WITNESS)
+        message->kind == MESSAGE_WATERMARK)
         return true;
     return message->kind == MESSAGE_GROUP &&
            (message->group.type == GROUP_APPEND_RESULT ||

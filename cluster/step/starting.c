@@ -27,7 +27,7 @@
 #include "cluster/step/start.h"
 #include "cluster/step/state.h"
 #include "cluster/step/system.h"
-#include "cluster/step/witness.h"
+#include "cluster/step/watermark.h"
 
 /* While it does not act, the core wants a tick so often. */
 #define TICK_US 10000
@@ -64,7 +64,7 @@ static struct start_view view_of(const struct cluster *cluster)
     return (struct start_view){
         .node = cluster->config.node,
         /* What we said ourselves in this start is no news. */
-        .write = starting->asks ? cluster->witnesses.own : 0,
+        .write = starting->asks ? cluster->watermarks.own : 0,
         /* Also when what it has written since has reached the number that was heard of. */
         .old = cluster->config.directory.old || starting->out,
         .replaced = starting->replaced_by != 0,
@@ -343,7 +343,7 @@ static enum status go_on(struct cluster *cluster, const struct start_view *view,
         if (heard == 0)
             tell_checked(cluster, 0);
         starting->checked = true;
-        witness_checked(cluster);
+        watermark_checked(cluster);
         remember(cluster, REMEMBER_CHECKED);
     }
     const bool first = !cluster->started;
@@ -480,7 +480,7 @@ enum status starts_tick(struct cluster *cluster)
 /* The answer "empty" lets a node with a smaller id found. So this node must not found before it has
  * heard from that one too, whether or not cluster.join resolves to it here; and it must not give
  * that answer once it has decided to found, or knows of a cluster. */
-bool starts_asked(struct cluster *cluster, const struct witness_message *scatter)
+bool starts_asked(struct cluster *cluster, const struct watermark_message *scatter)
 {
     const struct starting *starting = &cluster->starting;
     if (!starting->founds || cluster_settings(cluster) != NULL)
@@ -491,7 +491,7 @@ bool starts_asked(struct cluster *cluster, const struct witness_message *scatter
     return !rival || inquiry_add_rival(cluster, scatter->node, scatter->address);
 }
 
-enum status starts_answered(struct cluster *cluster, const struct witness_message *answer)
+enum status starts_answered(struct cluster *cluster, const struct watermark_message *answer)
 {
     struct starting *starting = &cluster->starting;
     if (answer->node != cluster->config.node || answer->boot != cluster->config.self.boot)
@@ -516,18 +516,18 @@ void starts_former(struct cluster *cluster, const struct event *event)
         return;
     starting->former_ms = now_ms;
     const struct message message = {
-        .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_RESPONSE,
-                    .node = event->former.node,
-                    .boot = event->former.boot,
-                    .place = UINT32_MAX,
-                    .from = cluster->config.node,
-                    .cluster = settings->cluster_id,
-                    .member = true,
-                    .replaced = true,
-                    .address = ""},
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_RESPONSE,
+                      .node = event->former.node,
+                      .boot = event->former.boot,
+                      .place = UINT32_MAX,
+                      .from = cluster->config.node,
+                      .cluster = settings->cluster_id,
+                      .member = true,
+                      .replaced = true,
+                      .address = ""},
     };
-    witness_send_to(cluster, event->former.address, &message)->send.former = true;
+    watermark_send_to(cluster, event->former.address, &message)->send.former = true;
 }
 
 void starts_link(struct cluster *cluster, const struct event *event)

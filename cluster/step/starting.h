@@ -41,8 +41,9 @@ MUST_USE enum status starts_restored(struct cluster *cluster);
 MUST_USE enum status starts_empty(struct cluster *cluster, const struct event *event);
 MUST_USE enum status starts_tick(struct cluster *cluster);
 /* Another starting node asks. False: it must not be answered now. */
-bool starts_asked(struct cluster *cluster, const struct witness_message *scatter);
-MUST_USE enum status starts_answered(struct cluster *cluster, const struct witness_message *answer);
+bool starts_asked(struct cluster *cluster, const struct watermark_message *scatter);
+MUST_USE enum status starts_answered(struct cluster *cluster,
+                                     const struct watermark_message *answer);
 /* This node votes in a group. */
 bool starts_votes(const struct cluster *cluster);
 /* A node of the cluster that ours was recovered from speaks: it is told. */

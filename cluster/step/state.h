@@ -42,7 +42,7 @@
 #include "cluster/step/summary_parts.h"
 #include "cluster/step/system.h"
 #include "cluster/step/system_copy.h"
-#include "cluster/step/witness.h"
+#include "cluster/step/watermark.h"
 
 struct cluster {
     struct cluster_config config;
@@ -89,7 +89,7 @@ struct cluster {
     /* Nodes. */
     struct starting starting;
     struct inquiry inquiry;
-    struct witnesses witnesses;
+    struct watermarks watermarks;
     struct last_addresses last_addresses;
     struct links links;
     struct joining joining;

@@ -230,14 +230,14 @@ struct level_message {
 };
 
 /* How far disks are, and who is there: what a start is judged by (cluster/step/start.h). */
-enum witness_kind {
-    WITNESS_REPORT = 1,   /* the sender's last durable write has this number */
-    WITNESS_REQUEST = 2,  /* a start asks what was heard of its node, and who answers */
-    WITNESS_RESPONSE = 3, /* to that */
+enum watermark_kind {
+    WATERMARK_REPORT = 1,   /* the sender's last durable write has this number */
+    WATERMARK_REQUEST = 2,  /* a start asks what was heard of its node, and who answers */
+    WATERMARK_RESPONSE = 3, /* to that */
 };
 
-struct witness_message {
-    enum witness_kind kind;
+struct watermark_message {
+    enum watermark_kind kind;
     uint64_t node, boot; /* the sender's; ANSWERED: of the node that asked */
     uint64_t write;      /* ANSWERED: the highest that was heard of the node; 0: none */
     uint32_t place;      /* ASKED: the sender's word for the receiver; comes back */
@@ -277,7 +277,7 @@ enum message_kind {
     MESSAGE_SNAPSHOT_TAKEN = 11,
     MESSAGE_GOSSIP = 12,
     MESSAGE_LEVEL = 13,
-    MESSAGE_WITNESS = 14,
+    MESSAGE_WATERMARK = 14,
     MESSAGE_REMARKS = 15,
     MESSAGE_LEFT = 16,
     MESSAGE_QUERY = 17,
@@ -295,7 +295,7 @@ enum message_kind {
 static inline bool message_is_first_contact(enum message_kind kind)
 {
     return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED || kind == MESSAGE_SNAPSHOT ||
-           kind == MESSAGE_SYSTEM_PULL || kind == MESSAGE_LEVEL || kind == MESSAGE_WITNESS;
+           kind == MESSAGE_SYSTEM_PULL || kind == MESSAGE_LEVEL || kind == MESSAGE_WATERMARK;
 }
 
 struct message {
@@ -318,7 +318,7 @@ struct message {
         struct system_pull_message system_pull;
         struct snapshot_message snapshot;
         struct snapshot_taken_message snapshot_taken;
-        struct witness_message witness;
+        struct watermark_message watermark;
         const struct gossip *gossip; /* of membership; what it points to lives as long */
         const struct query_message *ask;
         const struct query_reply_message *told;

@@ -280,10 +280,10 @@ static const char *former_address(struct node *node, uint64_t from, const uint8_
     reader_init(&reader, body, body_bytes);
     while (peer_frame_next(&reader, &frame)) {
         struct message message;
-        if (frame.kind == MESSAGE_WITNESS &&
+        if (frame.kind == MESSAGE_WATERMARK &&
             peer_message_read(&message, &node->incoming, &frame) == STATUS_OK &&
-            message.witness.kind == WITNESS_REQUEST)
-            return message.witness.address;
+            message.watermark.kind == WATERMARK_REQUEST)
+            return message.watermark.address;
     }
     for (uint32_t i = 0; i < node->remembered.count; i++) {
         if (node->remembered.list[i].node == from)

@@ -420,8 +420,8 @@ static void write_peer_rest(void)
         {.kind = MESSAGE_SYSTEM_PULL, .system_pull = {.have = 1}},
         {.kind = MESSAGE_SNAPSHOT, .snapshot = {.group = 1, .data = some, .bytes = 10}},
         {.kind = MESSAGE_SNAPSHOT_TAKEN, .snapshot_taken = {.group = 1, .chunks = 2}},
-        {.kind = MESSAGE_WITNESS,
-         .witness = {.kind = WITNESS_REQUEST, .node = 1, .boot = 2, .address = "tcp://a:1"}},
+        {.kind = MESSAGE_WATERMARK,
+         .watermark = {.kind = WATERMARK_REQUEST, .node = 1, .boot = 2, .address = "tcp://a:1"}},
     };
     begin();
     for (size_t i = 0; i < sizeof list / sizeof list[0]; i++)

@@ -15,7 +15,7 @@ void group_world_init(struct group_world *world, uint64_t seed)
 {
     *world = (struct group_world){.seed = seed, .delay_ms_max = 2, .telling = true};
     rng_init(&world->rng, seed);
-    witness_init(&world->witness, seed);
+    checker_init(&world->checker, seed);
     arena_init(&world->arena);
     world->effects = calloc(1, sizeof *world->effects);
     world->story = calloc(1, STORY_BYTES);
@@ -46,7 +46,7 @@ void group_world_fini(struct group_world *world)
     for (size_t i = 0; i < world->packet_count; i++)
         free_packet(&world->packets[i]);
     free(world->packets);
-    witness_fini(&world->witness);
+    checker_fini(&world->checker);
     arena_fini(&world->arena);
     free(world->effects);
     free(world->story);
@@ -128,7 +128,7 @@ static void send(struct group_world *world, uint64_t from, uint64_t to,
         uint64_t bytes = 0;
         for (uint32_t i = 0; i < message->append.count; i++) {
             bytes += message->append.entries[i].bytes;
-            witness_entry(&world->witness, message->append.previous_index + 1 + i,
+            checker_entry(&world->checker, message->append.previous_index + 1 + i,
                           &message->append.entries[i]);
         }
         CHECK(message->append.count <= 1 || bytes <= GROUP_APPEND_BYTES_MAX);
@@ -202,7 +202,7 @@ static void watch_commits(struct group_world *world, const struct group_world_no
     for (; world->committed < view.commit_index; world->committed++) {
         const uint64_t index = world->committed + 1;
         /* The founding entry is agreed on beforehand. */
-        witness_check(&world->witness,
+        checker_check(&world->checker,
                       index == 1 ||
                           majority_has(world, node, index, group_term_of(node->group, index)),
                       "what is committed is on the disks of a majority");
@@ -243,7 +243,7 @@ static void carry_out(struct group_world *world, struct group_world_node *node)
 static void apply_one(struct group_world *world, struct group_world_node *node, uint64_t index,
                       const struct log_entry *entry)
 {
-    witness_applied(&world->witness, index, group_term_of(node->group, index), entry);
+    checker_applied(&world->checker, index, group_term_of(node->group, index), entry);
 }
 
 static void apply(struct group_world *world, struct group_world_node *node)
@@ -261,7 +261,7 @@ static void apply(struct group_world *world, struct group_world_node *node)
         }
         while (++node->applied < index)
             apply_one(world, node, node->applied, NULL);
-        witness_check(&world->witness, node->applied == index, "each is applied once, in order");
+        checker_check(&world->checker, node->applied == index, "each is applied once, in order");
         CHECK(entry.term == group_term_of(node->group, index));
         apply_one(world, node, index, &entry);
         memcpy(&node->last_value, entry.data, 8);
@@ -278,17 +278,17 @@ static void observe(struct group_world *world, struct group_world_node *node)
     const uint64_t number = (uint64_t)(node - world->nodes);
     struct group_view view;
     group_view(node->group, &view);
-    witness_check(&world->witness, !view.broken, "no replica breaks");
-    witness_check(&world->witness, view.term >= node->seen_term, "terms never fall");
+    checker_check(&world->checker, !view.broken, "no replica breaks");
+    checker_check(&world->checker, view.term >= node->seen_term, "terms never fall");
     node->seen_term = view.term;
     const bool leads = view.role == GROUP_LEADER;
     if (leads)
-        witness_leader(&world->witness, view.term, number);
+        checker_leader(&world->checker, view.term, number);
     if (leads && !node->was_leader) {
         tell(world, "%" PRIu64 " leads in term %" PRIu64, number, view.term);
-        for (uint64_t i = group_base_index(node->group) + 1; i <= world->witness.applied_count; i++)
-            witness_check(&world->witness,
-                          group_term_of(node->group, i) == witness_applied_term(&world->witness, i),
+        for (uint64_t i = group_base_index(node->group) + 1; i <= world->checker.applied_count; i++)
+            checker_check(&world->checker,
+                          group_term_of(node->group, i) == checker_applied_term(&world->checker, i),
                           "a new leader has everything that was applied");
     }
     if (!leads && node->was_leader)
@@ -341,7 +341,7 @@ static void sync_upto(struct group_world *world, struct group_disk *disk, uint64
         if (effect->ticket > ticket || effect->kind != EFFECT_APPEND)
             continue;
         for (uint32_t k = 0; k < effect->append.count; k++)
-            witness_entry(&world->witness, effect->append.first + k, &disk->writes[i].entries[k]);
+            checker_entry(&world->checker, effect->append.first + k, &disk->writes[i].entries[k]);
     }
     group_disk_sync(disk, ticket);
 }
@@ -568,7 +568,7 @@ void group_world_elect(struct group_world *world, uint64_t node)
     world->only_candidate = node;
     for (int i = 0; i < 10000 && group_world_view(world, node).role != GROUP_LEADER; i++)
         group_world_run(world, 1);
-    witness_check(&world->witness, group_world_view(world, node).role == GROUP_LEADER,
+    checker_check(&world->checker, group_world_view(world, node).role == GROUP_LEADER,
                   "this node can be elected");
 }
 

@@ -4,7 +4,7 @@
  * node with something to do has one turn. A turn's memory is given back at its end, so that the
  * sanitizers see whatever outlives it.
  *
- * The witness (group_witness.h) looks at every write and every applied entry and fails the test at
+ * The witness (group_checker.h) looks at every write and every applied entry and fails the test at
  * the first broken promise of Raft, with the seed. */
 #ifndef CAIRN_TESTS_SIM_GROUP_WORLD_H
 #define CAIRN_TESTS_SIM_GROUP_WORLD_H
@@ -15,7 +15,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/raft/group.h"
 #include "tests/sim/group_disk.h"
-#include "tests/sim/group_witness.h"
+#include "tests/sim/group_checker.h"
 
 #define WORLD_NODES 8 /* numbers 1 to WORLD_NODES - 1 */
 #define WORLD_GROUP 3
@@ -43,7 +43,7 @@ struct group_world {
     struct rng rng;
     uint64_t now_ms;
     struct group_world_node nodes[WORLD_NODES];
-    struct group_witness witness;
+    struct group_checker checker;
     struct effects *effects;
     struct arena arena;
 

@@ -204,8 +204,8 @@ static uint64_t silenced; /* its answers get lost */
 
 static enum rig_fate without_its_answers(const struct message *message)
 {
-    return message->kind == MESSAGE_WITNESS && message->witness.kind == WITNESS_RESPONSE &&
-                   message->witness.from == silenced
+    return message->kind == MESSAGE_WATERMARK && message->watermark.kind == WATERMARK_RESPONSE &&
+                   message->watermark.from == silenced
                ? RIG_LOST
                : RIG_ARRIVES;
 }
@@ -326,15 +326,15 @@ static void alone_it_waits_and_says_for_what(void **state)
     play_fini(&play);
 }
 
-static enum rig_fate without_witness(const struct message *message)
+static enum rig_fate without_watermark(const struct message *message)
 {
-    return message->kind == MESSAGE_WITNESS ? RIG_LOST : RIG_ARRIVES;
+    return message->kind == MESSAGE_WATERMARK ? RIG_LOST : RIG_ARRIVES;
 }
 
 /* Members that do not answer speak to the last start that they heard. */
 static void restart_unanswered(void)
 {
-    play.rig.fate = without_witness;
+    play.rig.fate = without_watermark;
     rig_restart(&play.rig, 1);
     for (uint32_t ms = 0; ms < START_MUTE_MS + 200; ms += 100) {
         assert_true(ms >= START_MUTE_MS || !cluster_acts(core(1)));

@@ -157,18 +157,18 @@ static void a_rival_that_is_gone_is_not_waited_for_for_ever(void **state)
 static bool answers_rival(uint32_t node, uint64_t rival)
 {
     const struct message message = {
-        .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_REQUEST,
-                    .node = rival,
-                    .boot = 1,
-                    .founds = true,
-                    .address = "tcp://x:1"},
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_REQUEST,
+                      .node = rival,
+                      .boot = 1,
+                      .founds = true,
+                      .address = "tcp://x:1"},
     };
     rig_event(rig, node,
               &(struct event){.kind = EVENT_MESSAGE,
                               .received = {.node = rival, .boot = 1, .message = &message}});
     return rig->effects.count > 0 && rig->effects.list[0].kind == EFFECT_SEND &&
-           rig->effects.list[0].send.message->witness.kind == WITNESS_RESPONSE;
+           rig->effects.list[0].send.message->watermark.kind == WATERMARK_RESPONSE;
 }
 
 static void a_rival_for_which_there_is_no_room_is_not_answered(void **state)

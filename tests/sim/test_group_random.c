@@ -139,15 +139,15 @@ static void run_seed(uint64_t seed)
     world.loss_percent = world.duplicate_percent = 0;
     world.delay_ms_max = 3;
     const uint64_t leader = group_world_await_leader(&world);
-    witness_check(&world.witness, leader != 0, "somebody leads when the faults have stopped");
+    checker_check(&world.checker, leader != 0, "somebody leads when the faults have stopped");
     group_world_run(&world, 1000);
     const uint64_t now = group_world_await_leader(&world);
-    witness_check(&world.witness, group_world_submit(&world, now, ++next_value, 8) == STATUS_OK,
+    checker_check(&world.checker, group_world_submit(&world, now, ++next_value, 8) == STATUS_OK,
                   "the leader takes entries when the faults have stopped");
-    witness_check(&world.witness, group_world_run_until(&world, group_world_all_applied, 10000),
+    checker_check(&world.checker, group_world_run_until(&world, group_world_all_applied, 10000),
                   "everything is applied when the faults have stopped");
-    applied += world.witness.applied_count;
-    leaders += world.witness.leader_count;
+    applied += world.checker.applied_count;
+    leaders += world.checker.leader_count;
     group_world_fini(&world);
 }
 

@@ -691,37 +691,37 @@ static void a_log_that_is_too_old_is_not_written(void **state)
 
 /* --- Beside the snapshots --------------------------------------------------------------------- */
 
-struct witness {
+struct watermark {
     const struct fixture *fixture;
     bool archived; /* when the snapshot was reported */
 };
 
 static void look(void *context, const struct snapshot_report *report)
 {
-    struct witness *witness = context;
+    struct watermark *watermark = context;
     struct archive_measures measures;
-    archive_measure(witness->fixture->archive, &measures);
+    archive_measure(watermark->fixture->archive, &measures);
     if (report->news == SNAPSHOT_NEWS_STORED && report->status == STATUS_OK)
-        witness->archived = measures.files == 1;
+        watermark->archived = measures.files == 1;
 }
 
 static void a_snapshot_is_stored_when_its_log_is_archived(void **state)
 {
     struct fixture *fixture = *state;
-    struct witness witness = {.fixture = fixture};
+    struct watermark watermark = {.fixture = fixture};
     struct snapshots *snapshots = NULL;
     struct snapshots_error error;
     const struct snapshot_id id = {
         .cluster = CLUSTER, .node = NODE, .group = GROUP, .index = 10, .term = term_of(10)};
     log_through(fixture, 20);
-    assert_int_equal(snapshots_open(&snapshots, fixture->snapshots, look, &witness, &error),
+    assert_int_equal(snapshots_open(&snapshots, fixture->snapshots, look, &watermark, &error),
                      STATUS_OK);
     snapshots_begin(snapshots, &id);
     snapshots_archive(snapshots, fixture->archive, 0, 0);
     snapshots_chunk(snapshots, "x", 1);
     snapshots_commit(snapshots);
     snapshots_close(snapshots); /* finishes it */
-    assert_true(witness.archived);
+    assert_true(watermark.archived);
     assert_holds(fixture, "1-10");
 }
 

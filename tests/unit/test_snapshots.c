@@ -25,7 +25,7 @@
 #define CONTENT_BYTES_MAX (4 * SNAPSHOT_CHUNK_BYTES_MAX)
 
 /* What the worker reported. */
-struct witness {
+struct watermark {
     pthread_mutex_t mutex;
     pthread_cond_t changed;
     struct snapshot_report written, stored, kept;
@@ -38,7 +38,7 @@ struct fixture {
     char folder[FOLDER_BYTES], path[80];
     struct snapshots *snapshots;
     struct snapshots_error error;
-    struct witness witness;
+    struct watermark watermark;
     /* What snapshots_read gave. */
     uint8_t *content;
     size_t bytes;
@@ -51,84 +51,84 @@ static const struct snapshot_id some = {
 
 static void note(void *context, const struct snapshot_report *report)
 {
-    struct witness *witness = context;
-    (void)pthread_mutex_lock(&witness->mutex);
+    struct watermark *watermark = context;
+    (void)pthread_mutex_lock(&watermark->mutex);
     if (report->news == SNAPSHOT_NEWS_WRITTEN)
-        witness->written = *report;
+        watermark->written = *report;
     if (report->news == SNAPSHOT_NEWS_STORED) {
-        witness->stored = *report;
-        witness->stored_calls++;
+        watermark->stored = *report;
+        watermark->stored_calls++;
     }
     if (report->news == SNAPSHOT_NEWS_KEPT) {
-        witness->kept = *report;
-        witness->kept_calls++;
+        watermark->kept = *report;
+        watermark->kept_calls++;
     }
-    (void)pthread_cond_broadcast(&witness->changed);
-    while (witness->held) {
-        witness->waiting = true;
-        (void)pthread_cond_broadcast(&witness->changed);
-        (void)pthread_cond_wait(&witness->changed, &witness->mutex);
+    (void)pthread_cond_broadcast(&watermark->changed);
+    while (watermark->held) {
+        watermark->waiting = true;
+        (void)pthread_cond_broadcast(&watermark->changed);
+        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
     }
-    witness->waiting = false;
-    (void)pthread_mutex_unlock(&witness->mutex);
+    watermark->waiting = false;
+    (void)pthread_mutex_unlock(&watermark->mutex);
 }
 
 static struct snapshot_report wait_stored(struct fixture *fixture, unsigned calls)
 {
-    struct witness *witness = &fixture->witness;
-    (void)pthread_mutex_lock(&witness->mutex);
-    while (witness->stored_calls < calls)
-        (void)pthread_cond_wait(&witness->changed, &witness->mutex);
-    const struct snapshot_report report = witness->stored;
-    (void)pthread_mutex_unlock(&witness->mutex);
+    struct watermark *watermark = &fixture->watermark;
+    (void)pthread_mutex_lock(&watermark->mutex);
+    while (watermark->stored_calls < calls)
+        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
+    const struct snapshot_report report = watermark->stored;
+    (void)pthread_mutex_unlock(&watermark->mutex);
     return report;
 }
 
 static struct snapshot_report wait_kept(struct fixture *fixture, unsigned calls)
 {
-    struct witness *witness = &fixture->witness;
-    (void)pthread_mutex_lock(&witness->mutex);
-    while (witness->kept_calls < calls)
-        (void)pthread_cond_wait(&witness->changed, &witness->mutex);
-    const struct snapshot_report report = witness->kept;
-    (void)pthread_mutex_unlock(&witness->mutex);
+    struct watermark *watermark = &fixture->watermark;
+    (void)pthread_mutex_lock(&watermark->mutex);
+    while (watermark->kept_calls < calls)
+        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
+    const struct snapshot_report report = watermark->kept;
+    (void)pthread_mutex_unlock(&watermark->mutex);
     return report;
 }
 
 /* Of the writing that was begun last. */
 static void wait_written(struct fixture *fixture, uint32_t chunks)
 {
-    struct witness *witness = &fixture->witness;
-    (void)pthread_mutex_lock(&witness->mutex);
-    while (!snapshots_is_current(fixture->snapshots, &witness->written) ||
-           witness->written.sum.chunks < chunks)
-        (void)pthread_cond_wait(&witness->changed, &witness->mutex);
-    (void)pthread_mutex_unlock(&witness->mutex);
+    struct watermark *watermark = &fixture->watermark;
+    (void)pthread_mutex_lock(&watermark->mutex);
+    while (!snapshots_is_current(fixture->snapshots, &watermark->written) ||
+           watermark->written.sum.chunks < chunks)
+        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
+    (void)pthread_mutex_unlock(&watermark->mutex);
 }
 
 static void hold(struct fixture *fixture, bool held)
 {
-    struct witness *witness = &fixture->witness;
-    (void)pthread_mutex_lock(&witness->mutex);
-    witness->held = held;
-    (void)pthread_cond_broadcast(&witness->changed);
-    (void)pthread_mutex_unlock(&witness->mutex);
+    struct watermark *watermark = &fixture->watermark;
+    (void)pthread_mutex_lock(&watermark->mutex);
+    watermark->held = held;
+    (void)pthread_cond_broadcast(&watermark->changed);
+    (void)pthread_mutex_unlock(&watermark->mutex);
 }
 
 static void wait_until_held(struct fixture *fixture)
 {
-    struct witness *witness = &fixture->witness;
-    (void)pthread_mutex_lock(&witness->mutex);
-    while (!witness->waiting)
-        (void)pthread_cond_wait(&witness->changed, &witness->mutex);
-    (void)pthread_mutex_unlock(&witness->mutex);
+    struct watermark *watermark = &fixture->watermark;
+    (void)pthread_mutex_lock(&watermark->mutex);
+    while (!watermark->waiting)
+        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
+    (void)pthread_mutex_unlock(&watermark->mutex);
 }
 
 static void reopen(struct fixture *fixture)
 {
     snapshots_close(fixture->snapshots);
     fixture->snapshots = NULL;
-    assert_int_equal(snapshots_open(&fixture->snapshots, fixture->path, note, &fixture->witness,
+    assert_int_equal(snapshots_open(&fixture->snapshots, fixture->path, note, &fixture->watermark,
                                     &fixture->error),
                      STATUS_OK);
 }
@@ -139,8 +139,8 @@ static int setup(void **state)
     assert_non_null(fixture);
     folder_make(fixture->folder, "snapshots");
     (void)snprintf(fixture->path, sizeof fixture->path, "%s/snapshots", fixture->folder);
-    (void)pthread_mutex_init(&fixture->witness.mutex, NULL);
-    (void)pthread_cond_init(&fixture->witness.changed, NULL);
+    (void)pthread_mutex_init(&fixture->watermark.mutex, NULL);
+    (void)pthread_cond_init(&fixture->watermark.changed, NULL);
     fixture->content = malloc(CONTENT_BYTES_MAX);
     assert_non_null(fixture->content);
     reopen(fixture);
@@ -153,8 +153,8 @@ static int teardown(void **state)
     struct fixture *fixture = *state;
     snapshots_close(fixture->snapshots);
     (void)folder_remove(fixture->folder);
-    (void)pthread_cond_destroy(&fixture->witness.changed);
-    (void)pthread_mutex_destroy(&fixture->witness.mutex);
+    (void)pthread_cond_destroy(&fixture->watermark.changed);
+    (void)pthread_mutex_destroy(&fixture->watermark.mutex);
     free(fixture->content);
     free(fixture);
     return 0;
@@ -231,7 +231,7 @@ static void begin(struct fixture *fixture, uint32_t group, uint64_t index)
 static struct snapshot_sum store_texts(struct fixture *fixture, uint32_t group, uint64_t index,
                                        const char *const *texts)
 {
-    const unsigned calls = fixture->witness.stored_calls;
+    const unsigned calls = fixture->watermark.stored_calls;
     begin(fixture, group, index);
     for (uint32_t i = 0; texts[i] != NULL; i++)
         snapshots_chunk(fixture->snapshots, texts[i], (uint32_t)strlen(texts[i]));
@@ -465,7 +465,7 @@ static void an_abort_before_the_commit_leaves_nothing(void **state)
     snapshots_abort(fixture->snapshots, 1, 10);
     (void)store_texts(fixture, 2, 1, three); /* the worker is past the abort */
     assert_files(fixture, "00000002-0000000000000001.snapshot");
-    assert_int_equal(fixture->witness.stored_calls, 1);
+    assert_int_equal(fixture->watermark.stored_calls, 1);
 }
 
 static void an_abort_behind_the_commit_leaves_nothing(void **state)
@@ -483,7 +483,7 @@ static void an_aborted_writing_is_not_current_even_where_the_next_has_its_place(
     begin(fixture, 1, 10);
     snapshots_chunk(fixture->snapshots, "x", 1);
     wait_written(fixture, 1);
-    const struct snapshot_report report = fixture->witness.written;
+    const struct snapshot_report report = fixture->watermark.written;
     assert_true(snapshots_is_current(fixture->snapshots, &report));
     snapshots_abort(fixture->snapshots, 1, 10);
     assert_false(snapshots_is_current(fixture->snapshots, &report));
@@ -558,7 +558,7 @@ static void closing_finishes_what_is_committed(void **state)
     snapshots_commit(fixture->snapshots);
     reopen(fixture);
     assert_files(fixture, "00000001-000000000000000a.snapshot");
-    assert_int_equal(fixture->witness.stored_calls, 1);
+    assert_int_equal(fixture->watermark.stored_calls, 1);
 }
 
 static void closing_drops_what_is_not_committed(void **state)
@@ -568,7 +568,7 @@ static void closing_drops_what_is_not_committed(void **state)
     snapshots_chunk(fixture->snapshots, "x", 1);
     reopen(fixture);
     assert_files(fixture, "");
-    assert_int_equal(fixture->witness.stored_calls, 0);
+    assert_int_equal(fixture->watermark.stored_calls, 0);
 }
 
 /* A limit on the size of files stands for a disk that refuses (EFBIG, not ENOSPC). */
@@ -590,7 +590,7 @@ static void what_the_disk_refuses_is_reported_once_and_removed(void **state)
     assert_int_equal(report.status, STATUS_IO);
     (void)store_texts(fixture, 2, 1, three);
     assert_files(fixture, "00000002-0000000000000001.snapshot");
-    assert_int_equal(fixture->witness.stored_calls, 2);
+    assert_int_equal(fixture->watermark.stored_calls, 2);
 }
 
 /* The disk has refused nothing, so the node need not stop: it is tried again later. */
@@ -607,7 +607,7 @@ static void without_a_descriptor_a_snapshot_waits(void **state)
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &before), 0);
     assert_int_equal(report.status, STATUS_NO_MEMORY);
     (void)store_texts(fixture, 1, 10, three);
-    assert_int_equal(fixture->witness.stored.status, STATUS_OK);
+    assert_int_equal(fixture->watermark.stored.status, STATUS_OK);
 }
 
 /* The window of chunks is there for the next one while those of the one that failed still wait. */
@@ -638,9 +638,9 @@ static void a_directory_that_cannot_be_made_is_an_io_error(void **state)
 {
     struct fixture *fixture = *state;
     struct snapshots *none = NULL;
-    assert_int_equal(
-        snapshots_open(&none, "/proc/nowhere/snapshots", note, &fixture->witness, &fixture->error),
-        STATUS_IO);
+    assert_int_equal(snapshots_open(&none, "/proc/nowhere/snapshots", note, &fixture->watermark,
+                                    &fixture->error),
+                     STATUS_IO);
     assert_non_null(strstr(fixture->error.text, "/proc/nowhere/snapshots"));
 }
 

@@ -24,7 +24,7 @@
 #include "tests/lib/folder.h"
 
 /* What the log thread reported; `held` keeps it inside its callback. */
-struct witness {
+struct observer {
     pthread_mutex_t mutex;
     pthread_cond_t changed;
     uint64_t ticket;
@@ -39,48 +39,48 @@ struct fixture {
     char path[80];
     struct store_settings settings;
     struct store *store;
-    struct witness witness;
+    struct observer observer;
     struct store_error error;
 };
 
 static void note_completed(void *context, uint64_t ticket, enum status status)
 {
-    struct witness *witness = context;
-    (void)pthread_mutex_lock(&witness->mutex);
-    witness->ticket = ticket;
-    witness->status = status;
-    witness->calls++;
-    (void)pthread_cond_broadcast(&witness->changed);
-    while (witness->held) {
-        witness->waiting = true;
-        (void)pthread_cond_broadcast(&witness->changed);
-        (void)pthread_cond_wait(&witness->changed, &witness->mutex);
+    struct observer *observer = context;
+    (void)pthread_mutex_lock(&observer->mutex);
+    observer->ticket = ticket;
+    observer->status = status;
+    observer->calls++;
+    (void)pthread_cond_broadcast(&observer->changed);
+    while (observer->held) {
+        observer->waiting = true;
+        (void)pthread_cond_broadcast(&observer->changed);
+        (void)pthread_cond_wait(&observer->changed, &observer->mutex);
     }
-    witness->waiting = false;
-    (void)pthread_mutex_unlock(&witness->mutex);
+    observer->waiting = false;
+    (void)pthread_mutex_unlock(&observer->mutex);
 }
 
-static void witness_hold(struct witness *witness)
+static void observer_hold(struct observer *observer)
 {
-    (void)pthread_mutex_lock(&witness->mutex);
-    witness->held = true;
-    (void)pthread_mutex_unlock(&witness->mutex);
+    (void)pthread_mutex_lock(&observer->mutex);
+    observer->held = true;
+    (void)pthread_mutex_unlock(&observer->mutex);
 }
 
-static void witness_wait_until_held(struct witness *witness)
+static void observer_wait_until_held(struct observer *observer)
 {
-    (void)pthread_mutex_lock(&witness->mutex);
-    while (!witness->waiting)
-        (void)pthread_cond_wait(&witness->changed, &witness->mutex);
-    (void)pthread_mutex_unlock(&witness->mutex);
+    (void)pthread_mutex_lock(&observer->mutex);
+    while (!observer->waiting)
+        (void)pthread_cond_wait(&observer->changed, &observer->mutex);
+    (void)pthread_mutex_unlock(&observer->mutex);
 }
 
-static void witness_release(struct witness *witness)
+static void observer_release(struct observer *observer)
 {
-    (void)pthread_mutex_lock(&witness->mutex);
-    witness->held = false;
-    (void)pthread_cond_broadcast(&witness->changed);
-    (void)pthread_mutex_unlock(&witness->mutex);
+    (void)pthread_mutex_lock(&observer->mutex);
+    observer->held = false;
+    (void)pthread_cond_broadcast(&observer->changed);
+    (void)pthread_mutex_unlock(&observer->mutex);
 }
 
 static enum status fixture_open(struct fixture *fixture)
@@ -108,14 +108,14 @@ static int setup(void **state)
         return -1;
     folder_make(fixture->folder, "store");
     (void)snprintf(fixture->path, sizeof fixture->path, "%s/log", fixture->folder);
-    (void)pthread_mutex_init(&fixture->witness.mutex, NULL);
-    (void)pthread_cond_init(&fixture->witness.changed, NULL);
+    (void)pthread_mutex_init(&fixture->observer.mutex, NULL);
+    (void)pthread_cond_init(&fixture->observer.changed, NULL);
     fixture->settings = (struct store_settings){
         .path = fixture->path,
         .backlog_bytes_max = 1 << 20,
         .memtable_bytes = 1 << 20,
         .completed = note_completed,
-        .context = &fixture->witness,
+        .context = &fixture->observer,
     };
     *state = fixture;
     return fixture_open(fixture) == STATUS_OK ? 0 : -1;
@@ -126,8 +126,8 @@ static int teardown(void **state)
     struct fixture *fixture = *state;
     fixture_close(fixture);
     (void)folder_remove(fixture->folder);
-    (void)pthread_cond_destroy(&fixture->witness.changed);
-    (void)pthread_mutex_destroy(&fixture->witness.mutex);
+    (void)pthread_cond_destroy(&fixture->observer.changed);
+    (void)pthread_mutex_destroy(&fixture->observer.mutex);
     free(fixture);
     return 0;
 }
@@ -428,15 +428,15 @@ static void turns_that_wait_together_are_one_write(void **state)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
-    witness_hold(&fixture->witness);
+    observer_hold(&fixture->observer);
     assert_int_equal(store_submit(fixture->store, 1), STATUS_OK);
-    witness_wait_until_held(&fixture->witness);
+    observer_wait_until_held(&fixture->observer);
     for (uint64_t index = 1; index <= 5; index++) {
         append_text(fixture->store, 1, index, 1, "x");
         assert_int_equal(store_submit(fixture->store, 1 + index), STATUS_OK);
     }
     assert_true(store_backlog(fixture->store) > 0);
-    witness_release(&fixture->witness);
+    observer_release(&fixture->observer);
     assert_int_equal(store_drain(fixture->store), STATUS_OK);
 
     struct store_measures measures;
@@ -444,9 +444,9 @@ static void turns_that_wait_together_are_one_write(void **state)
     assert_int_equal(measures.turns, 6);
     assert_int_equal(measures.writes, 2);
     assert_int_equal(measures.backlog_bytes, 0);
-    assert_int_equal(fixture->witness.calls, 2);
-    assert_int_equal(fixture->witness.ticket, 6);
-    assert_int_equal(fixture->witness.status, STATUS_OK);
+    assert_int_equal(fixture->observer.calls, 2);
+    assert_int_equal(fixture->observer.ticket, 6);
+    assert_int_equal(fixture->observer.status, STATUS_OK);
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0: 1:1=x 2:1=x 3:1=x 4:1=x 5:1=x\n");
 }
 
@@ -458,7 +458,7 @@ static void an_empty_turn_is_reported_without_a_write(void **state)
     struct store_measures measures;
     store_measure(fixture->store, &measures);
     assert_int_equal(measures.writes, 0);
-    assert_int_equal(fixture->witness.ticket, 12);
+    assert_int_equal(fixture->observer.ticket, 12);
 }
 
 static void what_rocksdb_says_of_stalls_is_understood(void **state)
@@ -508,21 +508,21 @@ static void a_full_store_keeps_the_turn_for_a_later_submit(void **state)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
-    witness_hold(&fixture->witness);
+    observer_hold(&fixture->observer);
     assert_int_equal(store_submit(fixture->store, 1), STATUS_OK);
-    witness_wait_until_held(&fixture->witness);
+    observer_wait_until_held(&fixture->observer);
     append_zeros(fixture->store, 1, 600000);
     assert_int_equal(store_submit(fixture->store, 2), STATUS_OK);
     append_zeros(fixture->store, 2, 600000);
     assert_int_equal(store_submit(fixture->store, 3), STATUS_FULL);
     assert_int_equal(store_submit(fixture->store, 3), STATUS_FULL);
-    witness_release(&fixture->witness);
+    observer_release(&fixture->observer);
     assert_int_equal(store_drain(fixture->store), STATUS_OK);
-    assert_int_equal(fixture->witness.ticket, 2);
+    assert_int_equal(fixture->observer.ticket, 2);
 
     append_zeros(fixture->store, 3, 10);
     submit_and_wait(fixture, 3);
-    assert_int_equal(fixture->witness.ticket, 3);
+    assert_int_equal(fixture->observer.ticket, 3);
     const struct store_span span = {.group = 1, .first_index = 1, .bytes_max = 2 << 20};
     struct store_entries entries;
     assert_int_equal(store_read(fixture->store, &span, &entries, NULL), STATUS_OK);
@@ -796,15 +796,15 @@ static void a_failed_write_kills_the_store_and_loses_nothing_acknowledged(void *
         acknowledged = index;
     }
     assert_int_equal(acknowledged, 3);
-    assert_int_equal(fixture->witness.status, STATUS_IO);
-    assert_int_equal(fixture->witness.ticket, 4);
-    assert_int_equal(fixture->witness.calls, 4);
+    assert_int_equal(fixture->observer.status, STATUS_IO);
+    assert_int_equal(fixture->observer.ticket, 4);
+    assert_int_equal(fixture->observer.calls, 4);
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
 
     /* The disk is well again; the store stays dead. */
     assert_int_equal(store_submit(fixture->store, 11), STATUS_IO);
     assert_int_equal(store_drain(fixture->store), STATUS_IO);
-    assert_int_equal(fixture->witness.calls, 4);
+    assert_int_equal(fixture->observer.calls, 4);
     fixture_reopen(fixture);
     const struct store_span span = {.group = 1, .first_index = 1, .bytes_max = 1 << 20};
     struct store_entries entries;

@@ -7,7 +7,7 @@
  * shortly after this node has logged something, which its fellow voters have logged too, and when
  * it stops. Otherwise it waits for the next write, for at most FLUSH_MS; if it did not, the writes
  * of idle nodes would cause each other for ever. */
-#include "cluster/step/witness.h"
+#include "cluster/step/watermark.h"
 
 #include <string.h>
 
@@ -23,12 +23,12 @@
 /* The other members; all of them are persisted. */
 #define TRACKED_MAX (NODES_MAX - 1)
 
-static struct witness *find(struct cluster *cluster, uint64_t node)
+static struct watermark *find(struct cluster *cluster, uint64_t node)
 {
-    struct witnesses *witnesses = &cluster->witnesses;
-    for (uint32_t i = 0; i < witnesses->count; i++) {
-        if (witnesses->list[i].node == node)
-            return &witnesses->list[i];
+    struct watermarks *watermarks = &cluster->watermarks;
+    for (uint32_t i = 0; i < watermarks->count; i++) {
+        if (watermarks->list[i].node == node)
+            return &watermarks->list[i];
     }
     return NULL;
 }
@@ -44,52 +44,52 @@ static bool is_member(const struct cluster *cluster, uint64_t node)
     return false;
 }
 
-void witness_forget(struct cluster *cluster, uint64_t node)
+void watermark_forget(struct cluster *cluster, uint64_t node)
 {
-    struct witnesses *witnesses = &cluster->witnesses;
-    struct witness *witness = find(cluster, node);
-    if (witness == NULL)
+    struct watermarks *watermarks = &cluster->watermarks;
+    struct watermark *watermark = find(cluster, node);
+    if (watermark == NULL)
         return;
-    *witness = witnesses->list[--witnesses->count];
-    witnesses->news = true;
+    *watermark = watermarks->list[--watermarks->count];
+    watermarks->news = true;
 }
 
 /* The persisted table may name members that were removed while this node was down. */
 static void evict_non_member(struct cluster *cluster)
 {
-    const struct witnesses *witnesses = &cluster->witnesses;
+    const struct watermarks *watermarks = &cluster->watermarks;
     uint32_t at = 0;
-    while (at < witnesses->count && is_member(cluster, witnesses->list[at].node))
+    while (at < watermarks->count && is_member(cluster, watermarks->list[at].node))
         at++;
-    if (at < witnesses->count)
-        witness_forget(cluster, witnesses->list[at].node);
+    if (at < watermarks->count)
+        watermark_forget(cluster, watermarks->list[at].node);
 }
 
 /* NULL: not a member, or this node itself. */
-static struct witness *find_or_add(struct cluster *cluster, uint64_t node)
+static struct watermark *find_or_add(struct cluster *cluster, uint64_t node)
 {
-    struct witnesses *witnesses = &cluster->witnesses;
-    struct witness *found = find(cluster, node);
+    struct watermarks *watermarks = &cluster->watermarks;
+    struct watermark *found = find(cluster, node);
     if (found != NULL || node == cluster->config.node || !is_member(cluster, node))
         return found;
-    if (witnesses->count >= TRACKED_MAX)
+    if (watermarks->count >= TRACKED_MAX)
         evict_non_member(cluster);
     /* Only while the last addresses still name nodes that are about to be forgotten. */
-    if (witnesses->count == NODES_MAX)
+    if (watermarks->count == NODES_MAX)
         return NULL;
-    witnesses->list[witnesses->count] = (struct witness){.node = node};
-    return &witnesses->list[witnesses->count++];
+    watermarks->list[watermarks->count] = (struct watermark){.node = node};
+    return &watermarks->list[watermarks->count++];
 }
 
-void witness_begin(struct cluster *cluster)
+void watermark_begin(struct cluster *cluster)
 {
     const struct cluster_directory *directory = &cluster->config.directory;
-    struct witnesses *witnesses = &cluster->witnesses;
+    struct watermarks *watermarks = &cluster->watermarks;
     CHECK(directory->heard_count <= NODES_MAX);
-    witnesses->own = directory->write;
-    witnesses->count = directory->heard_count;
+    watermarks->own = directory->write;
+    watermarks->count = directory->heard_count;
     for (uint32_t i = 0; i < directory->heard_count; i++)
-        witnesses->list[i] = (struct witness){
+        watermarks->list[i] = (struct watermark){
             .node = directory->heard[i].node,
             .write = directory->heard[i].write,
         };
@@ -97,44 +97,45 @@ void witness_begin(struct cluster *cluster)
 
 /* Until it is on disk that this start was checked, the next one will compare with what this one
  * found, and must not be told of anything later. */
-void witness_persisted(struct cluster *cluster, uint64_t write)
+void watermark_persisted(struct cluster *cluster, uint64_t write)
 {
-    struct witnesses *witnesses = &cluster->witnesses;
-    witnesses->written_ms = cluster_now_ms(cluster);
+    struct watermarks *watermarks = &cluster->watermarks;
+    watermarks->written_ms = cluster_now_ms(cluster);
     const bool checked = !cluster->starting.asks || cluster->starting.checked;
-    if (checked && cluster->persisted_ticket >= witnesses->checked_ticket && write > witnesses->own)
-        witnesses->own = write;
+    if (checked && cluster->persisted_ticket >= watermarks->checked_ticket &&
+        write > watermarks->own)
+        watermarks->own = write;
 }
 
-void witness_checked(struct cluster *cluster)
+void watermark_checked(struct cluster *cluster)
 {
-    cluster->witnesses.checked_ticket = cluster->ticket;
+    cluster->watermarks.checked_ticket = cluster->ticket;
 }
 
-void witness_heard(struct cluster *cluster, uint64_t node, uint64_t boot)
+void watermark_heard(struct cluster *cluster, uint64_t node, uint64_t boot)
 {
-    struct witness *witness = find_or_add(cluster, node);
-    if (witness == NULL || boot < witness->boot)
+    struct watermark *watermark = find_or_add(cluster, node);
+    if (watermark == NULL || boot < watermark->boot)
         return;
-    witness->boot = boot;
-    witness->heard_ms = cluster_now_ms(cluster);
+    watermark->boot = boot;
+    watermark->heard_ms = cluster_now_ms(cluster);
 }
 
 /* --- Out -------------------------------------------------------------------------------------- */
 
 static void tell(struct cluster *cluster, uint64_t node)
 {
-    struct witnesses *witnesses = &cluster->witnesses;
-    struct witness *witness = find_or_add(cluster, node);
-    if (witness != NULL)
-        witness->told = witnesses->own;
+    struct watermarks *watermarks = &cluster->watermarks;
+    struct watermark *watermark = find_or_add(cluster, node);
+    if (watermark != NULL)
+        watermark->told = watermarks->own;
     const struct message message = {
-        .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_REPORT,
-                    .node = cluster->config.node,
-                    .boot = cluster->config.self.boot,
-                    .write = witnesses->own,
-                    .address = ""},
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_REPORT,
+                      .node = cluster->config.node,
+                      .boot = cluster->config.self.boot,
+                      .write = watermarks->own,
+                      .address = ""},
     };
     cluster_send(cluster, node, &message);
 }
@@ -154,8 +155,8 @@ static void tell_voters(struct cluster *cluster)
         const struct effect *effect = &cluster->effects->list[i];
         if (!counts_on_us(effect))
             continue;
-        const struct witness *witness = find_or_add(cluster, effect->send.node);
-        if (witness != NULL && witness->told < cluster->witnesses.own)
+        const struct watermark *watermark = find_or_add(cluster, effect->send.node);
+        if (watermark != NULL && watermark->told < cluster->watermarks.own)
             tell(cluster, effect->send.node);
     }
 }
@@ -184,48 +185,48 @@ static bool logs_something(const struct effects *effects)
 
 static bool may_defer(const struct cluster *cluster)
 {
-    const struct witnesses *witnesses = &cluster->witnesses;
+    const struct watermarks *watermarks = &cluster->watermarks;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    return !cluster->stopping && now_ms - witnesses->logged_ms >= ACTIVE_MS &&
-           now_ms - witnesses->written_ms < FLUSH_MS;
+    return !cluster->stopping && now_ms - watermarks->logged_ms >= ACTIVE_MS &&
+           now_ms - watermarks->written_ms < FLUSH_MS;
 }
 
 static void keep(struct cluster *cluster)
 {
-    struct witnesses *witnesses = &cluster->witnesses;
+    struct watermarks *watermarks = &cluster->watermarks;
     struct heard_write *heard = arena_take(&cluster->arena, NODES_MAX * sizeof *heard);
     uint32_t count = 0;
-    for (uint32_t i = 0; i < witnesses->count; i++) {
-        const struct witness *witness = &witnesses->list[i];
-        if (witness->write > 0 && count < TRACKED_MAX)
-            heard[count++] = (struct heard_write){witness->node, witness->write};
+    for (uint32_t i = 0; i < watermarks->count; i++) {
+        const struct watermark *watermark = &watermarks->list[i];
+        if (watermark->write > 0 && count < TRACKED_MAX)
+            heard[count++] = (struct heard_write){watermark->node, watermark->write};
     }
     struct effect *effect = effects_add(cluster->effects, EFFECT_REMEMBER);
     effect->remember.what = REMEMBER_HEARD;
     effect->remember.heard = heard;
     effect->remember.count = count;
     effect->remember.deferred = may_defer(cluster);
-    witnesses->news = false;
+    watermarks->news = false;
 }
 
-void witness_tell(struct cluster *cluster)
+void watermark_report(struct cluster *cluster)
 {
-    struct witnesses *witnesses = &cluster->witnesses;
+    struct watermarks *watermarks = &cluster->watermarks;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (!cluster->started || witnesses->own == 0)
+    if (!cluster->started || watermarks->own == 0)
         return;
     if (logs_something(cluster->effects))
-        witnesses->logged_ms = now_ms;
+        watermarks->logged_ms = now_ms;
     tell_voters(cluster);
-    if (now_ms >= witnesses->told_ms + TELL_MS) {
-        witnesses->told_ms = now_ms;
+    if (now_ms >= watermarks->told_ms + TELL_MS) {
+        watermarks->told_ms = now_ms;
         tell_all(cluster);
     }
-    const bool last = cluster->stopping && !witnesses->kept_last && witnesses->count > 0;
-    if ((last || (witnesses->news && now_ms >= witnesses->kept_ms + KEEP_MS)) &&
+    const bool last = cluster->stopping && !watermarks->kept_last && watermarks->count > 0;
+    if ((last || (watermarks->news && now_ms >= watermarks->kept_ms + KEEP_MS)) &&
         effects_room(cluster->effects, 1)) {
-        witnesses->kept_last = cluster->stopping;
-        witnesses->kept_ms = now_ms;
+        watermarks->kept_last = cluster->stopping;
+        watermarks->kept_ms = now_ms;
         keep(cluster);
     }
 }
@@ -242,11 +243,11 @@ static bool lives_at(const struct cluster *cluster, uint64_t node, const char *a
     return member != NULL && strcmp(member->peer, address) == 0;
 }
 
-static bool hears_another(struct cluster *cluster, const struct witness_message *asked)
+static bool hears_another(struct cluster *cluster, const struct watermark_message *asked)
 {
-    const struct witness *witness = find(cluster, asked->node);
-    return witness != NULL && witness->heard_ms != 0 && witness->boot != asked->boot &&
-           cluster_now_ms(cluster) - witness->heard_ms < START_SILENT_MS &&
+    const struct watermark *watermark = find(cluster, asked->node);
+    return watermark != NULL && watermark->heard_ms != 0 && watermark->boot != asked->boot &&
+           cluster_now_ms(cluster) - watermark->heard_ms < START_SILENT_MS &&
            !lives_at(cluster, asked->node, asked->address);
 }
 
@@ -257,8 +258,8 @@ static const char *copy_text(struct cluster *cluster, const char *text)
     return memcpy(arena_take(&cluster->arena, bytes), text, bytes);
 }
 
-struct effect *witness_send_to(struct cluster *cluster, const char *address,
-                               const struct message *message)
+struct effect *watermark_send_to(struct cluster *cluster, const char *address,
+                                 const struct message *message)
 {
     struct effect *effect = cluster_send(cluster, 0, message);
     effect->send.address = copy_text(cluster, address);
@@ -266,46 +267,47 @@ struct effect *witness_send_to(struct cluster *cluster, const char *address,
 }
 
 /* It goes to an address: no node has a link to one that asks, and it does not use its id yet. */
-static void answer(struct cluster *cluster, const struct witness_message *asked)
+static void answer(struct cluster *cluster, const struct watermark_message *asked)
 {
     if (asked->address[0] == '\0' || !effects_room(cluster->effects, 1) ||
         !starts_asked(cluster, asked))
         return;
     const struct settings *settings = cluster_settings(cluster);
-    const struct witness *witness = find(cluster, asked->node);
+    const struct watermark *watermark = find(cluster, asked->node);
     const struct member *member = system_state_find_member(cluster->system, asked->node);
     const struct message message = {
-        .kind = MESSAGE_WITNESS,
-        .witness = {.kind = WITNESS_RESPONSE,
-                    .node = asked->node,
-                    .boot = asked->boot,
-                    .write = witness != NULL ? witness->write : 0,
-                    .place = asked->place,
-                    .founds = cluster->starting.founds,
-                    .from = cluster->config.node,
-                    .cluster = settings != NULL ? settings->cluster_id : 0,
-                    .member = settings != NULL || cluster->config.directory.write != 0,
-                    .forgot = cluster->starting.out,
-                    .votes = starts_votes(cluster),
-                    .hears = hears_another(cluster, asked),
-                    .address = member != NULL ? copy_text(cluster, member->peer) : ""},
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_RESPONSE,
+                      .node = asked->node,
+                      .boot = asked->boot,
+                      .write = watermark != NULL ? watermark->write : 0,
+                      .place = asked->place,
+                      .founds = cluster->starting.founds,
+                      .from = cluster->config.node,
+                      .cluster = settings != NULL ? settings->cluster_id : 0,
+                      .member = settings != NULL || cluster->config.directory.write != 0,
+                      .forgot = cluster->starting.out,
+                      .votes = starts_votes(cluster),
+                      .hears = hears_another(cluster, asked),
+                      .address = member != NULL ? copy_text(cluster, member->peer) : ""},
     };
-    witness_send_to(cluster, asked->address, &message);
+    watermark_send_to(cluster, asked->address, &message);
 }
 
-enum status witness_received(struct cluster *cluster, const struct event *event)
+enum status watermark_received(struct cluster *cluster, const struct event *event)
 {
-    const struct witness_message *message = &event->received.message->witness;
-    if (message->kind == WITNESS_REQUEST) {
+    const struct watermark_message *message = &event->received.message->watermark;
+    if (message->kind == WATERMARK_REQUEST) {
         answer(cluster, message);
         return STATUS_OK;
     }
-    if (message->kind == WITNESS_RESPONSE)
+    if (message->kind == WATERMARK_RESPONSE)
         return starts_answered(cluster, message);
-    struct witness *witness = find_or_add(cluster, event->received.node);
-    if (witness != NULL && message->node == witness->node && message->write > witness->write) {
-        witness->write = message->write;
-        cluster->witnesses.news = true;
+    struct watermark *watermark = find_or_add(cluster, event->received.node);
+    if (watermark != NULL && message->node == watermark->node &&
+        message->write > watermark->write) {
+        watermark->write = message->write;
+        cluster->watermarks.news = true;
     }
     return STATUS_OK;
 }

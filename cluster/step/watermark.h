@@ -1,6 +1,6 @@
-/* cluster/step/witness.h -- How far the disks are, ours and the others'. */
-#ifndef CAIRN_CLUSTER_STEP_WITNESS_H
-#define CAIRN_CLUSTER_STEP_WITNESS_H
+/* cluster/step/watermark.h -- How far the disks are, ours and the others'. */
+#ifndef CAIRN_CLUSTER_STEP_WATERMARK_H
+#define CAIRN_CLUSTER_STEP_WATERMARK_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -14,7 +14,7 @@ struct effect;
 struct event;
 
 /* How far the disks are, ours and the others'. */
-struct witnesses {
+struct watermarks {
     uint64_t own;            /* our last durable write, as far as it may be told */
     uint64_t checked_ticket; /* of the write that says that this start was checked */
     uint64_t told_ms, kept_ms;
@@ -23,7 +23,7 @@ struct witnesses {
     bool kept_last;      /* they were written down after the node was told to stop */
     bool news;           /* since they were written down */
     uint32_t count;
-    struct witness {
+    struct watermark {
         uint64_t node, boot; /* the start that was heard last */
         uint64_t write;
         uint64_t heard_ms; /* when it said anything; 0: not since we started */
@@ -31,21 +31,21 @@ struct witnesses {
     } list[NODES_MAX];
 };
 
-void witness_begin(struct cluster *cluster);
-void witness_persisted(struct cluster *cluster, uint64_t write);
+void watermark_begin(struct cluster *cluster);
+void watermark_persisted(struct cluster *cluster, uint64_t write);
 /* The others have said that the directory is the newest; this turn's write says so. */
-void witness_checked(struct cluster *cluster);
+void watermark_checked(struct cluster *cluster);
 /* The node is not a member. */
-void witness_forget(struct cluster *cluster, uint64_t node);
+void watermark_forget(struct cluster *cluster, uint64_t node);
 /* Any message has come. */
-void witness_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
-MUST_USE enum status witness_received(struct cluster *cluster, const struct event *event);
+void watermark_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
+MUST_USE enum status watermark_received(struct cluster *cluster, const struct event *event);
 /* Tells our own to every node that gets a vote or an acknowledgement in this step, and from time to
  * time to all. */
-void witness_tell(struct cluster *cluster);
+void watermark_report(struct cluster *cluster);
 
 /* Sends a question or an answer to whoever listens at the address, which is copied. */
-struct effect *witness_send_to(struct cluster *cluster, const char *address,
-                               const struct message *message);
+struct effect *watermark_send_to(struct cluster *cluster, const char *address,
+                                 const struct message *message);
 
 #endif

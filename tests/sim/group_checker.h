@@ -1,4 +1,4 @@
-/* tests/sim/group_witness.h -- What Raft promises (Ongaro, 2014, figure 3.2), checked as it
+/* tests/sim/group_checker.h -- What Raft promises (Ongaro, 2014, figure 3.2), checked as it
  * happens.
  *
  *  - election safety: a term has one leader;
@@ -8,8 +8,8 @@
  *  - what is committed is on the disks of a majority of the voters: no crash takes it back.
  *
  * A broken promise prints the seed and aborts the test. */
-#ifndef CAIRN_TESTS_SIM_GROUP_WITNESS_H
-#define CAIRN_TESTS_SIM_GROUP_WITNESS_H
+#ifndef CAIRN_TESTS_SIM_GROUP_CHECKER_H
+#define CAIRN_TESTS_SIM_GROUP_CHECKER_H
 
 #include <stddef.h>
 #include <stdint.h>
@@ -20,7 +20,7 @@ struct seen_entry {
     uint64_t index, term, hash;
 };
 
-struct group_witness {
+struct group_checker {
     uint64_t seed;
     struct seen_entry *seen; /* open addressing on (index, term) */
     size_t seen_count, seen_capacity;
@@ -32,18 +32,18 @@ struct group_witness {
     size_t leader_count, leader_capacity;
 };
 
-void witness_init(struct group_witness *witness, uint64_t seed);
-void witness_fini(struct group_witness *witness);
+void checker_init(struct group_checker *checker, uint64_t seed);
+void checker_fini(struct group_checker *checker);
 
-void witness_entry(struct group_witness *witness, uint64_t index, const struct log_entry *entry);
-void witness_leader(struct group_witness *witness, uint64_t term, uint64_t leader);
+void checker_entry(struct group_checker *checker, uint64_t index, const struct log_entry *entry);
+void checker_leader(struct group_checker *checker, uint64_t term, uint64_t leader);
 /* `entry` NULL: a barrier or a change was passed over. */
-void witness_applied(struct group_witness *witness, uint64_t index, uint64_t term,
+void checker_applied(struct group_checker *checker, uint64_t index, uint64_t term,
                      const struct log_entry *entry);
 /* Term of what was applied somewhere; 0: nothing yet. */
-uint64_t witness_applied_term(const struct group_witness *witness, uint64_t index);
+uint64_t checker_applied_term(const struct group_checker *checker, uint64_t index);
 
 /* Fails unless the condition holds. */
-void witness_check(const struct group_witness *witness, int condition, const char *promise);
+void checker_check(const struct group_checker *checker, int condition, const char *promise);
 
 #endif
