@@ -302,7 +302,7 @@ cairn_library(cairn_cluster
         cluster/step/moves.c
         cluster/step/planning.c
         cluster/step/pulse.c
-        cluster/step/standings.c
+        cluster/step/member_states.c
         cluster/step/health.c
         cluster/step/hunt_numbers.c
         cluster/step/behind.c

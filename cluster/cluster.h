@@ -91,7 +91,7 @@ enum event_kind {
     EVENT_CORRECT,        /* an organiser bans a player, adjusts his points, or voids a claim */
     EVENT_DEFINE,         /* a new version of a hunt */
     EVENT_LEVEL,          /* an operator speaks of the next level */
-    EVENT_STANDING,       /* an operator speaks of a member */
+    EVENT_MEMBER_STATE,   /* an operator speaks of a member */
     EVENT_PLAYER_COMMAND, /* something is to be done to a player */
     EVENT_HUNT,           /* an organiser speaks of a whole hunt */
     EVENT_FOUND,          /* found a cluster; this node is one of its first members */
@@ -127,11 +127,11 @@ struct restored_chunk {
  * CONFLICT: it is alive, and only a dead one is removed; FULL: fewer others than the settings'
  * replicas are there for what it holds, or ranges have no majority without the one to be removed.
  */
-struct standing_order {
+struct member_command {
     uint64_t token;
     uint64_t node;
-    enum standing standing; /* FULL, DRAINS, REMOVED */
-    bool forced;            /* DRAINS: where they are too few, only its leaders go */
+    enum member_state member_state; /* FULL, DRAINS, REMOVED */
+    bool forced;                    /* DRAINS: where they are too few, only its leaders go */
 };
 
 /* What an organiser wants of a whole hunt. Only the system group's leader takes it; the answer is
@@ -191,7 +191,7 @@ struct event {
             const struct definition *definition; /* the caller's; without numbers */
         } define;
         struct level_order level_order; /* without its stamp */
-        struct standing_order standing;
+        struct member_command member_state;
         struct hunt_order hunt_order;
         struct {
             uint64_t token;
@@ -427,7 +427,7 @@ struct cluster_member {
     enum liveness liveness;         /* SUSPECT while it is on the list and was never heard of */
     uint32_t leads;                 /* ranges, as the member says */
     uint32_t replicas;              /* that are placed on it, of ranges */
-    enum standing standing;
+    enum member_state member_state;
     const char *zone;                /* "": none is named */
     const char *public;              /* where browsers reach it; "": it does not say */
     uint32_t players, actions_per_s; /* of the ranges that it leads, as it says */

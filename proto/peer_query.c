@@ -30,15 +30,15 @@
 #include "cluster/values/effects.h"
 #include "proto/peer_events.h"
 
-#define ASK_BYTES        256
-#define HEAD_BYTES       160
-#define STANDING_BYTES   36
-#define TREASURE_BYTES   10
-#define WINNER_BYTES     76 /* the longest, without his name */
-#define WINNER_BYTES_MIN 60
-#define NEIGHBOUR_BYTES  (STANDING_BYTES + 9)
-#define LINE_BYTES       47 /* the longest, without treasures and his name */
-#define LINE_BYTES_MIN   42
+#define ASK_BYTES          256
+#define HEAD_BYTES         160
+#define MEMBER_STATE_BYTES 36
+#define TREASURE_BYTES     10
+#define WINNER_BYTES       76 /* the longest, without his name */
+#define WINNER_BYTES_MIN   60
+#define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9)
+#define LINE_BYTES         47 /* the longest, without treasures and his name */
+#define LINE_BYTES_MIN     42
 
 _Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
                        ASK_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <

@@ -31,7 +31,7 @@
 #include "cluster/step/settle.h"
 #include "cluster/step/snapshot_file.h"
 #include "cluster/step/snapshots.h"
-#include "cluster/step/standings.h"
+#include "cluster/step/member_states.h"
 #include "cluster/step/starting.h"
 #include "cluster/step/state.h"
 #include "cluster/step/stream.h"
@@ -217,8 +217,8 @@ static void take_order(struct cluster *cluster, const struct event *event)
     case EVENT_LEVEL:
         level_ordered(cluster, &event->level_order);
         return;
-    case EVENT_STANDING:
-        standings_ordered(cluster, event);
+    case EVENT_MEMBER_STATE:
+        member_states_command(cluster, event);
         return;
     case EVENT_PLAYER_COMMAND:
         player_commands_take(cluster, event);
@@ -268,7 +268,7 @@ static enum status dispatch(struct cluster *cluster, const struct event *event)
     case EVENT_CORRECT:
     case EVENT_DEFINE:
     case EVENT_LEVEL:
-    case EVENT_STANDING:
+    case EVENT_MEMBER_STATE:
     case EVENT_PLAYER_COMMAND:
     case EVENT_HUNT:
         take_order(cluster, event);

@@ -259,7 +259,7 @@ static const struct replica *preferred_leader(const struct cluster *cluster,
 static bool is_passive(const struct cluster *cluster, uint64_t node)
 {
     const struct member *member = system_state_find_member(cluster->system, node);
-    return member != NULL && member->standing != STANDING_FULL;
+    return member != NULL && member->member_state != MEMBER_STATE_FULL;
 }
 
 /* An operator wants this node to lead nothing: somebody else does, at once. */

@@ -19,7 +19,7 @@
 #include "cluster/step/membership.h"
 #include "cluster/step/moves.h"
 #include "cluster/step/planning.h"
-#include "cluster/step/standings.h"
+#include "cluster/step/member_states.h"
 #include "cluster/step/starting.h"
 #include "cluster/step/state.h"
 #include "cluster/step/system.h"
@@ -286,10 +286,11 @@ static bool replaces_dead(struct cluster *cluster, const struct member *member)
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct member *known = system_state_member(cluster->system, i);
         if (!name_equal(&known->name, &member->name) || cluster_level(cluster) < MOVES_LEVEL ||
-            !is_dead(cluster, known, member) || standings_waited_for(cluster, known->id))
+            !is_dead(cluster, known, member) || member_states_waited_for(cluster, known->id))
             continue;
         if (cluster->joining.index <= applied)
-            (void)standings_log(cluster, known->id, STANDING_REMOVED, &cluster->joining.index);
+            (void)member_states_log(cluster, known->id, MEMBER_STATE_REMOVED,
+                                    &cluster->joining.index);
         return true; /* it asks again */
     }
     return false;

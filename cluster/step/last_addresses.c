@@ -59,11 +59,11 @@ static void note_member(struct last_addresses *known, const struct member *membe
     memcpy(known->list[at].peer, member->peer, sizeof member->peer);
 }
 
-static void note_standing(struct last_addresses *known, struct reader *reader)
+static void note_member_state(struct last_addresses *known, struct reader *reader)
 {
     uint64_t node;
-    enum standing standing;
-    if (!standing_decode(&node, &standing, reader) || standing != STANDING_REMOVED)
+    enum member_state member_state;
+    if (!member_state_decode(&node, &member_state, reader) || member_state != MEMBER_STATE_REMOVED)
         return;
     const uint32_t at = find(known, node);
     if (at < known->count)
@@ -92,8 +92,8 @@ void last_addresses_note(struct cluster *cluster, uint64_t index, const struct r
             count = 0;
     } else if (record->kind == RECORD_JOIN || record->kind == RECORD_MEMBER) {
         count = member_decode(&members[0], &reader) ? 1 : 0;
-    } else if (record->kind == RECORD_STANDING) {
-        note_standing(&cluster->last_addresses, &reader);
+    } else if (record->kind == RECORD_MEMBER_STATE) {
+        note_member_state(&cluster->last_addresses, &reader);
     }
     for (uint32_t i = 0; i < count; i++)
         note_member(&cluster->last_addresses, &members[i]);

@@ -425,7 +425,7 @@ static void describe(const struct cluster *cluster, const struct member *member,
         .peer = member->peer,
         .liveness = LIVENESS_SUSPECT,
         .replicas = count_replicas(cluster, member->id),
-        .standing = member->standing,
+        .member_state = member->member_state,
         .zone = member->zone.text,
         .public = member->public,
     };

@@ -122,8 +122,8 @@ static void look_around(struct cluster *cluster, struct plan_nodes *nodes)
             .zone = zone_number(cluster, member),
             .away = away,
             .absent = is_absent(cluster, member->id, away),
-            .drains = member->standing == STANDING_DRAINS,
-            .passive = member->standing == STANDING_PASSIVE,
+            .drains = member->member_state == MEMBER_STATE_DRAINING,
+            .passive = member->member_state == MEMBER_STATE_PASSIVE,
         };
     }
 }

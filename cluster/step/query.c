@@ -40,15 +40,15 @@ static struct slot *slot_to_read(const struct cluster *cluster, const struct pla
     return slot;
 }
 
-bool query_standings_open(const struct cluster *cluster, struct standings *ret_standings)
+bool query_board_view_open(const struct cluster *cluster, struct board_view *ret_view)
 {
     uint64_t epoch;
     return cluster->boards.merge != NULL && merge_complete(cluster->boards.merge, &epoch) &&
-           query_standings_open_at(cluster, epoch, ret_standings);
+           query_board_view_open_at(cluster, epoch, ret_view);
 }
 
-bool query_standings_open_at(const struct cluster *cluster, uint64_t epoch,
-                             struct standings *ret_standings)
+bool query_board_view_open_at(const struct cluster *cluster, uint64_t epoch,
+                              struct board_view *ret_view)
 {
     struct global_board *board = cluster_board(cluster, epoch);
     if (board != NULL && !board->complete) {
@@ -58,36 +58,35 @@ bool query_standings_open_at(const struct cluster *cluster, uint64_t epoch,
     if (board == NULL)
         return false;
     const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
-    *ret_standings =
-        (struct standings){.board = board, .epoch = epoch, .end = epoch_start(epoch + 1, epoch_ms)};
+    *ret_view = (struct board_view){
+        .board = board, .epoch = epoch, .end = epoch_start(epoch + 1, epoch_ms)};
     return true;
 }
 
-void query_standings_close(struct standings *standings)
+void query_board_view_close(struct board_view *view)
 {
-    global_board_release(standings->board);
+    global_board_release(view->board);
 }
 
-uint64_t query_rank(const struct standings *standings, const struct engine *engine, uint16_t hunt,
+uint64_t query_rank(const struct board_view *view, const struct engine *engine, uint16_t hunt,
                     const struct player_id *player)
 {
-    if (!engine_known_before(engine, hunt, player, standings->end))
+    if (!engine_known_before(engine, hunt, player, view->end))
         return 0;
-    const int64_t score = engine_score_before(engine, hunt, player, standings->end);
-    return global_board_rank(standings->board, hunt, score, player);
+    const int64_t score = engine_score_before(engine, hunt, player, view->end);
+    return global_board_rank(view->board, hunt, score, player);
 }
 
 static void rank_player(const struct cluster *cluster, const struct slot *slot,
                         const struct query *query, struct player_answer *player)
 {
-    struct standings standings;
-    if (!query_standings_open(cluster, &standings))
+    struct board_view view;
+    if (!query_board_view_open(cluster, &view))
         return;
-    player->rank =
-        query_rank(&standings, range_state_engine(slot->state), query->hunt, &query->player);
-    player->rank_epoch = standings.epoch;
+    player->rank = query_rank(&view, range_state_engine(slot->state), query->hunt, &query->player);
+    player->rank_epoch = view.epoch;
     player->ranked = player->rank > 0;
-    query_standings_close(&standings);
+    query_board_view_close(&view);
 }
 
 /* The last epoch that is settled in the slot's range; false: none is. */

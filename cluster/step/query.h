@@ -30,21 +30,21 @@ struct query_reply *query_new_reply(struct cluster *cluster, enum status status)
 void query_answer(struct cluster *cluster, uint64_t token, const struct query_reply *reply);
 
 /* The board of the newest complete epoch. */
-struct standings {
+struct board_view {
     struct global_board *board; /* a reference */
     uint64_t epoch;
     uint64_t end; /* the first stamp after the epoch */
 };
 /* False: no epoch is complete. */
-bool query_standings_open(const struct cluster *cluster, struct standings *ret_standings);
+bool query_board_view_open(const struct cluster *cluster, struct board_view *ret_view);
 /* The board of this epoch. False: it is not kept any more, or not complete. */
-bool query_standings_open_at(const struct cluster *cluster, uint64_t epoch,
-                             struct standings *ret_standings);
-void query_standings_close(struct standings *standings);
+bool query_board_view_open_at(const struct cluster *cluster, uint64_t epoch,
+                              struct board_view *ret_view);
+void query_board_view_close(struct board_view *view);
 
 /* The rank of a player of the engine's range, by the score that he had when the epoch ended; 0: the
  * board does not count him. */
-uint64_t query_rank(const struct standings *standings, const struct engine *engine, uint16_t hunt,
+uint64_t query_rank(const struct board_view *view, const struct engine *engine, uint16_t hunt,
                     const struct player_id *player);
 
 /* As things were before the query's stamp (query_before.c). */

@@ -14,16 +14,16 @@ static uint64_t last_epoch(const struct cluster *cluster, const struct query *qu
 static void read_player(const struct cluster *cluster, const struct engine *engine,
                         const struct query *query, struct player_answer *player)
 {
-    struct standings standings = {.epoch = last_epoch(cluster, query), .end = query->before};
+    struct board_view view = {.epoch = last_epoch(cluster, query), .end = query->before};
     engine_player_before(engine, query->hunt, &query->player, query->before, &player->page);
-    player->epoch = standings.epoch;
-    standings.board = cluster_frozen_board(cluster, query->hunt, standings.epoch);
-    if (standings.board == NULL)
+    player->epoch = view.epoch;
+    view.board = cluster_frozen_board(cluster, query->hunt, view.epoch);
+    if (view.board == NULL)
         return;
-    player->rank = query_rank(&standings, engine, query->hunt, &query->player);
-    player->rank_epoch = standings.epoch;
+    player->rank = query_rank(&view, engine, query->hunt, &query->player);
+    player->rank_epoch = view.epoch;
     player->ranked = player->rank > 0;
-    query_standings_close(&standings);
+    query_board_view_close(&view);
 }
 
 /* UNSUPPORTED: it is of later, or became final later. */

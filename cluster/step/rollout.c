@@ -223,7 +223,7 @@ static void answer_applied(struct cluster *cluster, uint64_t index, uint64_t ter
 void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
                      const struct system_change *change)
 {
-    if (change->kind == RECORD_DEFINE || change->kind == RECORD_STANDING ||
+    if (change->kind == RECORD_DEFINE || change->kind == RECORD_MEMBER_STATE ||
         change->kind == RECORD_BACKUP || change->kind == RECORD_PAUSE ||
         change->kind == RECORD_RESUME || change->kind == RECORD_MESSAGE ||
         change->kind == RECORD_DELETE)

@@ -50,9 +50,9 @@ struct scatter {
     struct scatter *next;
     struct query query;
     uint64_t deadline_ms;
-    uint64_t not_before_ms;     /* is anybody asked again */
-    struct standings standings; /* AROUND, PLAYERS; FINDERS: where there are some */
-    struct query_message ask;   /* what is being asked; `ranges`: of whom nobody is yet */
+    uint64_t not_before_ms;   /* is anybody asked again */
+    struct board_view view;   /* AROUND, PLAYERS; FINDERS: where there are some */
+    struct query_message ask; /* what is being asked; `ranges`: of whom nobody is yet */
     uint32_t asked_count;
     struct asked asked[NODES_MAX];
 
@@ -136,8 +136,8 @@ uint64_t cluster_whole_node(const struct cluster *cluster, uint64_t but)
 
 static void free_scatter(struct scatter *scatter)
 {
-    if (scatter->standings.board != NULL)
-        query_standings_close(&scatter->standings);
+    if (scatter->view.board != NULL)
+        query_board_view_close(&scatter->view);
     events_free(scatter->events);
     free(scatter->room);
     free(scatter);
@@ -439,8 +439,8 @@ static struct around_entry rank_one(const struct scatter *scatter,
 {
     struct around_entry entry = {.entry = neighbour->entry};
     if (neighbour->counted)
-        entry.rank = global_board_rank(scatter->standings.board, scatter->query.hunt,
-                                       neighbour->score, &neighbour->entry.player);
+        entry.rank = global_board_rank(scatter->view.board, scatter->query.hunt, neighbour->score,
+                                       &neighbour->entry.player);
     return entry;
 }
 
@@ -475,9 +475,9 @@ static void answer_around(struct cluster *cluster, struct scatter *scatter)
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
     reply->behind_since_ms = scatter->behind_since_ms;
     struct around_answer *around = &reply->around;
-    const struct standings *standings = &scatter->standings;
-    const struct global_hunt *played = global_board_hunt(standings->board, scatter->query.hunt);
-    around->epoch = standings->epoch;
+    const struct board_view *view = &scatter->view;
+    const struct global_hunt *played = global_board_hunt(view->board, scatter->query.hunt);
+    around->epoch = view->epoch;
     around->players = played != NULL ? played->players : 0;
     if (scatter->known)
         list_around(cluster, scatter, around);
@@ -487,15 +487,15 @@ static void answer_around(struct cluster *cluster, struct scatter *scatter)
 static void answer_list(struct cluster *cluster, struct scatter *scatter)
 {
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    const struct standings *standings = &scatter->standings;
+    const struct board_view *view = &scatter->view;
     struct lines *lines = &scatter->lines;
     reply->behind_since_ms = scatter->behind_since_ms;
     reply->list = lines_page(lines, scatter->query.limit);
-    reply->list.epoch = standings->epoch;
+    reply->list.epoch = view->epoch;
     for (uint32_t i = 0; scatter->query.kind == QUERY_PLAYERS && i < reply->list.count; i++) {
         struct list_line *line = &lines->list[i];
         line->rank =
-            global_board_rank(standings->board, scatter->query.hunt, line->score, &line->player);
+            global_board_rank(view->board, scatter->query.hunt, line->score, &line->player);
     }
     end_scatter(cluster, scatter, reply);
 }
@@ -570,15 +570,15 @@ static void go_on(struct cluster *cluster, struct scatter *scatter)
 /* --- Events ----------------------------------------------------------------------------------- */
 
 /* The board that an answer goes by. False: there is none, and it needs one. */
-static bool open_standings(const struct cluster *cluster, const struct query *query,
-                           struct standings *ret_standings)
+static bool open_view(const struct cluster *cluster, const struct query *query,
+                      struct board_view *ret_view)
 {
     if (query->kind == QUERY_AWARDS)
         return true;
     if (query->kind == QUERY_PLAYERS && query->pinned &&
-        query_standings_open_at(cluster, query->epoch, ret_standings))
+        query_board_view_open_at(cluster, query->epoch, ret_view))
         return true;
-    return query_standings_open(cluster, ret_standings) || query->kind == QUERY_FINDERS ||
+    return query_board_view_open(cluster, ret_view) || query->kind == QUERY_FINDERS ||
            query->kind == QUERY_EVENTS;
 }
 
@@ -586,20 +586,20 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
                                 struct scatter **ret_scatter)
 {
     struct scatters *scatters = &cluster->scatters;
-    struct standings standings = {0};
+    struct board_view view = {0};
     if (scatters->count == caps_or(cluster->config.caps.queries, SCATTERS_MAX))
         return STATUS_FULL;
-    if (!open_standings(cluster, query, &standings))
+    if (!open_view(cluster, query, &view))
         return STATUS_NOT_FOUND;
     struct scatter *scatter = calloc(1, sizeof *scatter);
     if (scatter != NULL) {
         scatter->query = *query;
-        scatter->standings = standings;
+        scatter->view = view;
         scatter->ask = (struct query_message){.hunt = query->hunt,
                                               .limit = query->limit,
                                               .after = query->after,
                                               .player = query->player,
-                                              .before = standings.end,
+                                              .before = view.end,
                                               .beyond = query->beyond,
                                               .treasure = query->treasure,
                                               .types = query->types,
@@ -612,8 +612,8 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
     }
     if (scatter == NULL || !make_room(scatter)) {
         free(scatter);
-        if (standings.board != NULL)
-            query_standings_close(&standings);
+        if (view.board != NULL)
+            query_board_view_close(&view);
         return STATUS_FULL;
     }
     scatter->deadline_ms =

@@ -36,7 +36,7 @@
 #include "cluster/step/settle.h"
 #include "cluster/step/snapshot_file.h"
 #include "cluster/step/snapshots.h"
-#include "cluster/step/standings.h"
+#include "cluster/step/member_states.h"
 #include "cluster/step/starting.h"
 #include "cluster/step/stream.h"
 #include "cluster/step/summary_parts.h"
@@ -97,7 +97,7 @@ struct cluster {
     struct membership membership;
     struct clocks clocks;
     struct levels levels;
-    struct standing_orders standing_orders;
+    struct member_commands member_commands;
     struct planning planning;
     struct growing growing;
     struct moves moves;

@@ -174,7 +174,7 @@ enum status system_apply(struct cluster *cluster, uint64_t index, const struct l
     }
     system_state_apply(cluster->system, entry->data, entry->bytes, &change);
     if (change.kind == RECORD_FOUND || change.kind == RECORD_JOIN || change.kind == RECORD_MEMBER ||
-        change.kind == RECORD_STANDING)
+        change.kind == RECORD_MEMBER_STATE)
         join_list_changed(cluster);
     if (change.kind == RECORD_PLACE || change.kind == RECORD_GONE)
         grow_replicas_due(cluster);

@@ -20,11 +20,11 @@
      RANGES_MAX * 4)
 
 /* What level 3 knows of members besides. */
-static void put_standings(const struct system_state *state, struct writer *writer)
+static void put_member_states(const struct system_state *state, struct writer *writer)
 {
     for (uint32_t i = 0; i < state->member_count; i++) {
         zone_encode(&state->members[i].zone, writer);
-        put_u8(writer, (uint8_t)state->members[i].standing);
+        put_u8(writer, (uint8_t)state->members[i].member_state);
     }
     put_u16(writer, (uint16_t)state->removed.count);
     for (uint32_t i = 0; i < state->removed.count; i++)
@@ -56,7 +56,7 @@ static enum status add_head(const struct system_state *state, const struct snaps
     if (state->rules >= 2)
         left_out_encode(&state->left_out, &writer);
     if (state->rules >= 3) {
-        put_standings(state, &writer);
+        put_member_states(state, &writer);
         put_u64(&writer, state->backed_up);
     }
     if (state->rules >= 4) {
@@ -251,16 +251,16 @@ const struct member *system_restore_member(const struct system_restore *restore,
     return restore->state != NULL ? system_state_find_member(restore->state, id) : NULL;
 }
 
-static bool take_standings(struct system_state *state, struct reader *reader)
+static bool take_member_states(struct system_state *state, struct reader *reader)
 {
     for (uint32_t i = 0; i < state->member_count; i++) {
         struct member *member = &state->members[i];
         if (!zone_decode(&member->zone, reader))
             return false;
-        const uint8_t standing = take_u8(reader);
-        if (standing >= STANDING_REMOVED)
+        const uint8_t member_state = take_u8(reader);
+        if (member_state >= MEMBER_STATE_REMOVED)
             return false;
-        member->standing = (enum standing)standing;
+        member->member_state = (enum member_state)member_state;
     }
     const uint16_t removed = take_u16(reader);
     if (removed > REMOVED_KEPT)
@@ -320,7 +320,7 @@ static enum status restore_head(struct system_restore *restore, const struct sna
     }
     if (!placement_decode(&state->placement, state->settings.ranges, state->rules, &reader) ||
         (state->rules >= 2 && !left_out_decode(&state->left_out, &reader)) ||
-        (state->rules >= 3 && !take_standings(state, &reader)))
+        (state->rules >= 3 && !take_member_states(state, &reader)))
         return STATUS_CORRUPT;
     if (state->rules >= 3)
         state->backed_up = take_u64(&reader);

@@ -285,7 +285,7 @@ static bool apply_member(struct system_state *state, const struct record *record
             continue;
         if (member.boot < state->members[i].boot)
             return false;
-        member.standing = state->members[i].standing;
+        member.member_state = state->members[i].member_state;
         state->members[i] = member;
         return true;
     }
@@ -307,23 +307,24 @@ static void remove_member(struct system_state *state, uint32_t at)
 
 /* There is always a member. What a removed one holds leaves its groups as they can do without it.
  */
-static bool apply_standing(struct system_state *state, const struct record *record)
+static bool apply_member_state(struct system_state *state, const struct record *record)
 {
     uint64_t node;
-    enum standing standing;
+    enum member_state member_state;
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    if (!standing_decode(&node, &standing, &reader))
+    if (!member_state_decode(&node, &member_state, &reader))
         return false;
     uint32_t at = 0;
     while (at < state->member_count && state->members[at].id != node)
         at++;
-    if (at == state->member_count || (standing == STANDING_REMOVED && state->member_count == 1))
+    if (at == state->member_count ||
+        (member_state == MEMBER_STATE_REMOVED && state->member_count == 1))
         return false;
-    if (standing == STANDING_REMOVED)
+    if (member_state == MEMBER_STATE_REMOVED)
         remove_member(state, at);
     else
-        state->members[at].standing = standing;
+        state->members[at].member_state = member_state;
     return true;
 }
 
@@ -556,8 +557,8 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     case RECORD_LEAD:
         ret_change->status = apply_lead(state, &record) ? STATUS_OK : STATUS_INVALID;
         break;
-    case RECORD_STANDING:
-        ret_change->status = apply_standing(state, &record) ? STATUS_OK : STATUS_INVALID;
+    case RECORD_MEMBER_STATE:
+        ret_change->status = apply_member_state(state, &record) ? STATUS_OK : STATUS_INVALID;
         break;
     case RECORD_BACKUP:
         ret_change->status = apply_backup(state, &record) ? STATUS_OK : STATUS_INVALID;

@@ -43,7 +43,7 @@ static unsigned record_parts(unsigned kind, uint32_t rules)
     case RECORD_LEAVE:
     case RECORD_GONE:
     case RECORD_LEAD:
-    case RECORD_STANDING:
+    case RECORD_MEMBER_STATE:
         return rules >= 3 ? HAS_BODY : 0;
     case RECORD_PAUSED:
     case RECORD_PAUSE:

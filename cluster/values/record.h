@@ -69,7 +69,7 @@ enum record_kind {
     RECORD_LEAVE = 24,    /* from version 3; body: a replica that its group shall do without */
     RECORD_GONE = 25, /* from version 3; body: a replica that its group does without, for ever */
     RECORD_LEAD = 26, /* from version 3; body: a replica that is to lead its group */
-    RECORD_STANDING = 27, /* from version 3; body: what a member is there for */
+    RECORD_MEMBER_STATE = 27, /* from version 3; body: what a member is there for */
     /* What is done with a whole hunt, from version 3 on. */
     RECORD_PAUSE = 28,   /* hunt; body: why, and who says so, each with its u8 length */
     RECORD_RESUME = 29,  /* hunt; body: u8 whether its times move by the pause. Enters a version */

@@ -97,20 +97,21 @@ bool public_decode(struct member *member, struct reader *reader)
     return true;
 }
 
-void standing_encode(uint64_t node, enum standing standing, struct writer *writer)
+void member_state_encode(uint64_t node, enum member_state member_state, struct writer *writer)
 {
     put_u64(writer, node);
-    put_u8(writer, (uint8_t)standing);
+    put_u8(writer, (uint8_t)member_state);
 }
 
-bool standing_decode(uint64_t *ret_node, enum standing *ret_standing, struct reader *reader)
+bool member_state_decode(uint64_t *ret_node, enum member_state *ret_member_state,
+                         struct reader *reader)
 {
     const uint64_t node = take_u64(reader);
-    const uint8_t standing = take_u8(reader);
-    if (!reader_done(reader) || standing > STANDING_REMOVED)
+    const uint8_t member_state = take_u8(reader);
+    if (!reader_done(reader) || member_state > MEMBER_STATE_REMOVED)
         return false;
     *ret_node = node;
-    *ret_standing = (enum standing)standing;
+    *ret_member_state = (enum member_state)member_state;
     return true;
 }
 

@@ -23,11 +23,11 @@ struct settings {
 };
 
 /* What a member is there for, as an operator wants it. Numbers are stored. */
-enum standing {
-    STANDING_FULL = 0,
-    STANDING_PASSIVE = 1, /* it keeps its replicas, and is to lead none */
-    STANDING_DRAINS = 2,  /* it is to hold nothing, as far as others can */
-    STANDING_REMOVED = 3, /* it is no member any more, for good */
+enum member_state {
+    MEMBER_STATE_FULL = 0,
+    MEMBER_STATE_PASSIVE = 1,  /* it keeps its replicas, and is to lead none */
+    MEMBER_STATE_DRAINING = 2, /* it is to hold nothing, as far as others can */
+    MEMBER_STATE_REMOVED = 3,  /* it is no member any more, for good */
 };
 
 struct member {
@@ -37,8 +37,8 @@ struct member {
     char http[ADDRESS_LENGTH_MAX + 1];
     char peer[ADDRESS_LENGTH_MAX + 1];
     char public[ADDRESS_LENGTH_MAX + 1]; /* for browsers: "https://n1.example.org"; "": none */
-    struct name zone;       /* what fails together with it; "": nothing is known of it */
-    enum standing standing; /* never REMOVED */
+    struct name zone;               /* what fails together with it; "": nothing is known of it */
+    enum member_state member_state; /* never REMOVED */
 };
 
 /* The limits of the contract. */
@@ -68,9 +68,10 @@ void public_encode(const struct member *member, struct writer *writer);
 bool public_decode(struct member *member, struct reader *reader);
 
 /* u64 node, u8 standing. */
-#define STANDING_BYTES 9
-void standing_encode(uint64_t node, enum standing standing, struct writer *writer);
-bool standing_decode(uint64_t *ret_node, enum standing *ret_standing, struct reader *reader);
+#define MEMBER_STATE_BYTES 9
+void member_state_encode(uint64_t node, enum member_state member_state, struct writer *writer);
+bool member_state_decode(uint64_t *ret_node, enum member_state *ret_member_state,
+                         struct reader *reader);
 
 /* u32 group, u64 node. */
 #define PLACE_BYTES 12

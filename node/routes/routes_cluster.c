@@ -128,8 +128,8 @@ static bool holds_any(const struct system_state *system, uint64_t node)
 static void write_drained(struct json_text *text, const struct cluster_report *told,
                           const struct cluster_member *member, uint32_t leads)
 {
-    const bool stays = member->standing == STANDING_PASSIVE;
-    if (member->standing == STANDING_FULL)
+    const bool stays = member->member_state == MEMBER_STATE_PASSIVE;
+    if (member->member_state == MEMBER_STATE_FULL)
         return;
     json_text_key(text, "drained");
     json_text_bool(text, leads == 0 && (stays || !holds_any(told->system, member->id)));
@@ -148,7 +148,7 @@ static void write_member(struct json_text *text, const struct cluster_report *to
     json_text_key(text, "state");
     json_text_string(text, liveness_name(member->liveness));
     json_text_key(text, "draining");
-    json_text_bool(text, member->standing != STANDING_FULL);
+    json_text_bool(text, member->member_state != MEMBER_STATE_FULL);
     if (member->zone[0] != '\0') {
         json_text_key(text, "zone");
         json_text_string(text, member->zone);

@@ -277,7 +277,7 @@ static void write_moves(const struct page *page, const struct settings *settings
         leaving += move.leaving_count;
     }
     for (uint32_t i = 0; i < system_state_members(system); i++)
-        draining += system_state_member(system, i)->standing != STANDING_FULL;
+        draining += system_state_member(system, i)->member_state != MEMBER_STATE_FULL;
     gauge(page, "cairn_ranges_without_leader", leaderless,
           "Ranges of which no leader has been heard for seconds: they take no claims.");
     gauge(page, "cairn_ranges_moving", moving,

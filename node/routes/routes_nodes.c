@@ -1,5 +1,5 @@
 /* What operators want of the cluster's nodes: that one drains, that it does not, that a dead one is
- * removed. The system group's leader decides (cluster/step/standings.c); others pass it on. */
+ * removed. The system group's leader decides (cluster/step/member_states.c); others pass it on. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -106,7 +106,7 @@ static void refuse(const struct waiting *waiting, enum status status)
     }
 }
 
-static void reply_standing(const struct waiting *waiting)
+static void reply_member_state(const struct waiting *waiting)
 {
     const struct member *member = routes_find_member(waiting->routes, &waiting->name);
     struct json_text text = {0};
@@ -114,8 +114,8 @@ static void reply_standing(const struct waiting *waiting)
     json_text_key(&text, "node");
     json_text_string(&text, waiting->name.text);
     json_text_key(&text, "draining");
-    json_text_bool(&text, member != NULL && member->standing != STANDING_FULL);
-    if (member != NULL && member->standing == STANDING_PASSIVE) {
+    json_text_bool(&text, member != NULL && member->member_state != MEMBER_STATE_FULL);
+    if (member != NULL && member->member_state == MEMBER_STATE_PASSIVE) {
         json_text_key(&text, "copies_stay");
         json_text_bool(&text, true);
     }
@@ -143,7 +143,7 @@ static void decided(void *context, const struct effect *defined)
     else if (waiting->request != NULL && waiting->removes)
         reply_removed(waiting);
     else if (waiting->request != NULL)
-        reply_standing(waiting);
+        reply_member_state(waiting);
     free(waiting);
 }
 
@@ -166,16 +166,16 @@ static bool refuse_level(const struct call *call)
 }
 
 /* Its only node has nobody to take over; and it is alive, since it answers. */
-static bool refuse_only(const struct call *call, enum standing standing)
+static bool refuse_only(const struct call *call, enum member_state member_state)
 {
-    if (standing == STANDING_FULL || system_state_members(system_of(call->routes)) > 1)
+    if (member_state == MEMBER_STATE_FULL || system_state_members(system_of(call->routes)) > 1)
         return false;
     routes_refuse(call->request, 409, "only_node", "name",
                   "it is the only node: no other could take its ranges over");
     return true;
 }
 
-static void order(const struct call *call, enum standing standing, bool forced)
+static void order(const struct call *call, enum member_state member_state, bool forced)
 {
     struct name name;
     if (!admit(call, &name))
@@ -186,36 +186,36 @@ static void order(const struct call *call, enum standing standing, bool forced)
         refuse_unknown(call->request);
         return;
     }
-    if (refuse_level(call) || refuse_only(call, standing) || routes_forward(call, leader))
+    if (refuse_level(call) || refuse_only(call, member_state) || routes_forward(call, leader))
         return;
     if (member == NULL) {
         refuse_unknown(call->request);
         return;
     }
-    const struct standing_order given = {
-        .node = member->id, .standing = standing, .forced = forced};
+    const struct member_command given = {
+        .node = member->id, .member_state = member_state, .forced = forced};
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
         return;
     waiting->name = name;
     waiting->forced = forced;
-    waiting->removes = standing == STANDING_REMOVED;
-    node_order_standing(call->routes->node, &given, decided, waiting);
+    waiting->removes = member_state == MEMBER_STATE_REMOVED;
+    node_member_command(call->routes->node, &given, decided, waiting);
 }
 
 void routes_drain_node(const struct call *call)
 {
     bool forced = false;
     if (routes_flag_parameter(call, "force", &forced))
-        order(call, STANDING_DRAINS, forced);
+        order(call, MEMBER_STATE_DRAINING, forced);
 }
 
 void routes_keep_node(const struct call *call)
 {
-    order(call, STANDING_FULL, false);
+    order(call, MEMBER_STATE_FULL, false);
 }
 
 void routes_remove_node(const struct call *call)
 {
-    order(call, STANDING_REMOVED, false);
+    order(call, MEMBER_STATE_REMOVED, false);
 }

@@ -333,12 +333,12 @@ void node_define(struct node *node, const struct definition *definition, node_de
     turn_put_off(node);
 }
 
-void node_order_standing(struct node *node, const struct standing_order *order, node_defined_fn *fn,
+void node_member_command(struct node *node, const struct member_command *order, node_defined_fn *fn,
                          void *context)
 {
-    struct event event = {.kind = EVENT_STANDING, .standing = *order};
-    event.standing.token = expect_defined(node, fn, context);
-    if (event.standing.token == 0)
+    struct event event = {.kind = EVENT_MEMBER_STATE, .member_state = *order};
+    event.member_state.token = expect_defined(node, fn, context);
+    if (event.member_state.token == 0)
         return;
     turn_step(node, &event);
     turn_put_off(node);

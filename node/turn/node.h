@@ -82,7 +82,7 @@ void node_define(struct node *node, const struct definition *definition, node_de
                  void *context);
 
 /* What an operator wants of a member (cluster.h); the order's token is ours to set. */
-void node_order_standing(struct node *node, const struct standing_order *order, node_defined_fn *fn,
+void node_member_command(struct node *node, const struct member_command *order, node_defined_fn *fn,
                          void *context);
 
 /* A whole backup was taken, with everything until `epoch` ended. */

@@ -203,7 +203,7 @@ uint32_t history_winners(const struct history *history, const struct history_hun
                          struct engine_award ret_list[HISTORY_AWARDS_MAX])
 {
     bool taken[HISTORY_AWARDS_MAX] = {false};
-    uint32_t standing = 0;
+    uint32_t member_state = 0;
     for (uint32_t range = 0; range < history->rig.settings.ranges; range++) {
         struct engine_award list[HISTORY_AWARDS_MAX];
         const uint32_t count =
@@ -213,10 +213,10 @@ uint32_t history_winners(const struct history *history, const struct history_hun
             HISTORY_EXPECT(history, list[i].place < HISTORY_AWARDS_MAX && !taken[list[i].place]);
             taken[list[i].place] = true;
             if (!list[i].voided)
-                ret_list[standing++] = list[i];
+                ret_list[member_state++] = list[i];
         }
     }
-    return standing;
+    return member_state;
 }
 
 static void check_supply(struct history *history, const struct history_hunt *hunt)

@@ -8,16 +8,16 @@
 #define ROSTER_WAIT_MS 30000
 
 /* Orders the node's standing at the system group's leader; returns the answer. */
-static inline enum status roster_order(struct play *play, uint32_t node, enum standing standing,
-                                       bool forced)
+static inline enum status roster_order(struct play *play, uint32_t node,
+                                       enum member_state member_state, bool forced)
 {
     const uint32_t before = play->rig.defined_count;
     const struct event event = {
-        .kind = EVENT_STANDING,
-        .standing = {.token = ++play->token,
-                     .node = play->rig.members[node].id,
-                     .standing = standing,
-                     .forced = forced},
+        .kind = EVENT_MEMBER_STATE,
+        .member_state = {.token = ++play->token,
+                         .node = play->rig.members[node].id,
+                         .member_state = member_state,
+                         .forced = forced},
     };
     const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
     if (leader == RIG_NOBODY)
@@ -50,7 +50,7 @@ static inline void roster_add(struct play *play, uint32_t node, uint32_t contact
 static inline void roster_remove(struct play *play, uint32_t node)
 {
     rig_off(&play->rig, node);
-    for (uint32_t ms = 0; roster_order(play, node, STANDING_REMOVED, false) != STATUS_OK;
+    for (uint32_t ms = 0; roster_order(play, node, MEMBER_STATE_REMOVED, false) != STATUS_OK;
          ms += 50) {
         assert_true(ms < ROSTER_WAIT_MS);
         rig_run(&play->rig, 50);

@@ -251,7 +251,7 @@ static void a_node_whose_snapshot_names_only_former_members_goes_by_its_contacts
         roster_add(&play, node, 1);
     rig_run(rig, 10000);
     for (uint32_t node = 1; node < 3; node++) {
-        assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_DRAINS, false));
+        assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
         rig_run(rig, 10000);
         roster_remove(&play, node);
     }

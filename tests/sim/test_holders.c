@@ -39,10 +39,10 @@ static bool grown(void)
 static void drain_stranger(void)
 {
     const struct event event = {
-        .kind = EVENT_STANDING,
-        .standing = {.token = ++play.token,
-                     .node = play.rig.members[STRANGER].id,
-                     .standing = STANDING_DRAINS},
+        .kind = EVENT_MEMBER_STATE,
+        .member_state = {.token = ++play.token,
+                         .node = play.rig.members[STRANGER].id,
+                         .member_state = MEMBER_STATE_DRAINING},
     };
     if (cluster_level(stranger()) < MOVES_LEVEL)
         return;

@@ -131,7 +131,7 @@ static void nodes_start_in_any_order_and_far_apart(void **state)
 
 static void drain(uint32_t node)
 {
-    assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_DRAINS, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
     for (uint32_t ms = 0; roster_holds(&play, node, 0) || roster_holds(&play, node, GROUP_SYSTEM);
          ms += 10) {
         assert_true(ms < ROSTER_WAIT_MS);

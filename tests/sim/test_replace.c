@@ -365,18 +365,18 @@ static void a_node_that_drains_can_stop_and_be_removed(void **state)
     begin();
     const uint32_t node = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t other = (node + 1) % NODES;
-    assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_DRAINS, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
     for (uint32_t ms = 0; count_held(node) > 0; ms += 10) {
         assert_true(ms < REPLACED_MS);
         rig_run(&play.rig, 10);
     }
     run_until_whole();
     claim_all(2);
-    assert_int_equal(STATUS_CONFLICT, roster_order(&play, node, STANDING_REMOVED, false));
+    assert_int_equal(STATUS_CONFLICT, roster_order(&play, node, MEMBER_STATE_REMOVED, false));
     rig_off(&play.rig, node);
     rig_run(&play.rig, 3000);
-    assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_REMOVED, false));
-    assert_int_equal(STATUS_NOT_FOUND, roster_order(&play, node, STANDING_FULL, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_REMOVED, false));
+    assert_int_equal(STATUS_NOT_FOUND, roster_order(&play, node, MEMBER_STATE_FULL, false));
     assert_int_equal(NODES - 1, system_state_members(cluster_system(core(other))));
     rig_restart(&play.rig, node);
     rig_run(&play.rig, 5000);
@@ -426,7 +426,7 @@ static void who_gave_its_ranges_away_finds_their_new_leaders(void **state)
     (void)state;
     begin();
     for (uint32_t node = 0; node < NODES; node++) {
-        assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_DRAINS, false));
+        assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
         for (uint32_t ms = 0; is_listed(node); ms++) {
             assert_true(ms < REPLACED_MS);
             rig_run(&play.rig, 1);
@@ -441,7 +441,7 @@ static void who_gave_its_ranges_away_finds_their_new_leaders(void **state)
         for (uint32_t range = 0; range < RANGES; range++)
             assert_int_equal(0, cluster_behind_since_ms(core(node), range));
         play.rig.fate = NULL;
-        assert_int_equal(STATUS_OK, roster_order(&play, node, STANDING_FULL, false));
+        assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_FULL, false));
         run_until_whole();
         rig_run(&play.rig, 3000);
     }
@@ -452,16 +452,16 @@ static void where_too_few_others_are_only_leaders_leave(void **state)
 {
     (void)state;
     begin();
-    assert_int_equal(STATUS_OK, roster_order(&play, 3, STANDING_DRAINS, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, 3, MEMBER_STATE_DRAINING, false));
     run_until_whole();
-    assert_int_equal(STATUS_FULL, roster_order(&play, 0, STANDING_DRAINS, false));
-    assert_int_equal(STATUS_OK, roster_order(&play, 0, STANDING_DRAINS, true));
+    assert_int_equal(STATUS_FULL, roster_order(&play, 0, MEMBER_STATE_DRAINING, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, 0, MEMBER_STATE_DRAINING, true));
     rig_run(&play.rig, 3000);
     assert_int_equal(0, count_led(0));
     assert_int_equal(RANGES + 1, count_held(0));
     claim_all(2);
-    assert_int_equal(STATUS_OK, roster_order(&play, 0, STANDING_FULL, false));
-    assert_int_equal(STATUS_OK, roster_order(&play, 3, STANDING_FULL, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, 0, MEMBER_STATE_FULL, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, 3, MEMBER_STATE_FULL, false));
     for (uint32_t ms = 0; count_held(3) == 0; ms += 10) {
         assert_true(ms < REPLACED_MS);
         rig_run(&play.rig, 10);
@@ -600,7 +600,7 @@ static void nobody_is_removed_for_whom_a_range_waits(void **state)
         assert_true(health.stalled[range]);
         contact = node;
     }
-    assert_int_equal(STATUS_FULL, roster_order(&play, pair[0], STANDING_REMOVED, false));
+    assert_int_equal(STATUS_FULL, roster_order(&play, pair[0], MEMBER_STATE_REMOVED, false));
     /* Nor does an empty disk take its place. */
     play.rig.members[MANY].name = play.rig.members[pair[0]].name;
     rig_join(&play.rig, MANY, contact);
@@ -612,7 +612,7 @@ static void nobody_is_removed_for_whom_a_range_waits(void **state)
     rig_settle(&play.rig);
     rig_run(&play.rig, 5000);
     claim_all(2);
-    assert_int_equal(STATUS_OK, roster_order(&play, pair[1], STANDING_REMOVED, false));
+    assert_int_equal(STATUS_OK, roster_order(&play, pair[1], MEMBER_STATE_REMOVED, false));
     nothing_is_lost();
     play_fini(&play);
 }
@@ -625,13 +625,13 @@ static void of_two_simultaneous_drains_only_the_possible_one_is_accepted(void **
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t first = (leader + 1) % NODES, second = (leader + 2) % NODES;
     const struct event event = {
-        .kind = EVENT_STANDING,
-        .standing = {.token = ++play.token,
-                     .node = play.rig.members[first].id,
-                     .standing = STANDING_DRAINS},
+        .kind = EVENT_MEMBER_STATE,
+        .member_state = {.token = ++play.token,
+                         .node = play.rig.members[first].id,
+                         .member_state = MEMBER_STATE_DRAINING},
     };
     rig_event(&play.rig, leader, &event);
-    assert_int_equal(STATUS_FULL, roster_order(&play, second, STANDING_DRAINS, false));
+    assert_int_equal(STATUS_FULL, roster_order(&play, second, MEMBER_STATE_DRAINING, false));
     for (uint32_t ms = 0; count_held(first) > 0; ms += 10) {
         assert_true(ms < REPLACED_MS);
         rig_run(&play.rig, 10);

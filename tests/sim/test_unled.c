@@ -66,10 +66,10 @@ static uint32_t held_by(uint32_t node, bool unheard)
 static void drain(uint32_t node)
 {
     const struct event event = {
-        .kind = EVENT_STANDING,
-        .standing = {.token = ++play.token,
-                     .node = play.rig.members[node].id,
-                     .standing = STANDING_DRAINS},
+        .kind = EVENT_MEMBER_STATE,
+        .member_state = {.token = ++play.token,
+                         .node = play.rig.members[node].id,
+                         .member_state = MEMBER_STATE_DRAINING},
     };
     rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
 }

@@ -106,7 +106,7 @@ static uint32_t count_full(const struct world *world, const struct system_state 
     uint32_t full = 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct member *member = system_state_find_member(system, world->nodes[i].id);
-        full += member != NULL && member->standing != STANDING_DRAINS;
+        full += member != NULL && member->member_state != MEMBER_STATE_DRAINING;
     }
     return full;
 }
@@ -156,18 +156,18 @@ static bool all_whole(struct world *world)
 
 /* --- What operators and disks do -------------------------------------------------------------- */
 
-static void order(struct world *world, uint64_t id, enum standing standing, bool forced)
+static void order(struct world *world, uint64_t id, enum member_state member_state, bool forced)
 {
     struct node *leader = system_leader(world);
     if (leader == NULL || faults_paused(world, leader))
         return;
-    world_trace(world, "node %u: its standing shall be %d", (unsigned)id, (int)standing);
+    world_trace(world, "node %u: its standing shall be %d", (unsigned)id, (int)member_state);
     const struct event event = {
-        .kind = EVENT_STANDING,
-        .standing = {.token = ++world->next_token,
-                     .node = id,
-                     .standing = standing,
-                     .forced = forced},
+        .kind = EVENT_MEMBER_STATE,
+        .member_state = {.token = ++world->next_token,
+                         .node = id,
+                         .member_state = member_state,
+                         .forced = forced},
     };
     node_event(world, leader, &event);
 }
@@ -268,7 +268,7 @@ static void remove_departed(struct world *world)
     if (system_state_find_member(cluster_system(leader->core), id) == NULL)
         moves->departed_count--;
     else
-        order(world, id, STANDING_REMOVED, false);
+        order(world, id, MEMBER_STATE_REMOVED, false);
 }
 
 /* A drain that counted on a member which was removed later waits for another node, and says so. */
@@ -280,9 +280,9 @@ static void undrain_where_needed(struct world *world)
     const struct system_state *system = cluster_system(leader->core);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct member *member = system_state_find_member(system, world->nodes[i].id);
-        if (member != NULL && member->standing == STANDING_DRAINS &&
+        if (member != NULL && member->member_state == MEMBER_STATE_DRAINING &&
             count_full(world, system) < world->settings.replicas) {
-            order(world, member->id, STANDING_FULL, false);
+            order(world, member->id, MEMBER_STATE_FULL, false);
             return;
         }
     }
@@ -314,10 +314,10 @@ void moves_wake(struct world *world)
     switch (rng_below(&moves->rng, 7)) {
     case 0:
     case 1:
-        order(world, node->id, STANDING_DRAINS, forced);
+        order(world, node->id, MEMBER_STATE_DRAINING, forced);
         break;
     case 2:
-        order(world, node->id, STANDING_FULL, false);
+        order(world, node->id, MEMBER_STATE_FULL, false);
         break;
     case 3:
         lose_disk(world, node);
@@ -370,9 +370,9 @@ static bool is_even(const struct world *world, const struct system_state *system
         const struct member *member = system_state_find_member(system, node->id);
         if (member == NULL || node->core == NULL)
             return false;
-        if (member->standing != STANDING_DRAINS)
+        if (member->member_state != MEMBER_STATE_DRAINING)
             add_to(&replicas, count_ranges(world, node, false));
-        if (member->standing == STANDING_FULL)
+        if (member->member_state == MEMBER_STATE_FULL)
             add_to(&leaders, count_ranges(world, node, true));
         else if (count_ranges(world, node, true) > 0)
             return false;

@@ -244,13 +244,13 @@ void node_define(struct node *node, const struct definition *definition, node_de
     stage_step(node, &event);
 }
 
-void node_order_standing(struct node *node, const struct standing_order *order, node_defined_fn *fn,
+void node_member_command(struct node *node, const struct member_command *order, node_defined_fn *fn,
                          void *context)
 {
-    struct event event = {.kind = EVENT_STANDING, .standing = *order};
+    struct event event = {.kind = EVENT_MEMBER_STATE, .member_state = *order};
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
-    event.standing.token = asked->token;
+    event.member_state.token = asked->token;
     stage_step(node, &event);
 }
 

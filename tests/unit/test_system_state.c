@@ -809,12 +809,12 @@ static void a_removed_member_can_begin_a_new_cluster(void **state)
     (void)state;
     struct system_state *system = founded();
     const struct member member = member_of(101, 6);
-    uint8_t body[STANDING_BYTES];
+    uint8_t body[MEMBER_STATE_BYTES];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
-    standing_encode(member.id, STANDING_REMOVED, &writer);
+    member_state_encode(member.id, MEMBER_STATE_REMOVED, &writer);
     const struct record record = {
-        .kind = RECORD_STANDING, .rules = 3, .body = body, .body_bytes = writer.used};
+        .kind = RECORD_MEMBER_STATE, .rules = 3, .body = body, .body_bytes = writer.used};
     assert_int_equal(apply(system, &record).status, STATUS_OK);
     assert_true(system_state_left_out(system, member.id));
     system_recover_found(system, &settings, &member, 0);

@@ -6,7 +6,7 @@
  *   any  -->  REMOVED   for good, and only once it is dead: others take its place at once
  *
  * Nobody is removed while ranges have no majority without it: they would never have one again. */
-#include "cluster/step/standings.h"
+#include "cluster/step/member_states.h"
 
 #include "cluster/base/check.h"
 #include "cluster/step/groups.h"
@@ -17,38 +17,38 @@
 #include "cluster/step/system.h"
 #include "cluster/system/plan.h"
 
-static bool is_pending(const struct cluster *cluster, const struct proposed_standing *proposed)
+static bool is_pending(const struct cluster *cluster, const struct proposed_member_state *proposed)
 {
     const struct group *group = cluster->system_replica->group;
     return proposed->term == group_term(group) && proposed->index > group_applied(group);
 }
 
 /* The member's standing once everything in the leader's log is applied. */
-static enum standing standing_of(const struct cluster *cluster, const struct member *member)
+static enum member_state member_state_of(const struct cluster *cluster, const struct member *member)
 {
     for (uint32_t i = 0; i < NODES_MAX; i++) {
-        const struct proposed_standing *proposed = &cluster->standing_orders.proposed[i];
+        const struct proposed_member_state *proposed = &cluster->member_commands.proposed[i];
         if (proposed->node == member->id && is_pending(cluster, proposed))
-            return proposed->standing;
+            return proposed->member_state;
     }
-    return member->standing;
+    return member->member_state;
 }
 
-static void note_proposed(struct cluster *cluster, uint64_t node, enum standing standing,
+static void note_proposed(struct cluster *cluster, uint64_t node, enum member_state member_state,
                           uint64_t index)
 {
-    struct proposed_standing *place = NULL;
+    struct proposed_member_state *place = NULL;
     for (uint32_t i = 0; i < NODES_MAX && (place == NULL || place->node != node); i++) {
-        struct proposed_standing *proposed = &cluster->standing_orders.proposed[i];
+        struct proposed_member_state *proposed = &cluster->member_commands.proposed[i];
         if (proposed->node == node || !is_pending(cluster, proposed))
             place = proposed;
     }
     if (place == NULL)
         return; /* every slot has a pending order, one of them for a node that was removed since */
-    *place = (struct proposed_standing){.node = node,
-                                        .standing = standing,
-                                        .index = index,
-                                        .term = group_term(cluster->system_replica->group)};
+    *place = (struct proposed_member_state){.node = node,
+                                            .member_state = member_state,
+                                            .index = index,
+                                            .term = group_term(cluster->system_replica->group)};
 }
 
 /* Other members that are there and hold what they have; and, where that is asked for, may lead it.
@@ -58,9 +58,10 @@ static uint32_t count_others(const struct cluster *cluster, uint64_t node, bool 
     uint32_t others = 0;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct member *member = system_state_member(cluster->system, i);
-        const enum standing standing = standing_of(cluster, member);
+        const enum member_state member_state = member_state_of(cluster, member);
         others += member->id != node &&
-                  (standing == STANDING_FULL || (standing == STANDING_PASSIVE && !may_lead)) &&
+                  (member_state == MEMBER_STATE_FULL ||
+                   (member_state == MEMBER_STATE_PASSIVE && !may_lead)) &&
                   !system_state_left_out(cluster->system, member->id) &&
                   !membership_gone(cluster, member->id);
     }
@@ -78,7 +79,7 @@ static bool holds_nothing(const struct cluster *cluster, uint64_t node)
     return true;
 }
 
-bool standings_waited_for(const struct cluster *cluster, uint64_t node)
+bool member_states_waited_for(const struct cluster *cluster, uint64_t node)
 {
     struct cluster_health health;
     cluster_health(cluster, &health);
@@ -90,8 +91,8 @@ bool standings_waited_for(const struct cluster *cluster, uint64_t node)
 }
 
 /* Whether it is done; the standing that it comes to. */
-static enum status judge(const struct cluster *cluster, const struct standing_order *order,
-                         enum standing *ret_standing)
+static enum status judge(const struct cluster *cluster, const struct member_command *order,
+                         enum member_state *ret_member_state)
 {
     const struct settings *settings = cluster_settings(cluster);
     if (cluster->stopping || settings == NULL || !system_leads(cluster) ||
@@ -102,52 +103,54 @@ static enum status judge(const struct cluster *cluster, const struct standing_or
     const struct member *member = system_state_find_member(cluster->system, order->node);
     if (member == NULL)
         return STATUS_NOT_FOUND;
-    *ret_standing = order->standing;
-    if (order->standing == STANDING_REMOVED && !membership_gone(cluster, order->node))
+    *ret_member_state = order->member_state;
+    if (order->member_state == MEMBER_STATE_REMOVED && !membership_gone(cluster, order->node))
         return STATUS_CONFLICT;
-    if (order->standing == STANDING_REMOVED && standings_waited_for(cluster, order->node))
+    if (order->member_state == MEMBER_STATE_REMOVED &&
+        member_states_waited_for(cluster, order->node))
         return STATUS_FULL;
-    if (order->standing != STANDING_DRAINS || standing_of(cluster, member) == STANDING_DRAINS)
+    if (order->member_state != MEMBER_STATE_DRAINING ||
+        member_state_of(cluster, member) == MEMBER_STATE_DRAINING)
         return STATUS_OK;
     if (settings->replicas < MOVED_REPLICAS_MIN)
         return holds_nothing(cluster, order->node) ? STATUS_OK : STATUS_FULL;
     if (count_others(cluster, order->node, false) >= settings->replicas)
         return STATUS_OK;
     /* Of two members only one votes, and could not hand over. */
-    *ret_standing = STANDING_PASSIVE;
+    *ret_member_state = MEMBER_STATE_PASSIVE;
     return order->forced && count_others(cluster, order->node, true) >= 2 ? STATUS_OK : STATUS_FULL;
 }
 
-static struct record write_order(uint64_t node, enum standing standing,
-                                 uint8_t body[STANDING_BYTES])
+static struct record write_order(uint64_t node, enum member_state member_state,
+                                 uint8_t body[MEMBER_STATE_BYTES])
 {
     struct writer writer;
-    writer_init(&writer, body, STANDING_BYTES);
-    standing_encode(node, standing, &writer);
+    writer_init(&writer, body, MEMBER_STATE_BYTES);
+    member_state_encode(node, member_state, &writer);
     CHECK(writer_ok(&writer));
-    return (struct record){.kind = RECORD_STANDING, .body = body, .body_bytes = writer.used};
+    return (struct record){.kind = RECORD_MEMBER_STATE, .body = body, .body_bytes = writer.used};
 }
 
-void standings_ordered(struct cluster *cluster, const struct event *event)
+void member_states_command(struct cluster *cluster, const struct event *event)
 {
-    const struct standing_order *order = &event->standing;
-    enum standing standing = STANDING_FULL;
-    const enum status status = judge(cluster, order, &standing);
+    const struct member_command *order = &event->member_state;
+    enum member_state member_state = MEMBER_STATE_FULL;
+    const enum status status = judge(cluster, order, &member_state);
     if (status != STATUS_OK) {
         rollout_refuse(cluster, order->token, status);
         return;
     }
-    uint8_t body[STANDING_BYTES];
-    const struct record record = write_order(order->node, standing, body);
+    uint8_t body[MEMBER_STATE_BYTES];
+    const struct record record = write_order(order->node, member_state, body);
     const uint64_t index = rollout_submit(cluster, order->token, &record);
     if (index != 0)
-        note_proposed(cluster, order->node, standing, index);
+        note_proposed(cluster, order->node, member_state, index);
 }
 
-bool standings_log(struct cluster *cluster, uint64_t node, enum standing standing,
-                   uint64_t *ret_index)
+bool member_states_log(struct cluster *cluster, uint64_t node, enum member_state member_state,
+                       uint64_t *ret_index)
 {
-    uint8_t body[STANDING_BYTES];
-    const struct record record = write_order(node, standing, body);
+    uint8_t body[MEMBER_STATE_BYTES];
+    const struct record record = write_order(node, member_state, body);
     return groups_submit(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
 }
