@@ -215,8 +215,8 @@ cairn_library(cairn_cluster
         cluster/hunt/engine_read.c
         cluster/hunt/engine_roll.c
         cluster/hunt/engine_events.c
-        cluster/hunt/order.c
-        cluster/hunt/engine_order.c
+        cluster/hunt/rank_index.c
+        cluster/hunt/engine_rank.c
         cluster/hunt/engine_names.c
         cluster/hunt/engine_tokens.c
         cluster/hunt/engine_before.c
@@ -271,7 +271,7 @@ cairn_library(cairn_cluster
         cluster/ranges/range_restore.c
         cluster/ranges/range_recover.c
         cluster/ranges/range_backup.c
-        cluster/system/hunt_orders.c
+        cluster/system/hunt_command.c
         cluster/system/hunt_places.c
         cluster/system/system_snapshot.c
         cluster/system/system_recover.c
@@ -309,7 +309,7 @@ cairn_library(cairn_cluster
         cluster/step/rollout.c
         cluster/step/frozen.c
         cluster/step/pausing.c
-        cluster/step/hunt_ordered.c
+        cluster/step/hunt_commands.c
         cluster/step/epochs.c
         cluster/step/settle.c
         cluster/step/restore.c
@@ -583,7 +583,7 @@ cairn_library(cairn_node SYSTEM
         node/routes/routes_hunts.c
         node/routes/routes_level.c
         node/routes/routes_nodes.c
-        node/routes/routes_orders.c
+        node/routes/routes_pause.c
         node/routes/routes_cluster.c
         node/routes/routes_backup.c
         node/routes/routes_metrics.c
@@ -651,7 +651,7 @@ cairn_program(cairnctl
         node/ctl/hunt_commands.c
         node/ctl/level_command.c
         node/ctl/node_commands.c
-        node/ctl/order_commands.c
+        node/ctl/pause_commands.c
         node/ctl/backup_command.c
         node/ctl/player_commands.c
         node/ctl/events_command.c

@@ -138,16 +138,16 @@ struct member_command {
  * DEFINED, with OK; NOT_LEADER; UNSUPPORTED: the level is too low; CONFLICT: a version of it is
  * being decided on; INVALID: there is no such hunt, or nothing to resume; NOT_FOUND, as of DEFINE.
  */
-enum hunt_order_kind {
+enum hunt_command_kind {
     HUNT_PAUSE,  /* `missing` are the ranges that have not taken it yet: they will */
     HUNT_RESUME, /* with a version */
     HUNT_TELL,   /* `text`, to all its players; none: nothing any more */
     HUNT_DELETE, /* with its last version */
 };
 
-struct hunt_order {
+struct hunt_command {
     uint64_t token;
-    enum hunt_order_kind kind;
+    enum hunt_command_kind kind;
     uint16_t hunt;
     bool extends;        /* RESUME: all times of the hunt move by the pause */
     const uint8_t *text; /* TELL; PAUSE: what shall stand in the log beside it */
@@ -190,9 +190,9 @@ struct event {
             uint64_t token;
             const struct definition *definition; /* the caller's; without numbers */
         } define;
-        struct level_order level_order; /* without its stamp */
+        struct level_command level_command; /* without its stamp */
         struct member_command member_state;
-        struct hunt_order hunt_order;
+        struct hunt_command hunt_command;
         struct {
             uint64_t token;
             uint64_t epoch; /* the last one that is in it */
@@ -303,7 +303,7 @@ const struct settings *cluster_settings(const struct cluster *cluster);
 uint32_t cluster_level(const struct cluster *cluster);
 
 /* From this one on organisers pause, resume, correct: older programs do not know those records. */
-#define ORDERS_LEVEL 3
+#define HUNT_COMMANDS_LEVEL 3
 
 /* From this one on replicas move: older programs do not know LEAVE, GONE, LEAD and STANDING. */
 #define MOVES_LEVEL 3

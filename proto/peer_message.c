@@ -39,7 +39,7 @@ size_t peer_message_bytes_max(const struct message *message)
     case MESSAGE_SNAPSHOT:
         return NUMBERS_BYTES + message->snapshot.bytes;
     case MESSAGE_LEVEL:
-        return NUMBERS_BYTES + message->level.order->without_count * sizeof(uint64_t);
+        return NUMBERS_BYTES + message->level.command->without_count * sizeof(uint64_t);
     case MESSAGE_WATERMARK:
         return NUMBERS_BYTES + strlen(message->watermark.address);
     case MESSAGE_QUERY:
@@ -291,19 +291,19 @@ static void write_level(const struct level_message *level, struct writer *writer
     put_u8(writer,
            (uint8_t)((level->asks ? LEVEL_ASKS : 0) | (level->left_out ? LEVEL_LEFT_OUT : 0)));
     put_u8(writer, (uint8_t)level->mark);
-    put_u64(writer, level->order->stamp);
-    put_u8(writer, (uint8_t)level->order->wish);
-    put_u8(writer, (uint8_t)level->order->level);
-    put_u64(writer, level->order->until_us);
-    put_u8(writer, (uint8_t)level->order->without_count);
-    for (uint32_t i = 0; i < level->order->without_count; i++)
-        put_u64(writer, level->order->without[i]);
+    put_u64(writer, level->command->stamp);
+    put_u8(writer, (uint8_t)level->command->wish);
+    put_u8(writer, (uint8_t)level->command->level);
+    put_u64(writer, level->command->until_us);
+    put_u8(writer, (uint8_t)level->command->without_count);
+    for (uint32_t i = 0; i < level->command->without_count; i++)
+        put_u64(writer, level->command->without[i]);
 }
 
 static bool read_level(struct level_message *level, struct arena *arena, struct reader *reader)
 {
-    struct level_order *order = arena_take(arena, sizeof *order);
-    *order = (struct level_order){0};
+    struct level_command *command = arena_take(arena, sizeof *command);
+    *command = (struct level_command){0};
     level->node = take_u64(reader);
     level->boot = take_u64(reader);
     level->known = take_u8(reader);
@@ -312,18 +312,18 @@ static bool read_level(struct level_message *level, struct arena *arena, struct 
     level->asks = (flags & LEVEL_ASKS) != 0;
     level->left_out = (flags & LEVEL_LEFT_OUT) != 0;
     level->mark = take_u8(reader);
-    order->stamp = take_u64(reader);
+    command->stamp = take_u64(reader);
     const uint8_t wish = take_u8(reader);
-    order->wish = (enum level_wish)wish;
-    order->level = take_u8(reader);
-    order->until_us = take_u64(reader);
-    order->without_count = take_u8(reader);
+    command->wish = (enum level_wish)wish;
+    command->level = take_u8(reader);
+    command->until_us = take_u64(reader);
+    command->without_count = take_u8(reader);
     if (level->node == 0 || level->known == 0 || flags > (LEVEL_ASKS | LEVEL_LEFT_OUT) ||
-        wish > LEVEL_RAISE || order->without_count > NODES_MAX)
+        wish > LEVEL_RAISE || command->without_count > NODES_MAX)
         return false;
-    for (uint32_t i = 0; i < order->without_count; i++)
-        order->without[i] = take_u64(reader);
-    level->order = order;
+    for (uint32_t i = 0; i < command->without_count; i++)
+        command->without[i] = take_u64(reader);
+    level->command = command;
     return true;
 }
 

@@ -103,7 +103,7 @@ cairn_unit_test(definition cairn_cluster)
 cairn_unit_test(effects cairn_cluster)
 cairn_unit_test(engine cairn_engine_checks)
 cairn_unit_test(engine_events cairn_engine_checks)
-cairn_unit_test(engine_order cairn_engine_checks)
+cairn_unit_test(engine_rank cairn_engine_checks)
 cairn_unit_test(engine_roll cairn_engine_checks)
 cairn_unit_test(engine_without cairn_engine_checks)
 cairn_unit_test(envelope cairn_proto)
@@ -187,7 +187,7 @@ cairn_unit_test(routes_frozen cairn_node)
 cairn_unit_test(routes_join cairn_node)
 cairn_unit_test(routes_large cairn_node m)
 cairn_unit_test(routes_metrics cairn_node m)
-cairn_unit_test(routes_orders cairn_node)
+cairn_unit_test(routes_pause cairn_node)
 cairn_unit_test(routes_pages cairn_node)
 cairn_unit_test(routes_forward cairn_node)
 cairn_unit_test(routes_proof cairn_node)
@@ -266,7 +266,7 @@ cairn_library(cairn_sim SYSTEM
         tests/sim/world_lies.c
         tests/sim/world_links.c
         tests/sim/world_moves.c
-        tests/sim/world_orders.c
+        tests/sim/world_hunt_commands.c
         tests/sim/world_outages.c
         tests/sim/world_thief.c
         tests/sim/world_net.c

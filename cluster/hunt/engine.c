@@ -40,8 +40,8 @@ struct engine *engine_new(const struct engine_config *config)
         return NULL;
     engine->config = *config;
     engine->rules = RULES_FIRST;
-    engine->order = engine_order_new();
-    if (engine->order != NULL && make_lists(engine) == STATUS_OK)
+    engine->ranks = engine_rank_new();
+    if (engine->ranks != NULL && make_lists(engine) == STATUS_OK)
         return engine;
     engine_free(engine);
     return NULL;
@@ -59,8 +59,8 @@ void engine_strip(struct engine *engine)
     names_fini(&engine->tags);
     names_fini(&engine->names);
     players_fini(&engine->players);
-    if (engine->order != NULL)
-        engine_order_forget(engine->order);
+    if (engine->ranks != NULL)
+        engine_rank_forget(engine->ranks);
 }
 
 void engine_free(struct engine *engine)
@@ -70,7 +70,7 @@ void engine_free(struct engine *engine)
     engine_strip(engine);
     for (uint32_t i = 0; i < HUNTS_MAX; i++)
         hunt_state_free(engine->hunts[i]);
-    engine_order_free(engine->order);
+    engine_rank_free(engine->ranks);
     free(engine);
 }
 
@@ -265,7 +265,7 @@ void engine_gain(struct engine *engine, struct player *player, const struct gain
     if (gain->from > hunt->score_from)
         hunt->score_from = gain->from;
     board_score(hunt->board, &change);
-    engine_order_moved(engine, player);
+    engine_rank_moved(engine, player);
 }
 
 /* Returns the reference to it. */

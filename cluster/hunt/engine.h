@@ -403,7 +403,7 @@ bool engine_place(const struct engine *engine, uint16_t hunt, const struct playe
  * the hunt's board, which may be another range's player's: at most `limit` before it and as many
  * after it, in the board's order. The lists are the caller's, with room for `limit` each. Whoever
  * stands exactly there is in neither. When somebody asks again and again, what it costs does not
- * grow with the players (engine_order.h). */
+ * grow with the players (engine_rank.h). */
 struct engine_neighbours {
     uint32_t limit;
     uint32_t above_count, below_count;

@@ -67,7 +67,7 @@ static void note_change(struct engine *engine, struct player *player, uint64_t f
         player->score_from = from;
     if (from > hunt->score_from)
         hunt->score_from = from;
-    engine_order_moved(engine, player);
+    engine_rank_moved(engine, player);
 }
 
 void engine_stand(struct engine *engine, struct player *player, uint64_t from)

@@ -7,7 +7,7 @@
 #include "cluster/hunt/corrections.h"
 #include "cluster/hunt/decisions.h"
 #include "cluster/hunt/engine.h"
-#include "cluster/hunt/engine_order.h"
+#include "cluster/hunt/engine_rank.h"
 #include "cluster/hunt/given.h"
 #include "cluster/hunt/hunts.h"
 #include "cluster/hunt/names.h"
@@ -35,7 +35,7 @@ struct engine {
     uint64_t settled_next;               /* every epoch before it is settled */
     uint64_t settled_digest;
     struct engine_tally tally;
-    struct engine_order *order;
+    struct engine_rank *ranks;
 };
 
 /* NULL: no version of it has been learned. */

@@ -79,7 +79,7 @@ enum status engine_erase_player(struct engine *engine, uint16_t hunt,
     players_change_id(players, known, other);
     forget_places(players, known);
     board_change_id(engine_hunt(engine, hunt)->board, slot, other);
-    engine_order_moved(engine, known);
+    engine_rank_moved(engine, known);
     names_set(&engine->names, slot, &(struct player_name){""});
     return STATUS_OK;
 }

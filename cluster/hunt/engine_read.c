@@ -211,7 +211,7 @@ void engine_neighbours(const struct engine *engine, uint16_t hunt, const struct 
         .above = {.entries = neighbours->above, .limit = neighbours->limit},
         .below = {.entries = neighbours->below, .limit = neighbours->limit},
     };
-    engine_order_offer(engine, hunt, &nearest);
+    engine_rank_offer(engine, hunt, &nearest);
     nearest_finish(&nearest);
     neighbours->above_count = nearest.above.count;
     neighbours->below_count = nearest.below.count;

@@ -15,7 +15,7 @@
 #include "cluster/step/forward.h"
 #include "cluster/step/frozen.h"
 #include "cluster/step/groups.h"
-#include "cluster/step/hunt_ordered.h"
+#include "cluster/step/hunt_commands.h"
 #include "cluster/step/inquiry.h"
 #include "cluster/step/intake.h"
 #include "cluster/step/join.h"
@@ -209,13 +209,13 @@ static void take_order(struct cluster *cluster, const struct event *event)
         query_take(cluster, &event->query);
         return;
     case EVENT_CORRECT:
-        corrections_ordered(cluster, event);
+        corrections_take(cluster, event);
         return;
     case EVENT_DEFINE:
         rollout_define(cluster, event);
         return;
     case EVENT_LEVEL:
-        level_ordered(cluster, &event->level_order);
+        level_take_command(cluster, &event->level_command);
         return;
     case EVENT_MEMBER_STATE:
         member_states_command(cluster, event);
@@ -224,7 +224,7 @@ static void take_order(struct cluster *cluster, const struct event *event)
         player_commands_take(cluster, event);
         return;
     case EVENT_HUNT:
-        hunt_ordered(cluster, &event->hunt_order);
+        hunt_commands_take(cluster, &event->hunt_command);
         return;
     default:
         UNREACHABLE();

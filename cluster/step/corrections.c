@@ -50,7 +50,7 @@ static struct slot *slot_of(const struct cluster *cluster, const struct player_i
     return slot != NULL && slot->state != NULL && group_leads(slot->replica.group) ? slot : NULL;
 }
 
-void corrections_ordered(struct cluster *cluster, const struct event *event)
+void corrections_take(struct cluster *cluster, const struct event *event)
 {
     struct slot *slot = slot_of(cluster, &event->correct.correction->player);
     if (cluster_level(cluster) < CORRECTIONS_LEVEL || slot == NULL) {

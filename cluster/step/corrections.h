@@ -23,7 +23,7 @@ struct waiting_correction {
     struct correction correction;
 };
 
-void corrections_ordered(struct cluster *cluster, const struct event *event);
+void corrections_take(struct cluster *cluster, const struct event *event);
 
 /* Logs what could not be before. */
 void corrections_tick_range(struct cluster *cluster, struct slot *slot);

@@ -133,10 +133,10 @@ static struct level_peer said_by(const struct cluster *cluster, const struct mem
 
 static void send(struct cluster *cluster, uint64_t to, const struct level_message *level)
 {
-    struct level_order *order = arena_take(&cluster->arena, sizeof *order);
-    *order = cluster->levels.order;
+    struct level_command *command = arena_take(&cluster->arena, sizeof *command);
+    *command = cluster->levels.command;
     struct message message = {.kind = MESSAGE_LEVEL, .level = *level};
-    message.level.order = order;
+    message.level.command = command;
     cluster_send(cluster, to, &message);
 }
 
@@ -217,11 +217,11 @@ static void hear_left_out(struct cluster *cluster)
         "member");
 }
 
-static void hear_order(struct cluster *cluster, const struct level_order *order)
+static void hear_command(struct cluster *cluster, const struct level_command *command)
 {
-    if (order->stamp <= cluster->levels.order.stamp)
+    if (command->stamp <= cluster->levels.command.stamp)
         return;
-    cluster->levels.order = *order;
+    cluster->levels.command = *command;
     cluster->levels.continues = false;
     cluster->levels.tell_ms = 0;
 }
@@ -239,7 +239,7 @@ void level_received(struct cluster *cluster, const struct event *event)
     }
     if (level->node != from)
         return;
-    hear_order(cluster, level->order);
+    hear_command(cluster, level->command);
     /* One that has started again knows no members before something is committed. */
     const bool starting = cluster_settings(cluster) == NULL;
     const bool member = system_state_find_member(cluster->system, from) != NULL;
@@ -369,10 +369,10 @@ void level_persisted(struct cluster *cluster)
 
 /* --- Rising ----------------------------------------------------------------------------------- */
 
-static bool is_named(const struct level_order *order, uint64_t node)
+static bool is_named(const struct level_command *command, uint64_t node)
 {
-    for (uint32_t i = 0; i < order->without_count; i++) {
-        if (order->without[i] == node)
+    for (uint32_t i = 0; i < command->without_count; i++) {
+        if (command->without[i] == node)
             return true;
     }
     return false;
@@ -392,7 +392,7 @@ static bool can_exclude(const struct cluster *cluster, uint32_t next)
     uint32_t count = 0;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
-        if (holds_back(cluster, &said, next) && is_named(&cluster->levels.order, said.node))
+        if (holds_back(cluster, &said, next) && is_named(&cluster->levels.command, said.node))
             nodes[count++] = said.node;
     }
     return cluster_can_spare(cluster, nodes, count);
@@ -401,11 +401,12 @@ static bool can_exclude(const struct cluster *cluster, uint32_t next)
 /* One that an operator leaves out counts all the same when it is back and knows the level. */
 static bool counts(const struct cluster *cluster, const struct level_peer *said, uint32_t next)
 {
-    const struct level_order *order = &cluster->levels.order;
+    const struct level_command *command = &cluster->levels.command;
     if (system_state_left_out(cluster->system, said->node))
         return false;
-    return order->wish != LEVEL_RAISE || order->level != next || !is_named(order, said->node) ||
-           !holds_back(cluster, said, next) || !can_exclude(cluster, next);
+    return command->wish != LEVEL_RAISE || command->level != next ||
+           !is_named(command, said->node) || !holds_back(cluster, said, next) ||
+           !can_exclude(cluster, next);
 }
 
 /* Until when the last restart holds it back, in our monotonic time. */
@@ -435,7 +436,7 @@ static uint32_t list_lacking(const struct cluster *cluster, uint32_t next, bool 
 
 void cluster_level_view(const struct cluster *cluster, struct cluster_level_view *ret_view)
 {
-    const struct level_order *order = &cluster->levels.order;
+    const struct level_command *command = &cluster->levels.command;
     const uint64_t now_ms = cluster_now_ms(cluster);
     struct cluster_level_view view = {
         .level = cluster_level(cluster),
@@ -443,10 +444,10 @@ void cluster_level_view(const struct cluster *cluster, struct cluster_level_view
         .next = cluster_level(cluster) + 1,
         .left_out = cluster->levels.left_out,
     };
-    const bool raised = order->wish == LEVEL_RAISE && order->level == view.next;
+    const bool raised = command->wish == LEVEL_RAISE && command->level == view.next;
     const uint64_t rest_ms = raised ? 0 : rest_ends_ms(cluster, view.next);
-    if (order->wish == LEVEL_HOLD && order->until_us > cluster->now.physical_us)
-        view.held_until_us = order->until_us;
+    if (command->wish == LEVEL_HOLD && command->until_us > cluster->now.physical_us)
+        view.held_until_us = command->until_us;
     if (view.next > view.known || cluster_settings(cluster) == NULL) {
         view.next = 0;
         view.waits = LEVEL_WAITS_FOR_NOTHING;
@@ -526,14 +527,14 @@ static void continue_raising(struct cluster *cluster)
     struct levels *levels = &cluster->levels;
     const uint32_t next = cluster_level(cluster) + 1;
     uint64_t lacking[NODES_MAX];
-    if (!levels->continues || levels->order.level >= next)
+    if (!levels->continues || levels->command.level >= next)
         return;
     levels->continues = false;
     if (next > known_here(cluster) || list_lacking(cluster, next, false, lacking) > 0)
         return;
-    struct level_order order = levels->order;
-    order.level = next;
-    level_ordered(cluster, &order);
+    struct level_command command = levels->command;
+    command.level = next;
+    level_take_command(cluster, &command);
 }
 
 void level_tick(struct cluster *cluster)
@@ -548,13 +549,13 @@ void level_tick(struct cluster *cluster)
     tell_all(cluster);
 }
 
-void level_ordered(struct cluster *cluster, const struct level_order *order)
+void level_take_command(struct cluster *cluster, const struct level_command *command)
 {
-    struct level_order newest = *order;
+    struct level_command newest = *command;
     const uint64_t now = hlc_now(&cluster->hlc, cluster->now.physical_us);
-    const uint64_t before = cluster->levels.order.stamp;
+    const uint64_t before = cluster->levels.command.stamp;
     newest.stamp = now > before ? now : before + 1;
-    hear_order(cluster, &newest);
+    hear_command(cluster, &newest);
     cluster->levels.continues = newest.wish == LEVEL_RAISE;
 }
 

@@ -36,7 +36,7 @@ struct levels {
     uint64_t tell_ms; /* all are told again */
     uint64_t note_ms; /* nothing is noted of older programs before */
     bool left_out;    /* we were told that we do not count any more */
-    struct level_order order;
+    struct level_command command;
     bool continues; /* the order is a RAISE that this node took, and repeats for further levels */
     uint32_t peer_count;
     struct level_peer peers[LEVEL_PEERS_MAX];
@@ -46,7 +46,7 @@ void level_begin(struct cluster *cluster);
 void level_tick(struct cluster *cluster);
 void level_link(struct cluster *cluster, const struct event *event);
 void level_received(struct cluster *cluster, const struct event *event);
-void level_ordered(struct cluster *cluster, const struct level_order *order);
+void level_take_command(struct cluster *cluster, const struct level_command *command);
 
 /* This start of a node was heard of; what is known of its newest. */
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot);

@@ -91,7 +91,7 @@ bool member_states_waited_for(const struct cluster *cluster, uint64_t node)
 }
 
 /* Whether it is done; the standing that it comes to. */
-static enum status judge(const struct cluster *cluster, const struct member_command *order,
+static enum status judge(const struct cluster *cluster, const struct member_command *command,
                          enum member_state *ret_member_state)
 {
     const struct settings *settings = cluster_settings(cluster);
@@ -100,29 +100,30 @@ static enum status judge(const struct cluster *cluster, const struct member_comm
         return STATUS_NOT_LEADER;
     if (cluster_level(cluster) < MOVES_LEVEL)
         return STATUS_UNSUPPORTED;
-    const struct member *member = system_state_find_member(cluster->system, order->node);
+    const struct member *member = system_state_find_member(cluster->system, command->node);
     if (member == NULL)
         return STATUS_NOT_FOUND;
-    *ret_member_state = order->member_state;
-    if (order->member_state == MEMBER_STATE_REMOVED && !membership_gone(cluster, order->node))
+    *ret_member_state = command->member_state;
+    if (command->member_state == MEMBER_STATE_REMOVED && !membership_gone(cluster, command->node))
         return STATUS_CONFLICT;
-    if (order->member_state == MEMBER_STATE_REMOVED &&
-        member_states_waited_for(cluster, order->node))
+    if (command->member_state == MEMBER_STATE_REMOVED &&
+        member_states_waited_for(cluster, command->node))
         return STATUS_FULL;
-    if (order->member_state != MEMBER_STATE_DRAINING ||
+    if (command->member_state != MEMBER_STATE_DRAINING ||
         member_state_of(cluster, member) == MEMBER_STATE_DRAINING)
         return STATUS_OK;
     if (settings->replicas < MOVED_REPLICAS_MIN)
-        return holds_nothing(cluster, order->node) ? STATUS_OK : STATUS_FULL;
-    if (count_others(cluster, order->node, false) >= settings->replicas)
+        return holds_nothing(cluster, command->node) ? STATUS_OK : STATUS_FULL;
+    if (count_others(cluster, command->node, false) >= settings->replicas)
         return STATUS_OK;
     /* Of two members only one votes, and could not hand over. */
     *ret_member_state = MEMBER_STATE_PASSIVE;
-    return order->forced && count_others(cluster, order->node, true) >= 2 ? STATUS_OK : STATUS_FULL;
+    return command->forced && count_others(cluster, command->node, true) >= 2 ? STATUS_OK
+                                                                              : STATUS_FULL;
 }
 
-static struct record write_order(uint64_t node, enum member_state member_state,
-                                 uint8_t body[MEMBER_STATE_BYTES])
+static struct record write_command(uint64_t node, enum member_state member_state,
+                                   uint8_t body[MEMBER_STATE_BYTES])
 {
     struct writer writer;
     writer_init(&writer, body, MEMBER_STATE_BYTES);
@@ -133,24 +134,24 @@ static struct record write_order(uint64_t node, enum member_state member_state,
 
 void member_states_command(struct cluster *cluster, const struct event *event)
 {
-    const struct member_command *order = &event->member_state;
+    const struct member_command *command = &event->member_state;
     enum member_state member_state = MEMBER_STATE_FULL;
-    const enum status status = judge(cluster, order, &member_state);
+    const enum status status = judge(cluster, command, &member_state);
     if (status != STATUS_OK) {
-        rollout_refuse(cluster, order->token, status);
+        rollout_refuse(cluster, command->token, status);
         return;
     }
     uint8_t body[MEMBER_STATE_BYTES];
-    const struct record record = write_order(order->node, member_state, body);
-    const uint64_t index = rollout_submit(cluster, order->token, &record);
+    const struct record record = write_command(command->node, member_state, body);
+    const uint64_t index = rollout_submit(cluster, command->token, &record);
     if (index != 0)
-        note_proposed(cluster, order->node, member_state, index);
+        note_proposed(cluster, command->node, member_state, index);
 }
 
 bool member_states_log(struct cluster *cluster, uint64_t node, enum member_state member_state,
                        uint64_t *ret_index)
 {
     uint8_t body[MEMBER_STATE_BYTES];
-    const struct record record = write_order(node, member_state, body);
+    const struct record record = write_command(node, member_state, body);
     return groups_submit(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
 }

@@ -15,7 +15,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/groups.h"
-#include "cluster/step/hunt_ordered.h"
+#include "cluster/step/hunt_commands.h"
 #include "cluster/step/pausing.h"
 #include "cluster/step/state.h"
 #include "cluster/step/system.h"
@@ -470,7 +470,7 @@ void rollout_tick(struct cluster *cluster)
         return;
     reply_paused(cluster);
     submit_deletions(cluster);
-    hunt_ordered_tick(cluster);
+    hunt_commands_tick(cluster);
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         if (!cluster_has_room(cluster))
             return;

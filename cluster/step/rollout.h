@@ -45,7 +45,7 @@ struct rollout {
     struct defining defining[DEFINING_MAX];
     uint64_t term; /* in which `learning` was set */
     struct learning *learning[HUNTS_MAX];
-    uint64_t free_index; /* of our newest FREE (hunt_ordered.c) */
+    uint64_t free_index; /* of our newest FREE (hunt_commands.c) */
 };
 
 /* What a range's leader has put into its log in its term. */

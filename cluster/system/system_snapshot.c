@@ -16,7 +16,7 @@
      NODES_MAX * PUBLIC_BYTES_MAX + 1 + SECRET_BYTES)
 #define HUNT_BYTES_MAX                                                                             \
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
-     TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_ORDERS_BYTES_MAX + 8 + 2 +                \
+     TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
      RANGES_MAX * 4)
 
 /* What level 3 knows of members besides. */
@@ -76,9 +76,9 @@ static void put_name(struct writer *writer, const struct name *name)
 }
 
 /* What level 3 knows of a hunt besides. */
-#define HUNT_ORDERS_BYTES_MAX (4 + 8 + 8 + 1 + MESSAGE_BYTES_MAX + 8 + 1)
+#define HUNT_COMMANDS_BYTES_MAX (4 + 8 + 8 + 1 + MESSAGE_BYTES_MAX + 8 + 1)
 
-static void put_orders(struct writer *writer, const struct hunt *hunt)
+static void put_hunt_commands(struct writer *writer, const struct hunt *hunt)
 {
     put_u32(writer, hunt->pause.number);
     put_u64(writer, hunt->pause.since_us);
@@ -89,7 +89,7 @@ static void put_orders(struct writer *writer, const struct hunt *hunt)
     put_u8(writer, hunt->freed);
 }
 
-static bool take_orders(struct reader *reader, struct hunt *hunt)
+static bool take_hunt_commands(struct reader *reader, struct hunt *hunt)
 {
     hunt->pause.number = take_u32(reader);
     hunt->pause.since_us = take_u64(reader);
@@ -158,7 +158,7 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
     writer_init(&writer, bytes, HUNT_BYTES_MAX);
     put_hunt(&writer, hunt);
     if (state->rules >= 3)
-        put_orders(&writer, hunt);
+        put_hunt_commands(&writer, hunt);
     if (state->rules >= 4)
         put_places(state, &writer, hunt);
     CHECK(writer_ok(&writer));
@@ -391,7 +391,8 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
     const bool named = take_name(&reader, &hunt->name);
     const bool ok =
         named && hunt->number == state->hunt_count && take_versions(&reader, hunt) &&
-        take_ids(&reader, &hunt->names) && (state->rules < 3 || take_orders(&reader, hunt)) &&
+        take_ids(&reader, &hunt->names) &&
+        (state->rules < 3 || take_hunt_commands(&reader, hunt)) &&
         (state->rules < 4 || take_places(state, &reader, hunt)) && reader_done(&reader) &&
         (hunt->ended_from != 0 || system_state_find_hunt(state, hunt->name.text) == NULL) &&
         hunt->freed == (hunt->version_count == 0);

@@ -501,7 +501,7 @@ static enum status apply_decision(struct system_state *state, const struct recor
             definition_retire(before->definition, version->definition, &hunt->names);
         version->state = VERSION_ACTIVE;
         version->active_from_epoch = record->epoch;
-        hunt_order_activated(state, hunt, version);
+        hunt_command_activated(state, hunt, version);
         hunt_places_begin(state, hunt);
     } else {
         version->state = VERSION_CANCELLED;
@@ -580,7 +580,7 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     case RECORD_MESSAGE:
     case RECORD_DELETE:
     case RECORD_FREE:
-        ret_change->status = hunt_order_apply(state, &record, ret_change);
+        ret_change->status = hunt_command_apply(state, &record, ret_change);
         break;
     case RECORD_ACTIVATE:
     case RECORD_CANCEL:

@@ -37,15 +37,15 @@ struct system_state {
 void system_state_enter_version(struct system_state *state, struct hunt *hunt,
                                 struct definition *definition);
 
-/* What is done with a whole hunt (hunt_orders.c): PAUSE, RESUME. */
-enum status hunt_order_apply(struct system_state *state, const struct record *record,
-                             struct system_change *change);
+/* What is done with a whole hunt (hunt_command.c): PAUSE, RESUME. */
+enum status hunt_command_apply(struct system_state *state, const struct record *record,
+                               struct system_change *change);
 /* A version is active from the record's epoch on; its definition may be another one then. */
 /* Notes the first epoch of hunts that have one now. */
 void hunts_note_began(struct system_state *state);
 
-void hunt_order_activated(struct system_state *state, struct hunt *hunt,
-                          struct hunt_version *version);
+void hunt_command_activated(struct system_state *state, struct hunt *hunt,
+                            struct hunt_version *version);
 
 /* PLACES: how many may enter a hunt in a range. */
 bool hunt_places_apply(struct system_state *state, const struct record *record);

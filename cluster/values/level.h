@@ -16,7 +16,7 @@ enum level_wish {
 #define LEVEL_HELD_FOR_EVER UINT64_MAX
 
 /* What an operator wants. The newest order counts, and every node tells it to all others. */
-struct level_order {
+struct level_command {
     uint64_t stamp; /* when it was given, by the HLC of the node that took it; 0: never */
     enum level_wish wish;
     uint32_t level;    /* RAISE: which level; it says nothing of later ones */

@@ -226,7 +226,7 @@ struct level_message {
     bool asks;           /* the sender does not know it of the receiver */
     bool left_out;       /* the receiver does not count any more, and is not listened to */
     uint32_t mark;       /* the receiver shall mark its directory with this level; 0: nothing */
-    const struct level_order *order; /* the newest that the sender has heard of */
+    const struct level_command *command; /* the newest that the sender has heard of */
 };
 
 /* How far disks are, and who is there: what a start is judged by (cluster/step/start.h). */

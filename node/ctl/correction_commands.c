@@ -101,8 +101,8 @@ static json_t *said(const struct ctl_arguments *arguments)
 }
 
 /* The body is released. */
-static struct ctl_answer order(struct ctl *ctl, const char *method, const char *pattern,
-                               const char *const *words, json_t *body)
+static struct ctl_answer command(struct ctl *ctl, const char *method, const char *pattern,
+                                 const char *const *words, json_t *body)
 {
     char target[CTL_TARGET_BYTES];
     char *text = json_dumps(body, JSON_COMPACT);
@@ -133,14 +133,14 @@ int ctl_ban(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (!confirm(ctl, arguments, "Ban this player?", false, &code))
         return code;
     struct ctl_answer answer =
-        order(ctl, "PUT", "/v1/hunts/{}/players/{}/ban", arguments->words, said(arguments));
+        command(ctl, "PUT", "/v1/hunts/{}/players/{}/ban", arguments->words, said(arguments));
     return ctl_finish(ctl, &answer, show_ban);
 }
 
 int ctl_unban(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     struct ctl_answer answer =
-        order(ctl, "DELETE", "/v1/hunts/{}/players/{}/ban", arguments->words, said(arguments));
+        command(ctl, "DELETE", "/v1/hunts/{}/players/{}/ban", arguments->words, said(arguments));
     return ctl_finish(ctl, &answer, show_ban);
 }
 
@@ -170,14 +170,14 @@ int ctl_adjust(struct ctl *ctl, const struct ctl_arguments *arguments)
     const char *const words[] = {arguments->words[0], arguments->words[1], key, NULL};
     json_t *body = said(arguments);
     (void)json_object_set_new(body, "points", json_integer(points));
-    answer = order(ctl, "PUT", "/v1/hunts/{}/players/{}/adjustments/{}", words, body);
+    answer = command(ctl, "PUT", "/v1/hunts/{}/players/{}/adjustments/{}", words, body);
     return ctl_finish(ctl, &answer, show_adjusted);
 }
 
 int ctl_withdraw(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer = order(ctl, "DELETE", "/v1/hunts/{}/players/{}/adjustments/{}",
-                                     arguments->words, said(arguments));
+    struct ctl_answer answer = command(ctl, "DELETE", "/v1/hunts/{}/players/{}/adjustments/{}",
+                                       arguments->words, said(arguments));
     return ctl_finish(ctl, &answer, show_adjusted);
 }
 
@@ -194,8 +194,8 @@ int ctl_void(struct ctl *ctl, const struct ctl_arguments *arguments)
     int code;
     if (!confirm(ctl, arguments, "Void this claim, for good?", true, &code))
         return code;
-    struct ctl_answer answer = order(ctl, "PUT", "/v1/hunts/{}/players/{}/actions/{}/void",
-                                     arguments->words, said(arguments));
+    struct ctl_answer answer = command(ctl, "PUT", "/v1/hunts/{}/players/{}/actions/{}/void",
+                                       arguments->words, said(arguments));
     return ctl_finish(ctl, &answer, show_void);
 }
 

@@ -56,7 +56,7 @@ int ctl_level(struct ctl *ctl, const struct ctl_arguments *arguments)
 }
 
 /* `word` NULL: nothing is said besides. */
-static int order(struct ctl *ctl, const char *plain, const char *pattern, const char *word)
+static int command(struct ctl *ctl, const char *plain, const char *pattern, const char *word)
 {
     char target[CTL_TARGET_BYTES];
     const char *const words[] = {word, NULL};
@@ -69,18 +69,18 @@ static int order(struct ctl *ctl, const char *plain, const char *pattern, const 
 
 int ctl_raise_level(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    return order(ctl, "/v1/cluster/level/raise", "/v1/cluster/level/raise?without={}",
-                 arguments->without);
+    return command(ctl, "/v1/cluster/level/raise", "/v1/cluster/level/raise?without={}",
+                   arguments->without);
 }
 
 int ctl_hold_level(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    return order(ctl, "/v1/cluster/level/hold", "/v1/cluster/level/hold?minutes={}",
-                 arguments->words[0]);
+    return command(ctl, "/v1/cluster/level/hold", "/v1/cluster/level/hold?minutes={}",
+                   arguments->words[0]);
 }
 
 int ctl_release_level(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     (void)arguments;
-    return order(ctl, "/v1/cluster/level/release", NULL, NULL);
+    return command(ctl, "/v1/cluster/level/release", NULL, NULL);
 }

@@ -10,29 +10,29 @@
 
 TAILQ_HEAD(reader_list, feed_reader);
 
-enum order_kind {
-    ORDER_TAKE,
-    ORDER_SEND,
-    ORDER_JOIN,
-    ORDER_TELL,
-    ORDER_END,
-    ORDER_FORGET, /* the last one about a reader: it is freed */
+enum reader_command_kind {
+    COMMAND_TAKE,
+    COMMAND_SEND,
+    COMMAND_JOIN,
+    COMMAND_TELL,
+    COMMAND_END,
+    COMMAND_FORGET, /* the last one about a reader: it is freed */
 };
 
-struct order {
-    TAILQ_ENTRY(order) entry;
-    enum order_kind kind;
+struct reader_command {
+    TAILQ_ENTRY(reader_command) entry;
+    enum reader_command_kind kind;
     struct feed_reader *reader;
     struct bundle *bundle;
     uint32_t channel;
 };
 
-TAILQ_HEAD(order_list, order);
+TAILQ_HEAD(command_list, reader_command);
 
 struct readers {
     struct readers_settings settings;
     struct worker worker; /* its mutex guards what follows */
-    struct order_list due;
+    struct command_list due;
     struct reader_list told;
     bool lost; /* an order, for want of memory: nobody may go on as if nothing were missing */
     bool ending;
@@ -92,38 +92,38 @@ static void leave(struct feed_reader *reader)
     TAILQ_REMOVE(&reader->readers->lists[reader->channel], reader, entry);
 }
 
-static void tell_channel(struct readers *readers, const struct order *order)
+static void tell_channel(struct readers *readers, const struct reader_command *command)
 {
     struct feed_reader *reader;
-    TAILQ_FOREACH(reader, &readers->lists[order->channel], entry)
+    TAILQ_FOREACH(reader, &readers->lists[command->channel], entry)
     {
-        reader_send(reader, order->bundle);
+        reader_send(reader, command->bundle);
     }
 }
 
-static void carry_out(struct readers *readers, const struct order *order)
+static void carry_out(struct readers *readers, const struct reader_command *command)
 {
-    struct feed_reader *reader = order->reader;
-    switch (order->kind) {
-    case ORDER_TAKE:
+    struct feed_reader *reader = command->reader;
+    switch (command->kind) {
+    case COMMAND_TAKE:
         enter(reader, readers->settings.channels);
         reader_begin(reader, readers->base);
         return;
-    case ORDER_SEND:
-        reader_send(reader, order->bundle);
+    case COMMAND_SEND:
+        reader_send(reader, command->bundle);
         reader_await(reader);
         return;
-    case ORDER_JOIN:
+    case COMMAND_JOIN:
         leave(reader);
-        enter(reader, order->channel);
+        enter(reader, command->channel);
         return;
-    case ORDER_TELL:
-        tell_channel(readers, order);
+    case COMMAND_TELL:
+        tell_channel(readers, command);
         return;
-    case ORDER_END:
+    case COMMAND_END:
         end_reader(reader);
         return;
-    case ORDER_FORGET:
+    case COMMAND_FORGET:
         leave(reader);
         free(reader);
         return;
@@ -131,10 +131,10 @@ static void carry_out(struct readers *readers, const struct order *order)
     UNREACHABLE();
 }
 
-static void free_order(struct order *order)
+static void free_command(struct reader_command *command)
 {
-    bundle_release(order->bundle);
-    free(order);
+    bundle_release(command->bundle);
+    free(command);
 }
 
 static void on_call(evutil_socket_t fd, short what, void *context)
@@ -144,17 +144,17 @@ static void on_call(evutil_socket_t fd, short what, void *context)
     (void)what;
     (void)eventfd_read(fd, &count);
     worker_lock(&readers->worker);
-    struct order_list due = TAILQ_HEAD_INITIALIZER(due);
+    struct command_list due = TAILQ_HEAD_INITIALIZER(due);
     TAILQ_CONCAT(&due, &readers->due, entry);
     const bool ending = readers->ending;
     const bool lost = readers->lost;
     readers->lost = false;
     worker_unlock(&readers->worker);
     while (!TAILQ_EMPTY(&due)) {
-        struct order *first = TAILQ_FIRST(&due);
+        struct reader_command *first = TAILQ_FIRST(&due);
         TAILQ_REMOVE(&due, first, entry);
         carry_out(readers, first);
-        free_order(first);
+        free_command(first);
     }
     if (lost)
         end_everybody(readers);
@@ -178,19 +178,19 @@ static void call(struct readers *readers)
 }
 
 /* False: no memory. */
-static bool put(struct readers *readers, const struct order *order)
+static bool put(struct readers *readers, const struct reader_command *command)
 {
-    struct order *copy = malloc(sizeof *copy);
+    struct reader_command *copy = malloc(sizeof *copy);
     worker_lock(&readers->worker);
     if (copy != NULL) {
-        *copy = *order;
+        *copy = *command;
         TAILQ_INSERT_TAIL(&readers->due, copy, entry);
     } else {
         readers->lost = true;
     }
     worker_unlock(&readers->worker);
     if (copy == NULL)
-        bundle_release(order->bundle);
+        bundle_release(command->bundle);
     call(readers);
     return copy != NULL;
 }
@@ -201,7 +201,7 @@ static void report(struct readers *readers, struct feed_reader *reader, unsigned
     void *owner = reader->owner;
     const bool over = (news & (1U << READER_LEFT | 1U << READER_CUT)) != 0;
     if (over)
-        (void)put(readers, &(struct order){.kind = ORDER_FORGET, .reader = reader});
+        (void)put(readers, &(struct reader_command){.kind = COMMAND_FORGET, .reader = reader});
     for (enum reader_news which = READER_READY; which <= READER_CUT; which++) {
         if ((news & 1U << which) != 0 && (which != READER_READY || !over))
             readers->settings.tell(readers->settings.context, owner, which);
@@ -241,7 +241,7 @@ struct feed_reader *readers_take(struct readers *readers, struct http_stream *st
     reader->sent_bytes = &readers->sent_bytes;
     reader->stream = *stream;
     *stream = (struct http_stream){.fd = -1};
-    if (put(readers, &(struct order){.kind = ORDER_TAKE, .reader = reader}))
+    if (put(readers, &(struct reader_command){.kind = COMMAND_TAKE, .reader = reader}))
         return reader;
     http_stream_close(&reader->stream);
     free(reader);
@@ -250,28 +250,29 @@ struct feed_reader *readers_take(struct readers *readers, struct http_stream *st
 
 void readers_send(struct readers *readers, struct feed_reader *reader, struct bundle *bundle)
 {
-    const struct order order = {
-        .kind = ORDER_SEND, .reader = reader, .bundle = bundle_share(bundle)};
-    (void)put(readers, &order);
+    const struct reader_command command = {
+        .kind = COMMAND_SEND, .reader = reader, .bundle = bundle_share(bundle)};
+    (void)put(readers, &command);
 }
 
 void readers_join(struct readers *readers, struct feed_reader *reader, uint32_t channel)
 {
     CHECK(channel < readers->settings.channels);
-    (void)put(readers, &(struct order){.kind = ORDER_JOIN, .reader = reader, .channel = channel});
+    (void)put(readers,
+              &(struct reader_command){.kind = COMMAND_JOIN, .reader = reader, .channel = channel});
 }
 
 void readers_tell(struct readers *readers, uint32_t channel, struct bundle *bundle)
 {
     CHECK(channel < readers->settings.channels);
-    const struct order order = {
-        .kind = ORDER_TELL, .channel = channel, .bundle = bundle_share(bundle)};
-    (void)put(readers, &order);
+    const struct reader_command command = {
+        .kind = COMMAND_TELL, .channel = channel, .bundle = bundle_share(bundle)};
+    (void)put(readers, &command);
 }
 
 void readers_end(struct readers *readers, struct feed_reader *reader)
 {
-    (void)put(readers, &(struct order){.kind = ORDER_END, .reader = reader});
+    (void)put(readers, &(struct reader_command){.kind = COMMAND_END, .reader = reader});
 }
 
 uint64_t readers_sent_bytes(const struct readers *readers)
@@ -282,23 +283,23 @@ uint64_t readers_sent_bytes(const struct readers *readers)
 /* --- Life ------------------------------------------------------------------------------------- */
 
 /* Whom the thread never got to know. */
-static void drop_orders(struct readers *readers)
+static void drop_commands(struct readers *readers)
 {
     while (!TAILQ_EMPTY(&readers->due)) {
-        struct order *first = TAILQ_FIRST(&readers->due);
+        struct reader_command *first = TAILQ_FIRST(&readers->due);
         TAILQ_REMOVE(&readers->due, first, entry);
-        if (first->kind == ORDER_TAKE) {
+        if (first->kind == COMMAND_TAKE) {
             http_stream_close(&first->reader->stream);
             enter(first->reader, readers->settings.channels);
         }
-        free_order(first);
+        free_command(first);
     }
 }
 
 /* The thread is not there, or has ended. */
 static void dismantle(struct readers *readers)
 {
-    drop_orders(readers);
+    drop_commands(readers);
     for (uint32_t channel = 0; readers->lists != NULL && channel <= readers->settings.channels;
          channel++) {
         struct feed_reader *reader = TAILQ_FIRST(&readers->lists[channel]);

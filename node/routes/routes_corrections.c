@@ -185,7 +185,7 @@ static bool decides(const struct call *call, const struct correction *correction
            routes_admit_growth(call);
 }
 
-static void order(const struct call *call, struct correction *correction)
+static void command(const struct call *call, struct correction *correction)
 {
     if (!routes_path_player(call, 4, &correction->player) || !take_body(call, correction))
         return;
@@ -208,24 +208,24 @@ void routes_ban_player(const struct call *call)
 {
     struct correction correction = {.kind = CORRECTION_BAN};
     if (routes_admit_admin(call))
-        order(call, &correction);
+        command(call, &correction);
 }
 
 void routes_unban_player(const struct call *call)
 {
     struct correction correction = {.kind = CORRECTION_UNBAN};
     if (routes_admit_admin(call))
-        order(call, &correction);
+        command(call, &correction);
 }
 
-static void order_adjustment(const struct call *call, enum correction_kind kind)
+static void command_adjustment(const struct call *call, enum correction_kind kind)
 {
     const char *key = call->path->segments[6];
     struct correction correction = {.kind = kind};
     if (!routes_admit_admin(call))
         return;
     if (name_set(&correction.key, key, strlen(key)) == STATUS_OK)
-        order(call, &correction);
+        command(call, &correction);
     else
         routes_refuse(call->request, 400, "malformed", "key",
                       "a key has 1 to 63 characters of a-z 0-9 -");
@@ -233,12 +233,12 @@ static void order_adjustment(const struct call *call, enum correction_kind kind)
 
 void routes_put_adjustment(const struct call *call)
 {
-    order_adjustment(call, CORRECTION_ADJUST);
+    command_adjustment(call, CORRECTION_ADJUST);
 }
 
 void routes_delete_adjustment(const struct call *call)
 {
-    order_adjustment(call, CORRECTION_WITHDRAW);
+    command_adjustment(call, CORRECTION_WITHDRAW);
 }
 
 void routes_void_claim(const struct call *call)
@@ -249,5 +249,5 @@ void routes_void_claim(const struct call *call)
     if (!routes_admit_admin(call) || !routes_number(call, &rule, call->path->segments[6], &seq))
         return;
     correction.seq = (uint32_t)seq;
-    order(call, &correction);
+    command(call, &correction);
 }

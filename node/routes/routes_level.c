@@ -108,7 +108,7 @@ void routes_get_level(const struct call *call)
         reply_level(call);
 }
 
-static bool admit_order(const struct call *call)
+static bool admit_command(const struct call *call)
 {
     if (!routes_admit_admin(call) || routes_settings(call) == NULL)
         return false;
@@ -118,9 +118,9 @@ static bool admit_order(const struct call *call)
     return false;
 }
 
-static void give_order(const struct call *call, const struct level_order *order)
+static void give_command(const struct call *call, const struct level_command *command)
 {
-    if (node_order_level(call->routes->node, order))
+    if (node_level_command(call->routes->node, command))
         reply_level(call);
     else
         routes_refuse(call->request, 503, "unavailable", NULL, "the node is busy: ask again");
@@ -128,22 +128,22 @@ static void give_order(const struct call *call, const struct level_order *order)
 
 void routes_release_level(const struct call *call)
 {
-    if (admit_order(call))
-        give_order(call, &(struct level_order){.wish = LEVEL_WAIT});
+    if (admit_command(call))
+        give_command(call, &(struct level_command){.wish = LEVEL_WAIT});
 }
 
 void routes_hold_level(const struct call *call)
 {
     const struct number_rule rule = {"minutes", 1, HOLD_MINUTES_MAX};
     uint64_t minutes = 0;
-    if (!admit_order(call) || !routes_number_parameter(call, &rule, &minutes, NULL))
+    if (!admit_command(call) || !routes_number_parameter(call, &rule, &minutes, NULL))
         return;
     const struct now now = node_now(call->routes->node);
-    give_order(call, &(struct level_order){
-                         .wish = LEVEL_HOLD,
-                         .until_us = minutes == 0 ? LEVEL_HELD_FOR_EVER
-                                                  : now.physical_us + minutes * 60 * 1000000,
-                     });
+    give_command(call, &(struct level_command){
+                           .wish = LEVEL_HOLD,
+                           .until_us = minutes == 0 ? LEVEL_HELD_FOR_EVER
+                                                    : now.physical_us + minutes * 60 * 1000000,
+                       });
 }
 
 /* A member by its name; NULL: there is none. */
@@ -159,7 +159,7 @@ static const struct cluster_member *find_member(const struct cluster_member *mem
 
 /* Names with commas between them; false: one was refused. Only who is away is left out: the level
  * would shut out a node that still serves players. */
-static bool take_without(const struct call *call, const char *names, struct level_order *order)
+static bool take_without(const struct call *call, const char *names, struct level_command *command)
 {
     struct cluster_member members[NODES_MAX];
     const uint32_t count = cluster_members(node_cluster(call->routes->node), members);
@@ -167,7 +167,7 @@ static bool take_without(const struct call *call, const char *names, struct leve
         const size_t length = strcspn(at, ",");
         const struct cluster_member *member = find_member(members, count, at, length);
         at += length;
-        if (member == NULL || order->without_count == NODES_MAX) {
+        if (member == NULL || command->without_count == NODES_MAX) {
             routes_refuse(call->request, 404, "unknown_node", "without",
                           "the cluster has no such node");
             return false;
@@ -177,9 +177,10 @@ static bool take_without(const struct call *call, const char *names, struct leve
                           "it is running: upgrade it, or stop it first");
             return false;
         }
-        order->without[order->without_count++] = member->id;
+        command->without[command->without_count++] = member->id;
     }
-    if (cluster_can_spare(node_cluster(call->routes->node), order->without, order->without_count))
+    if (cluster_can_spare(node_cluster(call->routes->node), command->without,
+                          command->without_count))
         return true;
     routes_refuse(call->request, 409, "too_few_nodes", "without",
                   "some ranges have no quorum without these nodes, and would never have one again: "
@@ -191,10 +192,10 @@ static bool take_without(const struct call *call, const char *names, struct leve
 void routes_raise_level(const struct call *call)
 {
     struct cluster_level_view view;
-    if (!admit_order(call))
+    if (!admit_command(call))
         return;
     cluster_level_view(node_cluster(call->routes->node), &view);
-    struct level_order order = {.wish = LEVEL_RAISE, .level = view.next};
+    struct level_command command = {.wish = LEVEL_RAISE, .level = view.next};
     char without[HTTP_PARAMETER_VALUE_BYTES] = "";
     const enum status given =
         http_query_get(without, sizeof without, http_request_query(call->request), "without");
@@ -202,6 +203,6 @@ void routes_raise_level(const struct call *call)
     if (view.next == 0)
         routes_refuse(call->request, 409, "newest_level", NULL,
                       "this node's program knows no higher level");
-    else if (take_without(call, without, &order))
-        give_order(call, &order);
+    else if (take_without(call, without, &command))
+        give_command(call, &command);
 }

@@ -175,7 +175,7 @@ static bool refuse_only(const struct call *call, enum member_state member_state)
     return true;
 }
 
-static void order(const struct call *call, enum member_state member_state, bool forced)
+static void command(const struct call *call, enum member_state member_state, bool forced)
 {
     struct name name;
     if (!admit(call, &name))
@@ -207,15 +207,15 @@ void routes_drain_node(const struct call *call)
 {
     bool forced = false;
     if (routes_flag_parameter(call, "force", &forced))
-        order(call, MEMBER_STATE_DRAINING, forced);
+        command(call, MEMBER_STATE_DRAINING, forced);
 }
 
 void routes_keep_node(const struct call *call)
 {
-    order(call, MEMBER_STATE_FULL, false);
+    command(call, MEMBER_STATE_FULL, false);
 }
 
 void routes_remove_node(const struct call *call)
 {
-    order(call, MEMBER_STATE_REMOVED, false);
+    command(call, MEMBER_STATE_REMOVED, false);
 }

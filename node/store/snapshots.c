@@ -107,18 +107,18 @@ void snapshots_close(struct snapshots *snapshots)
 /* --- The queue -------------------------------------------------------------------------------- */
 
 /* With the mutex held. */
-static void enqueue(struct snapshots *snapshots, const struct order *order)
+static void enqueue(struct snapshots *snapshots, const struct snapshot_command *command)
 {
-    CHECK(snapshots->count < ORDERS_MAX);
-    snapshots->orders[(snapshots->first + snapshots->count) % ORDERS_MAX] = *order;
+    CHECK(snapshots->count < COMMANDS_MAX);
+    snapshots->commands[(snapshots->first + snapshots->count) % COMMANDS_MAX] = *command;
     snapshots->count++;
     worker_wake(&snapshots->worker);
 }
 
-static void send_order(struct snapshots *snapshots, const struct order *order)
+static void send_command(struct snapshots *snapshots, const struct snapshot_command *command)
 {
     worker_lock(&snapshots->worker);
-    enqueue(snapshots, order);
+    enqueue(snapshots, command);
     worker_unlock(&snapshots->worker);
 }
 
@@ -130,15 +130,17 @@ static bool take_back(struct snapshots *snapshots, uint64_t number)
     bool begin = false;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < snapshots->count; i++) {
-        const struct order order = snapshots->orders[(snapshots->first + i) % ORDERS_MAX];
-        if (order.kind == ORDER_KEEP || order.kind == ORDER_ABORT || order.number != number) {
-            snapshots->orders[(snapshots->first + kept) % ORDERS_MAX] = order;
+        const struct snapshot_command command =
+            snapshots->commands[(snapshots->first + i) % COMMANDS_MAX];
+        if (command.kind == COMMAND_KEEP || command.kind == COMMAND_ABORT ||
+            command.number != number) {
+            snapshots->commands[(snapshots->first + kept) % COMMANDS_MAX] = command;
             kept++;
             continue;
         }
-        begin = begin || order.kind == ORDER_BEGIN;
-        if (order.data != NULL)
-            snapshots->slots[snapshots->slots_free++] = order.data;
+        begin = begin || command.kind == COMMAND_BEGIN;
+        if (command.data != NULL)
+            snapshots->slots[snapshots->slots_free++] = command.data;
     }
     snapshots->count = kept;
     return begin;
@@ -156,11 +158,11 @@ void snapshots_begin(struct snapshots *snapshots, const struct snapshot_id *id)
     snapshots->newest = *id;
     snapshots->current = true;
     snapshots->archive = NULL;
-    const struct order order = {.kind = ORDER_BEGIN,
-                                .number = snapshots->number,
-                                .id = *id,
-                                .begun_us = clock_monotonic_us()};
-    send_order(snapshots, &order);
+    const struct snapshot_command command = {.kind = COMMAND_BEGIN,
+                                             .number = snapshots->number,
+                                             .id = *id,
+                                             .begun_us = clock_monotonic_us()};
+    send_command(snapshots, &command);
 }
 
 void snapshots_archive(struct snapshots *snapshots, struct archive *archive, uint64_t before,
@@ -183,29 +185,29 @@ void snapshots_chunk(struct snapshots *snapshots, const void *data, uint32_t byt
     uint8_t *slot = snapshots->slots[--snapshots->slots_free];
     worker_unlock(&snapshots->worker);
     memcpy(slot, data, bytes);
-    const struct order order = {
-        .kind = ORDER_CHUNK, .number = snapshots->number, .data = slot, .bytes = bytes};
-    send_order(snapshots, &order);
+    const struct snapshot_command command = {
+        .kind = COMMAND_CHUNK, .number = snapshots->number, .data = slot, .bytes = bytes};
+    send_command(snapshots, &command);
 }
 
 void snapshots_commit(struct snapshots *snapshots)
 {
     CHECK(snapshots->current);
-    const struct order order = {
-        .kind = ORDER_COMMIT,
+    const struct snapshot_command command = {
+        .kind = COMMAND_COMMIT,
         .number = snapshots->number,
         .archive = snapshots->archive,
         .before = snapshots->before,
         .before_term = snapshots->before_term,
     };
-    send_order(snapshots, &order);
+    send_command(snapshots, &command);
 }
 
 void snapshots_abort(struct snapshots *snapshots, uint32_t group, uint64_t index)
 {
     const bool newest = snapshots->newest.group == group && snapshots->newest.index == index;
-    const struct order order = {
-        .kind = ORDER_ABORT,
+    const struct snapshot_command command = {
+        .kind = COMMAND_ABORT,
         .number = newest ? snapshots->number : 0,
         .id = {.group = group, .index = index},
     };
@@ -213,7 +215,7 @@ void snapshots_abort(struct snapshots *snapshots, uint32_t group, uint64_t index
         snapshots->current = false;
     worker_lock(&snapshots->worker);
     if (!newest || !take_back(snapshots, snapshots->number))
-        enqueue(snapshots, &order);
+        enqueue(snapshots, &command);
     worker_unlock(&snapshots->worker);
 }
 
@@ -223,25 +225,26 @@ bool snapshots_is_current(const struct snapshots *snapshots, const struct snapsh
 }
 
 /* With the mutex held. */
-static struct order *find_keep(struct snapshots *snapshots, uint32_t group)
+static struct snapshot_command *find_keep(struct snapshots *snapshots, uint32_t group)
 {
     for (uint32_t i = 0; i < snapshots->count; i++) {
-        struct order *order = &snapshots->orders[(snapshots->first + i) % ORDERS_MAX];
-        if (order->kind == ORDER_KEEP && order->id.group == group)
-            return order;
+        struct snapshot_command *command =
+            &snapshots->commands[(snapshots->first + i) % COMMANDS_MAX];
+        if (command->kind == COMMAND_KEEP && command->id.group == group)
+            return command;
     }
     return NULL;
 }
 
 void snapshots_keep(struct snapshots *snapshots, uint32_t group, uint64_t index, uint64_t through)
 {
-    const struct order order = {
-        .kind = ORDER_KEEP, .id = {.group = group, .index = index}, .through = through};
+    const struct snapshot_command command = {
+        .kind = COMMAND_KEEP, .id = {.group = group, .index = index}, .through = through};
     worker_lock(&snapshots->worker);
-    struct order *earlier = find_keep(snapshots, group);
+    struct snapshot_command *earlier = find_keep(snapshots, group);
     if (earlier != NULL)
-        *earlier = order;
+        *earlier = command;
     else
-        enqueue(snapshots, &order);
+        enqueue(snapshots, &command);
     worker_unlock(&snapshots->worker);
 }

@@ -19,18 +19,18 @@
 
 /* One snapshot has its begin, chunks and commit in the queue; an abort takes them out again, and
  * stays there itself only when the worker had begun. There is one keep of a group. */
-#define ORDERS_MAX (RANGES_MAX + 64)
+#define COMMANDS_MAX (RANGES_MAX + 64)
 
-enum order_kind {
-    ORDER_BEGIN = 1,
-    ORDER_CHUNK,
-    ORDER_COMMIT,
-    ORDER_ABORT,
-    ORDER_KEEP,
+enum snapshot_command_kind {
+    COMMAND_BEGIN = 1,
+    COMMAND_CHUNK,
+    COMMAND_COMMIT,
+    COMMAND_ABORT,
+    COMMAND_KEEP,
 };
 
-struct order {
-    enum order_kind kind;
+struct snapshot_command {
+    enum snapshot_command_kind kind;
     uint64_t number;       /* of the writing; not of KEEP */
     struct snapshot_id id; /* ABORT, KEEP: group and index count */
     uint64_t begun_us;     /* BEGIN */
@@ -63,8 +63,8 @@ struct snapshots {
     struct paced paced;
     bool dropped; /* it failed: the rest of it is dropped */
 
-    struct worker worker;            /* its mutex guards what follows */
-    struct order orders[ORDERS_MAX]; /* a ring */
+    struct worker worker;                           /* its mutex guards what follows */
+    struct snapshot_command commands[COMMANDS_MAX]; /* a ring */
     uint32_t first, count;
     uint8_t *slots[CHUNK_SLOTS]; /* those that are free */
     uint32_t slots_free;

@@ -20,9 +20,9 @@ static enum status status_of_opening(void)
 /* --- One snapshot ----------------------------------------------------------------------------- */
 
 /* Is the rest of what is written wanted? Not when it failed. */
-static bool goes_on(const struct snapshots *snapshots, const struct order *order)
+static bool goes_on(const struct snapshots *snapshots, const struct snapshot_command *command)
 {
-    return !snapshots->dropped && order->number == snapshots->writing;
+    return !snapshots->dropped && command->number == snapshots->writing;
 }
 
 static void report(const struct snapshots *snapshots, enum snapshot_news news, enum status status,
@@ -61,16 +61,16 @@ static void fail(struct snapshots *snapshots, enum status status)
     report(snapshots, SNAPSHOT_NEWS_STORED, status, &sum);
 }
 
-static void begin(struct snapshots *snapshots, const struct order *order)
+static void begin(struct snapshots *snapshots, const struct snapshot_command *command)
 {
     char name[SNAPSHOT_NAME_BYTES];
     CHECK(snapshots->fd < 0);
-    snapshots->writing = order->number;
-    snapshots->id = order->id;
-    snapshots->begun_us = order->begun_us;
+    snapshots->writing = command->number;
+    snapshots->id = command->id;
+    snapshots->begun_us = command->begun_us;
     snapshots->dropped = false;
     snapshots->writer = (struct snapshot_file_writer){.fd = -1};
-    snapshots_name_partial(name, order->id.group, order->id.index);
+    snapshots_name_partial(name, command->id.group, command->id.index);
     snapshots->fd =
         openat(snapshots->directory, name, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
     if (snapshots->fd < 0) {
@@ -79,16 +79,17 @@ static void begin(struct snapshots *snapshots, const struct order *order)
     }
     snapshots->paced = (struct paced){.fd = snapshots->fd};
     const enum status status =
-        snapshot_file_writer_init(&snapshots->writer, snapshots->fd, &order->id);
+        snapshot_file_writer_init(&snapshots->writer, snapshots->fd, &command->id);
     if (status != STATUS_OK)
         fail(snapshots, status);
 }
 
-static void chunk(struct snapshots *snapshots, const struct order *order)
+static void chunk(struct snapshots *snapshots, const struct snapshot_command *command)
 {
-    if (!goes_on(snapshots, order))
+    if (!goes_on(snapshots, command))
         return;
-    enum status status = snapshot_file_writer_chunk(&snapshots->writer, order->data, order->bytes);
+    enum status status =
+        snapshot_file_writer_chunk(&snapshots->writer, command->data, command->bytes);
     if (status == STATUS_OK)
         status = paced_write_out(&snapshots->paced, snapshots->writer.sum.file_bytes);
     if (status != STATUS_OK)
@@ -116,10 +117,10 @@ static void remove_whole(const struct snapshots *snapshots, const struct snapsho
     (void)unlinkat(snapshots->directory, name, 0);
 }
 
-static void commit(struct snapshots *snapshots, const struct order *order)
+static void commit(struct snapshots *snapshots, const struct snapshot_command *command)
 {
     struct snapshot_sum sum = {0};
-    if (!goes_on(snapshots, order))
+    if (!goes_on(snapshots, command))
         return;
     enum status status = snapshot_file_writer_end(&snapshots->writer, &sum);
     if (status == STATUS_OK)
@@ -135,17 +136,18 @@ static void commit(struct snapshots *snapshots, const struct order *order)
     snapshots->fd = -1;
     snapshot_file_writer_fini(&snapshots->writer);
     snapshots->dropped = true; /* nothing more comes of it */
-    if (closed && order->archive != NULL)
-        archive_add(order->archive, &(struct archive_segment){.id = snapshots->id,
-                                                              .before = order->before,
-                                                              .before_term = order->before_term});
+    if (closed && command->archive != NULL)
+        archive_add(command->archive,
+                    &(struct archive_segment){.id = snapshots->id,
+                                              .before = command->before,
+                                              .before_term = command->before_term});
     report(snapshots, SNAPSHOT_NEWS_STORED, status, &sum);
 }
 
-static void abort_it(struct snapshots *snapshots, const struct order *order)
+static void abort_it(struct snapshots *snapshots, const struct snapshot_command *command)
 {
-    if (snapshots->fd < 0 || order->number != snapshots->writing) {
-        remove_whole(snapshots, &order->id);
+    if (snapshots->fd < 0 || command->number != snapshots->writing) {
+        remove_whole(snapshots, &command->id);
         return;
     }
     drop_partial(snapshots);
@@ -154,37 +156,37 @@ static void abort_it(struct snapshots *snapshots, const struct order *order)
 
 static bool is_not_older(void *context, uint32_t group, uint64_t index, bool partial)
 {
-    const struct order *order = context;
-    return partial || group != order->id.group || index >= order->id.index;
+    const struct snapshot_command *command = context;
+    return partial || group != command->id.group || index >= command->id.index;
 }
 
-static void keep(struct snapshots *snapshots, struct order *order)
+static void keep(struct snapshots *snapshots, struct snapshot_command *command)
 {
-    (void)snapshots_remove(snapshots, is_not_older, order);
+    (void)snapshots_remove(snapshots, is_not_older, command);
     const struct snapshot_report said = {
-        .news = SNAPSHOT_NEWS_KEPT, .id = order->id, .through = order->through};
+        .news = SNAPSHOT_NEWS_KEPT, .id = command->id, .through = command->through};
     snapshots->report(snapshots->context, &said);
 }
 
 /* --- The thread ------------------------------------------------------------------------------- */
 
-static void carry_out(struct snapshots *snapshots, struct order *order)
+static void carry_out(struct snapshots *snapshots, struct snapshot_command *command)
 {
-    switch (order->kind) {
-    case ORDER_BEGIN:
-        begin(snapshots, order);
+    switch (command->kind) {
+    case COMMAND_BEGIN:
+        begin(snapshots, command);
         return;
-    case ORDER_CHUNK:
-        chunk(snapshots, order);
+    case COMMAND_CHUNK:
+        chunk(snapshots, command);
         return;
-    case ORDER_COMMIT:
-        commit(snapshots, order);
+    case COMMAND_COMMIT:
+        commit(snapshots, command);
         return;
-    case ORDER_ABORT:
-        abort_it(snapshots, order);
+    case COMMAND_ABORT:
+        abort_it(snapshots, command);
         return;
-    case ORDER_KEEP:
-        keep(snapshots, order);
+    case COMMAND_KEEP:
+        keep(snapshots, command);
         return;
     }
     UNREACHABLE();
@@ -194,7 +196,7 @@ static void carry_out(struct snapshots *snapshots, struct order *order)
 static bool commit_waits(const struct snapshots *snapshots)
 {
     for (uint32_t i = 0; i < snapshots->count; i++) {
-        if (snapshots->orders[(snapshots->first + i) % ORDERS_MAX].kind == ORDER_COMMIT)
+        if (snapshots->commands[(snapshots->first + i) % COMMANDS_MAX].kind == COMMAND_COMMIT)
             return true;
     }
     return false;
@@ -202,14 +204,14 @@ static bool commit_waits(const struct snapshots *snapshots)
 
 /* With the mutex held. False: there is nothing more to do. What is not committed at the end would
  * not be whole. */
-static bool take_order(struct snapshots *snapshots, struct order *ret_order)
+static bool take_command(struct snapshots *snapshots, struct snapshot_command *ret_command)
 {
     while (snapshots->count == 0 && !snapshots->worker.ending)
         worker_sleep(&snapshots->worker);
     if (snapshots->count == 0 || (snapshots->worker.ending && !commit_waits(snapshots)))
         return false;
-    *ret_order = snapshots->orders[snapshots->first];
-    snapshots->first = (snapshots->first + 1) % ORDERS_MAX;
+    *ret_command = snapshots->commands[snapshots->first];
+    snapshots->first = (snapshots->first + 1) % COMMANDS_MAX;
     snapshots->count--;
     return true;
 }
@@ -218,28 +220,28 @@ static bool take_order(struct snapshots *snapshots, struct order *ret_order)
 static void free_slots(struct snapshots *snapshots)
 {
     for (; snapshots->count > 0; snapshots->count--) {
-        const struct order *order = &snapshots->orders[snapshots->first];
-        if (order->data != NULL)
-            snapshots->slots[snapshots->slots_free++] = order->data;
-        snapshots->first = (snapshots->first + 1) % ORDERS_MAX;
+        const struct snapshot_command *command = &snapshots->commands[snapshots->first];
+        if (command->data != NULL)
+            snapshots->slots[snapshots->slots_free++] = command->data;
+        snapshots->first = (snapshots->first + 1) % COMMANDS_MAX;
     }
 }
 
 void snapshots_worker_run(void *context)
 {
     struct snapshots *snapshots = context;
-    struct order order;
+    struct snapshot_command command;
     worker_step_back();
     worker_lock(&snapshots->worker);
-    while (take_order(snapshots, &order)) {
+    while (take_command(snapshots, &command)) {
         worker_unlock(&snapshots->worker);
-        carry_out(snapshots, &order);
+        carry_out(snapshots, &command);
         worker_lock(&snapshots->worker);
-        if (order.data == NULL)
+        if (command.data == NULL)
             continue;
         /* The slot is there again before anybody hears of it. */
-        snapshots->slots[snapshots->slots_free++] = order.data;
-        if (goes_on(snapshots, &order)) {
+        snapshots->slots[snapshots->slots_free++] = command.data;
+        if (goes_on(snapshots, &command)) {
             const struct snapshot_sum sum = snapshots->writer.sum;
             worker_unlock(&snapshots->worker);
             report(snapshots, SNAPSHOT_NEWS_WRITTEN, STATUS_OK, &sum);

@@ -333,10 +333,10 @@ void node_define(struct node *node, const struct definition *definition, node_de
     turn_put_off(node);
 }
 
-void node_member_command(struct node *node, const struct member_command *order, node_defined_fn *fn,
-                         void *context)
+void node_member_command(struct node *node, const struct member_command *command,
+                         node_defined_fn *fn, void *context)
 {
-    struct event event = {.kind = EVENT_MEMBER_STATE, .member_state = *order};
+    struct event event = {.kind = EVENT_MEMBER_STATE, .member_state = *command};
     event.member_state.token = expect_defined(node, fn, context);
     if (event.member_state.token == 0)
         return;
@@ -356,22 +356,22 @@ void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, vo
     turn_put_off(node);
 }
 
-void node_order_hunt(struct node *node, const struct hunt_order *order, node_defined_fn *fn,
-                     void *context)
+void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
+                       void *context)
 {
-    struct event event = {.kind = EVENT_HUNT, .hunt_order = *order};
-    event.hunt_order.token = expect_defined(node, fn, context);
-    if (event.hunt_order.token == 0)
+    struct event event = {.kind = EVENT_HUNT, .hunt_command = *command};
+    event.hunt_command.token = expect_defined(node, fn, context);
+    if (event.hunt_command.token == 0)
         return;
     turn_step(node, &event);
     turn_put_off(node);
 }
 
-bool node_order_level(struct node *node, const struct level_order *order)
+bool node_level_command(struct node *node, const struct level_command *command)
 {
     if (!turn_ready(node))
         return false;
-    turn_step(node, &(struct event){.kind = EVENT_LEVEL, .level_order = *order});
+    turn_step(node, &(struct event){.kind = EVENT_LEVEL, .level_command = *command});
     turn_put_off(node);
     return true;
 }

@@ -82,18 +82,18 @@ void node_define(struct node *node, const struct definition *definition, node_de
                  void *context);
 
 /* What an operator wants of a member (cluster.h); the order's token is ours to set. */
-void node_member_command(struct node *node, const struct member_command *order, node_defined_fn *fn,
-                         void *context);
+void node_member_command(struct node *node, const struct member_command *command,
+                         node_defined_fn *fn, void *context);
 
 /* A whole backup was taken, with everything until `epoch` ended. */
 void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, void *context);
 
 /* What an organiser wants of a whole hunt (cluster.h); the order's token is ours to set. */
-void node_order_hunt(struct node *node, const struct hunt_order *order, node_defined_fn *fn,
-                     void *context);
+void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
+                       void *context);
 
 /* What an operator wants of the cluster's next level. False: the node is busy. */
-MUST_USE bool node_order_level(struct node *node, const struct level_order *order);
+MUST_USE bool node_level_command(struct node *node, const struct level_command *command);
 
 /* A piece that another node sent and that is not the core's: of a kind from PEER_FRAME_NODE on
  * (proto/peer_message.h). Nodes that do not know a kind pass over it. */

@@ -320,11 +320,11 @@ static void send_definition(struct history *history, const char *id,
     definition_free(definition);
 }
 
-static void send_order(struct history *history, struct hunt_order order)
+static void send_order(struct history *history, struct hunt_command order)
 {
     order.token = ++history->token;
     rig_event(&history->rig, leader_of(history, GROUP_SYSTEM),
-              &(struct event){.kind = EVENT_HUNT, .hunt_order = order});
+              &(struct event){.kind = EVENT_HUNT, .hunt_command = order});
 }
 
 static void await_answer(struct history *history)
@@ -359,9 +359,9 @@ static void upload(struct history *history, uint32_t id)
 
 static void pause_or_resume(struct history *history, struct history_hunt *hunt)
 {
-    send_order(history, (struct hunt_order){.kind = hunt->paused ? HUNT_RESUME : HUNT_PAUSE,
-                                            .hunt = hunt->number,
-                                            .extends = rng_chance(&history->rng, 1, 2)});
+    send_order(history, (struct hunt_command){.kind = hunt->paused ? HUNT_RESUME : HUNT_PAUSE,
+                                              .hunt = hunt->number,
+                                              .extends = rng_chance(&history->rng, 1, 2)});
     if (hunt->paused)
         hunt->version = await_version(history);
     else
@@ -371,7 +371,7 @@ static void pause_or_resume(struct history *history, struct history_hunt *hunt)
 
 static void delete_hunt(struct history *history, struct history_hunt *hunt)
 {
-    send_order(history, (struct hunt_order){.kind = HUNT_DELETE, .hunt = hunt->number});
+    send_order(history, (struct hunt_command){.kind = HUNT_DELETE, .hunt = hunt->number});
     (void)await_version(history);
     /* Where all numbers have been used, the next hunt needs a freed one. */
     if (rng_chance(&history->rng, 1, 3) || system_state_hunts(system_of(history)) == HUNTS_MAX)
@@ -466,7 +466,7 @@ static void use_all_numbers(struct history *history)
         AWAIT(history, history->rig.defined_count == answers + 16);
         for (uint16_t i = 0; i < 16; i++)
             send_order(history,
-                       (struct hunt_order){.kind = HUNT_DELETE, .hunt = (uint16_t)(first + i)});
+                       (struct hunt_command){.kind = HUNT_DELETE, .hunt = (uint16_t)(first + i)});
         AWAIT(history, history->rig.defined_count == answers + 32);
     }
     AWAIT(history, system_state_hunt(system_of(history), HUNTS_MAX - 1)->freed);
@@ -487,7 +487,7 @@ struct history *history_new(uint64_t seed)
     rig->settings.replace_after_ms = 3600 * 1000;
     rig->snapshot_bytes = rng_chance(rng, 1, 2) ? 8000 : 0;
     const uint32_t level =
-        rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, ORDERS_LEVEL, RULES_NEWEST) : 0;
+        rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, HUNT_COMMANDS_LEVEL, RULES_NEWEST) : 0;
     for (uint32_t node = 0; node < nodes; node++)
         rig->nodes[node].knows = level;
     rig_found(rig, 1);

@@ -118,12 +118,12 @@ static inline void play_define(struct play *play, struct definition *definition)
 
 /* What an organiser wants of a hunt; returns when it is answered. */
 static inline const struct rig_defined *play_ordered(struct play *play,
-                                                     const struct hunt_order *order)
+                                                     const struct hunt_command *order)
 {
     const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
     const uint32_t before = play->rig.defined_count;
-    struct event event = {.kind = EVENT_HUNT, .hunt_order = *order};
-    event.hunt_order.token = ++play->token;
+    struct event event = {.kind = EVENT_HUNT, .hunt_command = *order};
+    event.hunt_command.token = ++play->token;
     assert_true(leader != RIG_NOBODY);
     rig_event(&play->rig, leader, &event);
     for (uint32_t ms = 0; play->rig.defined_count == before; ms++) {

@@ -18,8 +18,8 @@ static struct play play;
 
 static void tell_players(uint32_t node)
 {
-    const struct hunt_order order = {.token = ++play.token, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
-    rig_event(&play.rig, node, &(struct event){.kind = EVENT_HUNT, .hunt_order = order});
+    const struct hunt_command order = {.token = ++play.token, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
+    rig_event(&play.rig, node, &(struct event){.kind = EVENT_HUNT, .hunt_command = order});
 }
 
 static void an_order_beyond_the_cap_is_rejected_and_can_be_retried(void **state)

@@ -15,7 +15,7 @@ static struct play play;
 
 static const struct rig_defined *delete_hunt(uint16_t hunt)
 {
-    return play_ordered(&play, &(struct hunt_order){.kind = HUNT_DELETE, .hunt = hunt});
+    return play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE, .hunt = hunt});
 }
 
 static const struct system_state *system_of(uint32_t node)

@@ -80,18 +80,18 @@ static void run_until_level(struct play *play, uint32_t level)
     }
 }
 
-static void order(struct play *play, uint32_t node, const struct level_order *order)
+static void command(struct play *play, uint32_t node, const struct level_command *command)
 {
-    rig_event(&play->rig, node, &(struct event){.kind = EVENT_LEVEL, .level_order = *order});
+    rig_event(&play->rig, node, &(struct event){.kind = EVENT_LEVEL, .level_command = *command});
 }
 
 static void raise_without(struct play *play, uint32_t node)
 {
-    order(play, 0,
-          &(struct level_order){.wish = LEVEL_RAISE,
-                                .level = 2,
-                                .without_count = 1,
-                                .without = {play->rig.members[node].id}});
+    command(play, 0,
+            &(struct level_command){.wish = LEVEL_RAISE,
+                                    .level = 2,
+                                    .without_count = 1,
+                                    .without = {play->rig.members[node].id}});
 }
 
 static void the_level_rises_when_the_last_node_has_been_upgraded_for_a_while(void **state)
@@ -230,7 +230,7 @@ static void an_operator_holds_it_back_whoever_leads(void **state)
     begin(&play);
     upgrade_all(&play);
     const uint64_t until_us = RIG_START_US + play.rig.now_us + UINT64_C(20000000);
-    order(&play, 2, &(struct level_order){.wish = LEVEL_HOLD, .until_us = until_us});
+    command(&play, 2, &(struct level_command){.wish = LEVEL_HOLD, .until_us = until_us});
     rig_run(&play.rig, 2 * WAIT_MS);
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(view_of(&play, node).waits, LEVEL_WAITS_FOR_OPERATOR);
@@ -255,10 +255,10 @@ static void an_operator_raises_it_at_once(void **state)
     begin(&play);
     play.rig.level_wait_ms = 100 * WAIT_MS;
     upgrade_all(&play);
-    order(&play, 0, &(struct level_order){.wish = LEVEL_HOLD, .until_us = LEVEL_HELD_FOR_EVER});
+    command(&play, 0, &(struct level_command){.wish = LEVEL_HOLD, .until_us = LEVEL_HELD_FOR_EVER});
     rig_run(&play.rig, WAIT_MS);
     assert_int_equal(level_of(&play, 0), 1);
-    order(&play, 1, &(struct level_order){.wish = LEVEL_RAISE, .level = 2});
+    command(&play, 1, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
     run_until_level(&play, 2);
     play_fini(&play);
 }
@@ -363,7 +363,7 @@ static void the_leader_may_die_while_directories_are_marked(void **state)
         struct play play;
         begin(&play);
         upgrade_all(&play);
-        order(&play, 0, &(struct level_order){.wish = LEVEL_RAISE, .level = 2});
+        command(&play, 0, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
         rig_run(&play.rig, when_ms);
         rig_restart(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM));
         rig_settle(&play.rig);
@@ -406,9 +406,9 @@ static void a_node_that_a_quorum_needs_is_not_excluded(void **state)
     const uint64_t named[] = {play.rig.members[1].id, play.rig.members[2].id};
     assert_true(cluster_can_spare(play.rig.nodes[0].core, named, 1));
     assert_false(cluster_can_spare(play.rig.nodes[0].core, named, 2));
-    order(
+    command(
         &play, 0,
-        &(struct level_order){
+        &(struct level_command){
             .wish = LEVEL_RAISE, .level = 2, .without_count = 2, .without = {named[0], named[1]}});
     rig_run(&play.rig, 2 * WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
@@ -465,7 +465,7 @@ static void one_order_raises_the_level_as_far_as_all_nodes_know(void **state)
     (void)state;
     struct play play;
     begin_upgraded(&play);
-    order(&play, 1, &(struct level_order){.wish = LEVEL_RAISE, .level = 2});
+    command(&play, 1, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
     run_until_level(&play, RULES_NEWEST);
     play_on(&play);
     play_fini(&play);
@@ -477,7 +477,7 @@ static void an_order_does_not_raise_the_level_after_a_later_upgrade(void **state
     struct play play;
     begin_upgraded(&play);
     run_program(&play, 2, 4);
-    order(&play, 1, &(struct level_order){.wish = LEVEL_RAISE, .level = 2});
+    command(&play, 1, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
     run_until_level(&play, 4);
     rig_run(&play.rig, 100);
     run_program(&play, 2, 0);
@@ -494,7 +494,7 @@ static void a_member_that_died_after_its_upgrade_is_excluded_on_request(void **s
     begin_upgraded(&play);
     rig_off(&play.rig, 2);
     rig_run(&play.rig, WAIT_MS);
-    order(&play, 0, &(struct level_order){.wish = LEVEL_RAISE, .level = 2});
+    command(&play, 0, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
     rig_run(&play.rig, WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_MARKS);
     raise_without(&play, 2);
@@ -548,10 +548,10 @@ static void a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program(
 /* A node that is no member says what it knows, as one does that asks to join. */
 static void hear_stranger(struct rig *rig, uint64_t id)
 {
-    const struct level_order none = {0};
+    const struct level_command none = {0};
     const struct message message = {
         .kind = MESSAGE_LEVEL,
-        .level = {.node = id, .boot = 1, .known = RULES_NEWEST, .marked = 1, .order = &none}};
+        .level = {.node = id, .boot = 1, .known = RULES_NEWEST, .marked = 1, .command = &none}};
     rig_event(rig, 0,
               &(struct event){.kind = EVENT_MESSAGE,
                               .received = {.node = id, .boot = 1, .message = &message}});

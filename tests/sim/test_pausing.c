@@ -12,10 +12,10 @@
 
 static struct play play;
 
-static const struct rig_defined *order(enum hunt_order_kind kind, bool extends)
+static const struct rig_defined *order(enum hunt_command_kind kind, bool extends)
 {
-    return play_ordered(&play,
-                        &(struct hunt_order){.kind = kind, .hunt = PLAY_HUNT, .extends = extends});
+    return play_ordered(
+        &play, &(struct hunt_command){.kind = kind, .hunt = PLAY_HUNT, .extends = extends});
 }
 
 static void pause_hunt(void)
@@ -241,7 +241,7 @@ static void who_asks_again_to_resume_waits_for_the_same_version(void **state)
     pause_hunt();
     const struct event event = {
         .kind = EVENT_HUNT,
-        .hunt_order = {.token = 7000, .kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true},
+        .hunt_command = {.token = 7000, .kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true},
     };
     const uint32_t answers = play.rig.defined_count;
     play.rig.silent_group = 1; /* so that it cannot be decided yet */

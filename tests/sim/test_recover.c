@@ -366,8 +366,8 @@ static void without_the_system_group_hunts_are_as_ranges_know_them(void **state)
 static void a_paused_hunt_is_paused_in_the_new_cluster(void **state)
 {
     (void)state;
-    const struct hunt_order pause = {.kind = HUNT_PAUSE, .hunt = PLAY_HUNT};
-    const struct hunt_order resume = {.kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true};
+    const struct hunt_command pause = {.kind = HUNT_PAUSE, .hunt = PLAY_HUNT};
+    const struct hunt_command resume = {.kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true};
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     assert_int_equal(STATUS_OK, play_ordered(&play, &pause)->status);
     lose(3);

@@ -24,7 +24,7 @@ static const struct system_state *system_left(void)
 
 static uint64_t delete_hunt(void)
 {
-    const struct hunt_order order = {.kind = HUNT_DELETE, .hunt = PLAY_HUNT};
+    const struct hunt_command order = {.kind = HUNT_DELETE, .hunt = PLAY_HUNT};
     const struct rig_defined *deleted = play_ordered(&play, &order);
     assert_int_equal(deleted->status, STATUS_OK);
     return deleted->active_from_epoch;

@@ -39,9 +39,9 @@ static void upload(uint32_t supply)
     await_active();
 }
 
-static void order(enum hunt_order_kind kind)
+static void order(enum hunt_command_kind kind)
 {
-    const struct hunt_order order = {.kind = kind, .hunt = harbour()->number};
+    const struct hunt_command order = {.kind = kind, .hunt = harbour()->number};
     assert_int_equal(play_ordered(&play, &order)->status, STATUS_OK);
     await_active();
 }

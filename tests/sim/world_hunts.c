@@ -192,13 +192,13 @@ void hunts_wake(struct world *world)
     hunts->asked =
         (struct asked_hunt){.at = at, .number = hunts->last, .token = ++world->next_token};
     struct event event = {.kind = EVENT_HUNT,
-                          .hunt_order = {.token = hunts->asked.token,
-                                         .kind = HUNT_TELL,
-                                         .hunt = hunt->number,
-                                         .text = (const uint8_t *)text,
-                                         .text_bytes = (size_t)bytes}};
+                          .hunt_command = {.token = hunts->asked.token,
+                                           .kind = HUNT_TELL,
+                                           .hunt = hunt->number,
+                                           .text = (const uint8_t *)text,
+                                           .text_bytes = (size_t)bytes}};
     if (hunt->ending)
-        event.hunt_order = (struct hunt_order){
+        event.hunt_command = (struct hunt_command){
             .token = hunts->asked.token, .kind = HUNT_DELETE, .hunt = hunt->number};
     world_trace(world, "%s: %s", hunt->name, hunt->ending ? "delete" : text);
     node_event(world, leader, &event);

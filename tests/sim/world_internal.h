@@ -10,7 +10,7 @@
  *   world_levels.c   older programs, and when they are upgraded
  *   world_directories.c  a node's disk that goes back in time
  *   world_moves.c    nodes that drain, lose their disks, are replaced
- *   world_orders.c   an organiser who pauses hunts
+ *   world_hunt_commands.c   an organiser who pauses hunts
  *   world_clients.c  players, their requests and retries; the hunts they play
  *   world_player_commands.c    the organiser, who does things to players by hand
  *   world_thief.c    somebody with a player's old token
@@ -223,7 +223,7 @@ struct world_directories {
     struct disk copy, newest;
 };
 
-struct world_orders {
+struct world_hunt_commands {
     struct rng rng;
     uint64_t every_us, next_us;
 };
@@ -323,7 +323,7 @@ struct world {
     struct world_moves moves;
     struct world_caps caps;
     struct world_outages outages;
-    struct world_orders orders;
+    struct world_hunt_commands hunt_commands;
     struct world_corrections corrections;
     struct world_events events;
     struct world_hunts whole;
@@ -466,7 +466,7 @@ bool moves_left_out(const struct world *world, const struct node *node);
 /* Replicas and leaders are where they should be. */
 bool moves_done(struct world *world);
 
-/* world_orders.c */
+/* world_hunt_commands.c */
 void orders_draw(struct world *world);
 void orders_wake(struct world *world);
 uint64_t orders_next_us(const struct world *world);

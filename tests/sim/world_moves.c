@@ -156,7 +156,7 @@ static bool all_whole(struct world *world)
 
 /* --- What operators and disks do -------------------------------------------------------------- */
 
-static void order(struct world *world, uint64_t id, enum member_state member_state, bool forced)
+static void command(struct world *world, uint64_t id, enum member_state member_state, bool forced)
 {
     struct node *leader = system_leader(world);
     if (leader == NULL || faults_paused(world, leader))
@@ -223,16 +223,16 @@ static void raise_without_the_absent(struct world *world)
         return;
     struct event event = {
         .kind = EVENT_LEVEL,
-        .level_order = {.wish = LEVEL_RAISE, .level = cluster_level(leader->core) + 1},
+        .level_command = {.wish = LEVEL_RAISE, .level = cluster_level(leader->core) + 1},
     };
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         if (world->nodes[i].core == NULL)
-            event.level_order.without[event.level_order.without_count++] = world->nodes[i].id;
+            event.level_command.without[event.level_command.without_count++] = world->nodes[i].id;
     }
-    if (event.level_order.level > RULES_NEWEST || leader->knows != RULES_NEWEST)
+    if (event.level_command.level > RULES_NEWEST || leader->knows != RULES_NEWEST)
         return;
-    world_trace(world, "level %u without %u nodes", event.level_order.level,
-                event.level_order.without_count);
+    world_trace(world, "level %u without %u nodes", event.level_command.level,
+                event.level_command.without_count);
     node_event(world, leader, &event);
 }
 
@@ -268,7 +268,7 @@ static void remove_departed(struct world *world)
     if (system_state_find_member(cluster_system(leader->core), id) == NULL)
         moves->departed_count--;
     else
-        order(world, id, MEMBER_STATE_REMOVED, false);
+        command(world, id, MEMBER_STATE_REMOVED, false);
 }
 
 /* A drain that counted on a member which was removed later waits for another node, and says so. */
@@ -282,7 +282,7 @@ static void undrain_where_needed(struct world *world)
         const struct member *member = system_state_find_member(system, world->nodes[i].id);
         if (member != NULL && member->member_state == MEMBER_STATE_DRAINING &&
             count_full(world, system) < world->settings.replicas) {
-            order(world, member->id, MEMBER_STATE_FULL, false);
+            command(world, member->id, MEMBER_STATE_FULL, false);
             return;
         }
     }
@@ -314,10 +314,10 @@ void moves_wake(struct world *world)
     switch (rng_below(&moves->rng, 7)) {
     case 0:
     case 1:
-        order(world, node->id, MEMBER_STATE_DRAINING, forced);
+        command(world, node->id, MEMBER_STATE_DRAINING, forced);
         break;
     case 2:
-        order(world, node->id, MEMBER_STATE_FULL, false);
+        command(world, node->id, MEMBER_STATE_FULL, false);
         break;
     case 3:
         lose_disk(world, node);

@@ -254,13 +254,13 @@ void node_member_command(struct node *node, const struct member_command *order, 
     stage_step(node, &event);
 }
 
-void node_order_hunt(struct node *node, const struct hunt_order *order, node_defined_fn *fn,
-                     void *context)
+void node_hunt_command(struct node *node, const struct hunt_command *order, node_defined_fn *fn,
+                       void *context)
 {
-    struct event event = {.kind = EVENT_HUNT, .hunt_order = *order};
+    struct event event = {.kind = EVENT_HUNT, .hunt_command = *order};
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
-    event.hunt_order.token = asked->token;
+    event.hunt_command.token = asked->token;
     stage_step(node, &event);
 }
 
@@ -269,9 +269,9 @@ const struct cluster *node_cluster(const struct node *node)
     return node->cluster;
 }
 
-bool node_order_level(struct node *node, const struct level_order *order)
+bool node_level_command(struct node *node, const struct level_command *order)
 {
-    stage_step(node, &(struct event){.kind = EVENT_LEVEL, .level_order = *order});
+    stage_step(node, &(struct event){.kind = EVENT_LEVEL, .level_command = *order});
     return true;
 }
 

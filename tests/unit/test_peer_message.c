@@ -88,13 +88,13 @@ static const struct forwarded_remark remarks[] = {
         }                                                                                          \
     }
 
-static const struct level_order no_order = {0};
-static const struct level_order an_order = {.stamp = 5,
-                                            .wish = LEVEL_RAISE,
-                                            .level = 2,
-                                            .until_us = 6,
-                                            .without_count = 2,
-                                            .without = {7, UINT64_MAX}};
+static const struct level_command no_order = {0};
+static const struct level_command an_order = {.stamp = 5,
+                                              .wish = LEVEL_RAISE,
+                                              .level = 2,
+                                              .until_us = 6,
+                                              .without_count = 2,
+                                              .without = {7, UINT64_MAX}};
 
 #define RANGES                                                                                     \
     {                                                                                              \
@@ -292,9 +292,9 @@ static const struct message samples[] = {
                   .bytes = 33}},
     {.kind = MESSAGE_REMARKS, .remarks = {.list = remarks, .count = 3}},
     {.kind = MESSAGE_LEVEL,
-     .level = {.node = 1, .boot = 2, .known = 2, .marked = 1, .asks = true, .order = &no_order}},
+     .level = {.node = 1, .boot = 2, .known = 2, .marked = 1, .asks = true, .command = &no_order}},
     {.kind = MESSAGE_LEVEL,
-     .level = {.node = 1, .known = 3, .left_out = true, .mark = 3, .order = &an_order}},
+     .level = {.node = 1, .known = 3, .left_out = true, .mark = 3, .command = &an_order}},
     {.kind = MESSAGE_WATERMARK,
      .watermark = {.kind = WATERMARK_REQUEST,
                    .node = 1,

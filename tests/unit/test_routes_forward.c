@@ -155,7 +155,7 @@ static void say_to_core(struct stage *stage, const struct message *message)
  * nothing of questions. */
 static int open_members(void **state)
 {
-    static const struct level_order none;
+    static const struct level_command none;
     uint8_t data[1024];
     struct writer writer;
     (void)open_strangers(state);
@@ -172,7 +172,7 @@ static int open_members(void **state)
                                                        .boot = BOOT,
                                                        .known = RULES_NEWEST,
                                                        .marked = RULES_NEWEST,
-                                                       .order = &none}});
+                                                       .command = &none}});
     say_to_core(stage, &(struct message){.kind = MESSAGE_JOIN,
                                          .join = {.member = data, .bytes = (uint32_t)writer.used}});
     stage_pass(&stage->node, STEP_US);

@@ -125,8 +125,8 @@ static enum status free_hunt(struct system_state *state, struct hunt *hunt)
     return STATUS_OK;
 }
 
-static enum status apply_order(struct system_state *state, struct hunt *hunt,
-                               const struct record *record)
+static enum status apply_command(struct system_state *state, struct hunt *hunt,
+                                 const struct record *record)
 {
     if (record->kind == RECORD_FREE)
         return free_hunt(state, hunt);
@@ -139,20 +139,20 @@ static enum status apply_order(struct system_state *state, struct hunt *hunt,
     return record->kind == RECORD_MESSAGE ? tell(hunt, record) : end_hunt(state, hunt);
 }
 
-enum status hunt_order_apply(struct system_state *state, const struct record *record,
-                             struct system_change *change)
+enum status hunt_command_apply(struct system_state *state, const struct record *record,
+                               struct system_change *change)
 {
     if (record->hunt >= state->hunt_count)
         return STATUS_INVALID;
     struct hunt *hunt = state->hunts[record->hunt];
-    const enum status status = apply_order(state, hunt, record);
+    const enum status status = apply_command(state, hunt, record);
     change->hunt = hunt->number;
     change->version = record->kind == RECORD_PAUSE ? hunt->pause.number : hunt->newest;
     return status;
 }
 
-void hunt_order_activated(struct system_state *state, struct hunt *hunt,
-                          struct hunt_version *version)
+void hunt_command_activated(struct system_state *state, struct hunt *hunt,
+                            struct hunt_version *version)
 {
     const uint32_t resumes = version->definition->resumes;
     if (version->definition->ends) {

@@ -7,17 +7,18 @@
 
 static void schedule(struct world *world)
 {
-    struct world_orders *orders = &world->orders;
-    orders->next_us = world->now_us + rng_between(&orders->rng, 1, 2 * orders->every_us);
+    struct world_hunt_commands *hunt_commands = &world->hunt_commands;
+    hunt_commands->next_us =
+        world->now_us + rng_between(&hunt_commands->rng, 1, 2 * hunt_commands->every_us);
 }
 
-void orders_draw(struct world *world)
+void commands_draw(struct world *world)
 {
-    struct world_orders *orders = &world->orders;
-    rng_init(&orders->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1515);
-    orders->every_us = UINT64_C(1000) * rng_between(&orders->rng, 300, 4000);
-    orders->next_us = UINT64_MAX;
-    if (rng_chance(&orders->rng, 1, 2))
+    struct world_hunt_commands *hunt_commands = &world->hunt_commands;
+    rng_init(&hunt_commands->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1515);
+    hunt_commands->every_us = UINT64_C(1000) * rng_between(&hunt_commands->rng, 300, 4000);
+    hunt_commands->next_us = UINT64_MAX;
+    if (rng_chance(&hunt_commands->rng, 1, 2))
         schedule(world);
 }
 
@@ -30,12 +31,12 @@ static struct node *asked_node(struct world *world)
         if (node->core != NULL && cluster_leads(node->core, GROUP_SYSTEM, &term))
             return node;
     }
-    return &world->nodes[rng_below(&world->orders.rng, world->options.nodes)];
+    return &world->nodes[rng_below(&world->hunt_commands.rng, world->options.nodes)];
 }
 
-static void order(struct world *world, struct node *node)
+static void command(struct world *world, struct node *node)
 {
-    struct rng *rng = &world->orders.rng;
+    struct rng *rng = &world->hunt_commands.rng;
     const struct system_state *system = cluster_system(node->core);
     const uint32_t hunts = system_state_hunts(system);
     const struct hunt *hunt =
@@ -46,32 +47,32 @@ static void order(struct world *world, struct node *node)
     const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
     const struct event event = {
         .kind = EVENT_HUNT,
-        .hunt_order = {.token = ++world->next_token,
-                       .kind = paused != twice ? HUNT_RESUME : HUNT_PAUSE,
-                       .hunt = hunt->number,
-                       .extends = extends},
+        .hunt_command = {.token = ++world->next_token,
+                         .kind = paused != twice ? HUNT_RESUME : HUNT_PAUSE,
+                         .hunt = hunt->number,
+                         .extends = extends},
     };
     world_trace(world, "%s: %s", hunt->name.text,
-                event.hunt_order.kind == HUNT_PAUSE ? "pause" : "resume");
+                event.hunt_command.kind == HUNT_PAUSE ? "pause" : "resume");
     node_event(world, node, &event);
 }
 
-void orders_wake(struct world *world)
+void commands_wake(struct world *world)
 {
-    if (world->now_us < world->orders.next_us)
+    if (world->now_us < world->hunt_commands.next_us)
         return;
     schedule(world);
     struct node *node = asked_node(world);
     if (node->core != NULL && !faults_paused(world, node))
-        order(world, node);
+        command(world, node);
 }
 
-uint64_t orders_next_us(const struct world *world)
+uint64_t commands_next_us(const struct world *world)
 {
-    return world->orders.next_us;
+    return world->hunt_commands.next_us;
 }
 
-bool orders_insist(struct world *world)
+bool commands_insist(struct world *world)
 {
-    return !world->calm && rng_chance(&world->orders.rng, 1, 2);
+    return !world->calm && rng_chance(&world->hunt_commands.rng, 1, 2);
 }

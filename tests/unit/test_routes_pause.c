@@ -1,4 +1,4 @@
-/* tests/unit/test_routes_orders.c -- What an organiser does with a whole hunt, as programs ask for
+/* tests/unit/test_routes_pause.c -- What an organiser does with a whole hunt, as programs ask for
  * it.
  */
 #include <stdarg.h>

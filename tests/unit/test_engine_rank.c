@@ -1,4 +1,4 @@
-/* tests/unit/test_engine_order.c -- Who stands near a place, while thousands play two hunts: always
+/* tests/unit/test_engine_rank.c -- Who stands near a place, while thousands play two hunts: always
  * the same as a look at everybody gives. */
 #include <stdarg.h>
 #include <stddef.h>

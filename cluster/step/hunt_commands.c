@@ -1,4 +1,4 @@
-#include "cluster/step/hunt_ordered.h"
+#include "cluster/step/hunt_commands.h"
 
 #include "cluster/base/check.h"
 #include "cluster/step/groups.h"
@@ -23,29 +23,29 @@ static void delete_cancelled(struct cluster *cluster, uint64_t token, const stru
     rollout_define_then_delete(cluster, token, &placeholder);
 }
 
-void hunt_ordered(struct cluster *cluster, const struct hunt_order *order)
+void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command)
 {
-    const uint8_t extends = order->extends;
-    struct record record = {.hunt = order->hunt};
-    if (cluster_level(cluster) < ORDERS_LEVEL) {
-        rollout_refuse(cluster, order->token, STATUS_UNSUPPORTED);
+    const uint8_t extends = command->extends;
+    struct record record = {.hunt = command->hunt};
+    if (cluster_level(cluster) < HUNT_COMMANDS_LEVEL) {
+        rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
         return;
     }
-    const struct hunt *hunt = system_state_hunt(cluster->system, order->hunt);
-    if (order->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {
-        delete_cancelled(cluster, order->token, hunt);
+    const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
+    if (command->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {
+        delete_cancelled(cluster, command->token, hunt);
         return;
     }
-    switch (order->kind) {
+    switch (command->kind) {
     case HUNT_PAUSE:
         record.kind = RECORD_PAUSE;
-        record.body = order->text;
-        record.body_bytes = order->text_bytes;
+        record.body = command->text;
+        record.body_bytes = command->text_bytes;
         break;
     case HUNT_TELL:
         record.kind = RECORD_MESSAGE;
-        record.body = order->text;
-        record.body_bytes = order->text_bytes;
+        record.body = command->text;
+        record.body_bytes = command->text_bytes;
         break;
     case HUNT_DELETE:
         record.kind = RECORD_DELETE;
@@ -56,12 +56,12 @@ void hunt_ordered(struct cluster *cluster, const struct hunt_order *order)
         record.body_bytes = sizeof extends;
         break;
     }
-    rollout_submit(cluster, order->token, &record);
+    rollout_submit(cluster, command->token, &record);
 }
 
 /* All ranges have settled what was before, and forgotten the hunt with that; and no board that it
  * was on is kept any more, so nobody sees it as another one's. */
-void hunt_ordered_tick(struct cluster *cluster)
+void hunt_commands_tick(struct cluster *cluster)
 {
     uint64_t settled;
     if (!cluster_settled(cluster, &settled) ||

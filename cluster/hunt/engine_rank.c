@@ -1,11 +1,11 @@
-#include "cluster/hunt/engine_order.h"
+#include "cluster/hunt/engine_rank.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
-#include "cluster/hunt/order.h"
+#include "cluster/hunt/rank_index.h"
 
 /* Changes that are put right together. */
 #define MOVED_MAX 1024
@@ -22,32 +22,32 @@
 #define HUNT_SHIFT 48
 _Static_assert(BOARD_SCORE_MAX < INT64_C(1) << HUNT_SHIFT, "a score fits below");
 
-struct engine_order {
-    struct order order;
+struct engine_rank {
+    struct rank_index ranks;
     uint32_t built; /* players with lower slots are in it */
     uint32_t unasked;
     uint32_t moved_count;
     uint32_t moved[MOVED_MAX];
 };
 
-struct engine_order *engine_order_new(void)
+struct engine_rank *engine_rank_new(void)
 {
-    return calloc(1, sizeof(struct engine_order));
+    return calloc(1, sizeof(struct engine_rank));
 }
 
-void engine_order_forget(struct engine_order *order)
+void engine_rank_forget(struct engine_rank *ranks)
 {
-    order_fini(&order->order);
-    order->built = 0;
-    order->unasked = 0;
-    order->moved_count = 0;
+    rank_index_fini(&ranks->ranks);
+    ranks->built = 0;
+    ranks->unasked = 0;
+    ranks->moved_count = 0;
 }
 
-void engine_order_free(struct engine_order *order)
+void engine_rank_free(struct engine_rank *ranks)
 {
-    if (order != NULL)
-        engine_order_forget(order);
-    free(order);
+    if (ranks != NULL)
+        engine_rank_forget(ranks);
+    free(ranks);
 }
 
 /* --- Keeping it ------------------------------------------------------------------------------- */
@@ -67,56 +67,56 @@ static bool put(const struct engine *engine, uint32_t slot)
 {
     const struct player *player = &engine->players.records[slot];
     const struct board_entry entry = engine_place_of(engine, player);
-    const struct order_key key = {
+    const struct rank_key key = {
         .group = group_of(player->hunt | (player->banned ? BANNED : 0), entry.score),
         .stamp = entry.hlc,
         .player = entry.player,
     };
-    if (order_put(&engine->order->order, slot, &key) == STATUS_OK)
+    if (rank_index_put(&engine->ranks->ranks, slot, &key) == STATUS_OK)
         return true;
-    engine_order_forget(engine->order);
+    engine_rank_forget(engine->ranks);
     return false;
 }
 
 static void put_right(const struct engine *engine)
 {
-    struct engine_order *order = engine->order;
-    const uint32_t count = order->moved_count;
-    order->moved_count = 0;
+    struct engine_rank *ranks = engine->ranks;
+    const uint32_t count = ranks->moved_count;
+    ranks->moved_count = 0;
     for (uint32_t i = 0; i < count; i++) {
-        if (!put(engine, order->moved[i]))
+        if (!put(engine, ranks->moved[i]))
             return;
     }
 }
 
-void engine_order_moved(struct engine *engine, const struct player *player)
+void engine_rank_moved(struct engine *engine, const struct player *player)
 {
-    struct engine_order *order = engine->order;
+    struct engine_rank *ranks = engine->ranks;
     const uint32_t slot = players_slot(&engine->players, player);
-    if (slot >= order->built)
+    if (slot >= ranks->built)
         return;
-    order->moved[order->moved_count++] = slot;
-    if (order->moved_count < MOVED_MAX)
+    ranks->moved[ranks->moved_count++] = slot;
+    if (ranks->moved_count < MOVED_MAX)
         return;
-    if (++order->unasked > UNASKED_MAX)
-        engine_order_forget(order);
+    if (++ranks->unasked > UNASKED_MAX)
+        engine_rank_forget(ranks);
     else
         put_right(engine);
 }
 
 static void add_some(const struct engine *engine)
 {
-    struct engine_order *order = engine->order;
-    const uint32_t left = engine->players.count - order->built;
+    struct engine_rank *ranks = engine->ranks;
+    const uint32_t left = engine->players.count - ranks->built;
     const uint32_t share = left / ADDED_SHARE > ADDED_MIN ? left / ADDED_SHARE : ADDED_MIN;
-    const uint32_t end = order->built + (share < left ? share : left);
-    if (order->order.where == NULL &&
-        order_init(&order->order, engine->players.capacity) != STATUS_OK)
+    const uint32_t end = ranks->built + (share < left ? share : left);
+    if (ranks->ranks.where == NULL &&
+        rank_index_init(&ranks->ranks, engine->players.capacity) != STATUS_OK)
         return;
-    for (uint32_t slot = order->built; slot < end; slot++) {
+    for (uint32_t slot = ranks->built; slot < end; slot++) {
         if (!put(engine, slot))
             return;
-        order->built = slot + 1;
+        ranks->built = slot + 1;
     }
 }
 
@@ -124,19 +124,19 @@ static void add_some(const struct engine *engine)
 
 /* Where the place is among this range's players: between ranges equal ones stand by their number.
  */
-static struct order_place find_place(const struct engine *engine, uint16_t hunt,
+static struct rank_cursor find_place(const struct engine *engine, uint16_t hunt,
                                      const struct board_entry *place)
 {
-    struct order_key key = {
+    struct rank_key key = {
         .group = group_of(hunt, place->score), .stamp = place->hlc, .player = place->player};
     if (engine->config.range != place->range)
         memset(key.player.bytes, engine->config.range < place->range ? 0xff : 0,
                sizeof key.player.bytes);
-    return order_find(&engine->order->order, &key);
+    return rank_index_find(&engine->ranks->ranks, &key);
 }
 
 /* The key says all that is wanted, so his record need not be read. False: he plays another hunt. */
-static bool offer_key(const struct engine *engine, uint16_t hunt, const struct order_key *key,
+static bool offer_key(const struct engine *engine, uint16_t hunt, const struct rank_key *key,
                       struct nearest *nearest)
 {
     if (key->group >> HUNT_SHIFT != hunt)
@@ -154,30 +154,30 @@ static bool offer_key(const struct engine *engine, uint16_t hunt, const struct o
 /* One more than are wanted, for he who stands exactly there is none of them. */
 static void offer_ordered(const struct engine *engine, uint16_t hunt, struct nearest *nearest)
 {
-    const struct order *order = &engine->order->order;
-    const struct order_place place = find_place(engine, hunt, &nearest->place);
-    struct order_place at = place;
+    const struct rank_index *ranks = &engine->ranks->ranks;
+    const struct rank_cursor place = find_place(engine, hunt, &nearest->place);
+    struct rank_cursor at = place;
     for (uint32_t i = 0; i <= nearest->above.limit; i++) {
-        const struct order_key *key = order_step_back(order, &at);
+        const struct rank_key *key = rank_index_previous(ranks, &at);
         if (key == NULL || !offer_key(engine, hunt, key, nearest))
             break;
     }
     at = place;
     for (uint32_t i = 0; i <= nearest->below.limit; i++) {
-        const struct order_key *key = order_step_on(order, &at);
+        const struct rank_key *key = rank_index_next(ranks, &at);
         if (key == NULL || !offer_key(engine, hunt, key, nearest))
             break;
     }
 }
 
-void engine_order_offer(const struct engine *engine, uint16_t hunt, struct nearest *nearest)
+void engine_rank_offer(const struct engine *engine, uint16_t hunt, struct nearest *nearest)
 {
-    struct engine_order *order = engine->order;
-    order->unasked = 0;
+    struct engine_rank *ranks = engine->ranks;
+    ranks->unasked = 0;
     put_right(engine);
     add_some(engine);
     offer_ordered(engine, hunt, nearest);
-    for (uint32_t slot = order->built; slot < engine->players.count; slot++) {
+    for (uint32_t slot = ranks->built; slot < engine->players.count; slot++) {
         const struct player *player = &engine->players.records[slot];
         if (player->hunt != hunt || player->banned)
             continue;

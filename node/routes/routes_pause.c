@@ -160,20 +160,20 @@ static void resumed(void *context, const struct effect *defined)
 /* --- Orders ----------------------------------------------------------------------------------- */
 
 /* False: answered. */
-static bool admit_orders(const struct call *call)
+static bool admit_commands(const struct call *call)
 {
     if (!routes_admit_admin(call) || routes_settings(call) == NULL)
         return false;
-    if (cluster_level(node_cluster(call->routes->node)) >= ORDERS_LEVEL)
+    if (cluster_level(node_cluster(call->routes->node)) >= HUNT_COMMANDS_LEVEL)
         return true;
-    routes_refuse_level(call, NULL, "This", ORDERS_LEVEL);
+    routes_refuse_level(call, NULL, "This", HUNT_COMMANDS_LEVEL);
     return false;
 }
 
 /* An administrator's order for a hunt that is there, on the node that takes it. NULL: answered. */
 static const struct hunt *admit(const struct call *call)
 {
-    const struct hunt *hunt = admit_orders(call) ? routes_path_hunt(call) : NULL;
+    const struct hunt *hunt = admit_commands(call) ? routes_path_hunt(call) : NULL;
     if (hunt == NULL)
         return NULL;
     if (routes_forward(call, routes_system_node(call)))
@@ -189,16 +189,16 @@ static const struct hunt *admit(const struct call *call)
     return NULL;
 }
 
-static void order(const struct call *call, const struct hunt *hunt, const struct hunt_order *given,
-                  node_defined_fn *fn)
+static void command(const struct call *call, const struct hunt *hunt,
+                    const struct hunt_command *given, node_defined_fn *fn)
 {
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
         return;
-    struct hunt_order whole = *given;
+    struct hunt_command whole = *given;
     whole.hunt = hunt->number;
     waiting->hunt = hunt->number;
-    node_order_hunt(call->routes->node, &whole, fn, waiting);
+    node_hunt_command(call->routes->node, &whole, fn, waiting);
 }
 
 void routes_pause_hunt(const struct call *call)
@@ -218,9 +218,9 @@ void routes_pause_hunt(const struct call *call)
                   LOG_FIELDS(log_text("hunt", hunt->name.text),
                              log_text("reason", said.reason != NULL ? said.reason : ""),
                              log_text("by", said.by != NULL ? said.by : "")));
-        const struct hunt_order given = {
+        const struct hunt_command given = {
             .kind = HUNT_PAUSE, .text = logged, .text_bytes = writer.used};
-        order(call, hunt, &given, paused);
+        command(call, hunt, &given, paused);
     }
     json_decref(said.body);
 }
@@ -228,7 +228,7 @@ void routes_pause_hunt(const struct call *call)
 /* What is not paused any more stays as it is: whoever had no answer asks again. */
 void routes_resume_hunt(const struct call *call)
 {
-    struct hunt_order given = {.kind = HUNT_RESUME};
+    struct hunt_command given = {.kind = HUNT_RESUME};
     if (!routes_flag_parameter(call, "extend", &given.extends))
         return;
     const struct hunt *hunt = admit(call);
@@ -240,7 +240,7 @@ void routes_resume_hunt(const struct call *call)
     else if (!paused)
         reply_resumed(call, hunt);
     else
-        order(call, hunt, &given, resumed);
+        command(call, hunt, &given, resumed);
 }
 
 /* --- Messages --------------------------------------------------------------------------------- */
@@ -305,10 +305,10 @@ void routes_put_message(const struct call *call)
                               http_request_body_bytes(call->request), JSON_REJECT_DUPLICATES, NULL);
     const char *text = find_text(call, body);
     if (text != NULL)
-        order(call, hunt,
-              &(struct hunt_order){
-                  .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = strlen(text)},
-              told);
+        command(call, hunt,
+                &(struct hunt_command){
+                    .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = strlen(text)},
+                told);
     json_decref(body);
 }
 
@@ -316,7 +316,7 @@ void routes_delete_message(const struct call *call)
 {
     const struct hunt *hunt = admit(call);
     if (hunt != NULL)
-        order(call, hunt, &(struct hunt_order){.kind = HUNT_TELL}, told);
+        command(call, hunt, &(struct hunt_command){.kind = HUNT_TELL}, told);
 }
 
 /* --- Deleting --------------------------------------------------------------------------------- */
@@ -346,7 +346,7 @@ static void deleted(void *context, const struct effect *defined)
 
 void routes_delete_hunt(const struct call *call)
 {
-    if (!admit_orders(call))
+    if (!admit_commands(call))
         return;
     const struct hunt *hunt = system_state_find_hunt(
         cluster_system(node_cluster(call->routes->node)), call->path->segments[2]);
@@ -355,5 +355,5 @@ void routes_delete_hunt(const struct call *call)
     else if (routes_forward(call, routes_system_node(call)) || !routes_admit_growth(call))
         return;
     if (hunt != NULL)
-        order(call, hunt, &(struct hunt_order){.kind = HUNT_DELETE}, deleted);
+        command(call, hunt, &(struct hunt_command){.kind = HUNT_DELETE}, deleted);
 }
