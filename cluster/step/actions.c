@@ -68,13 +68,13 @@ static bool batch_grow(struct batch *batch)
 
 /* A reaction stands in the log with the hunt's own spelling of its emoji, since all replicas judge
  * by the bytes. One that the hunt does not have stays as it came. */
-static void spell_emoji(const struct slot *slot, struct action *action)
+static void spell_emoji(const struct range_replica *local, struct action *action)
 {
     if (action->kind != ACTION_REACTION)
         return;
     uint32_t version;
     const struct definition *definition =
-        engine_definition(range_state_engine(slot->state), action->hunt, &version);
+        engine_definition(range_state_engine(local->state), action->hunt, &version);
     if (definition == NULL)
         return;
     const struct emoji *alike = NULL;
@@ -108,14 +108,15 @@ static uint32_t range_of(const struct cluster *cluster, const struct action *act
 }
 
 /* How far the range's log was judged. */
-static struct moment applied_moment(const struct cluster *cluster, const struct slot *slot)
+static struct moment applied_moment(const struct cluster *cluster,
+                                    const struct range_replica *local)
 {
-    const uint64_t hlc = range_state_last_hlc(slot->state);
+    const uint64_t hlc = range_state_last_hlc(local->state);
     return (struct moment){
         .hlc = hlc,
         .epoch = epoch_of(hlc, cluster_settings(cluster)->epoch_ms),
-        .log_index = group_applied(slot->replica.group),
-        .rules = range_state_rules(slot->state),
+        .log_index = group_applied(local->replica.group),
+        .rules = range_state_rules(local->state),
     };
 }
 
@@ -133,16 +134,16 @@ static bool has_old_token(const struct engine *engine, const struct action *acti
 }
 
 /* What is known before it stands in the log; false: nothing against it. */
-static bool refuse(struct cluster *cluster, const struct slot *slot, const struct action *action,
-                   struct result *ret_refusal)
+static bool refuse(struct cluster *cluster, const struct range_replica *local,
+                   const struct action *action, struct result *ret_refusal)
 {
-    const struct engine *engine = range_state_engine(slot->state);
-    const struct moment moment = applied_moment(cluster, slot);
+    const struct engine *engine = range_state_engine(local->state);
+    const struct moment moment = applied_moment(cluster, local);
     if (has_old_token(engine, action, ret_refusal))
         return true;
     if (engine_guards_seq(engine, action, &moment, ret_refusal)) {
         /* Until the earlier epochs are closed, the engine may not have the moment's version. */
-        if (range_state_open_epoch(slot->state) < moment.epoch)
+        if (range_state_open_epoch(local->state) < moment.epoch)
             *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return true;
     }
@@ -150,7 +151,7 @@ static bool refuse(struct cluster *cluster, const struct slot *slot, const struc
     if (!engine_has_room(engine, action->hunt, &action->player))
         outcome = OUTCOME_FULL;
     else if ((action->kind == ACTION_REACTION && engine_ledger_full(engine)) ||
-             !settle_admits(cluster, slot, action))
+             !settle_admits(cluster, local, action))
         outcome = OUTCOME_UNAVAILABLE;
     *ret_refusal = result_refused(&action->player, action->seq, outcome);
     return outcome != OUTCOME_NONE;
@@ -167,26 +168,26 @@ enum taken actions_take_one(struct cluster *cluster, const struct action *action
         return TAKEN_REFUSED;
     }
     const uint32_t range = range_of(cluster, action);
-    struct slot *slot = cluster_slot(cluster, range);
-    if (slot == NULL || slot->state == NULL || !group_leads(slot->replica.group) ||
+    struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local == NULL || local->state == NULL || !group_leads(local->replica.group) ||
         cluster->stopping)
         return TAKEN_ELSEWHERE;
-    if (refuse(cluster, slot, action, ret_refusal))
+    if (refuse(cluster, local, action, ret_refusal))
         return TAKEN_REFUSED;
 
-    struct batch *batch = &slot->actions.batch;
+    struct batch *batch = &local->actions.batch;
     const struct caps *caps = &cluster->config.caps;
     const uint32_t entry_max = caps_or(caps->entry_actions, ENTRY_ACTIONS_MAX);
     if (batch->count == entry_max)
-        actions_flush(cluster, slot);
+        actions_flush(cluster, local);
     if (batch->count == entry_max ||
-        slot->actions.flying + batch->count >= caps_or(caps->waiting_actions, WAITING_MAX) ||
+        local->actions.flying + batch->count >= caps_or(caps->waiting_actions, WAITING_MAX) ||
         !batch_grow(batch)) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;
     }
     struct action logged = *action;
-    spell_emoji(slot, &logged);
+    spell_emoji(local, &logged);
     batch_add(batch, &logged, origin);
     return TAKEN;
 }
@@ -214,21 +215,21 @@ void actions_take(struct cluster *cluster, const struct event *event)
     }
 }
 
-static bool must_hold(const struct cluster *cluster, const struct slot *slot, uint64_t stamp,
-                      uint32_t count)
+static bool must_hold(const struct cluster *cluster, const struct range_replica *local,
+                      uint64_t stamp, uint32_t count)
 {
-    const uint64_t promise = rollout_promise(slot);
+    const uint64_t promise = rollout_promise(local);
     if (promise == PROMISE_NONE)
         return false;
     const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
-    const uint64_t last = range_state_last_hlc(slot->state);
+    const uint64_t last = range_state_last_hlc(local->state);
     const uint64_t first = stamp > last ? stamp : hlc_add(last, 1);
     return epoch_of(hlc_add(first, count), epoch_ms) > promise;
 }
 
-bool actions_must_hold(struct cluster *cluster, const struct slot *slot, uint32_t count)
+bool actions_must_hold(struct cluster *cluster, const struct range_replica *local, uint32_t count)
 {
-    return must_hold(cluster, slot, hlc_now(&cluster->hlc, cluster->now.physical_us), count);
+    return must_hold(cluster, local, hlc_now(&cluster->hlc, cluster->now.physical_us), count);
 }
 
 /* The batch's keys and origins go over to the flight. NULL: no memory. */
@@ -247,13 +248,13 @@ static struct flight *make_flight(const struct batch *batch)
     return flight;
 }
 
-void actions_flush(struct cluster *cluster, struct slot *slot)
+void actions_flush(struct cluster *cluster, struct range_replica *local)
 {
-    struct batch *batch = &slot->actions.batch;
-    if (batch->count == 0 || slot->state == NULL || !group_leads(slot->replica.group))
+    struct batch *batch = &local->actions.batch;
+    if (batch->count == 0 || local->state == NULL || !group_leads(local->replica.group))
         return;
     const uint64_t stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
-    if (must_hold(cluster, slot, stamp, batch->count))
+    if (must_hold(cluster, local, stamp, batch->count))
         return;
     struct flight *flight = make_flight(batch);
     if (flight == NULL)
@@ -265,15 +266,15 @@ void actions_flush(struct cluster *cluster, struct slot *slot)
         .body = batch->bytes,
         .body_bytes = batch->used,
     };
-    if (groups_submit(cluster, slot->replica.group, &record, &flight->index) != STATUS_OK) {
+    if (groups_submit(cluster, local->replica.group, &record, &flight->index) != STATUS_OK) {
         /* Full, or handing over: they stay gathered until the next flush. */
         free(flight);
         return;
     }
-    flight->term = group_term(slot->replica.group);
-    *slot->actions.flights_end = flight;
-    slot->actions.flights_end = &flight->next;
-    slot->actions.flying += flight->count;
+    flight->term = group_term(local->replica.group);
+    *local->actions.flights_end = flight;
+    local->actions.flights_end = &flight->next;
+    local->actions.flying += flight->count;
     batch->count = 0;
     batch->used = 0;
 }
@@ -308,7 +309,7 @@ static void reply_to_flight(struct cluster *cluster, const struct flight *flight
     forward_answer(cluster, flight, results);
 }
 
-static struct flight *pop_flight(struct slot_actions *actions)
+static struct flight *pop_flight(struct range_actions *actions)
 {
     struct flight *flight = actions->flights;
     actions->flights = flight->next;
@@ -318,11 +319,11 @@ static struct flight *pop_flight(struct slot_actions *actions)
     return flight;
 }
 
-void actions_applied(struct cluster *cluster, struct slot *slot, uint64_t index, uint64_t term,
-                     const struct range_applied *applied)
+void actions_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
+                     uint64_t term, const struct range_applied *applied)
 {
-    while (slot->actions.flights != NULL && slot->actions.flights->index <= index) {
-        struct flight *flight = pop_flight(&slot->actions);
+    while (local->actions.flights != NULL && local->actions.flights->index <= index) {
+        struct flight *flight = pop_flight(&local->actions);
         const bool ours =
             flight->index == index && flight->term == term && applied->count == flight->count;
         membership_count_actions(cluster, flight->count);
@@ -334,9 +335,9 @@ void actions_applied(struct cluster *cluster, struct slot *slot, uint64_t index,
 }
 
 /* Gathered actions that were never put into the log are as unknown to their clients as others. */
-static void drop_batch(struct cluster *cluster, struct slot *slot)
+static void drop_batch(struct cluster *cluster, struct range_replica *local)
 {
-    struct batch *batch = &slot->actions.batch;
+    struct batch *batch = &local->actions.batch;
     if (batch->count == 0)
         return;
     const struct flight flight = {
@@ -346,32 +347,32 @@ static void drop_batch(struct cluster *cluster, struct slot *slot)
     batch->used = 0;
 }
 
-void actions_check_term(struct cluster *cluster, struct slot *slot)
+void actions_check_term(struct cluster *cluster, struct range_replica *local)
 {
-    const bool leads = group_role(slot->replica.group) == GROUP_LEADER;
-    const uint64_t term = group_term(slot->replica.group);
-    while (slot->actions.flights != NULL && (!leads || slot->actions.flights->term != term)) {
+    const bool leads = group_role(local->replica.group) == GROUP_LEADER;
+    const uint64_t term = group_term(local->replica.group);
+    while (local->actions.flights != NULL && (!leads || local->actions.flights->term != term)) {
         if (!cluster_has_room(cluster))
             return;
-        struct flight *flight = pop_flight(&slot->actions);
+        struct flight *flight = pop_flight(&local->actions);
         reply_to_flight(cluster, flight, NULL);
         free(flight);
     }
     if (!leads && cluster_has_room(cluster))
-        drop_batch(cluster, slot);
+        drop_batch(cluster, local);
 }
 
-void actions_init(struct slot_actions *actions)
+void actions_init(struct range_actions *actions)
 {
-    *actions = (struct slot_actions){.flights_end = &actions->flights};
+    *actions = (struct range_actions){.flights_end = &actions->flights};
 }
 
-bool actions_finished(const struct slot_actions *actions)
+bool actions_finished(const struct range_actions *actions)
 {
     return actions->flights == NULL && actions->batch.count == 0;
 }
 
-void actions_free(struct slot_actions *actions)
+void actions_free(struct range_actions *actions)
 {
     while (actions->flights != NULL)
         free(pop_flight(actions));

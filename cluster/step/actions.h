@@ -12,7 +12,7 @@
 
 struct cluster;
 struct event;
-struct slot;
+struct range_replica;
 
 /* Who waits for an action: a request of this node, or another node that forwarded it. */
 struct origin {
@@ -43,17 +43,17 @@ struct flight {
 };
 
 /* Those of one range. */
-struct slot_actions {
+struct range_actions {
     struct batch batch;
     struct flight *flights, **flights_end;
     uint32_t flying; /* actions in flights */
 };
 
-void actions_init(struct slot_actions *actions);
-void actions_free(struct slot_actions *actions);
+void actions_init(struct range_actions *actions);
+void actions_free(struct range_actions *actions);
 
 /* False: some are gathered, or in the log and not answered. */
-bool actions_finished(const struct slot_actions *actions);
+bool actions_finished(const struct range_actions *actions);
 
 /* Those of a request of this node. */
 void actions_take(struct cluster *cluster, const struct event *event);
@@ -69,17 +69,17 @@ MUST_USE enum taken actions_take_one(struct cluster *cluster, const struct actio
 
 /* An entry that decides so many things must not be stamped now: the epoch it falls in may not open
  * yet. */
-bool actions_must_hold(struct cluster *cluster, const struct slot *slot, uint32_t count);
+bool actions_must_hold(struct cluster *cluster, const struct range_replica *local, uint32_t count);
 
 /* Puts the range's batch into its log. */
-void actions_flush(struct cluster *cluster, struct slot *slot);
+void actions_flush(struct cluster *cluster, struct range_replica *local);
 
 /* The entry at `index` is applied: answers those who wait for it. */
-void actions_applied(struct cluster *cluster, struct slot *slot, uint64_t index, uint64_t term,
-                     const struct range_applied *applied);
+void actions_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
+                     uint64_t term, const struct range_applied *applied);
 
 /* Everything that waits for an entry of ours in a term that is over is unknown. */
-void actions_check_term(struct cluster *cluster, struct slot *slot);
+void actions_check_term(struct cluster *cluster, struct range_replica *local);
 
 /* Answers a request of this node. Makes one effect at most. */
 void actions_reply(struct cluster *cluster, struct origin origin, const struct result *result);

@@ -109,9 +109,9 @@ static uint64_t last_known_ms(const struct cluster *cluster, uint32_t range)
     const struct led *led = &cluster->behind.led[range];
     if (led->us > 0)
         return led->us / 1000 - BELIEF_MS;
-    const struct slot *slot = cluster_slot(cluster, range);
+    const struct range_replica *local = cluster_range_replica(cluster, range);
     const uint64_t stamp =
-        slot != NULL && slot->state != NULL ? range_state_last_hlc(slot->state) : 0;
+        local != NULL && local->state != NULL ? range_state_last_hlc(local->state) : 0;
     uint64_t epoch;
     if (stamp > 0)
         return hlc_us(stamp) / 1000;

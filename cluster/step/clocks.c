@@ -87,7 +87,7 @@ static bool find_apart(const struct cluster *cluster, struct members_view *ret_v
 
 static bool lacks_leader(const struct cluster *cluster)
 {
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL && group_leader_node(replica->group) == 0)
             return true;

@@ -364,9 +364,9 @@ bool cluster_busy(const struct cluster *cluster)
 
 bool cluster_gathered(const struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        const struct slot *slot = cluster->slots[i];
-        if (slot != NULL && slot->actions.batch.count > 0)
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        const struct range_replica *local = cluster->range_replicas[i];
+        if (local != NULL && local->actions.batch.count > 0)
             return true;
     }
     return cluster->forwards.fresh;
@@ -380,9 +380,9 @@ bool cluster_must_forward(const struct cluster *cluster)
 uint32_t cluster_flying(const struct cluster *cluster)
 {
     uint32_t flying = 0;
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        if (cluster->slots[i] != NULL)
-            flying += cluster->slots[i]->actions.flying;
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        if (cluster->range_replicas[i] != NULL)
+            flying += cluster->range_replicas[i]->actions.flying;
     }
     return flying;
 }
@@ -392,7 +392,7 @@ void cluster_memory(const struct cluster *cluster, struct cluster_memory *ret_me
     struct cluster_memory memory = {.turn_bytes = arena_bytes(&cluster->arena)};
     if (cluster->settling.ledgers != NULL)
         memory.ledgers_bytes = ledgers_bytes(cluster->settling.ledgers);
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL)
             memory.tails_bytes += group_tail_bytes(replica->group);
@@ -402,8 +402,8 @@ void cluster_memory(const struct cluster *cluster, struct cluster_memory *ret_me
 
 struct range_state *cluster_range_state(const struct cluster *cluster, uint32_t range)
 {
-    const struct slot *slot = cluster_slot(cluster, range);
-    return slot != NULL ? slot->state : NULL;
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    return local != NULL ? local->state : NULL;
 }
 
 bool cluster_leads(const struct cluster *cluster, uint32_t group, uint64_t *ret_term)
@@ -417,8 +417,8 @@ bool cluster_leads(const struct cluster *cluster, uint32_t group, uint64_t *ret_
 
 bool cluster_serves(const struct cluster *cluster, uint32_t range)
 {
-    const struct slot *slot = cluster_slot(cluster, range);
-    return slot != NULL && slot->state != NULL && group_leads(slot->replica.group);
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    return local != NULL && local->state != NULL && group_leads(local->replica.group);
 }
 
 uint32_t cluster_voters(const struct cluster *cluster, uint32_t group)
@@ -467,7 +467,7 @@ bool cluster_system_read(const struct cluster *cluster)
 static const char *replicas_reason(const struct cluster *cluster)
 {
     const char *reason = NULL;
-    for (uint32_t i = cluster->slot_count + 1; i-- > 0;) {
+    for (uint32_t i = cluster->range_end + 1; i-- > 0;) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica == NULL)
             continue;

@@ -18,47 +18,50 @@ static void refuse(struct cluster *cluster, uint64_t token, enum status status)
 }
 
 /* False: it cannot be logged now. */
-static bool put(struct cluster *cluster, struct slot *slot, struct waiting_correction *waiting)
+static bool put(struct cluster *cluster, struct range_replica *local,
+                struct waiting_correction *waiting)
 {
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction_write(&waiting->correction, body, &record);
-    if (actions_must_hold(cluster, slot, 1) ||
-        groups_submit(cluster, slot->replica.group, &record, &waiting->index) != STATUS_OK) {
+    if (actions_must_hold(cluster, local, 1) ||
+        groups_submit(cluster, local->replica.group, &record, &waiting->index) != STATUS_OK) {
         waiting->index = 0;
         return false;
     }
-    waiting->term = group_term(slot->replica.group);
+    waiting->term = group_term(local->replica.group);
     return true;
 }
 
-void corrections_tick_range(struct cluster *cluster, struct slot *slot)
+void corrections_tick_range(struct cluster *cluster, struct range_replica *local)
 {
-    struct waiting_correction *waiting = slot->corrections;
+    struct waiting_correction *waiting = local->corrections;
     for (; waiting != NULL && cluster_has_room(cluster); waiting = waiting->next) {
-        if (waiting->index == 0 && !put(cluster, slot, waiting))
+        if (waiting->index == 0 && !put(cluster, local, waiting))
             return;
     }
 }
 
-static struct slot *slot_of(const struct cluster *cluster, const struct player_id *player)
+static struct range_replica *slot_of(const struct cluster *cluster, const struct player_id *player)
 {
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL || cluster->stopping)
         return NULL;
-    struct slot *slot = cluster_slot(cluster, hash_range(hash_player(player), settings->ranges));
-    return slot != NULL && slot->state != NULL && group_leads(slot->replica.group) ? slot : NULL;
+    struct range_replica *local =
+        cluster_range_replica(cluster, hash_range(hash_player(player), settings->ranges));
+    return local != NULL && local->state != NULL && group_leads(local->replica.group) ? local
+                                                                                      : NULL;
 }
 
 void corrections_take(struct cluster *cluster, const struct event *event)
 {
-    struct slot *slot = slot_of(cluster, &event->correct.correction->player);
-    if (cluster_level(cluster) < CORRECTIONS_LEVEL || slot == NULL) {
+    struct range_replica *local = slot_of(cluster, &event->correct.correction->player);
+    if (cluster_level(cluster) < CORRECTIONS_LEVEL || local == NULL) {
         refuse(cluster, event->correct.token,
-               slot == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
+               local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
         return;
     }
-    struct waiting_correction **link = &slot->corrections;
+    struct waiting_correction **link = &local->corrections;
     uint32_t count = 0;
     for (; *link != NULL; link = &(*link)->next)
         count++;
@@ -71,7 +74,7 @@ void corrections_take(struct cluster *cluster, const struct event *event)
     *waiting = (struct waiting_correction){.token = event->correct.token,
                                            .correction = *event->correct.correction};
     *link = waiting;
-    corrections_tick_range(cluster, slot);
+    corrections_tick_range(cluster, local);
 }
 
 static void answer(struct cluster *cluster, const struct waiting_correction *waiting,
@@ -82,10 +85,10 @@ static void answer(struct cluster *cluster, const struct waiting_correction *wai
     query_answer(cluster, waiting->token, reply);
 }
 
-void corrections_applied(struct cluster *cluster, struct slot *slot, uint64_t index, uint64_t term,
-                         const struct range_applied *applied)
+void corrections_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
+                         uint64_t term, const struct range_applied *applied)
 {
-    struct waiting_correction **link = &slot->corrections;
+    struct waiting_correction **link = &local->corrections;
     while (*link != NULL && (*link)->index != index)
         link = &(*link)->next;
     struct waiting_correction *waiting = *link;
@@ -103,11 +106,11 @@ void corrections_applied(struct cluster *cluster, struct slot *slot, uint64_t in
     free(waiting);
 }
 
-void corrections_check_term(struct cluster *cluster, struct slot *slot)
+void corrections_check_term(struct cluster *cluster, struct range_replica *local)
 {
-    const bool leads = group_role(slot->replica.group) == GROUP_LEADER;
-    const uint64_t term = group_term(slot->replica.group);
-    struct waiting_correction **link = &slot->corrections;
+    const bool leads = group_role(local->replica.group) == GROUP_LEADER;
+    const uint64_t term = group_term(local->replica.group);
+    struct waiting_correction **link = &local->corrections;
     while (*link != NULL && cluster_has_room(cluster)) {
         struct waiting_correction *waiting = *link;
         if (leads && (waiting->index == 0 || waiting->term == term)) {
@@ -120,11 +123,11 @@ void corrections_check_term(struct cluster *cluster, struct slot *slot)
     }
 }
 
-void corrections_free_slot(struct slot *slot)
+void corrections_free_range(struct range_replica *local)
 {
-    while (slot->corrections != NULL) {
-        struct waiting_correction *waiting = slot->corrections;
-        slot->corrections = waiting->next;
+    while (local->corrections != NULL) {
+        struct waiting_correction *waiting = local->corrections;
+        local->corrections = waiting->next;
         free(waiting);
     }
 }

@@ -10,7 +10,7 @@
 
 struct cluster;
 struct event;
-struct slot;
+struct range_replica;
 
 /* Of one range at a time; one more gets STATUS_FULL. */
 #define CORRECTIONS_WAITING_MAX 1000
@@ -26,14 +26,14 @@ struct waiting_correction {
 void corrections_take(struct cluster *cluster, const struct event *event);
 
 /* Logs what could not be before. */
-void corrections_tick_range(struct cluster *cluster, struct slot *slot);
+void corrections_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* The entry at `index` is applied. */
-void corrections_applied(struct cluster *cluster, struct slot *slot, uint64_t index, uint64_t term,
-                         const struct range_applied *applied);
+void corrections_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
+                         uint64_t term, const struct range_applied *applied);
 
 /* Those that wait for an entry of a term that is over are unknown: asking again is safe. */
-void corrections_check_term(struct cluster *cluster, struct slot *slot);
-void corrections_free_slot(struct slot *slot);
+void corrections_check_term(struct cluster *cluster, struct range_replica *local);
+void corrections_free_range(struct range_replica *local);
 
 #endif

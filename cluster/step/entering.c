@@ -8,17 +8,17 @@
 /* Who waits for places asks for them as often. */
 #define ASK_MS 50
 
-static void ask(struct cluster *cluster, struct slot *slot, uint16_t hunt)
+static void ask(struct cluster *cluster, struct range_replica *local, uint16_t hunt)
 {
     const struct crowded_message crowded = {
-        .range = slot->replica.number,
+        .range = local->replica.number,
         .hunt = hunt,
-        .entered = engine_entered(range_state_engine(slot->state), hunt)};
+        .entered = engine_entered(range_state_engine(local->state), hunt)};
     const uint64_t now_ms = cluster_now_ms(cluster);
     const uint64_t leader = cluster_system_leader(cluster);
-    if (now_ms < slot->places_due_ms || !cluster_has_room(cluster))
+    if (now_ms < local->places_due_ms || !cluster_has_room(cluster))
         return;
-    slot->places_due_ms = now_ms + ASK_MS;
+    local->places_due_ms = now_ms + ASK_MS;
     if (leader == cluster->config.node)
         entering_crowded(cluster, &crowded);
     else if (leader != 0)
@@ -26,15 +26,15 @@ static void ask(struct cluster *cluster, struct slot *slot, uint16_t hunt)
                      &(struct message){.kind = MESSAGE_CROWDED, .crowded = crowded});
 }
 
-enum entering entering_look(struct cluster *cluster, struct slot *slot,
+enum entering entering_look(struct cluster *cluster, struct range_replica *local,
                             struct player_command *command)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
-    const struct engine *engine = range_state_engine(slot->state);
+    const struct engine *engine = range_state_engine(local->state);
     CHECK(command->bytes >= ENTER_NAME_AT);
     if (hunt == NULL)
         return ENTERING_WAITS; /* it is to come here */
-    const uint32_t range = slot->replica.number;
+    const uint32_t range = local->replica.number;
     const uint32_t places = hunt_places(cluster->system, hunt, range);
     const uint32_t entered = engine_entered(engine, command->hunt);
     struct writer writer;
@@ -44,7 +44,7 @@ enum entering entering_look(struct cluster *cluster, struct slot *slot,
         return ENTERING_GOES;
     if (hunt_places_due(cluster->system, hunt, range, entered) == 0)
         return ENTERING_FULL;
-    ask(cluster, slot, command->hunt);
+    ask(cluster, local, command->hunt);
     return ENTERING_WAITS;
 }
 

@@ -10,7 +10,7 @@
 #include "cluster/values/message.h"
 
 struct cluster;
-struct slot;
+struct range_replica;
 
 enum entering {
     ENTERING_GOES,  /* it may be logged; its body says as how many */
@@ -19,7 +19,7 @@ enum entering {
 };
 
 /* `deed` is an ENTER of the slot's range, which this node leads. */
-enum entering entering_look(struct cluster *cluster, struct slot *slot,
+enum entering entering_look(struct cluster *cluster, struct range_replica *local,
                             struct player_command *command);
 
 /* At the system group's leader. */

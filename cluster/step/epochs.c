@@ -24,29 +24,29 @@ void epochs_free(struct cluster *cluster)
 }
 
 /* A quiet range logs CLOSE when the clock has passed the boundary. */
-void epochs_tick_range(struct cluster *cluster, struct slot *slot)
+void epochs_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
     const uint64_t now = epoch_of(hlc_from_us(cluster->now.physical_us), epoch_ms);
-    const uint64_t open = range_state_open_epoch(slot->state);
+    const uint64_t open = range_state_open_epoch(local->state);
     if (now <= open)
         return;
     uint64_t through = now - 1;
-    const uint64_t promise = rollout_promise(slot);
+    const uint64_t promise = rollout_promise(local);
     if (promise != PROMISE_NONE && through >= promise) {
         if (promise <= open)
             return;
         through = promise - 1;
     }
-    if (slot->logged.close_through >= through)
+    if (local->logged.close_through >= through)
         return;
     const struct record record = {
         .kind = RECORD_CLOSE,
         .epoch = through,
     };
     uint64_t index;
-    if (groups_submit(cluster, slot->replica.group, &record, &index) == STATUS_OK)
-        slot->logged.close_through = through;
+    if (groups_submit(cluster, local->replica.group, &record, &index) == STATUS_OK)
+        local->logged.close_through = through;
 }
 
 uint64_t epochs_next_us(const struct cluster *cluster)
@@ -108,11 +108,11 @@ enum status epochs_received(struct cluster *cluster, struct summary *summary, bo
     return status;
 }
 
-enum status epochs_applied(struct cluster *cluster, const struct slot *slot,
+enum status epochs_applied(struct cluster *cluster, const struct range_replica *local,
                            const struct range_applied *applied)
 {
     const uint64_t before = complete_next(cluster);
-    exchange_push(cluster, slot, applied);
+    exchange_push(cluster, local, applied);
     enum status status = STATUS_OK;
     for (uint32_t i = 0; i < applied->summary_count; i++) {
         if (status == STATUS_OK)
@@ -141,14 +141,15 @@ static enum status take_kept(struct cluster *cluster, const struct range_state *
 
 enum status epochs_restored(struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        if (cluster->slots[i] != NULL)
-            settle_forget_before(cluster, range_state_all_settled_next(cluster->slots[i]->state));
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        if (cluster->range_replicas[i] != NULL)
+            settle_forget_before(cluster,
+                                 range_state_all_settled_next(cluster->range_replicas[i]->state));
     }
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        if (cluster->slots[i] == NULL)
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        if (cluster->range_replicas[i] == NULL)
             continue;
-        const enum status status = take_kept(cluster, cluster->slots[i]->state);
+        const enum status status = take_kept(cluster, cluster->range_replicas[i]->state);
         if (status != STATUS_OK)
             return status;
     }
@@ -158,12 +159,12 @@ enum status epochs_restored(struct cluster *cluster)
     return STATUS_OK;
 }
 
-enum status epochs_adopted(struct cluster *cluster, const struct slot *slot)
+enum status epochs_adopted(struct cluster *cluster, const struct range_replica *local)
 {
     const uint64_t before = complete_next(cluster);
-    settle_forget_before(cluster, range_state_all_settled_next(slot->state));
+    settle_forget_before(cluster, range_state_all_settled_next(local->state));
     uint32_t count, whole;
-    struct summary *const *kept = range_state_kept(slot->state, &count, &whole);
+    struct summary *const *kept = range_state_kept(local->state, &count, &whole);
     for (uint32_t i = 0; i < count; i++) {
         /* Where boards are gone, runs may begin and end elsewhere than those that were heard of. */
         const enum status status =

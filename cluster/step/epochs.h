@@ -11,7 +11,7 @@
 #include "cluster/ranges/range_state.h"
 
 struct cluster;
-struct slot;
+struct range_replica;
 
 struct boards {
     struct merge *merge; /* NULL until the settings are known */
@@ -23,12 +23,12 @@ struct boards {
 MUST_USE enum status epochs_begin(struct cluster *cluster);
 void epochs_free(struct cluster *cluster);
 void epochs_tick(struct cluster *cluster);
-void epochs_tick_range(struct cluster *cluster, struct slot *slot);
+void epochs_tick_range(struct cluster *cluster, struct range_replica *local);
 /* When the present epoch ends, by the monotonic clock; UINT64_MAX: there are none yet. */
 uint64_t epochs_next_us(const struct cluster *cluster);
 
 /* Takes over the references to the summaries. */
-MUST_USE enum status epochs_applied(struct cluster *cluster, const struct slot *slot,
+MUST_USE enum status epochs_applied(struct cluster *cluster, const struct range_replica *local,
                                     const struct range_applied *applied);
 
 /* One that another node made; false: of boards it says nothing. */
@@ -38,6 +38,6 @@ MUST_USE enum status epochs_received(struct cluster *cluster, struct summary *su
 MUST_USE enum status epochs_restored(struct cluster *cluster);
 
 /* The same of one range that has another state now. */
-MUST_USE enum status epochs_adopted(struct cluster *cluster, const struct slot *slot);
+MUST_USE enum status epochs_adopted(struct cluster *cluster, const struct range_replica *local);
 
 #endif

@@ -27,10 +27,10 @@
 
 /* The range's state keeps a reference at least until it is settled, so for longer than this turn.
  */
-void exchange_push(struct cluster *cluster, const struct slot *slot,
+void exchange_push(struct cluster *cluster, const struct range_replica *local,
                    const struct range_applied *applied)
 {
-    if (!group_leads(slot->replica.group))
+    if (!group_leads(local->replica.group))
         return;
     for (uint32_t i = 0; i < applied->summary_count; i++) {
         for (uint32_t at = 0; at < system_state_members(cluster->system); at++) {
@@ -49,15 +49,15 @@ void exchange_push(struct cluster *cluster, const struct slot *slot,
 static const struct summary *find_kept(const struct cluster *cluster,
                                        const struct pull_message *pull, bool *ret_whole)
 {
-    const struct slot *slot = cluster_slot(cluster, pull->range);
-    if (slot == NULL || slot->state == NULL)
+    const struct range_replica *local = cluster_range_replica(cluster, pull->range);
+    if (local == NULL || local->state == NULL)
         return NULL;
     uint32_t count, whole;
-    struct summary *const *kept = range_state_kept(slot->state, &count, &whole);
+    struct summary *const *kept = range_state_kept(local->state, &count, &whole);
     uint32_t at = 0;
     while (at < count && (pull->epoch < kept[at]->from || pull->epoch > kept[at]->through))
         at++;
-    const struct summary *frozen = range_state_frozen(slot->state, pull->epoch);
+    const struct summary *frozen = range_state_frozen(local->state, pull->epoch);
     *ret_whole = at < count && at >= whole;
     if (!*ret_whole && frozen != NULL)
         return frozen;
@@ -168,10 +168,10 @@ static uint32_t pull_boards(struct cluster *cluster)
 static bool first_unsettled(const struct cluster *cluster, uint64_t *ret_epoch)
 {
     uint64_t first = UINT64_MAX;
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        const struct slot *slot = cluster->slots[i];
-        if (slot != NULL && slot->state != NULL && range_state_settle_next(slot->state) < first)
-            first = range_state_settle_next(slot->state);
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        const struct range_replica *local = cluster->range_replicas[i];
+        if (local != NULL && local->state != NULL && range_state_settle_next(local->state) < first)
+            first = range_state_settle_next(local->state);
     }
     /* A replica that lags needs nothing that all ranges have settled: its log has the result. */
     const uint64_t oldest = ledgers_oldest(cluster->settling.ledgers);
@@ -184,11 +184,11 @@ static bool first_unsettled(const struct cluster *cluster, uint64_t *ret_epoch)
  * missing one, so that asking another node is of no use. */
 static bool fill_locally(struct cluster *cluster, uint32_t range, uint64_t *unknown)
 {
-    const struct slot *slot = cluster_slot(cluster, range);
-    if (slot == NULL || slot->state == NULL)
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local == NULL || local->state == NULL)
         return true;
     uint32_t count, whole, filled = 0;
-    struct summary *const *kept = range_state_kept(slot->state, &count, &whole);
+    struct summary *const *kept = range_state_kept(local->state, &count, &whole);
     for (uint32_t i = 0; i < count && kept[i]->from <= *unknown; i++) {
         if (kept[i]->through < *unknown)
             continue;

@@ -9,13 +9,13 @@
 #include "cluster/values/message.h"
 
 struct cluster;
-struct slot;
+struct range_replica;
 
 struct exchange {
     uint64_t pull_ms; /* when what is missing is asked for again */
 };
 
-void exchange_push(struct cluster *cluster, const struct slot *slot,
+void exchange_push(struct cluster *cluster, const struct range_replica *local,
                    const struct range_applied *applied);
 void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_message *pull);
 MUST_USE enum status exchange_received(struct cluster *cluster,

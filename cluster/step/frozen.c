@@ -103,9 +103,9 @@ static void gather(struct cluster *cluster, struct frozen_hunt *frozen)
     if (looked > LOOKS_OFTEN && looked % LOOKS_SELDOM != 0)
         return;
     for (uint32_t i = 0; i < ranges && frozen->board == NULL; i++) {
-        const struct slot *slot = cluster_slot(cluster, i);
-        const struct summary *own = slot != NULL && slot->state != NULL
-                                        ? range_state_frozen(slot->state, frozen->last)
+        const struct range_replica *local = cluster_range_replica(cluster, i);
+        const struct summary *own = local != NULL && local->state != NULL
+                                        ? range_state_frozen(local->state, frozen->last)
                                         : NULL;
         if (frozen->summaries[i] != NULL)
             continue;

@@ -47,24 +47,24 @@ bool group_leads(const struct group *group)
     return group_role(group) == GROUP_LEADER && group_ready_to_lead(group);
 }
 
-struct slot *cluster_slot(const struct cluster *cluster, uint32_t range)
+struct range_replica *cluster_range_replica(const struct cluster *cluster, uint32_t range)
 {
-    return range < cluster->slot_count ? cluster->slots[range] : NULL;
+    return range < cluster->range_end ? cluster->range_replicas[range] : NULL;
 }
 
 struct local_replica *groups_at(const struct cluster *cluster, uint32_t place)
 {
-    if (place == cluster->slot_count)
+    if (place == cluster->range_end)
         return cluster->system_replica;
-    return cluster->slots[place] != NULL ? &cluster->slots[place]->replica : NULL;
+    return cluster->range_replicas[place] != NULL ? &cluster->range_replicas[place]->replica : NULL;
 }
 
 struct local_replica *groups_replica(const struct cluster *cluster, uint32_t number)
 {
     if (number == GROUP_SYSTEM)
         return cluster->system_replica;
-    struct slot *slot = cluster_slot(cluster, number);
-    return slot != NULL ? &slot->replica : NULL;
+    struct range_replica *local = cluster_range_replica(cluster, number);
+    return local != NULL ? &local->replica : NULL;
 }
 
 struct group *groups_find(const struct cluster *cluster, uint32_t number)
@@ -97,17 +97,17 @@ enum status groups_submit(struct cluster *cluster, struct group *group, const st
     return submitted;
 }
 
-void groups_free_slot(struct slot *slot)
+void groups_free_range(struct range_replica *local)
 {
-    if (slot == NULL)
+    if (local == NULL)
         return;
-    actions_free(&slot->actions);
-    query_free(slot);
-    corrections_free_slot(slot);
-    group_free(slot->replica.group);
-    range_state_free(slot->state);
-    range_state_free(slot->restored);
-    free(slot);
+    actions_free(&local->actions);
+    query_free(local);
+    corrections_free_range(local);
+    group_free(local->replica.group);
+    range_state_free(local->state);
+    range_state_free(local->restored);
+    free(local);
 }
 
 void groups_free_system(struct local_replica *replica)
@@ -119,8 +119,8 @@ void groups_free_system(struct local_replica *replica)
 
 void groups_free(struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < cluster->slot_count; i++)
-        groups_free_slot(cluster->slots[i]);
+    for (uint32_t i = 0; i < cluster->range_end; i++)
+        groups_free_range(cluster->range_replicas[i]);
     groups_free_system(cluster->system_replica);
 }
 
@@ -131,14 +131,14 @@ static struct local_replica *make_place(struct cluster *cluster, uint32_t number
         cluster->system_replica = calloc(1, sizeof *cluster->system_replica);
         return cluster->system_replica;
     }
-    struct slot *slot = calloc(1, sizeof *slot);
-    if (slot == NULL)
+    struct range_replica *local = calloc(1, sizeof *local);
+    if (local == NULL)
         return NULL;
-    actions_init(&slot->actions);
-    cluster->slots[number] = slot;
-    if (number >= cluster->slot_count)
-        cluster->slot_count = number + 1;
-    return &slot->replica;
+    actions_init(&local->actions);
+    cluster->range_replicas[number] = local;
+    if (number >= cluster->range_end)
+        cluster->range_end = number + 1;
+    return &local->replica;
 }
 
 enum status groups_add(struct cluster *cluster, uint32_t number, uint64_t replica)
@@ -288,13 +288,13 @@ void groups_sweep(struct cluster *cluster, enum sweep_kind kind)
 }
 
 /* What was put into the log in an earlier term may be lost: it is looked at afresh. */
-static void slot_enter_term(struct cluster *cluster, struct slot *slot)
+static void enter_term(struct cluster *cluster, struct range_replica *local)
 {
-    const uint64_t term = group_term(slot->replica.group);
-    if (slot->logged.term == term)
+    const uint64_t term = group_term(local->replica.group);
+    if (local->logged.term == term)
         return;
-    slot->logged = (struct slot_term){.term = term};
-    grow_lead(cluster, slot);
+    local->logged = (struct range_term){.term = term};
+    grow_lead(cluster, local);
 }
 
 static void tick_group(struct cluster *cluster, struct group *group)
@@ -307,28 +307,28 @@ static void tick_group(struct cluster *cluster, struct group *group)
 void groups_node_gone(struct cluster *cluster, uint64_t node)
 {
     pulse_stir(cluster);
-    for (uint32_t place = 0; place <= cluster->slot_count; place++) {
+    for (uint32_t place = 0; place <= cluster->range_end; place++) {
         const struct local_replica *replica = groups_at(cluster, place);
         if (replica != NULL)
             group_node_gone(replica->group, cluster_now_ms(cluster), node);
     }
 }
 
-static void tick_range(struct cluster *cluster, struct slot *slot)
+static void tick_range(struct cluster *cluster, struct range_replica *local)
 {
-    tick_group(cluster, slot->replica.group);
-    slot_enter_term(cluster, slot);
-    if (slot->state == NULL || !group_leads(slot->replica.group))
+    tick_group(cluster, local->replica.group);
+    enter_term(cluster, local);
+    if (local->state == NULL || !group_leads(local->replica.group))
         return;
-    epochs_tick_range(cluster, slot);
-    settle_tick_range(cluster, slot);
-    rollout_tick_range(cluster, slot);
-    pausing_tick_range(cluster, slot);
-    corrections_tick_range(cluster, slot);
-    grow_tick_group(cluster, &slot->replica);
+    epochs_tick_range(cluster, local);
+    settle_tick_range(cluster, local);
+    rollout_tick_range(cluster, local);
+    pausing_tick_range(cluster, local);
+    corrections_tick_range(cluster, local);
+    grow_tick_group(cluster, &local->replica);
     /* What was accepted is finished first. */
-    if (clocks_skewed(cluster) || (cluster->stopping && actions_finished(&slot->actions)))
-        grow_hand_over(cluster, slot->replica.group);
+    if (clocks_skewed(cluster) || (cluster->stopping && actions_finished(&local->actions)))
+        grow_hand_over(cluster, local->replica.group);
 }
 
 /* Once in a sweep: the system group, and what concerns the whole node. */
@@ -367,7 +367,7 @@ static void sweep_one(struct cluster *cluster, enum sweep_kind kind, uint32_t pl
 {
     const struct group_turn turn = cluster_group_turn(cluster);
     const struct local_replica *replica = groups_at(cluster, place);
-    const bool last = place == cluster->slot_count;
+    const bool last = place == cluster->range_end;
     if (replica == NULL && !last)
         return;
     switch (kind) {
@@ -379,13 +379,13 @@ static void sweep_one(struct cluster *cluster, enum sweep_kind kind, uint32_t pl
         if (last)
             tick_node(cluster);
         else
-            tick_range(cluster, cluster->slots[place]);
+            tick_range(cluster, cluster->range_replicas[place]);
         break;
     case SWEEP_FLUSH:
         if (last)
             forward_flush(cluster);
         else
-            actions_flush(cluster, cluster->slots[place]);
+            actions_flush(cluster, cluster->range_replicas[place]);
         break;
     case SWEEP_COUNT:
         UNREACHABLE();
@@ -397,7 +397,7 @@ static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
 {
     struct sweep *sweep = &cluster->sweeps[kind];
     while (sweep->active) {
-        for (; sweep->next <= cluster->slot_count; sweep->next++) {
+        for (; sweep->next <= cluster->range_end; sweep->next++) {
             if (!cluster_has_room(cluster))
                 return false;
             sweep_one(cluster, kind, sweep->next);
@@ -411,37 +411,38 @@ static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
     return true;
 }
 
-static enum status apply_to_range(struct cluster *cluster, struct slot *slot, uint64_t index,
-                                  const struct log_entry *entry)
+static enum status apply_to_range(struct cluster *cluster, struct range_replica *local,
+                                  uint64_t index, const struct log_entry *entry)
 {
     struct range_applied applied;
     const enum status status =
-        range_state_apply(slot->state, index, entry, &cluster->arena, &applied);
+        range_state_apply(local->state, index, entry, &cluster->arena, &applied);
     if (status != STATUS_OK)
         return status;
-    hlc_restore(&cluster->hlc, range_state_last_hlc(slot->state));
-    rollout_applied_range(slot, index);
+    hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
+    rollout_applied_range(local, index);
     settle_applied(cluster, &applied);
-    actions_applied(cluster, slot, index, entry->term, &applied);
-    query_applied(cluster, slot, index, entry->term);
-    player_commands_applied(cluster, slot, index, entry->term, &applied);
-    corrections_applied(cluster, slot, index, entry->term, &applied);
-    return epochs_applied(cluster, slot, &applied);
+    actions_applied(cluster, local, index, entry->term, &applied);
+    query_applied(cluster, local, index, entry->term);
+    player_commands_applied(cluster, local, index, entry->term, &applied);
+    corrections_applied(cluster, local, index, entry->term, &applied);
+    return epochs_applied(cluster, local, &applied);
 }
 
 /* Applies what is committed in one group. A page that was answered in this step names its
  * definition, which what follows may free: that waits for the next turn. */
 static enum status apply_group(struct cluster *cluster, const struct local_replica *replica)
 {
-    struct slot *slot = cluster_slot(cluster, replica->number); /* NULL: the system group */
+    struct range_replica *local =
+        cluster_range_replica(cluster, replica->number); /* NULL: the system group */
     const struct group_turn turn = cluster_group_turn(cluster);
     uint64_t index;
     struct log_entry entry;
     while (!cluster->page_answered && cluster_has_room(cluster) &&
            group_next_committed(replica->group, &turn, &index, &entry)) {
         pulse_stir(cluster);
-        const enum status status = slot != NULL ? apply_to_range(cluster, slot, index, &entry)
-                                                : system_apply(cluster, index, &entry);
+        const enum status status = local != NULL ? apply_to_range(cluster, local, index, &entry)
+                                                 : system_apply(cluster, index, &entry);
         if (status != STATUS_OK)
             return status;
     }
@@ -460,18 +461,18 @@ static enum status apply_all(struct cluster *cluster)
     }
     if (cluster_settings(cluster) == NULL)
         return STATUS_OK;
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        struct slot *slot = cluster->slots[i];
-        if (slot == NULL)
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        struct range_replica *local = cluster->range_replicas[i];
+        if (local == NULL)
             continue;
-        if (group_has_committed(slot->replica.group)) {
-            const enum status status = apply_group(cluster, &slot->replica);
+        if (group_has_committed(local->replica.group)) {
+            const enum status status = apply_group(cluster, &local->replica);
             if (status != STATUS_OK)
                 return status;
         }
-        actions_check_term(cluster, slot);
-        query_check_term(cluster, slot);
-        corrections_check_term(cluster, slot);
+        actions_check_term(cluster, local);
+        query_check_term(cluster, local);
+        corrections_check_term(cluster, local);
     }
     return STATUS_OK;
 }
@@ -486,8 +487,9 @@ static bool work_left(const struct cluster *cluster)
         return true;
     if (cluster_settings(cluster) == NULL)
         return false;
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        if (cluster->slots[i] != NULL && group_has_committed(cluster->slots[i]->replica.group))
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        if (cluster->range_replicas[i] != NULL &&
+            group_has_committed(cluster->range_replicas[i]->replica.group))
             return true;
     }
     return false;

@@ -29,11 +29,11 @@ struct local_replica {
 };
 
 /* A range's, with what this node does for it. */
-struct slot {
+struct range_replica {
     struct local_replica replica;
     struct range_state *state;    /* NULL until the settings are known */
     struct range_state *restored; /* from a snapshot; becomes the state with the settings */
-    struct slot_actions actions;
+    struct range_actions actions;
     struct waiting_query *waiting;
     struct waiting_correction *corrections;
     uint64_t spread_after_ms; /* the range is not handed to where it belongs before */
@@ -42,11 +42,11 @@ struct slot {
     uint64_t places_due_ms;   /* when places for players are asked for again */
     /* What this node has put into the log in one term. It may be lost with the term, so another one
      * begins afresh. */
-    struct slot_term {
+    struct range_term {
         uint64_t term;
         uint64_t close_through; /* the last CLOSE */
         struct settle_run settle_run;
-        struct slot_rollout rollout;
+        struct range_rollout rollout;
         uint32_t pauses[HUNTS_MAX]; /* the newest of each hunt */
     } logged;
 };
@@ -64,18 +64,18 @@ struct sweep {
     uint32_t next; /* place: ranges first, then the system group */
 };
 
-/* All replicas of this node: the ranges' from place 0, and at slot_count the system group's. NULL:
+/* All replicas of this node: the ranges' from place 0, and at range_end the system group's. NULL:
  * there is none at this place. */
 struct local_replica *groups_at(const struct cluster *cluster, uint32_t place);
 
 /* By number; NULL: this node has no replica of it. */
 struct local_replica *groups_replica(const struct cluster *cluster, uint32_t number);
 struct group *groups_find(const struct cluster *cluster, uint32_t number);
-struct slot *cluster_slot(const struct cluster *cluster, uint32_t range);
+struct range_replica *cluster_range_replica(const struct cluster *cluster, uint32_t range);
 
 void groups_free(struct cluster *cluster);
 /* What is on no list any more. Both accept NULL. */
-void groups_free_slot(struct slot *slot);
+void groups_free_range(struct range_replica *local);
 void groups_free_system(struct local_replica *replica);
 MUST_USE enum status groups_add(struct cluster *cluster, uint32_t number, uint64_t replica);
 MUST_USE enum status groups_found(struct cluster *cluster, const struct event *event);

@@ -43,10 +43,10 @@ static enum status make_replica(struct cluster *cluster, uint32_t group, uint64_
     cluster_note(cluster, NOTE_INFO, "this node holds a replica of %s now (number %llu)",
                  cluster_group_name(cluster, group), (unsigned long long)number);
     if (group != GROUP_SYSTEM) {
-        struct slot *slot = cluster->slots[group];
-        slot->state =
+        struct range_replica *local = cluster->range_replicas[group];
+        local->state =
             range_state_new(cluster_settings(cluster), group, cluster->config.index_secret);
-        if (slot->state == NULL)
+        if (local->state == NULL)
             return STATUS_NO_MEMORY;
     }
     if (group == GROUP_SYSTEM && system_replica_made(cluster) != STATUS_OK)
@@ -274,21 +274,22 @@ static void stand_aside(struct cluster *cluster, struct group *group, const stru
     }
 }
 
-static void spread(struct cluster *cluster, struct slot *slot, const struct group_view *view)
+static void spread(struct cluster *cluster, struct range_replica *local,
+                   const struct group_view *view)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (cluster->config.spread_after_ms == 0 || now_ms < slot->spread_after_ms)
+    if (cluster->config.spread_after_ms == 0 || now_ms < local->spread_after_ms)
         return;
-    const struct replica *preferred = preferred_leader(cluster, view, slot->replica.number);
-    if (preferred == NULL || !can_lead(cluster, slot->replica.group, view, preferred))
+    const struct replica *preferred = preferred_leader(cluster, view, local->replica.number);
+    if (preferred == NULL || !can_lead(cluster, local->replica.group, view, preferred))
         return;
-    slot->spread_after_ms = now_ms + SPREAD_AGAIN_MS;
-    hand_to(cluster, slot->replica.group, preferred->number);
+    local->spread_after_ms = now_ms + SPREAD_AGAIN_MS;
+    hand_to(cluster, local->replica.group, preferred->number);
 }
 
-void grow_lead(struct cluster *cluster, struct slot *slot)
+void grow_lead(struct cluster *cluster, struct range_replica *local)
 {
-    slot->spread_after_ms = cluster_now_ms(cluster) + cluster->config.spread_after_ms;
+    local->spread_after_ms = cluster_now_ms(cluster) + cluster->config.spread_after_ms;
 }
 
 void grow_tick_group(struct cluster *cluster, const struct local_replica *replica)
@@ -304,7 +305,7 @@ void grow_tick_group(struct cluster *cluster, const struct local_replica *replic
     if (done && is_passive(cluster, cluster->config.node))
         stand_aside(cluster, group, &view);
     else if (done && replica->number != GROUP_SYSTEM)
-        spread(cluster, cluster->slots[replica->number], &view);
+        spread(cluster, cluster->range_replicas[replica->number], &view);
 }
 
 /* --- Stopping --------------------------------------------------------------------------------- */
@@ -344,7 +345,7 @@ bool grow_handing_over(const struct cluster *cluster)
 {
     if (!cluster->stopping || cluster_now_ms(cluster) - cluster->stopping_ms >= HAND_OVER_MS)
         return false;
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL && leads_with_successor(cluster, replica->group))
             return true;

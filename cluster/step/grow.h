@@ -11,7 +11,7 @@
 
 struct cluster;
 struct local_replica;
-struct slot;
+struct range_replica;
 
 struct growing {
     bool replicas_due; /* one may be placed on this node */
@@ -25,7 +25,7 @@ MUST_USE enum status grow_make_replicas(struct cluster *cluster);
 /* The group's leader makes its configuration what is placed. */
 void grow_tick_group(struct cluster *cluster, const struct local_replica *replica);
 /* This node leads the range, in a new term. */
-void grow_lead(struct cluster *cluster, struct slot *slot);
+void grow_lead(struct cluster *cluster, struct range_replica *local);
 
 void grow_hand_over(struct cluster *cluster, struct group *group);
 /* A node that stops still leads what another could lead. */

@@ -30,9 +30,9 @@ static bool contradicts(const struct range_state *range, const struct hunt *hunt
 
 bool cluster_hunt_outdated(const struct cluster *cluster, const struct hunt *hunt)
 {
-    for (uint32_t range = 0; range < cluster->slot_count; range++) {
-        const struct slot *slot = cluster->slots[range];
-        if (slot != NULL && slot->state != NULL && contradicts(slot->state, hunt))
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
+        const struct range_replica *local = cluster->range_replicas[range];
+        if (local != NULL && local->state != NULL && contradicts(local->state, hunt))
             return true;
     }
     return !has_lease(cluster) && behind_reconnected(cluster);

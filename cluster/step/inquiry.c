@@ -295,7 +295,7 @@ static void retire_contact(struct cluster *cluster, uint32_t place)
 
 static bool has_waiting_group(const struct cluster *cluster)
 {
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL && !group_started(replica->group))
             return true;

@@ -163,14 +163,14 @@ void intake_tick(struct cluster *cluster)
 
 /* --- Taking over ------------------------------------------------------------------------------ */
 
-static enum status adopt_range(struct cluster *cluster, struct slot *slot)
+static enum status adopt_range(struct cluster *cluster, struct range_replica *local)
 {
-    range_state_free(slot->state);
-    slot->state = cluster->intake.state.range;
+    range_state_free(local->state);
+    local->state = cluster->intake.state.range;
     cluster->intake.state.range = NULL;
-    rollout_adopted_range(slot);
-    hlc_restore(&cluster->hlc, range_state_last_hlc(slot->state));
-    return epochs_adopted(cluster, slot);
+    rollout_adopted_range(local);
+    hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
+    return epochs_adopted(cluster, local);
 }
 
 static enum status adopt_system(struct cluster *cluster, uint64_t index)
@@ -200,7 +200,7 @@ enum status intake_stored(struct cluster *cluster, uint64_t bytes)
                  cluster_group_name(cluster, replica->number), (unsigned long long)base->index);
     const enum status status = replica->number == GROUP_SYSTEM
                                    ? adopt_system(cluster, base->index)
-                                   : adopt_range(cluster, cluster->slots[replica->number]);
+                                   : adopt_range(cluster, cluster->range_replicas[replica->number]);
     mark.log_mark = group_applied_bytes(replica->group);
     snapshots_mark(cluster, replica, &mark);
     return status;

@@ -109,7 +109,7 @@ void last_addresses_found(struct cluster *cluster, const struct member *members,
 
 static bool shares_a_group(const struct cluster *cluster, uint64_t node)
 {
-    for (uint32_t place = 0; place <= cluster->slot_count; place++) {
+    for (uint32_t place = 0; place <= cluster->range_end; place++) {
         const struct local_replica *replica = groups_at(cluster, place);
         struct group_view view = {0};
         if (replica != NULL)

@@ -11,11 +11,11 @@
 /* The newest leader that is known; *ret_term is its term, which may not be the newest. */
 static uint64_t newest_leader(const struct cluster *cluster, uint32_t range, uint64_t *ret_term)
 {
-    const struct slot *slot = cluster_slot(cluster, range);
+    const struct range_replica *local = cluster_range_replica(cluster, range);
     const uint64_t heard = router_term(&cluster->router, range);
-    if (slot != NULL) {
-        const uint64_t node = group_leader_node(slot->replica.group);
-        *ret_term = group_term(slot->replica.group);
+    if (local != NULL) {
+        const uint64_t node = group_leader_node(local->replica.group);
+        *ret_term = group_term(local->replica.group);
         /* A replica of ours hears of elections first. */
         if (node != 0 && *ret_term >= heard)
             return node;
@@ -34,8 +34,8 @@ uint64_t cluster_range_leader(const struct cluster *cluster, uint32_t range)
 
 uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range)
 {
-    const struct slot *slot = cluster_slot(cluster, range);
-    const uint64_t leader = slot != NULL ? group_leader_node(slot->replica.group) : 0;
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    const uint64_t leader = local != NULL ? group_leader_node(local->replica.group) : 0;
     return leader != 0 && !membership_gone(cluster, leader) ? leader
                                                             : membership_hint(cluster, range);
 }
@@ -67,7 +67,7 @@ static uint64_t find_holder(const struct cluster *cluster, uint32_t range)
  * yet: then whoever says that it leads is asked, as it is between elections. */
 uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range)
 {
-    if (cluster_slot(cluster, range) == NULL)
+    if (cluster_range_replica(cluster, range) == NULL)
         return find_holder(cluster, range);
     const uint64_t leader = cluster_range_leader(cluster, range);
     return leader != 0 ? leader : membership_hint(cluster, range);
@@ -77,9 +77,9 @@ void leaders_tell(const struct cluster *cluster, uint32_t range, struct forwarde
 {
     answer->leader.node = cluster_range_leader(cluster, range);
     answer->leader.term = router_term(&cluster->router, range);
-    const struct slot *slot = cluster_slot(cluster, range);
-    if (slot != NULL && group_term(slot->replica.group) >= answer->leader.term)
-        answer->leader.term = group_term(slot->replica.group);
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local != NULL && group_term(local->replica.group) >= answer->leader.term)
+        answer->leader.term = group_term(local->replica.group);
     /* Ourselves, when we have been elected and cannot take anything yet. */
     if (answer->leader.node == 0)
         answer->leader.term = 0;

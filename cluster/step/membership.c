@@ -280,10 +280,10 @@ static void measure_work(struct cluster *cluster)
     membership->actions_before = membership->actions;
     membership->actions_per_s = (uint32_t)(actions * 1000000 / elapsed_us);
     membership->players = 0;
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        const struct slot *slot = cluster->slots[i];
-        if (slot != NULL && slot->state != NULL && group_leads(slot->replica.group))
-            membership->players += engine_players(range_state_engine(slot->state));
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        const struct range_replica *local = cluster->range_replicas[i];
+        if (local != NULL && local->state != NULL && group_leads(local->replica.group))
+            membership->players += engine_players(range_state_engine(local->state));
     }
 }
 
@@ -295,9 +295,9 @@ static void say_hints(struct cluster *cluster)
         .players = membership->players,
     };
     clocks_hint(cluster, &hints);
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        const struct slot *slot = cluster->slots[i];
-        if (slot != NULL && group_leads(slot->replica.group))
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        const struct range_replica *local = cluster->range_replicas[i];
+        if (local != NULL && group_leads(local->replica.group))
             hints.leads[i / 8] |= (uint8_t)(1U << i % 8);
     }
     members_set_hints(membership->members, &hints);

@@ -84,7 +84,7 @@ void moves_tick(struct cluster *cluster)
         now_ms < moves->tell_ms)
         return;
     moves->tell_ms = now_ms + TELL_MS;
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL)
             tell_of_group(cluster, replica);
@@ -130,9 +130,9 @@ static bool let_go(struct cluster *cluster, const struct local_replica *replica)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     const bool system = replica->number == GROUP_SYSTEM;
-    const struct slot *slot = system ? NULL : cluster->slots[replica->number];
+    const struct range_replica *local = system ? NULL : cluster->range_replicas[replica->number];
     if (system ? !rollout_finished(cluster)
-               : !actions_finished(&slot->actions) || slot->waiting != NULL)
+               : !actions_finished(&local->actions) || local->waiting != NULL)
         return false;
     /* The answer would be taken for one to the next replica's question. */
     if (group_reads(replica->group))
@@ -176,8 +176,8 @@ static bool drop(struct cluster *cluster, struct local_replica *replica)
         moves->buried_system = replica;
         return true;
     }
-    moves->buried[moves->buried_count++] = cluster->slots[number];
-    cluster->slots[number] = NULL;
+    moves->buried[moves->buried_count++] = cluster->range_replicas[number];
+    cluster->range_replicas[number] = NULL;
     return true;
 }
 
@@ -193,7 +193,7 @@ bool moves_drop(struct cluster *cluster)
 {
     const struct moves *moves = &cluster->moves;
     bool all = true;
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL && is_gone(cluster, replica) && !drop(cluster, replica))
             all = false;
@@ -206,7 +206,7 @@ void moves_turn_end(struct cluster *cluster)
 {
     struct moves *moves = &cluster->moves;
     while (moves->buried_count > 0)
-        groups_free_slot(moves->buried[--moves->buried_count]);
+        groups_free_range(moves->buried[--moves->buried_count]);
     groups_free_system(moves->buried_system);
     moves->buried_system = NULL;
 }

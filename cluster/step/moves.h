@@ -27,7 +27,7 @@ struct moves {
     uint64_t dropped_ticket;
     /* Dropped in this turn, whose effects may point into them. */
     uint32_t buried_count;
-    struct slot *buried[MOVES_AT_ONCE];
+    struct range_replica *buried[MOVES_AT_ONCE];
     struct local_replica *buried_system;
 };
 

@@ -25,20 +25,21 @@ static bool is_young(const struct cluster *cluster, const struct hunt_pause *pau
     return cluster->now.physical_us < pause->since_us + YOUNG_US;
 }
 
-static void put_pause(struct cluster *cluster, struct slot *slot, const struct hunt *hunt)
+static void put_pause(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt)
 {
     uint8_t body[sizeof(uint64_t)];
     const struct record record =
         range_pause_record(hunt->number, hunt->pause.number, hunt->pause.since_us, body);
     uint64_t index;
-    if (groups_submit(cluster, slot->replica.group, &record, &index) == STATUS_OK)
-        slot->logged.pauses[hunt->number] = hunt->pause.number;
+    if (groups_submit(cluster, local->replica.group, &record, &index) == STATUS_OK)
+        local->logged.pauses[hunt->number] = hunt->pause.number;
 }
 
-static void report(struct cluster *cluster, const struct slot *slot, const struct hunt *hunt)
+static void report(struct cluster *cluster, const struct range_replica *local,
+                   const struct hunt *hunt)
 {
     const struct paused_message paused = {
-        .range = slot->replica.number, .hunt = hunt->number, .number = hunt->pause.number};
+        .range = local->replica.number, .hunt = hunt->number, .number = hunt->pause.number};
     const uint64_t leader = cluster_system_leader(cluster);
     if (leader == cluster->config.node)
         pausing_received(cluster, &paused);
@@ -46,10 +47,10 @@ static void report(struct cluster *cluster, const struct slot *slot, const struc
         cluster_send(cluster, leader, &(struct message){.kind = MESSAGE_PAUSED, .paused = paused});
 }
 
-void pausing_tick_range(struct cluster *cluster, struct slot *slot)
+void pausing_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    const bool due = now_ms >= slot->pauses_due_ms;
+    const bool due = now_ms >= local->pauses_due_ms;
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         const struct hunt *hunt = system_state_hunt(cluster->system, i);
         if (hunt->ended_from != 0 || hunt->pause.number == 0 ||
@@ -57,12 +58,12 @@ void pausing_tick_range(struct cluster *cluster, struct slot *slot)
             continue;
         if (!cluster_has_room(cluster))
             return;
-        if (range_state_pause(slot->state, hunt->number) < hunt->pause.number) {
-            if (slot->logged.pauses[i] < hunt->pause.number)
-                put_pause(cluster, slot, hunt);
+        if (range_state_pause(local->state, hunt->number) < hunt->pause.number) {
+            if (local->logged.pauses[i] < hunt->pause.number)
+                put_pause(cluster, local, hunt);
         } else if (due && is_young(cluster, &hunt->pause)) {
-            report(cluster, slot, hunt);
-            slot->pauses_due_ms = now_ms + REPORT_MS;
+            report(cluster, local, hunt);
+            local->pauses_due_ms = now_ms + REPORT_MS;
         }
     }
 }

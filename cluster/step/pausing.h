@@ -11,7 +11,7 @@
 #include "cluster/values/message.h"
 
 struct cluster;
-struct slot;
+struct range_replica;
 
 /* The ranges that have taken the newest pause of a hunt, as the system group's leader has heard. */
 struct pause_reports {
@@ -27,7 +27,7 @@ struct pausing {
 void pausing_free(struct cluster *cluster);
 
 /* As a range's leader. */
-void pausing_tick_range(struct cluster *cluster, struct slot *slot);
+void pausing_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* As the system group's leader. */
 void pausing_received(struct cluster *cluster, const struct paused_message *message);

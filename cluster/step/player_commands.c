@@ -131,33 +131,34 @@ static void give_up(struct cluster *cluster, struct waiting_player_command *wait
 
 static bool leads(const struct cluster *cluster, uint32_t range)
 {
-    const struct slot *slot = cluster_slot(cluster, range);
-    return slot != NULL && slot->state != NULL && group_leads(slot->replica.group);
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    return local != NULL && local->state != NULL && group_leads(local->replica.group);
 }
 
 /* The epoch that the stamp falls in may not open yet. */
-static bool must_hold(const struct cluster *cluster, const struct slot *slot, uint64_t stamp)
+static bool must_hold(const struct cluster *cluster, const struct range_replica *local,
+                      uint64_t stamp)
 {
-    const uint64_t promise = rollout_promise(slot);
-    const uint64_t last = hlc_add(range_state_last_hlc(slot->state), 1);
+    const uint64_t promise = rollout_promise(local);
+    const uint64_t last = hlc_add(range_state_last_hlc(local->state), 1);
     return promise != PROMISE_NONE &&
            epoch_of(stamp > last ? stamp : last, cluster_settings(cluster)->epoch_ms) > promise;
 }
 
 /* Whether it may be logged; else it waits, or was answered. */
-static bool may_log(struct cluster *cluster, struct slot *slot,
+static bool may_log(struct cluster *cluster, struct range_replica *local,
                     struct waiting_player_command *waiting)
 {
     struct player_command *command = &waiting->command;
-    const struct engine *engine = range_state_engine(slot->state);
+    const struct engine *engine = range_state_engine(local->state);
     /* The sender resolved the hunt id before it learned of the deletion; the client retries. */
-    if (range_state_hunt_ended(slot->state, command->hunt)) {
+    if (range_state_hunt_ended(local->state, command->hunt)) {
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_NOT_LEADER});
         return false;
     }
     enum entering entering = ENTERING_GOES;
     if (command->kind == RECORD_ENTER)
-        entering = entering_look(cluster, slot, command);
+        entering = entering_look(cluster, local, command);
     if (command->generation != 0 &&
         command->generation != engine_generation(engine, command->hunt, &command->player))
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_CONFLICT});
@@ -172,9 +173,9 @@ static bool may_log(struct cluster *cluster, struct slot *slot,
 /* What finds no room waits for the next tick. */
 static void put_into_log(struct cluster *cluster, struct waiting_player_command *waiting)
 {
-    struct slot *slot = cluster_slot(cluster, waiting->range);
+    struct range_replica *local = cluster_range_replica(cluster, waiting->range);
     const struct player_command *command = &waiting->command;
-    if (!may_log(cluster, slot, waiting))
+    if (!may_log(cluster, local, waiting))
         return;
     const struct record record = {
         .kind = command->kind,
@@ -185,20 +186,20 @@ static void put_into_log(struct cluster *cluster, struct waiting_player_command 
         .body_bytes = command->bytes,
     };
     uint64_t index;
-    if (must_hold(cluster, slot, record.stamp) ||
-        groups_submit(cluster, slot->replica.group, &record, &index) != STATUS_OK)
+    if (must_hold(cluster, local, record.stamp) ||
+        groups_submit(cluster, local->replica.group, &record, &index) != STATUS_OK)
         return;
     waiting->index = index;
-    waiting->term = group_term(slot->replica.group);
+    waiting->term = group_term(local->replica.group);
 }
 
-void player_commands_applied(struct cluster *cluster, const struct slot *slot, uint64_t index,
-                             uint64_t term, const struct range_applied *applied)
+void player_commands_applied(struct cluster *cluster, const struct range_replica *local,
+                             uint64_t index, uint64_t term, const struct range_applied *applied)
 {
     struct waiting_player_command *waiting = cluster->player_commands.first;
     while (waiting != NULL) {
         struct waiting_player_command *next = waiting->next;
-        if (waiting->range == slot->replica.number && waiting->index != 0 &&
+        if (waiting->range == local->replica.number && waiting->index != 0 &&
             waiting->index <= index) {
             const bool ours = waiting->index == index && waiting->term == term && !applied->ignored;
             waiting->index = 0;

@@ -11,7 +11,7 @@
 struct cluster;
 struct event;
 struct range_applied;
-struct slot;
+struct range_replica;
 struct waiting_player_command;
 
 struct player_commands {
@@ -25,8 +25,8 @@ void player_commands_received(struct cluster *cluster, uint64_t node,
                               const struct player_command_message *message);
 void player_commands_answered(struct cluster *cluster, uint64_t node,
                               const struct player_command_result_message *message);
-void player_commands_applied(struct cluster *cluster, const struct slot *slot, uint64_t index,
-                             uint64_t term, const struct range_applied *applied);
+void player_commands_applied(struct cluster *cluster, const struct range_replica *local,
+                             uint64_t index, uint64_t term, const struct range_applied *applied);
 void player_commands_tick(struct cluster *cluster);
 void player_commands_free(struct cluster *cluster);
 

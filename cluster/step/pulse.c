@@ -61,8 +61,8 @@ bool pulse_passes(const struct cluster *cluster, const struct event *event)
     const struct message *message = event->received.message;
     if (message->kind != MESSAGE_GROUP)
         return true;
-    const struct slot *slot = cluster_slot(cluster, message->group.group);
-    return slot != NULL && !group_has_committed(slot->replica.group);
+    const struct range_replica *local = cluster_range_replica(cluster, message->group.group);
+    return local != NULL && !group_has_committed(local->replica.group);
 }
 
 void pulse_stepped(struct cluster *cluster, const struct event *event)
@@ -83,7 +83,7 @@ static bool is_calm(const struct cluster *cluster)
 static uint64_t next_group_us(const struct cluster *cluster)
 {
     uint64_t next_ms = UINT64_MAX / 1000;
-    for (uint32_t place = 0; place <= cluster->slot_count; place++) {
+    for (uint32_t place = 0; place <= cluster->range_end; place++) {
         const struct local_replica *replica = groups_at(cluster, place);
         if (replica != NULL)
             next_ms = earlier(next_ms, group_next_tick(replica->group));

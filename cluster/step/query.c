@@ -27,17 +27,18 @@ struct query_reply *query_new_reply(struct cluster *cluster, enum status status)
 }
 
 /* The slot of the player's range, where it may be read; NULL: elsewhere, if at all. */
-static struct slot *slot_to_read(const struct cluster *cluster, const struct player_id *player)
+static struct range_replica *replica_to_read(const struct cluster *cluster,
+                                             const struct player_id *player)
 {
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL)
         return NULL;
     const uint32_t range = hash_range(hash_player(player), settings->ranges);
-    struct slot *slot = cluster_slot(cluster, range);
-    if (slot == NULL || slot->state == NULL ||
-        (!group_leads(slot->replica.group) && cluster_behind_since_ms(cluster, range) == 0))
+    struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local == NULL || local->state == NULL ||
+        (!group_leads(local->replica.group) && cluster_behind_since_ms(cluster, range) == 0))
         return NULL;
-    return slot;
+    return local;
 }
 
 bool query_board_view_open(const struct cluster *cluster, struct board_view *ret_view)
@@ -77,23 +78,23 @@ uint64_t query_rank(const struct board_view *view, const struct engine *engine, 
     return global_board_rank(view->board, hunt, score, player);
 }
 
-static void rank_player(const struct cluster *cluster, const struct slot *slot,
+static void rank_player(const struct cluster *cluster, const struct range_replica *local,
                         const struct query *query, struct player_answer *player)
 {
     struct board_view view;
     if (!query_board_view_open(cluster, &view))
         return;
-    player->rank = query_rank(&view, range_state_engine(slot->state), query->hunt, &query->player);
+    player->rank = query_rank(&view, range_state_engine(local->state), query->hunt, &query->player);
     player->rank_epoch = view.epoch;
     player->ranked = player->rank > 0;
     query_board_view_close(&view);
 }
 
 /* The last epoch that is settled in the slot's range; false: none is. */
-static bool find_settled(const struct cluster *cluster, const struct slot *slot,
+static bool find_settled(const struct cluster *cluster, const struct range_replica *local,
                          uint64_t *ret_epoch)
 {
-    const uint64_t next = range_state_settle_next(slot->state);
+    const uint64_t next = range_state_settle_next(local->state);
     if (next <= cluster_settings(cluster)->first_epoch)
         return false;
     *ret_epoch = next - 1;
@@ -111,10 +112,10 @@ struct open_places {
 };
 
 /* What is to be told about treasures at places of the active definition. */
-static struct open_treasure *tell_open(struct cluster *cluster, const struct slot *slot,
+static struct open_treasure *tell_open(struct cluster *cluster, const struct range_replica *local,
                                        const struct open_places *places)
 {
-    const struct engine *engine = range_state_engine(slot->state);
+    const struct engine *engine = range_state_engine(local->state);
     struct open_treasure *list = arena_take(&cluster->arena, (places->count + 1U) * sizeof *list);
     for (uint16_t i = 0; i < places->count; i++) {
         const uint16_t place = places->list[i];
@@ -130,48 +131,48 @@ static struct open_treasure *tell_open(struct cluster *cluster, const struct slo
     return list;
 }
 
-static void answer_player(struct cluster *cluster, const struct slot *slot,
+static void answer_player(struct cluster *cluster, const struct range_replica *local,
                           const struct query *query)
 {
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    reply->behind_since_ms = cluster_behind_since_ms(cluster, slot->replica.number);
+    reply->behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
     struct player_answer *player = &reply->player;
     struct player_page *page = &player->page;
-    const struct engine *engine = range_state_engine(slot->state);
+    const struct engine *engine = range_state_engine(local->state);
     const uint64_t now = hlc_from_us(cluster->now.physical_us);
-    const uint64_t last = range_state_last_hlc(slot->state);
+    const uint64_t last = range_state_last_hlc(local->state);
     const uint64_t present = now > last ? now : last;
     const struct moment moment = {.hlc = present,
-                                  .rules = range_state_rules(slot->state),
-                                  .paused = range_state_paused(slot->state)};
+                                  .rules = range_state_rules(local->state),
+                                  .paused = range_state_paused(local->state)};
     engine_player(engine, query->hunt, &query->player, &moment, page);
     player->received_count =
         engine_reactions(engine, query->hunt, &query->player, player->received);
     player->definition = engine_definition(engine, query->hunt, &player->version);
-    player->epoch = range_state_open_epoch(slot->state);
+    player->epoch = range_state_open_epoch(local->state);
     struct open_places places = {.hunt = query->hunt,
                                  .definition = player->definition,
                                  .hlc = present,
                                  .reactions = page->reactions,
                                  .list = page->open,
                                  .count = page->open_count};
-    player->open = tell_open(cluster, slot, &places);
+    player->open = tell_open(cluster, local, &places);
     places.list = page->locked;
     places.count = page->locked_count;
-    player->locked = tell_open(cluster, slot, &places);
+    player->locked = tell_open(cluster, local, &places);
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
     cluster->page_answered = true;
-    player->settled = find_settled(cluster, slot, &player->settled_through);
-    rank_player(cluster, slot, query, player);
+    player->settled = find_settled(cluster, local, &player->settled_through);
+    rank_player(cluster, local, query, player);
     query_answer(cluster, query->token, reply);
 }
 
-static void answer_receipt(struct cluster *cluster, const struct slot *slot,
+static void answer_receipt(struct cluster *cluster, const struct range_replica *local,
                            const struct query *query)
 {
     struct result result;
-    const uint64_t behind_since_ms = cluster_behind_since_ms(cluster, slot->replica.number);
-    enum status status = engine_receipt(range_state_engine(slot->state), query->hunt,
+    const uint64_t behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
+    enum status status = engine_receipt(range_state_engine(local->state), query->hunt,
                                         &query->player, query->seq, &result);
     /* What is not here may have been judged all the same. */
     if (status == STATUS_NOT_FOUND && behind_since_ms != 0)
@@ -180,19 +181,20 @@ static void answer_receipt(struct cluster *cluster, const struct slot *slot,
     reply->behind_since_ms = behind_since_ms;
     if (status == STATUS_OK) {
         reply->receipt = result;
-        (void)engine_name(range_state_engine(slot->state), query->hunt, &query->player,
+        (void)engine_name(range_state_engine(local->state), query->hunt, &query->player,
                           &reply->name);
     }
     query_answer(cluster, query->token, reply);
 }
 
-static void answer_done(struct cluster *cluster, const struct slot *slot, const struct query *query)
+static void answer_done(struct cluster *cluster, const struct range_replica *local,
+                        const struct query *query)
 {
-    const struct engine *engine = range_state_engine(slot->state);
+    const struct engine *engine = range_state_engine(local->state);
     struct engine_done *list = arena_take(&cluster->arena, ENGINE_DONE_MAX * sizeof *list);
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    reply->behind_since_ms = cluster_behind_since_ms(cluster, slot->replica.number);
-    reply->by_hand.range = slot->replica.number;
+    reply->behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
+    reply->by_hand.range = local->replica.number;
     reply->by_hand.list = list;
     reply->by_hand.count =
         engine_done(engine, query->hunt, &query->player, list, &reply->by_hand.all);
@@ -200,40 +202,41 @@ static void answer_done(struct cluster *cluster, const struct slot *slot, const 
     query_answer(cluster, query->token, reply);
 }
 
-static void answer_now(struct cluster *cluster, const struct slot *slot, const struct query *query)
+static void answer_now(struct cluster *cluster, const struct range_replica *local,
+                       const struct query *query)
 {
-    const struct engine *engine = range_state_engine(slot->state);
+    const struct engine *engine = range_state_engine(local->state);
     if (query->generation != 0 &&
         query->generation != engine_generation(engine, query->hunt, &query->player))
         query_answer(cluster, query->token, query_new_reply(cluster, STATUS_CONFLICT));
     else if (query->before != 0)
-        query_answer_before(cluster, slot, query);
+        query_answer_before(cluster, local, query);
     else if (query->kind == QUERY_PLAYER)
-        answer_player(cluster, slot, query);
+        answer_player(cluster, local, query);
     else if (query->kind == QUERY_DONE)
-        answer_done(cluster, slot, query);
+        answer_done(cluster, local, query);
     else
-        answer_receipt(cluster, slot, query);
+        answer_receipt(cluster, local, query);
 }
 
 static void answer_ranges(struct cluster *cluster, const struct query *query)
 {
     struct range_answer *list =
-        arena_take(&cluster->arena, (cluster->slot_count + 1) * sizeof *list);
+        arena_take(&cluster->arena, (cluster->range_end + 1) * sizeof *list);
     uint32_t count = 0;
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        struct slot *slot = cluster->slots[i];
-        if (slot == NULL)
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        struct range_replica *local = cluster->range_replicas[i];
+        if (local == NULL)
             continue;
         struct range_answer *range = &list[count++];
         *range = (struct range_answer){.range = i};
-        group_view(slot->replica.group, &range->group);
-        if (slot->state == NULL)
+        group_view(local->replica.group, &range->group);
+        if (local->state == NULL)
             continue;
-        range->open_epoch = range_state_open_epoch(slot->state);
-        range->digest = range_state_digest(slot->state);
-        range->players = engine_players(range_state_engine(slot->state));
-        range->receipts = engine_receipts(range_state_engine(slot->state));
+        range->open_epoch = range_state_open_epoch(local->state);
+        range->digest = range_state_digest(local->state);
+        range->players = engine_players(range_state_engine(local->state));
+        range->receipts = engine_receipts(range_state_engine(local->state));
     }
     if (cluster->system_replica != NULL) {
         struct range_answer *range = &list[count++];
@@ -248,22 +251,23 @@ static void answer_ranges(struct cluster *cluster, const struct query *query)
 }
 
 /* A barrier of our own shows that we still lead, and what was committed before it was asked. */
-static void wait_for_barrier(struct cluster *cluster, struct slot *slot, const struct query *query)
+static void wait_for_barrier(struct cluster *cluster, struct range_replica *local,
+                             const struct query *query)
 {
     const struct record record = {
         .kind = RECORD_BARRIER,
     };
     struct waiting_query *waiting = malloc(sizeof *waiting);
     if (waiting == NULL ||
-        groups_submit(cluster, slot->replica.group, &record, &waiting->index) != STATUS_OK) {
+        groups_submit(cluster, local->replica.group, &record, &waiting->index) != STATUS_OK) {
         free(waiting);
         query_answer(cluster, query->token, query_new_reply(cluster, STATUS_NOT_LEADER));
         return;
     }
-    waiting->term = group_term(slot->replica.group);
+    waiting->term = group_term(local->replica.group);
     waiting->query = *query;
-    waiting->next = slot->waiting;
-    slot->waiting = waiting;
+    waiting->next = local->waiting;
+    local->waiting = waiting;
 }
 
 void query_take(struct cluster *cluster, const struct query *query)
@@ -276,18 +280,19 @@ void query_take(struct cluster *cluster, const struct query *query)
         scatter_start(cluster, query);
         return;
     }
-    struct slot *slot = slot_to_read(cluster, &query->player);
-    if (slot == NULL)
+    struct range_replica *local = replica_to_read(cluster, &query->player);
+    if (local == NULL)
         query_answer(cluster, query->token, query_new_reply(cluster, STATUS_NOT_LEADER));
     else if (query->consistent)
-        wait_for_barrier(cluster, slot, query);
+        wait_for_barrier(cluster, local, query);
     else
-        answer_now(cluster, slot, query);
+        answer_now(cluster, local, query);
 }
 
-void query_applied(struct cluster *cluster, struct slot *slot, uint64_t index, uint64_t term)
+void query_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
+                   uint64_t term)
 {
-    struct waiting_query **link = &slot->waiting;
+    struct waiting_query **link = &local->waiting;
     while (*link != NULL) {
         struct waiting_query *waiting = *link;
         if (waiting->index != index) {
@@ -296,7 +301,7 @@ void query_applied(struct cluster *cluster, struct slot *slot, uint64_t index, u
         }
         *link = waiting->next;
         if (waiting->term == term)
-            answer_now(cluster, slot, &waiting->query);
+            answer_now(cluster, local, &waiting->query);
         else
             query_answer(cluster, waiting->query.token,
                          query_new_reply(cluster, STATUS_NOT_LEADER));
@@ -304,11 +309,11 @@ void query_applied(struct cluster *cluster, struct slot *slot, uint64_t index, u
     }
 }
 
-void query_check_term(struct cluster *cluster, struct slot *slot)
+void query_check_term(struct cluster *cluster, struct range_replica *local)
 {
-    const bool leads = group_role(slot->replica.group) == GROUP_LEADER;
-    const uint64_t term = group_term(slot->replica.group);
-    struct waiting_query **link = &slot->waiting;
+    const bool leads = group_role(local->replica.group) == GROUP_LEADER;
+    const uint64_t term = group_term(local->replica.group);
+    struct waiting_query **link = &local->waiting;
     while (*link != NULL && cluster_has_room(cluster)) {
         struct waiting_query *waiting = *link;
         if (leads && waiting->term == term) {
@@ -321,11 +326,11 @@ void query_check_term(struct cluster *cluster, struct slot *slot)
     }
 }
 
-void query_free(struct slot *slot)
+void query_free(struct range_replica *local)
 {
-    while (slot->waiting != NULL) {
-        struct waiting_query *waiting = slot->waiting;
-        slot->waiting = waiting->next;
+    while (local->waiting != NULL) {
+        struct waiting_query *waiting = local->waiting;
+        local->waiting = waiting->next;
         free(waiting);
     }
 }
@@ -345,8 +350,8 @@ bool cluster_player_tag(const struct cluster *cluster, uint16_t hunt,
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL)
         return false;
-    const struct slot *slot =
-        cluster_slot(cluster, hash_range(hash_player(player), settings->ranges));
-    return slot != NULL && slot->state != NULL &&
-           engine_player_tag(range_state_engine(slot->state), hunt, player, ret_tag);
+    const struct range_replica *local =
+        cluster_range_replica(cluster, hash_range(hash_player(player), settings->ranges));
+    return local != NULL && local->state != NULL &&
+           engine_player_tag(range_state_engine(local->state), hunt, player, ret_tag);
 }

@@ -10,7 +10,7 @@
 #include "cluster/query.h"
 
 struct cluster;
-struct slot;
+struct range_replica;
 
 /* A question that waits until the barrier at `index` is applied. */
 struct waiting_query {
@@ -20,10 +20,11 @@ struct waiting_query {
 };
 
 void query_take(struct cluster *cluster, const struct query *query);
-void query_applied(struct cluster *cluster, struct slot *slot, uint64_t index, uint64_t term);
+void query_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
+                   uint64_t term);
 /* Questions that wait for an entry of a term that is over are answered: this node does not lead. */
-void query_check_term(struct cluster *cluster, struct slot *slot);
-void query_free(struct slot *slot);
+void query_check_term(struct cluster *cluster, struct range_replica *local);
+void query_free(struct range_replica *local);
 
 /* For answers. */
 struct query_reply *query_new_reply(struct cluster *cluster, enum status status);
@@ -48,7 +49,7 @@ uint64_t query_rank(const struct board_view *view, const struct engine *engine, 
                     const struct player_id *player);
 
 /* As things were before the query's stamp (query_before.c). */
-void query_answer_before(struct cluster *cluster, const struct slot *slot,
+void query_answer_before(struct cluster *cluster, const struct range_replica *local,
                          const struct query *query);
 
 #endif

@@ -42,12 +42,12 @@ static enum status read_receipt(const struct cluster *cluster, const struct engi
     return STATUS_OK;
 }
 
-void query_answer_before(struct cluster *cluster, const struct slot *slot,
+void query_answer_before(struct cluster *cluster, const struct range_replica *local,
                          const struct query *query)
 {
-    const struct engine *engine = range_state_engine(slot->state);
+    const struct engine *engine = range_state_engine(local->state);
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    reply->behind_since_ms = cluster_behind_since_ms(cluster, slot->replica.number);
+    reply->behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
     if (query->kind == QUERY_PLAYER)
         read_player(cluster, engine, query, &reply->player);
     else

@@ -78,7 +78,7 @@ static void end_at_last(const struct marks *marks, const struct event_positions 
 
 static const struct engine *engine_of(const struct cluster *cluster, uint32_t range)
 {
-    return range_state_engine(cluster->slots[range]->state);
+    return range_state_engine(cluster->range_replicas[range]->state);
 }
 
 static uint32_t count_ranges(const struct range_set *ranges)
@@ -94,7 +94,7 @@ static uint64_t reached(const struct cluster *cluster, const struct query_messag
                         uint32_t range, uint64_t through)
 {
     const uint64_t from = ask->told->through[range];
-    const uint64_t last = range_state_last_hlc(cluster->slots[range]->state);
+    const uint64_t last = range_state_last_hlc(cluster->range_replicas[range]->state);
     uint64_t end = through < last ? through : last;
     end = end < ask->until ? end : ask->until - 1;
     return end > from ? end : from;
@@ -122,7 +122,7 @@ static void find(struct cluster *cluster, const struct query_message *ask,
     struct mark *room = arena_take(arena, ask->limit * sizeof *room);
     struct engine_events own = {.hunt = ask->hunt, .types = ask->types, .room = ask->limit};
     own.places = arena_take(arena, ask->limit * sizeof *own.places);
-    for (uint32_t range = 0; range < cluster->slot_count; range++) {
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(&told->ranges, range))
             continue;
         own.looks = caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / ranges;
@@ -171,7 +171,7 @@ void query_events_read(struct cluster *cluster, const struct query_message *ask,
     if (ask->newest || !marks.cut)
         return;
     told->more = true;
-    for (uint32_t range = 0; range < cluster->slot_count; range++) {
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (range_set_has(&told->ranges, range))
             end_at_last(&marks, ask->told, range, &positions->through[range]);
     }

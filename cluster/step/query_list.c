@@ -103,7 +103,7 @@ _Static_assert(LOOKS_MAX >= RANGES_MAX, "each range looks at one at least");
 
 static const struct engine *engine_of(const struct cluster *cluster, uint32_t range)
 {
-    return range_state_engine(cluster->slots[range]->state);
+    return range_state_engine(cluster->range_replicas[range]->state);
 }
 
 static void roll_range(const struct cluster *cluster, const struct query_message *ask,
@@ -121,7 +121,7 @@ static void roll_range(const struct cluster *cluster, const struct query_message
 static uint32_t count_ranges(const struct cluster *cluster, const struct range_set *ranges)
 {
     uint32_t count = 0;
-    for (uint32_t range = 0; range < cluster->slot_count; range++)
+    for (uint32_t range = 0; range < cluster->range_end; range++)
         count += range_set_has(ranges, range);
     return count;
 }
@@ -138,7 +138,7 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
     struct list_line *own = arena_take(arena, ask->limit * sizeof *own);
     struct engine_roll rolled = {.room = ask->limit};
     rolled.entries = arena_take(arena, ask->limit * sizeof *rolled.entries);
-    for (uint32_t range = 0; range < cluster->slot_count; range++) {
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(ranges, range))
             continue;
         rolled.before = ask->kind == ASK_PLAYERS ? ask->before : UINT64_MAX;
@@ -196,7 +196,7 @@ static void read_finders(const struct cluster *cluster, struct lines *lines)
 static bool is_over(const struct cluster *cluster, const struct query_message *ask,
                     const struct range_set *ranges)
 {
-    for (uint32_t range = 0; range < cluster->slot_count; range++) {
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (range_set_has(ranges, range) &&
             !engine_is_over(engine_of(cluster, range), ask->hunt, ask->before))
             return false;

@@ -11,14 +11,14 @@
 
 bool query_reads(const struct cluster *cluster, uint32_t range)
 {
-    const struct slot *slot = cluster_slot(cluster, range);
-    if (slot == NULL || slot->state == NULL)
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local == NULL || local->state == NULL)
         return false;
     /* Nobody leads it: what replicas know is all that there is. */
     if (cluster_behind_since_ms(cluster, range) != 0)
         return true;
     if (cluster_level(cluster) >= ASK_LEVEL)
-        return group_leads(slot->replica.group);
+        return group_leads(local->replica.group);
     /* It hears from a leader: what is settled is settled here, and what is present is behind by a
      * heartbeat at most. */
     return cluster_range_leader(cluster, range) != 0;
@@ -33,20 +33,20 @@ struct reading {
 
 static const struct engine *engine_of(const struct reading *reading, uint32_t range)
 {
-    return range_state_engine(reading->cluster->slots[range]->state);
+    return range_state_engine(reading->cluster->range_replicas[range]->state);
 }
 
 /* The next of the ranges from `range` on; false: there is none. */
 static bool next_range(const struct reading *reading, uint32_t *range)
 {
-    while (*range < reading->cluster->slot_count && !range_set_has(reading->ranges, *range))
+    while (*range < reading->cluster->range_end && !range_set_has(reading->ranges, *range))
         ++*range;
-    return *range < reading->cluster->slot_count;
+    return *range < reading->cluster->range_end;
 }
 
 static uint64_t settle_next(const struct reading *reading, uint32_t range)
 {
-    return range_state_settle_next(reading->cluster->slots[range]->state);
+    return range_state_settle_next(reading->cluster->range_replicas[range]->state);
 }
 
 static void read_settled(const struct reading *reading, struct query_reply_message *told)
@@ -246,7 +246,7 @@ static void read_around(const struct reading *reading, struct query_reply_messag
 static bool has_come_so_far(const struct cluster *cluster, const struct query_message *ask,
                             uint32_t range)
 {
-    const struct range_state *state = cluster->slots[range]->state;
+    const struct range_state *state = cluster->range_replicas[range]->state;
     switch (ask->kind) {
     case ASK_SETTLED:
         return true;
@@ -266,19 +266,19 @@ static bool has_come_so_far(const struct cluster *cluster, const struct query_me
 
 /* A sender that has missed a hunt's deletion must not pass an empty answer off as that of the hunt
  * which has the id now. */
-static bool is_of_ended_hunt(const struct slot *slot, const struct query_message *ask)
+static bool is_of_ended_hunt(const struct range_replica *local, const struct query_message *ask)
 {
-    return ask->kind != ASK_SETTLED && range_state_hunt_ended(slot->state, ask->hunt);
+    return ask->kind != ASK_SETTLED && range_state_hunt_ended(local->state, ask->hunt);
 }
 
 /* What has happened each replica can tell: it may lag behind its leader, and says how far it is. */
 static bool speaks_for(const struct cluster *cluster, const struct query_message *ask,
                        uint32_t range)
 {
-    const struct slot *slot = cluster_slot(cluster, range);
-    const bool reads =
-        ask->kind == ASK_EVENTS ? slot != NULL && slot->state != NULL : query_reads(cluster, range);
-    return reads && !is_of_ended_hunt(slot, ask) && has_come_so_far(cluster, ask, range);
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    const bool reads = ask->kind == ASK_EVENTS ? local != NULL && local->state != NULL
+                                               : query_reads(cluster, range);
+    return reads && !is_of_ended_hunt(local, ask) && has_come_so_far(cluster, ask, range);
 }
 
 void query_read(struct cluster *cluster, const struct query_message *ask,
@@ -288,7 +288,7 @@ void query_read(struct cluster *cluster, const struct query_message *ask,
     CHECK(ask->limit <= ASK_LIMIT_MAX);
     *ret_told = (struct query_reply_message){.number = ask->number, .kind = ask->kind};
     const struct reading reading = {.cluster = cluster, .ask = ask, .ranges = &ret_told->ranges};
-    for (uint32_t range = 0; range < cluster->slot_count; range++) {
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(&ask->ranges, range) || !speaks_for(cluster, ask, range))
             continue;
         range_set_add(&ret_told->ranges, range);

@@ -62,7 +62,7 @@ static enum status finish_restoring(struct cluster *cluster, const struct restor
         system_restored(cluster, read.system);
         last_addresses_snapshot(cluster, read.base.index);
     } else {
-        cluster->slots[chunk->group]->restored = read.range;
+        cluster->range_replicas[chunk->group]->restored = read.range;
         replica->snapshot.epoch = range_state_open_epoch(read.range);
         note_stamp(cluster, range_state_last_hlc(read.range));
     }

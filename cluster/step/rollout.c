@@ -233,16 +233,16 @@ void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
         reply_decided(cluster, change);
 }
 
-uint64_t rollout_promise(const struct slot *slot)
+uint64_t rollout_promise(const struct range_replica *local)
 {
-    const uint64_t promise = range_state_promise(slot->state);
+    const uint64_t promise = range_state_promise(local->state);
     /* One of ours that is not applied yet will promise at least the epoch of its stamp. */
-    if (slot->logged.rollout.learn_index != 0 && slot->logged.rollout.learn_epoch < promise)
-        return slot->logged.rollout.learn_epoch;
+    if (local->logged.rollout.learn_index != 0 && local->logged.rollout.learn_epoch < promise)
+        return local->logged.rollout.learn_epoch;
     return promise;
 }
 
-static void put_learn(struct cluster *cluster, struct slot *slot, const struct hunt *hunt,
+static void put_learn(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt,
                       const struct hunt_version *version)
 {
     struct record record = {
@@ -253,28 +253,28 @@ static void put_learn(struct cluster *cluster, struct slot *slot, const struct h
     };
     record.body = encode_definition(cluster, version->definition, &record.body_bytes);
     uint64_t index;
-    if (groups_submit(cluster, slot->replica.group, &record, &index) != STATUS_OK)
+    if (groups_submit(cluster, local->replica.group, &record, &index) != STATUS_OK)
         return;
-    slot->logged.rollout.learn_version[hunt->number] = version->version;
-    slot->logged.rollout.learn_index = index;
-    slot->logged.rollout.learn_epoch = epoch_of(record.stamp, cluster_settings(cluster)->epoch_ms);
+    local->logged.rollout.learn_version[hunt->number] = version->version;
+    local->logged.rollout.learn_index = index;
+    local->logged.rollout.learn_epoch = epoch_of(record.stamp, cluster_settings(cluster)->epoch_ms);
 }
 
 /* What this range has not heard of goes into its log. */
-static void learn_new(struct cluster *cluster, struct slot *slot)
+static void learn_new(struct cluster *cluster, struct range_replica *local)
 {
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         const struct hunt *hunt = system_state_hunt(cluster->system, i);
         const struct hunt_version *version = hunt_undecided(hunt);
-        if (version == NULL || slot->logged.rollout.learn_index != 0 || !cluster_has_room(cluster))
+        if (version == NULL || local->logged.rollout.learn_index != 0 || !cluster_has_room(cluster))
             continue;
-        if (range_state_learned(slot->state, hunt->number) < version->version &&
-            slot->logged.rollout.learn_version[i] < version->version)
-            put_learn(cluster, slot, hunt, version);
+        if (range_state_learned(local->state, hunt->number) < version->version &&
+            local->logged.rollout.learn_version[i] < version->version)
+            put_learn(cluster, local, hunt, version);
     }
 }
 
-static void put_resolve(struct cluster *cluster, struct slot *slot,
+static void put_resolve(struct cluster *cluster, struct range_replica *local,
                         const struct range_learned *learned, const struct hunt_version *version)
 {
     const bool active = version != NULL && version->state == VERSION_ACTIVE;
@@ -285,15 +285,15 @@ static void put_resolve(struct cluster *cluster, struct slot *slot,
         .epoch = active ? version->active_from_epoch : RECORD_NO_EPOCH,
     };
     uint64_t index;
-    if (groups_submit(cluster, slot->replica.group, &record, &index) == STATUS_OK)
-        slot->logged.rollout.resolve_version[learned->hunt] = learned->version;
+    if (groups_submit(cluster, local->replica.group, &record, &index) == STATUS_OK)
+        local->logged.rollout.resolve_version[learned->hunt] = learned->version;
 }
 
-static void report(struct cluster *cluster, const struct slot *slot,
+static void report(struct cluster *cluster, const struct range_replica *local,
                    const struct range_learned *learned)
 {
     const struct learned_message report = {
-        .range = slot->replica.number,
+        .range = local->replica.number,
         .hunt = learned->hunt,
         .version = learned->version,
         .promise = learned->promise,
@@ -309,7 +309,7 @@ static void report(struct cluster *cluster, const struct slot *slot,
 }
 
 /* A version of this range that is not resolved: its end is logged, or its promise told again. */
-static void settle_learned(struct cluster *cluster, struct slot *slot,
+static void settle_learned(struct cluster *cluster, struct range_replica *local,
                            const struct range_learned *learned, bool reports_due)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, learned->hunt);
@@ -319,31 +319,31 @@ static void settle_learned(struct cluster *cluster, struct slot *slot,
     const struct hunt_version *version = hunt_version(hunt, learned->version);
     if (version != NULL && version->state == VERSION_DEFINED) {
         if (reports_due)
-            report(cluster, slot, learned);
-    } else if (slot->logged.rollout.resolve_version[learned->hunt] < learned->version) {
-        put_resolve(cluster, slot, learned, version);
+            report(cluster, local, learned);
+    } else if (local->logged.rollout.resolve_version[learned->hunt] < learned->version) {
+        put_resolve(cluster, local, learned, version);
     }
 }
 
 /* RESOLVE goes first: a range that has learned a re-created hunt then knows that the old one ended.
  */
-void rollout_tick_range(struct cluster *cluster, struct slot *slot)
+void rollout_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    const bool reports_due = now_ms >= slot->reports_due_ms;
+    const bool reports_due = now_ms >= local->reports_due_ms;
     struct range_learned learned;
     bool any = false;
-    for (uint32_t at = 0; range_state_unresolved(slot->state, at, &learned); at++) {
+    for (uint32_t at = 0; range_state_unresolved(local->state, at, &learned); at++) {
         if (!cluster_has_room(cluster))
             return;
-        settle_learned(cluster, slot, &learned, reports_due);
+        settle_learned(cluster, local, &learned, reports_due);
         any = true;
     }
     if (any && reports_due)
-        slot->reports_due_ms = now_ms + REPORT_MS;
+        local->reports_due_ms = now_ms + REPORT_MS;
     else if (!any)
-        slot->reports_due_ms = 0; /* the next one is told at once */
-    learn_new(cluster, slot);
+        local->reports_due_ms = 0; /* the next one is told at once */
+    learn_new(cluster, local);
 }
 
 /* The gathering of one hunt's undecided version; made when first needed. */
@@ -444,15 +444,15 @@ bool rollout_finished(const struct cluster *cluster)
     return true;
 }
 
-void rollout_applied_range(struct slot *slot, uint64_t index)
+void rollout_applied_range(struct range_replica *local, uint64_t index)
 {
-    if (slot->logged.rollout.learn_index == index)
-        slot->logged.rollout.learn_index = 0;
+    if (local->logged.rollout.learn_index == index)
+        local->logged.rollout.learn_index = 0;
 }
 
-void rollout_adopted_range(struct slot *slot)
+void rollout_adopted_range(struct range_replica *local)
 {
-    slot->logged.rollout.learn_index = 0;
+    local->logged.rollout.learn_index = 0;
 }
 
 void rollout_tick(struct cluster *cluster)

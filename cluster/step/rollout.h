@@ -12,7 +12,7 @@
 
 struct cluster;
 struct event;
-struct slot;
+struct range_replica;
 
 /* A DEFINE, or another record of the system group, that somebody waits for. */
 struct defining {
@@ -49,7 +49,7 @@ struct rollout {
 };
 
 /* What a range's leader has put into its log in its term. */
-struct slot_rollout {
+struct range_rollout {
     uint64_t learn_index;                /* of the newest LEARN, while it is not applied; else 0 */
     uint64_t learn_epoch;                /* the epoch of its stamp */
     uint32_t learn_version[HUNTS_MAX];   /* the newest */
@@ -79,12 +79,12 @@ void rollout_tick(struct cluster *cluster);
 void rollout_received(struct cluster *cluster, const struct learned_message *message);
 
 /* A range has. */
-void rollout_applied_range(struct slot *slot, uint64_t index);
+void rollout_applied_range(struct range_replica *local, uint64_t index);
 /* A range's state came from its leader, with whatever we had put into the log. */
-void rollout_adopted_range(struct slot *slot);
-void rollout_tick_range(struct cluster *cluster, struct slot *slot);
+void rollout_adopted_range(struct range_replica *local);
+void rollout_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* The last epoch that may open in this range now; PROMISE_NONE: any. */
-uint64_t rollout_promise(const struct slot *slot);
+uint64_t rollout_promise(const struct range_replica *local);
 
 #endif

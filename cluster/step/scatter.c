@@ -78,11 +78,11 @@ bool cluster_settled(const struct cluster *cluster, uint64_t *ret_epoch)
         return false;
     uint64_t next = UINT64_MAX;
     for (uint32_t range = 0; range < settings->ranges; range++) {
-        const struct slot *slot = cluster_slot(cluster, range);
+        const struct range_replica *local = cluster_range_replica(cluster, range);
         /* Of those that are elsewhere it is known how far all have come. */
-        const bool here = slot != NULL && slot->state != NULL;
+        const bool here = local != NULL && local->state != NULL;
         const uint64_t own =
-            here ? range_state_settle_next(slot->state) : cluster->settling.all_settled_next;
+            here ? range_state_settle_next(local->state) : cluster->settling.all_settled_next;
         next = own < next ? own : next;
     }
     if (next <= settings->first_epoch)

@@ -71,21 +71,22 @@ static bool note_due(const struct cluster *cluster, uint64_t *due_ms)
     return true;
 }
 
-bool settle_admits(struct cluster *cluster, const struct slot *slot, const struct action *action)
+bool settle_admits(struct cluster *cluster, const struct range_replica *local,
+                   const struct action *action)
 {
     struct settling *settling = &cluster->settling;
     const bool reaction = action->kind == ACTION_REACTION;
     /* Reactions are shed first, so that a flood of them keeps nobody from a prize. */
     const size_t limit = (reaction ? 1 : 2) * settling->backlog_bytes_max;
-    if (range_state_backlog_bytes(slot->state) < limit ||
-        !engine_needs_settling(range_state_engine(slot->state), action))
+    if (range_state_backlog_bytes(local->state) < limit ||
+        !engine_needs_settling(range_state_engine(local->state), action))
         return true;
     if (note_due(cluster, &settling->backlog_note_ms[reaction]))
         cluster_note(
             cluster, NOTE_WARNING,
             "range %u rejects %s: %zu KiB wait to be settled, which needs a leader for every range",
-            slot->replica.number, reaction ? "reactions" : "claims of limited treasures",
-            range_state_backlog_bytes(slot->state) >> 10);
+            local->replica.number, reaction ? "reactions" : "claims of limited treasures",
+            range_state_backlog_bytes(local->state) >> 10);
     return false;
 }
 
@@ -152,12 +153,12 @@ static bool settled_before(const struct cluster *cluster, const struct settle_in
 }
 
 /* NULL: it cannot be had now. */
-static const struct settlement *settlement_for(struct cluster *cluster, const struct slot *slot,
-                                               uint64_t through)
+static const struct settlement *settlement_for(struct cluster *cluster,
+                                               const struct range_replica *local, uint64_t through)
 {
-    const struct engine *engine = range_state_engine(slot->state);
+    const struct engine *engine = range_state_engine(local->state);
     struct settle_input input = {
-        .from = range_state_settle_next(slot->state),
+        .from = range_state_settle_next(local->state),
         .through = through,
         .ranges = cluster_settings(cluster)->ranges,
         .settled_digest = engine_settled_digest(engine),
@@ -174,7 +175,7 @@ static const struct settlement *settlement_for(struct cluster *cluster, const st
     const enum status status = settle_compute(&input, &computed);
     free(ledgers);
     if (status == STATUS_CORRUPT)
-        settle_diverged(cluster, slot->replica.number, input.from);
+        settle_diverged(cluster, local->replica.number, input.from);
     if (status != STATUS_OK)
         return NULL;
     settlement_free(cluster->settling.last);
@@ -185,9 +186,10 @@ static const struct settlement *settlement_for(struct cluster *cluster, const st
 
 /* Logs the parts of the run that are not in the log yet, as many as there is room for: what waits
  * for the disk is bounded, and a share is not. */
-static void log_parts(struct cluster *cluster, struct slot *slot, const struct settle_share *share)
+static void log_parts(struct cluster *cluster, struct range_replica *local,
+                      const struct settle_share *share)
 {
-    struct settle_run *run = &slot->logged.settle_run;
+    struct settle_run *run = &local->logged.settle_run;
     while (run->logged < run->parts && cluster_has_room(cluster)) {
         struct writer writer;
         writer_init(&writer, cluster->settling.body, SETTLE_PART_BYTES_MAX);
@@ -198,57 +200,57 @@ static void log_parts(struct cluster *cluster, struct slot *slot, const struct s
             .body = cluster->settling.body,
             .body_bytes = writer.used,
         };
-        if (groups_submit(cluster, slot->replica.group, &record, &run->index) != STATUS_OK)
+        if (groups_submit(cluster, local->replica.group, &record, &run->index) != STATUS_OK)
             return;
         run->logged++;
     }
 }
 
 /* Some parts of the range's next run are in the log, and others are not. */
-static bool half_logged(const struct slot *slot)
+static bool half_logged(const struct range_replica *local)
 {
-    const struct settle_run *run = &slot->logged.settle_run;
-    return run->logged < run->parts && run->from == range_state_settle_next(slot->state);
+    const struct settle_run *run = &local->logged.settle_run;
+    return run->logged < run->parts && run->from == range_state_settle_next(local->state);
 }
 
 /* The end of the run that is to be logged now: of the one that is half in the log, else of all that
  * is complete. False: there is nothing to do. */
-static bool choose_run(const struct cluster *cluster, const struct slot *slot,
+static bool choose_run(const struct cluster *cluster, const struct range_replica *local,
                        uint64_t *ret_through)
 {
-    const struct settle_run *run = &slot->logged.settle_run;
+    const struct settle_run *run = &local->logged.settle_run;
     uint64_t through;
-    if (!ledgers_have_all(cluster->settling.ledgers, range_state_settle_next(slot->state),
+    if (!ledgers_have_all(cluster->settling.ledgers, range_state_settle_next(local->state),
                           &through))
         return false;
-    if (half_logged(slot)) {
+    if (half_logged(local)) {
         *ret_through = run->through;
         return run->through <= through;
     }
     *ret_through = through;
-    return run->index <= group_applied(slot->replica.group) && run->through < through &&
-           through < range_state_open_epoch(slot->state);
+    return run->index <= group_applied(local->replica.group) && run->through < through &&
+           through < range_state_open_epoch(local->state);
 }
 
-void settle_tick_range(struct cluster *cluster, struct slot *slot)
+void settle_tick_range(struct cluster *cluster, struct range_replica *local)
 {
-    struct settle_run *run = &slot->logged.settle_run;
+    struct settle_run *run = &local->logged.settle_run;
     uint64_t through;
-    if (cluster->settling.diverged || !choose_run(cluster, slot, &through))
+    if (cluster->settling.diverged || !choose_run(cluster, local, &through))
         return;
-    const uint32_t decided = engine_undecided(range_state_engine(slot->state), through);
-    if (decided > 0 && actions_must_hold(cluster, slot, decided))
+    const uint32_t decided = engine_undecided(range_state_engine(local->state), through);
+    if (decided > 0 && actions_must_hold(cluster, local, decided))
         return;
-    const struct settlement *settlement = settlement_for(cluster, slot, through);
+    const struct settlement *settlement = settlement_for(cluster, local, through);
     if (settlement == NULL)
         return;
     struct settle_share share = {
         .settlement = settlement,
-        .range = slot->replica.number,
+        .range = local->replica.number,
         .all_settled_next = cluster->settling.all_settled_next,
     };
     /* All parts of a run say the same of all ranges. */
-    if (half_logged(slot))
+    if (half_logged(local))
         share.all_settled_next = run->all_settled_next;
     else
         *run = (struct settle_run){
@@ -257,7 +259,7 @@ void settle_tick_range(struct cluster *cluster, struct slot *slot)
             .all_settled_next = share.all_settled_next,
             .parts = settle_parts(&share),
         };
-    log_parts(cluster, slot, &share);
+    log_parts(cluster, local, &share);
 }
 
 void settle_free(struct cluster *cluster)

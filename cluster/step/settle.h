@@ -11,7 +11,7 @@
 #include "cluster/ranges/range_state.h"
 
 struct cluster;
-struct slot;
+struct range_replica;
 
 struct settling {
     struct ledgers *ledgers;                   /* NULL until the settings are known */
@@ -35,12 +35,13 @@ struct settle_run {
 MUST_USE enum status settle_begin(struct cluster *cluster);
 void settle_free(struct cluster *cluster);
 void settle_tick(struct cluster *cluster);
-void settle_tick_range(struct cluster *cluster, struct slot *slot);
+void settle_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* Backpressure, at the range's leader. False: the action would add to the range's unsettled
  * ledgers, which are above their budget (for a claim: twice that), and is to be rejected as
  * unavailable. */
-bool settle_admits(struct cluster *cluster, const struct slot *slot, const struct action *action);
+bool settle_admits(struct cluster *cluster, const struct range_replica *local,
+                   const struct action *action);
 
 MUST_USE enum status settle_summary(struct cluster *cluster, const struct summary *summary);
 /* One whose boards are gone. */

@@ -91,8 +91,8 @@ void snapshots_tick(struct cluster *cluster)
     if (!snapshot_file_free(cluster) || cluster->config.snapshot_bytes == 0 || cluster->stopping ||
         !effects_room(cluster->effects, 4))
         return;
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
-        const uint32_t place = (snapshots->place + i) % (cluster->slot_count + 1);
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const uint32_t place = (snapshots->place + i) % (cluster->range_end + 1);
         const struct local_replica *replica = groups_at(cluster, place);
         if (replica == NULL || !state_writer_possible(cluster, replica) ||
             !is_due(cluster, replica))
@@ -217,7 +217,7 @@ bool cluster_snapshot(const struct cluster *cluster, uint32_t group,
 uint64_t cluster_log_bytes(const struct cluster *cluster)
 {
     uint64_t bytes = 0;
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         bytes += replica != NULL ? bytes_behind(replica) : 0;
     }

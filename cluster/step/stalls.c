@@ -110,9 +110,9 @@ static bool lacks_summaries(const struct cluster *cluster, uint64_t epoch, struc
 static bool lacks_ledgers(const struct cluster *cluster, uint64_t epoch, struct stall *stall)
 {
     bool needed = false;
-    for (uint32_t range = 0; range < cluster->slot_count; range++)
+    for (uint32_t range = 0; range < cluster->range_end; range++)
         needed |= cluster_serves(cluster, range) &&
-                  range_state_settle_next(cluster->slots[range]->state) == epoch;
+                  range_state_settle_next(cluster->range_replicas[range]->state) == epoch;
     for (uint32_t range = 0; needed && range < cluster_settings(cluster)->ranges; range++) {
         if (ledgers_unknown(cluster->settling.ledgers, range, epoch) == epoch)
             add_group(stall, range);
@@ -130,7 +130,7 @@ static enum settling_cause find_settling_cause(const struct cluster *cluster, ui
         return SETTLING_NO_SUMMARY;
     if (lacks_ledgers(cluster, unsettled, stall))
         return SETTLING_NO_LEDGER;
-    for (uint32_t range = 0; range < cluster->slot_count; range++) {
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
         const struct range_state *state = cluster_range_state(cluster, range);
         if (state != NULL && range_state_settle_next(state) <= unsettled)
             add_group(stall, range);
@@ -178,7 +178,7 @@ void cluster_stalls(const struct cluster *cluster, struct cluster_stalls *ret_st
     /* Then cluster_ready tells all that there is to know. */
     if (cluster_stays_out(cluster) || cluster->levels.left_out)
         return;
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL)
             look_at_replica(cluster, replica, ret_stalls->list);

@@ -185,7 +185,7 @@ static uint32_t votes_among(const struct cluster *cluster, const struct group *g
 
 bool starts_votes(const struct cluster *cluster)
 {
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL && votes_among(cluster, replica->group) > 0)
             return true;
@@ -196,7 +196,7 @@ bool starts_votes(const struct cluster *cluster)
 /* A group has no other voter. */
 static bool is_irreplaceable(const struct cluster *cluster)
 {
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL && votes_among(cluster, replica->group) == 1)
             return true;
@@ -222,7 +222,7 @@ bool cluster_begins_anew(const struct cluster *cluster)
         starting->replaced_by != 0 || cluster->levels.marked < MOVES_LEVEL || !was_here(cluster))
         return false;
     const struct start_view view = view_of(cluster);
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         struct group_view state;
         if (replica == NULL || votes_among(cluster, replica->group) == 0)
@@ -265,7 +265,7 @@ static bool may_start(const struct cluster *cluster, const struct start_view *vi
 static enum status start_groups(struct cluster *cluster, const struct start_view *view)
 {
     uint32_t waiting = 0;
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica == NULL || group_started(replica->group))
             continue;
@@ -363,13 +363,13 @@ static enum status go_on(struct cluster *cluster, const struct start_view *view,
 static void fall_silent(struct cluster *cluster)
 {
     snapshot_file_stop(cluster);
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica != NULL)
             group_retire(replica->group);
-        if (replica != NULL && i < cluster->slot_count) {
-            actions_check_term(cluster, cluster->slots[i]);
-            query_check_term(cluster, cluster->slots[i]);
+        if (replica != NULL && i < cluster->range_end) {
+            actions_check_term(cluster, cluster->range_replicas[i]);
+            query_check_term(cluster, cluster->range_replicas[i]);
         }
     }
     cluster->started = false;
@@ -582,7 +582,7 @@ enum status starts_restored(struct cluster *cluster)
     cluster->starting.decided = true;
     cluster->started = true;
     grow_replicas_due(cluster);
-    for (uint32_t i = 0; i <= cluster->slot_count; i++) {
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = groups_at(cluster, i);
         if (replica == NULL)
             continue;

@@ -40,10 +40,10 @@ bool cluster_has_work(const struct cluster *cluster)
 {
     if (!cluster->started)
         return false;
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        const struct slot *slot = cluster->slots[i];
-        if (slot != NULL && (slot->actions.batch.count > 0 || slot->actions.flights != NULL ||
-                             slot->waiting || slot->corrections))
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        const struct range_replica *local = cluster->range_replicas[i];
+        if (local != NULL && (local->actions.batch.count > 0 || local->actions.flights != NULL ||
+                              local->waiting || local->corrections))
             return true;
     }
     return !rollout_finished(cluster) || cluster->forwards.count > 0 ||

@@ -65,8 +65,8 @@ struct cluster {
     struct local_replica *system_replica; /* NULL: none is on this node */
     uint64_t secret_index;                /* of our newest SECRET in its log */
     uint64_t system_term;                 /* the newest that this node led the system group in */
-    uint32_t slot_count;                  /* highest range + 1 */
-    struct slot *slots[RANGES_MAX];       /* ranges; NULL: no replica is on this node */
+    uint32_t range_end;                   /* highest range + 1 */
+    struct range_replica *range_replicas[RANGES_MAX]; /* ranges; NULL: no replica is on this node */
     struct sweep sweeps[SWEEP_COUNT];
     struct flow flow;
 

@@ -7,8 +7,9 @@ bool state_writer_possible(const struct cluster *cluster, const struct local_rep
 {
     if (cluster_settings(cluster) == NULL)
         return false;
-    return replica->number == GROUP_SYSTEM ? system_is_ours(cluster)
-                                           : cluster->slots[replica->number]->state != NULL;
+    return replica->number == GROUP_SYSTEM
+               ? system_is_ours(cluster)
+               : cluster->range_replicas[replica->number]->state != NULL;
 }
 
 enum status state_writer_begin(struct cluster *cluster, const struct local_replica *replica,
@@ -18,8 +19,8 @@ enum status state_writer_begin(struct cluster *cluster, const struct local_repli
     group_snapshot_point(replica->group, ret_base);
     if (number == GROUP_SYSTEM)
         return system_snapshot_begin(cluster->system, number, ret_base, ret_writer);
-    return range_snapshot_begin(cluster->slots[number]->state, cluster_settings(cluster), ret_base,
-                                ret_writer);
+    return range_snapshot_begin(cluster->range_replicas[number]->state, cluster_settings(cluster),
+                                ret_base, ret_writer);
 }
 
 void state_writer_end(struct cluster *cluster, uint32_t group, struct snapshot_writer *writer)
@@ -27,5 +28,5 @@ void state_writer_end(struct cluster *cluster, uint32_t group, struct snapshot_w
     if (group == GROUP_SYSTEM)
         system_snapshot_end(cluster->system, writer);
     else
-        range_snapshot_end(cluster->slots[group]->state, writer);
+        range_snapshot_end(cluster->range_replicas[group]->state, writer);
 }

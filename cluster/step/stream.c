@@ -171,8 +171,8 @@ static void look_for_one(struct cluster *cluster)
     struct stream_order *order = &cluster->stream.order;
     if (!order->was_system && begin_for(cluster, cluster->system_replica))
         return;
-    for (uint32_t i = 0; i < cluster->slot_count; i++) {
-        const uint32_t range = (order->range + i) % cluster->slot_count;
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        const uint32_t range = (order->range + i) % cluster->range_end;
         if (begin_for(cluster, groups_at(cluster, range))) {
             order->range = range + 1;
             return;

@@ -65,28 +65,28 @@ uint64_t system_known_index(const struct cluster *cluster)
 
 /* --- The settings are known ------------------------------------------------------------------- */
 
-static enum status give_state(struct cluster *cluster, struct slot *slot)
+static enum status give_state(struct cluster *cluster, struct range_replica *local)
 {
     const struct settings *settings = cluster_settings(cluster);
-    if (slot->replica.number >= settings->ranges)
+    if (local->replica.number >= settings->ranges)
         return STATUS_CORRUPT;
-    CHECK(slot->state == NULL);
-    if (slot->restored != NULL) {
-        slot->state = slot->restored;
-        slot->restored = NULL;
-        hlc_restore(&cluster->hlc, range_state_last_hlc(slot->state));
+    CHECK(local->state == NULL);
+    if (local->restored != NULL) {
+        local->state = local->restored;
+        local->restored = NULL;
+        hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
         return STATUS_OK;
     }
-    slot->state = range_state_new(settings, slot->replica.number, cluster->config.index_secret);
-    return slot->state != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    local->state = range_state_new(settings, local->replica.number, cluster->config.index_secret);
+    return local->state != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
 enum status system_settings_known(struct cluster *cluster)
 {
     enum status status = restore_agree(cluster, cluster_settings(cluster));
-    for (uint32_t i = 0; i < cluster->slot_count && status == STATUS_OK; i++) {
-        if (cluster->slots[i] != NULL)
-            status = give_state(cluster, cluster->slots[i]);
+    for (uint32_t i = 0; i < cluster->range_end && status == STATUS_OK; i++) {
+        if (cluster->range_replicas[i] != NULL)
+            status = give_state(cluster, cluster->range_replicas[i]);
     }
     if (status == STATUS_OK)
         status = epochs_begin(cluster);
