@@ -319,8 +319,8 @@ cairn_library(cairn_cluster
         cluster/step/snapshots.c
         cluster/step/stalls.c
         cluster/step/backup.c
-        cluster/step/stream.c
-        cluster/step/intake.c
+        cluster/step/snapshot_send.c
+        cluster/step/snapshot_recv.c
         cluster/step/query.c
         cluster/step/query_merge.c
         cluster/step/query_list.c

@@ -17,7 +17,7 @@
 #include "cluster/step/groups.h"
 #include "cluster/step/hunt_commands.h"
 #include "cluster/step/inquiry.h"
-#include "cluster/step/intake.h"
+#include "cluster/step/snapshot_recv.h"
 #include "cluster/step/join.h"
 #include "cluster/step/level.h"
 #include "cluster/step/membership.h"
@@ -34,7 +34,7 @@
 #include "cluster/step/member_states.h"
 #include "cluster/step/starting.h"
 #include "cluster/step/state.h"
-#include "cluster/step/stream.h"
+#include "cluster/step/snapshot_send.h"
 #include "cluster/step/summary_parts.h"
 #include "cluster/step/system_copy.h"
 #include "cluster/step/watermark.h"
@@ -70,8 +70,8 @@ void cluster_free(struct cluster *cluster)
     if (cluster == NULL)
         return;
     snapshots_ended(cluster);
-    intake_ended(cluster);
-    stream_free(cluster);
+    snapshot_recv_ended(cluster);
+    snapshot_send_free(cluster);
     restore_free(cluster);
     moves_turn_end(cluster);
     scatter_free(cluster);
@@ -121,7 +121,7 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
     case MESSAGE_SNAPSHOT:
         if (message->snapshot.to == 0)
             return system_copy_received(cluster, event->received.node, &message->snapshot);
-        intake_received(cluster, event->received.node, &message->snapshot);
+        snapshot_recv_chunk(cluster, event->received.node, &message->snapshot);
         break;
     case MESSAGE_SUMMARY:
         return exchange_received(cluster, &message->summary);
@@ -134,7 +134,7 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
         exchange_part_pulled(cluster, event->received.node, &message->summary_part_pull);
         break;
     case MESSAGE_SNAPSHOT_TAKEN:
-        stream_taken(cluster, event->received.node, &message->snapshot_taken);
+        snapshot_send_acked(cluster, event->received.node, &message->snapshot_taken);
         break;
     case MESSAGE_QUERY:
         scatter_serve(cluster, event->received.node, message->ask);
@@ -341,7 +341,7 @@ void cluster_turn_end(struct cluster *cluster)
     arena_reset(&cluster->arena, TURN_BYTES_KEPT);
     cluster->submitted_bytes = 0;
     snapshots_turn_end(cluster);
-    stream_turn_end(cluster);
+    snapshot_send_turn_end(cluster);
     moves_turn_end(cluster);
     scatter_turn_end(cluster);
     cluster->ticket++;

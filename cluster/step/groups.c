@@ -18,7 +18,7 @@
 #include "cluster/step/forward.h"
 #include "cluster/step/frozen.h"
 #include "cluster/step/grow.h"
-#include "cluster/step/intake.h"
+#include "cluster/step/snapshot_recv.h"
 #include "cluster/step/join.h"
 #include "cluster/step/last_addresses.h"
 #include "cluster/step/level.h"
@@ -35,7 +35,7 @@
 #include "cluster/step/snapshots.h"
 #include "cluster/step/starting.h"
 #include "cluster/step/state.h"
-#include "cluster/step/stream.h"
+#include "cluster/step/snapshot_send.h"
 #include "cluster/step/system.h"
 
 /* A replica that has nothing gets the log only where that is far shorter than what a group keeps in
@@ -357,8 +357,8 @@ static void tick_node(struct cluster *cluster)
     frozen_tick(cluster);
     settle_tick(cluster);
     snapshots_tick(cluster);
-    intake_tick(cluster);
-    stream_tick(cluster);
+    snapshot_recv_tick(cluster);
+    snapshot_send_tick(cluster);
 }
 
 /* The part of a sweep that concerns one place: a range's, or the last one, with the system group
@@ -504,7 +504,7 @@ enum status groups_work(struct cluster *cluster)
     const enum status status = apply_all(cluster);
     if (status == STATUS_OK) {
         snapshots_work(cluster);
-        stream_work(cluster);
+        snapshot_send_work(cluster);
     }
     cluster->effects->more = work_left(cluster);
     return status == STATUS_OK && cluster->growing.replicas_due ? grow_make_replicas(cluster)

@@ -142,7 +142,7 @@ static bool let_go(struct cluster *cluster, const struct local_replica *replica)
         return false;
     if (written)
         snapshot_file_give_up(cluster, "the replica is gone");
-    stream_end_group(cluster, replica->number);
+    snapshot_send_end_group(cluster, replica->number);
     return true;
 }
 

@@ -2,7 +2,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/snapshot/snapshot.h"
-#include "cluster/step/intake.h"
+#include "cluster/step/snapshot_recv.h"
 #include "cluster/step/snapshots.h"
 #include "cluster/step/state.h"
 
@@ -80,7 +80,7 @@ static void end(struct cluster *cluster)
     if (file->source == SNAPSHOT_OF_OURS)
         snapshots_ended(cluster);
     else
-        intake_ended(cluster);
+        snapshot_recv_ended(cluster);
     *file = (struct snapshot_file){.retry_ms = file->retry_ms};
 }
 
@@ -123,7 +123,7 @@ void snapshot_file_written(struct cluster *cluster, const struct event *event)
         return;
     file->written = event->snapshot.chunks;
     if (snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER))
-        intake_written(cluster);
+        snapshot_recv_written(cluster);
 }
 
 enum status snapshot_file_stored(struct cluster *cluster, const struct event *event)
@@ -141,8 +141,8 @@ enum status snapshot_file_stored(struct cluster *cluster, const struct event *ev
         return STATUS_OK;
     } else if (file->source == SNAPSHOT_OF_OURS) {
         snapshots_stored(cluster, event->snapshot.bytes);
-    } else if (intake_useful(cluster)) {
-        status = intake_stored(cluster, event->snapshot.bytes);
+    } else if (snapshot_recv_useful(cluster)) {
+        status = snapshot_recv_stored(cluster, event->snapshot.bytes);
     } else {
         (void)add_effect(cluster, EFFECT_SNAPSHOT_ABORT);
     }

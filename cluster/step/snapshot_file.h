@@ -6,7 +6,7 @@
  *   WRITING -> IDLE      ABORT: its source gives up, or this node stops
  *
  * It comes from one of two sources, which are told what becomes of it: snapshots.c cuts a state of
- * this node, and intake.c gets one from a group's leader. */
+ * this node, and snapshot_recv.c gets one from a group's leader. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOT_FILE_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOT_FILE_H
 

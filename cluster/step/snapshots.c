@@ -15,7 +15,7 @@
 #include "cluster/step/snapshot_file.h"
 #include "cluster/step/state.h"
 #include "cluster/step/state_writer.h"
-#include "cluster/step/stream.h"
+#include "cluster/step/snapshot_send.h"
 
 /* A turn hands out at most so many chunks. */
 #define TURN_CHUNKS_MAX 2
@@ -60,7 +60,7 @@ static bool is_due(struct cluster *cluster, const struct local_replica *replica)
     const uint64_t bytes = bytes_behind(replica);
     return (bytes >= least || is_old(cluster, replica)) &&
            group_applied(group) > group_base_index(group) && !group_broken(group) &&
-           !stream_holds(cluster, replica->number, bytes, least) &&
+           !snapshot_send_holds(cluster, replica->number, bytes, least) &&
            !backup_holds(cluster, bytes, least);
 }
 
@@ -209,7 +209,7 @@ bool cluster_snapshot(const struct cluster *cluster, uint32_t group,
         .bytes = replica->snapshot.bytes,
         .stored_us = replica->snapshot.stored_us,
         .log_bytes = bytes_behind(replica),
-        .under_way = snapshots_store(cluster, group) || stream_cuts(cluster, group),
+        .under_way = snapshots_store(cluster, group) || snapshot_send_cuts(cluster, group),
     };
     return true;
 }

@@ -19,7 +19,7 @@
 #include "cluster/step/groups.h"
 #include "cluster/step/grow.h"
 #include "cluster/step/inquiry.h"
-#include "cluster/step/intake.h"
+#include "cluster/step/snapshot_recv.h"
 #include "cluster/step/join.h"
 #include "cluster/step/last_addresses.h"
 #include "cluster/step/level.h"
@@ -38,7 +38,7 @@
 #include "cluster/step/snapshots.h"
 #include "cluster/step/member_states.h"
 #include "cluster/step/starting.h"
-#include "cluster/step/stream.h"
+#include "cluster/step/snapshot_send.h"
 #include "cluster/step/summary_parts.h"
 #include "cluster/step/system.h"
 #include "cluster/step/system_copy.h"
@@ -106,8 +106,8 @@ struct cluster {
     struct restoring restoring;
     struct snapshot_file snapshot_file;
     struct snapshots snapshots;
-    struct intake intake;
-    struct stream stream;
+    struct snapshot_recv snapshot_recv;
+    struct snapshot_send snapshot_send;
     struct backup backup;
 };
 

@@ -15,7 +15,7 @@
 #include "cluster/step/state.h"
 #include "cluster/step/state_reader.h"
 #include "cluster/step/state_writer.h"
-#include "cluster/step/stream.h"
+#include "cluster/step/snapshot_send.h"
 #include "cluster/step/system.h"
 
 /* Chunks that answer one question. */
@@ -103,7 +103,7 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
     struct system_copy *copy = &cluster->system_copy;
     /* Only a replica that knows all that is committed gives it out. */
     if (!system_is_ours(cluster) || cluster_settings(cluster) == NULL ||
-        snapshots_cuts(cluster, GROUP_SYSTEM) || stream_cuts(cluster, GROUP_SYSTEM))
+        snapshots_cuts(cluster, GROUP_SYSTEM) || snapshot_send_cuts(cluster, GROUP_SYSTEM))
         return;
     const uint64_t present = group_applied(cluster->system_replica->group);
     if (wanted->have >= present)
@@ -205,7 +205,7 @@ bool system_copy_coming(const struct cluster *cluster)
 static bool can_do_without_ours(const struct cluster *cluster)
 {
     return moves_lost(cluster) && !snapshots_cuts(cluster, GROUP_SYSTEM) &&
-           !stream_cuts(cluster, GROUP_SYSTEM);
+           !snapshot_send_cuts(cluster, GROUP_SYSTEM);
 }
 
 enum status system_copy_received(struct cluster *cluster, uint64_t node,

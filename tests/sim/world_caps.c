@@ -25,7 +25,7 @@ static void draw_core(struct rng *rng, uint32_t ranges, struct caps *caps)
     caps->summary_pulls = draw(rng, 1, 3);
     caps->ledger_fills = draw(rng, 1, 3);
     caps->system_copy_chunks = draw(rng, 1, 3);
-    caps->stream_window = draw(rng, 1, 2);
+    caps->snapshot_send_window = draw(rng, 1, 2);
     caps->plan_steps = draw(rng, 1, 2);
     caps->moves = draw(rng, 1, 2);
 }
@@ -42,7 +42,7 @@ static void trace(const struct world *world)
         core->step_effects, core->turn_bytes, core->entry_actions, core->waiting_actions,
         core->forwards, core->message_actions, core->player_commands, core->queries,
         core->query_looks, core->summary_pulls, core->ledger_fills, core->system_copy_chunks,
-        core->stream_window, core->plan_steps, core->moves, core->ledgers_bytes,
+        core->snapshot_send_window, core->plan_steps, core->moves, core->ledgers_bytes,
         core->backlog_bytes, caps->read_bytes_max, caps->remembered_max);
 }
 

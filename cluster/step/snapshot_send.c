@@ -6,14 +6,14 @@
  *
  *   begin       the first chunk goes out, again and again, until the receiver takes it, or says
  *               that it cannot now: then it is another replica's turn
- *   taken       further chunks follow, STREAM_WINDOW ahead
+ *   taken       further chunks follow, SNAPSHOT_SEND_WINDOW ahead
  *   all taken   the receiver stores it and begins anew there; its log then says so, which ends the
  *               stream
  *   given up    our leadership or term is over, the receiver has lost what it had, or nothing moves
  *
  * While it lasts the group takes no snapshot of its own: the log behind the cut stays for the
  * receiver. That is bounded in time by what moves, and in bytes by LOG_FACTOR. */
-#include "cluster/step/stream.h"
+#include "cluster/step/snapshot_send.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -36,50 +36,49 @@
 /* Log behind the last snapshot, times what makes one due: then the stream has lasted too long. */
 #define LOG_FACTOR 4
 
-static void forget_chunks(struct stream *stream, uint32_t through)
+static void forget_chunks(struct snapshot_send *send, uint32_t through)
 {
-    for (; stream->taken < through; stream->taken++) {
-        struct stream_chunk *chunk = &stream->window[stream->taken % STREAM_WINDOW];
+    for (; send->taken < through; send->taken++) {
+        struct snapshot_send_chunk *chunk = &send->window[send->taken % SNAPSHOT_SEND_WINDOW];
         free(chunk->data);
-        *chunk = (struct stream_chunk){0};
+        *chunk = (struct snapshot_send_chunk){0};
     }
 }
 
 /* Nothing is copied for it any more. */
 static void end_cut(struct cluster *cluster)
 {
-    struct stream *stream = &cluster->stream;
-    if (stream->writer == NULL)
+    struct snapshot_send *send = &cluster->snapshot_send;
+    if (send->writer == NULL)
         return;
-    state_writer_end(cluster, stream->group, stream->writer);
-    stream->writer = NULL;
+    state_writer_end(cluster, send->group, send->writer);
+    send->writer = NULL;
 }
 
 static void end(struct cluster *cluster)
 {
-    struct stream *stream = &cluster->stream;
+    struct snapshot_send *send = &cluster->snapshot_send;
     end_cut(cluster);
-    forget_chunks(stream, stream->made);
-    *stream = (struct stream){.in_turn = stream->in_turn, .order = stream->order};
+    forget_chunks(send, send->made);
+    *send = (struct snapshot_send){.in_turn = send->in_turn, .rotation = send->rotation};
 }
 
 static void give_up(struct cluster *cluster, const char *why)
 {
-    const struct stream *stream = &cluster->stream;
+    const struct snapshot_send *send = &cluster->snapshot_send;
     cluster_note(cluster, NOTE_WARNING, "snapshot of %s for replica %llu given up: %s",
-                 cluster_group_name(cluster, stream->group), (unsigned long long)stream->replica,
-                 why);
+                 cluster_group_name(cluster, send->group), (unsigned long long)send->replica, why);
     end(cluster);
 }
 
-bool stream_cuts(const struct cluster *cluster, uint32_t group)
+bool snapshot_send_cuts(const struct cluster *cluster, uint32_t group)
 {
-    return cluster->stream.writer != NULL && cluster->stream.group == group;
+    return cluster->snapshot_send.writer != NULL && cluster->snapshot_send.group == group;
 }
 
-bool stream_holds(struct cluster *cluster, uint32_t group, uint64_t bytes, uint64_t least)
+bool snapshot_send_holds(struct cluster *cluster, uint32_t group, uint64_t bytes, uint64_t least)
 {
-    if (!cluster->stream.active || cluster->stream.group != group)
+    if (!cluster->snapshot_send.active || cluster->snapshot_send.group != group)
         return false;
     if (bytes / LOG_FACTOR < least)
         return true;
@@ -87,13 +86,13 @@ bool stream_holds(struct cluster *cluster, uint32_t group, uint64_t bytes, uint6
     return false;
 }
 
-void stream_end_group(struct cluster *cluster, uint32_t group)
+void snapshot_send_end_group(struct cluster *cluster, uint32_t group)
 {
-    if (cluster->stream.active && cluster->stream.group == group)
+    if (cluster->snapshot_send.active && cluster->snapshot_send.group == group)
         end(cluster);
 }
 
-void stream_free(struct cluster *cluster)
+void snapshot_send_free(struct cluster *cluster)
 {
     end(cluster);
 }
@@ -115,7 +114,7 @@ static const struct replica *who_waits(const struct cluster *cluster,
     if (view->durable_index < view->applied_index)
         return NULL;
     for (uint32_t i = 0; i < view->replica_count; i++) {
-        const uint32_t at = (cluster->stream.order.begun + i) % view->replica_count;
+        const uint32_t at = (cluster->snapshot_send.rotation.begun + i) % view->replica_count;
         const struct replica *replica = &view->replicas[at];
         const uint64_t heard_ms = group_heard_ms(group, replica->number);
         if (group_stranded(group, replica->number) && heard_ms != 0 &&
@@ -128,7 +127,7 @@ static const struct replica *who_waits(const struct cluster *cluster,
 static void begin(struct cluster *cluster, const struct local_replica *ours,
                   const struct replica *replica)
 {
-    struct stream *stream = &cluster->stream;
+    struct snapshot_send *send = &cluster->snapshot_send;
     struct group_base base;
     struct snapshot_writer *writer;
     const enum status status = state_writer_begin(cluster, ours, &base, &writer);
@@ -137,7 +136,7 @@ static void begin(struct cluster *cluster, const struct local_replica *ours,
                      cluster_group_name(cluster, ours->number));
         return;
     }
-    *stream = (struct stream){
+    *send = (struct snapshot_send){
         .active = true,
         .group = ours->number,
         .replica = replica->number,
@@ -147,8 +146,8 @@ static void begin(struct cluster *cluster, const struct local_replica *ours,
         .writer = writer,
         .moved_ms = cluster_now_ms(cluster),
         .timeout_ms = AGAIN_MS,
-        .in_turn = stream->in_turn,
-        .order = stream->order,
+        .in_turn = send->in_turn,
+        .rotation = send->rotation,
     };
 }
 
@@ -158,8 +157,8 @@ static bool begin_for(struct cluster *cluster, const struct local_replica *ours)
     const struct replica *replica = ours != NULL ? who_waits(cluster, ours, &view) : NULL;
     if (replica == NULL)
         return false;
-    cluster->stream.order.begun++;
-    cluster->stream.order.was_system = ours->number == GROUP_SYSTEM;
+    cluster->snapshot_send.rotation.begun++;
+    cluster->snapshot_send.rotation.was_system = ours->number == GROUP_SYSTEM;
     begin(cluster, ours, replica);
     return true;
 }
@@ -168,13 +167,13 @@ static bool begin_for(struct cluster *cluster, const struct local_replica *ours)
  * its snapshot, and who lacks them can read no range's. */
 static void look_for_one(struct cluster *cluster)
 {
-    struct stream_order *order = &cluster->stream.order;
-    if (!order->was_system && begin_for(cluster, cluster->system_replica))
+    struct snapshot_send_rotation *rotation = &cluster->snapshot_send.rotation;
+    if (!rotation->was_system && begin_for(cluster, cluster->system_replica))
         return;
     for (uint32_t i = 0; i < cluster->range_end; i++) {
-        const uint32_t range = (order->range + i) % cluster->range_end;
+        const uint32_t range = (rotation->range + i) % cluster->range_end;
         if (begin_for(cluster, groups_at(cluster, range))) {
-            order->range = range + 1;
+            rotation->range = range + 1;
             return;
         }
     }
@@ -185,54 +184,53 @@ static void look_for_one(struct cluster *cluster)
 
 static bool leads_still(const struct cluster *cluster)
 {
-    const struct group *group = groups_find(cluster, cluster->stream.group);
-    return group_role(group) == GROUP_LEADER && group_term(group) == cluster->stream.term;
+    const struct group *group = groups_find(cluster, cluster->snapshot_send.group);
+    return group_role(group) == GROUP_LEADER && group_term(group) == cluster->snapshot_send.term;
 }
 
-static void set_timeout(struct stream *stream, uint64_t ms)
+static void set_timeout(struct snapshot_send *send, uint64_t ms)
 {
-    stream->timeout_ms = ms < AGAIN_MS ? AGAIN_MS : ms > AGAIN_MS_MAX ? AGAIN_MS_MAX : ms;
+    send->timeout_ms = ms < AGAIN_MS ? AGAIN_MS : ms > AGAIN_MS_MAX ? AGAIN_MS_MAX : ms;
 }
 
-void stream_tick(struct cluster *cluster)
+void snapshot_send_tick(struct cluster *cluster)
 {
-    struct stream *stream = &cluster->stream;
+    struct snapshot_send *send = &cluster->snapshot_send;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (stream->active && (!leads_still(cluster) || cluster->stopping))
+    if (send->active && (!leads_still(cluster) || cluster->stopping))
         end(cluster);
-    if (stream->active &&
-        group_match(groups_find(cluster, stream->group), stream->replica) >= stream->base.index) {
-        groups_replica(cluster, stream->group)->snapshot.sent = true;
+    if (send->active &&
+        group_match(groups_find(cluster, send->group), send->replica) >= send->base.index) {
+        groups_replica(cluster, send->group)->snapshot.sent = true;
         end(cluster); /* the receiver has it, or what is in it */
     }
-    if (stream->active && now_ms - stream->moved_ms >= PATIENCE_MS) {
-        stream->order.after_ms = now_ms + PAUSE_MS;
+    if (send->active && now_ms - send->moved_ms >= PATIENCE_MS) {
+        send->rotation.after_ms = now_ms + PAUSE_MS;
         give_up(cluster, "it is not taken");
     }
-    if (stream->active && stream->sent > stream->taken &&
-        now_ms - stream->sent_ms >= stream->timeout_ms &&
-        now_ms - stream->moved_ms >= stream->timeout_ms) {
-        stream->sent = stream->taken;
-        set_timeout(stream, 2 * stream->timeout_ms);
+    if (send->active && send->sent > send->taken && now_ms - send->sent_ms >= send->timeout_ms &&
+        now_ms - send->moved_ms >= send->timeout_ms) {
+        send->sent = send->taken;
+        set_timeout(send, 2 * send->timeout_ms);
     }
-    if (!stream->active && !cluster->stopping && now_ms >= stream->order.after_ms)
+    if (!send->active && !cluster->stopping && now_ms >= send->rotation.after_ms)
         look_for_one(cluster);
 }
 
 /* False: there was no memory. */
 static bool make_chunk(struct cluster *cluster)
 {
-    struct stream *stream = &cluster->stream;
+    struct snapshot_send *send = &cluster->snapshot_send;
     uint8_t *space = arena_take(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
-    const uint32_t bytes = snapshot_next(stream->writer, space);
+    const uint32_t bytes = snapshot_next(send->writer, space);
     uint8_t *data = bytes > 0 ? malloc(bytes) : NULL;
     if (data == NULL)
         return false;
     memcpy(data, space, bytes);
-    const bool last = snapshot_ended(stream->writer);
-    stream->window[stream->made % STREAM_WINDOW] =
-        (struct stream_chunk){.data = data, .bytes = bytes, .last = last};
-    stream->made++;
+    const bool last = snapshot_ended(send->writer);
+    send->window[send->made % SNAPSHOT_SEND_WINDOW] =
+        (struct snapshot_send_chunk){.data = data, .bytes = bytes, .last = last};
+    send->made++;
     if (last)
         end_cut(cluster);
     return true;
@@ -240,73 +238,74 @@ static bool make_chunk(struct cluster *cluster)
 
 static void send_chunk(struct cluster *cluster)
 {
-    struct stream *stream = &cluster->stream;
-    const struct stream_chunk *chunk = &stream->window[stream->sent % STREAM_WINDOW];
+    struct snapshot_send *send = &cluster->snapshot_send;
+    const struct snapshot_send_chunk *chunk = &send->window[send->sent % SNAPSHOT_SEND_WINDOW];
     uint8_t *copy = arena_take(&cluster->arena, chunk->bytes);
     memcpy(copy, chunk->data, chunk->bytes);
     const struct message message = {
         .kind = MESSAGE_SNAPSHOT,
-        .snapshot = {.group = stream->group,
-                     .to = stream->replica,
+        .snapshot = {.group = send->group,
+                     .to = send->replica,
                      .from_node = cluster->config.node,
-                     .raft_term = stream->term,
-                     .index = stream->base.index,
-                     .term = stream->base.term,
-                     .chunk = stream->sent,
+                     .raft_term = send->term,
+                     .index = send->base.index,
+                     .term = send->base.term,
+                     .chunk = send->sent,
                      .last = chunk->last,
                      .data = copy,
                      .bytes = chunk->bytes},
     };
-    cluster_send(cluster, stream->node, &message);
-    stream->sent++;
-    stream->sent_ms = cluster_now_ms(cluster);
-    stream->in_turn = true;
+    cluster_send(cluster, send->node, &message);
+    send->sent++;
+    send->sent_ms = cluster_now_ms(cluster);
+    send->in_turn = true;
 }
 
-void stream_work(struct cluster *cluster)
+void snapshot_send_work(struct cluster *cluster)
 {
-    struct stream *stream = &cluster->stream;
+    struct snapshot_send *send = &cluster->snapshot_send;
     /* What a page names may only be freed in a later turn. */
-    if (!stream->active || stream->in_turn || cluster->page_answered || !cluster_has_room(cluster))
+    if (!send->active || send->in_turn || cluster->page_answered || !cluster_has_room(cluster))
         return;
     const uint32_t ahead =
-        stream->taken == 0 ? 1 : caps_or(cluster->config.caps.stream_window, STREAM_WINDOW);
-    if (stream->sent == stream->made && stream->writer != NULL &&
-        stream->made < stream->taken + ahead && !make_chunk(cluster)) {
+        send->taken == 0 ? 1
+                         : caps_or(cluster->config.caps.snapshot_send_window, SNAPSHOT_SEND_WINDOW);
+    if (send->sent == send->made && send->writer != NULL && send->made < send->taken + ahead &&
+        !make_chunk(cluster)) {
         give_up(cluster, "no memory");
         return;
     }
-    if (stream->sent < stream->made)
+    if (send->sent < send->made)
         send_chunk(cluster);
 }
 
-void stream_taken(struct cluster *cluster, uint64_t node,
-                  const struct snapshot_taken_message *message)
+void snapshot_send_acked(struct cluster *cluster, uint64_t node,
+                         const struct snapshot_taken_message *message)
 {
-    struct stream *stream = &cluster->stream;
-    if (!stream->active || message->group != stream->group || node != stream->node ||
-        message->from != stream->replica || message->index != stream->base.index ||
-        message->chunks > stream->made)
+    struct snapshot_send *send = &cluster->snapshot_send;
+    if (!send->active || message->group != send->group || node != send->node ||
+        message->from != send->replica || message->index != send->base.index ||
+        message->chunks > send->made)
         return;
-    if (message->chunks == 0 && stream->taken > 0) {
+    if (message->chunks == 0 && send->taken > 0) {
         give_up(cluster, "the receiver has lost it");
         return;
     }
     if (message->chunks == 0) {
-        stream->order.after_ms = cluster_now_ms(cluster) + AGAIN_MS;
+        send->rotation.after_ms = cluster_now_ms(cluster) + AGAIN_MS;
         end(cluster);
         return;
     }
-    if (message->chunks <= stream->taken)
+    if (message->chunks <= send->taken)
         return;
-    forget_chunks(stream, message->chunks);
-    if (stream->sent < stream->taken)
-        stream->sent = stream->taken;
-    set_timeout(stream, 3 * (cluster_now_ms(cluster) - stream->moved_ms));
-    stream->moved_ms = cluster_now_ms(cluster);
+    forget_chunks(send, message->chunks);
+    if (send->sent < send->taken)
+        send->sent = send->taken;
+    set_timeout(send, 3 * (cluster_now_ms(cluster) - send->moved_ms));
+    send->moved_ms = cluster_now_ms(cluster);
 }
 
-void stream_turn_end(struct cluster *cluster)
+void snapshot_send_turn_end(struct cluster *cluster)
 {
-    cluster->stream.in_turn = false;
+    cluster->snapshot_send.in_turn = false;
 }

@@ -1,5 +1,5 @@
-/* tests/sim/test_stream.c -- Stories of snapshots that are sent: who is behind what the others'
- * logs still hold catches up, whatever dies, fills up or gets lost meanwhile. */
+/* tests/sim/test_snapshot_send.c -- Stories of snapshots that are sent: who is behind what the
+ * others' logs still hold catches up, whatever dies, fills up or gets lost meanwhile. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

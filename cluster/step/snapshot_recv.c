@@ -4,7 +4,7 @@
  * either kind is under way. The leader hears what is written, and goes on from there. When all is
  * stored, the state that was read takes the place of ours, and the group begins anew behind it, in
  * one write. Until then nothing of ours has changed: whatever fails, the snapshot is dropped. */
-#include "cluster/step/intake.h"
+#include "cluster/step/snapshot_recv.h"
 
 #include <string.h>
 
@@ -15,7 +15,7 @@
 #include "cluster/step/snapshots.h"
 #include "cluster/step/state.h"
 #include "cluster/step/state_reader.h"
-#include "cluster/step/stream.h"
+#include "cluster/step/snapshot_send.h"
 #include "cluster/step/system.h"
 
 /* A sender that is silent for so long is gone. It may have lost sight of us for a moment only. */
@@ -40,11 +40,11 @@ static void tell_taken(struct cluster *cluster, const struct snapshot_message *m
     cluster_send(cluster, node, &answer);
 }
 
-void intake_written(struct cluster *cluster)
+void snapshot_recv_written(struct cluster *cluster)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     const struct snapshot_message about = {.group = file->group, .index = file->base.index};
-    tell_taken(cluster, &about, cluster->intake.node, file->written);
+    tell_taken(cluster, &about, cluster->snapshot_recv.node, file->written);
 }
 
 static bool is_of_this(const struct cluster *cluster, uint64_t node,
@@ -53,8 +53,8 @@ static bool is_of_this(const struct cluster *cluster, uint64_t node,
     const struct snapshot_file *file = &cluster->snapshot_file;
     return file->phase != SNAPSHOT_IDLE && file->source == SNAPSHOT_OF_LEADER &&
            file->group == message->group && file->base.index == message->index &&
-           file->base.term == message->term && cluster->intake.node == node &&
-           cluster->intake.raft_term == message->raft_term;
+           file->base.term == message->term && cluster->snapshot_recv.node == node &&
+           cluster->snapshot_recv.raft_term == message->raft_term;
 }
 
 /* A newer one takes the place of one that its sender does not go on with. */
@@ -68,12 +68,12 @@ static bool begin(struct cluster *cluster, uint64_t node, const struct snapshot_
     const bool settings = message->group == GROUP_SYSTEM || cluster_settings(cluster) != NULL;
     if (!snapshot_file_free(cluster) || !settings)
         return false;
-    struct intake *intake = &cluster->intake;
-    if (state_reader_begin(&intake->reader, message->group, cluster->config.index_secret) !=
+    struct snapshot_recv *recv = &cluster->snapshot_recv;
+    if (state_reader_begin(&recv->reader, message->group, cluster->config.index_secret) !=
         STATUS_OK)
         return false;
-    intake->node = node;
-    intake->raft_term = message->raft_term;
+    recv->node = node;
+    recv->raft_term = message->raft_term;
     const struct group_base announced = {.index = message->index, .term = message->term};
     snapshot_file_begin(cluster, SNAPSHOT_OF_LEADER, message->group, &announced);
     return true;
@@ -82,8 +82,8 @@ static bool begin(struct cluster *cluster, uint64_t node, const struct snapshot_
 /* All chunks are there: what they are must be what was announced. */
 static enum status finish_reading(struct cluster *cluster)
 {
-    struct read_state *state = &cluster->intake.state;
-    state_reader_finish(&cluster->intake.reader, state);
+    struct read_state *state = &cluster->snapshot_recv.state;
+    state_reader_finish(&cluster->snapshot_recv.reader, state);
     const struct settings *known = cluster_settings(cluster);
     const struct group_base *announced = &cluster->snapshot_file.base;
     const bool fits = (known == NULL || settings_equal(known, &state->settings)) &&
@@ -95,7 +95,7 @@ static enum status read_chunk(struct cluster *cluster, const struct snapshot_mes
 {
     bool ended;
     const enum status status =
-        state_reader_take(&cluster->intake.reader, message->data, message->bytes, &ended);
+        state_reader_take(&cluster->snapshot_recv.reader, message->data, message->bytes, &ended);
     if (status != STATUS_OK)
         return status;
     if (ended != message->last)
@@ -111,7 +111,7 @@ static void take(struct cluster *cluster, const struct snapshot_message *message
                               status == STATUS_CORRUPT ? "damaged on the way" : "no memory");
         return;
     }
-    cluster->intake.heard_ms = cluster_now_ms(cluster);
+    cluster->snapshot_recv.heard_ms = cluster_now_ms(cluster);
     uint8_t *copy = arena_take(&cluster->arena, message->bytes);
     memcpy(copy, message->data, message->bytes);
     snapshot_file_chunk(cluster, copy, message->bytes);
@@ -119,7 +119,8 @@ static void take(struct cluster *cluster, const struct snapshot_message *message
         snapshot_file_commit(cluster);
 }
 
-void intake_received(struct cluster *cluster, uint64_t node, const struct snapshot_message *message)
+void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
+                         const struct snapshot_message *message)
 {
     const struct group *group = groups_find(cluster, message->group);
     if (group == NULL || !cluster->started || cluster->stopping || message->from_node != node ||
@@ -146,18 +147,18 @@ void intake_received(struct cluster *cluster, uint64_t node, const struct snapsh
         take(cluster, message);
 }
 
-void intake_tick(struct cluster *cluster)
+void snapshot_recv_tick(struct cluster *cluster)
 {
     if (!snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER))
         return;
-    const struct intake *intake = &cluster->intake;
+    const struct snapshot_recv *recv = &cluster->snapshot_recv;
     const struct snapshot_file *file = &cluster->snapshot_file;
     const struct group *group = groups_find(cluster, file->group);
     if (!group_lacks(group, &file->base))
         snapshot_file_give_up(cluster, "the log has it by now");
-    else if (group_term(group) != intake->raft_term)
+    else if (group_term(group) != recv->raft_term)
         snapshot_file_give_up(cluster, "its sender's term is over");
-    else if (cluster_now_ms(cluster) - intake->heard_ms >= PATIENCE_MS)
+    else if (cluster_now_ms(cluster) - recv->heard_ms >= PATIENCE_MS)
         snapshot_file_give_up(cluster, "its sender is silent");
 }
 
@@ -166,8 +167,8 @@ void intake_tick(struct cluster *cluster)
 static enum status adopt_range(struct cluster *cluster, struct range_replica *local)
 {
     range_state_free(local->state);
-    local->state = cluster->intake.state.range;
-    cluster->intake.state.range = NULL;
+    local->state = cluster->snapshot_recv.state.range;
+    cluster->snapshot_recv.state.range = NULL;
     rollout_adopted_range(local);
     hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
     return epochs_adopted(cluster, local);
@@ -175,25 +176,25 @@ static enum status adopt_range(struct cluster *cluster, struct range_replica *lo
 
 static enum status adopt_system(struct cluster *cluster, uint64_t index)
 {
-    struct system_state *state = cluster->intake.state.system;
-    cluster->intake.state.system = NULL;
+    struct system_state *state = cluster->snapshot_recv.state.system;
+    cluster->snapshot_recv.state.system = NULL;
     return system_replica_adopted(cluster, state, index);
 }
 
-bool intake_useful(const struct cluster *cluster)
+bool snapshot_recv_useful(const struct cluster *cluster)
 {
     return group_lacks(groups_find(cluster, cluster->snapshot_file.group),
-                       &cluster->intake.state.base);
+                       &cluster->snapshot_recv.state.base);
 }
 
-enum status intake_stored(struct cluster *cluster, uint64_t bytes)
+enum status snapshot_recv_stored(struct cluster *cluster, uint64_t bytes)
 {
     struct local_replica *replica = groups_replica(cluster, cluster->snapshot_file.group);
-    const struct group_base *base = &cluster->intake.state.base;
-    const struct range_state *range = cluster->intake.state.range;
+    const struct group_base *base = &cluster->snapshot_recv.state.base;
+    const struct range_state *range = cluster->snapshot_recv.state.range;
     struct snapshot_mark mark = {.bytes = bytes};
     mark.epoch = range != NULL ? range_state_open_epoch(range) : 0;
-    stream_end_group(cluster, replica->number);
+    snapshot_send_end_group(cluster, replica->number);
     const struct group_turn turn = cluster_group_turn(cluster);
     group_adopt(replica->group, &turn, base);
     cluster_note(cluster, NOTE_INFO, "%s goes on from its leader's snapshot at %llu",
@@ -206,10 +207,10 @@ enum status intake_stored(struct cluster *cluster, uint64_t bytes)
     return status;
 }
 
-void intake_ended(struct cluster *cluster)
+void snapshot_recv_ended(struct cluster *cluster)
 {
-    struct intake *intake = &cluster->intake;
-    state_reader_end(&intake->reader);
-    read_state_free(&intake->state);
-    *intake = (struct intake){0};
+    struct snapshot_recv *recv = &cluster->snapshot_recv;
+    state_reader_end(&recv->reader);
+    read_state_free(&recv->state);
+    *recv = (struct snapshot_recv){0};
 }
