@@ -301,7 +301,7 @@ cairn_library(cairn_cluster
         cluster/step/grow.c
         cluster/step/moves.c
         cluster/step/planning.c
-        cluster/step/pulse.c
+        cluster/step/quiesce.c
         cluster/step/member_states.c
         cluster/step/health.c
         cluster/step/hunt_numbers.c

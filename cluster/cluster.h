@@ -259,7 +259,7 @@ uint64_t cluster_ticket(const struct cluster *cluster);
 /* When EVENT_TICK is due next, in monotonic microseconds. */
 uint64_t cluster_next_tick_us(const struct cluster *cluster);
 /* Nothing is under way, and nobody waits for anything. */
-bool cluster_calm(const struct cluster *cluster);
+bool cluster_quiescent(const struct cluster *cluster);
 
 /* False: this node says nothing to others but what a start asks and answers, and its messages must
  * not bear its id: another process may run under it. */

@@ -78,7 +78,7 @@ static void wake(struct members *members, const struct now *now)
     CHECK(now->monotonic_us >= members->last_us);
     const uint64_t gap_us = now->monotonic_us - members->last_us;
     const uint64_t soon_us = members->last_us + MEMBERS_TICK_US;
-    const uint64_t next_us = earlier(members_next_us(members), members->last_us + MEMBERS_CALM_US);
+    const uint64_t next_us = earlier(members_next_us(members), members->last_us + MEMBERS_QUIET_US);
     const uint64_t due_us = next_us > soon_us ? next_us : soon_us;
     const bool first = members->last_us == 0;
     members->last_us = now->monotonic_us;

@@ -58,11 +58,11 @@
 #define MEMBERS_PERIOD_US UINT64_C(200000)
 
 /* members_tick is due so often while there is news or doubt, else when members_next_us says, and
- * every MEMBERS_CALM_US at least. One that comes MEMBERS_LATE_US later was held up by a pause of
+ * every MEMBERS_QUIET_US at least. One that comes MEMBERS_LATE_US later was held up by a pause of
  * ours. */
-#define MEMBERS_TICK_US UINT64_C(20000)
-#define MEMBERS_CALM_US UINT64_C(50000)
-#define MEMBERS_LATE_US UINT64_C(80000)
+#define MEMBERS_TICK_US  UINT64_C(20000)
+#define MEMBERS_QUIET_US UINT64_C(50000)
+#define MEMBERS_LATE_US  UINT64_C(80000)
 
 struct members;
 

@@ -36,7 +36,7 @@ static bool majority_out(const struct skew_view *view, int sign)
 }
 
 /* Most members are measured, and no majority is to the side of `sign`. */
-static bool is_calm(const struct skew_view *view, int sign)
+static bool is_quiet(const struct skew_view *view, int sign)
 {
     uint32_t out = 0;
     for (uint32_t i = 0; i < view->count; i++)
@@ -47,15 +47,15 @@ static bool is_calm(const struct skew_view *view, int sign)
 static enum skew_verdict come_back(struct skew *skew, uint64_t now_us, const struct skew_view *view)
 {
     /* Where we are ahead, the others are behind us. */
-    if (!is_calm(view, skew->verdict == SKEW_AHEAD ? -1 : 1)) {
-        skew->calm = false;
+    if (!is_quiet(view, skew->verdict == SKEW_AHEAD ? -1 : 1)) {
+        skew->quiet = false;
         return skew->verdict;
     }
-    if (!skew->calm) {
-        skew->calm = true;
-        skew->calm_since_us = now_us;
+    if (!skew->quiet) {
+        skew->quiet = true;
+        skew->quiet_since_us = now_us;
     }
-    if (now_us - skew->calm_since_us >= SKEW_CALM_US)
+    if (now_us - skew->quiet_since_us >= SKEW_QUIET_US)
         *skew = (struct skew){.verdict = SKEW_NONE};
     return skew->verdict;
 }

@@ -2,7 +2,7 @@
  *
  * A node measures the others' clocks by the midpoints of its pings. One that sees a majority of
  * the live members more than SKEW_OUT_US to one side is the skewed one itself, fast or slow, and
- * should lead nothing until it has been within SKEW_BACK_US for SKEW_CALM_US. If the majority is
+ * should lead nothing until it has been within SKEW_BACK_US for SKEW_QUIET_US. If the majority is
  * wrong together, it is the clock. Of two nodes neither is believed: one is no majority of two.
  *
  *            a majority certainly beyond 250 ms, to one side
@@ -19,9 +19,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define SKEW_OUT_US  250000
-#define SKEW_BACK_US 125000
-#define SKEW_CALM_US UINT64_C(10000000)
+#define SKEW_OUT_US   250000
+#define SKEW_BACK_US  125000
+#define SKEW_QUIET_US UINT64_C(10000000)
 
 /* In a cluster where no node can measure most of the others soon enough, so many fresh samples
  * stand for all. */
@@ -42,8 +42,8 @@ struct skew_sample {
 /* A zeroed one is a good start. */
 struct skew {
     enum skew_verdict verdict;
-    bool calm;
-    uint64_t calm_since_us;
+    bool quiet;
+    uint64_t quiet_since_us;
 };
 
 struct skew_view {

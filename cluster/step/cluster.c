@@ -23,7 +23,7 @@
 #include "cluster/step/membership.h"
 #include "cluster/step/moves.h"
 #include "cluster/step/pausing.h"
-#include "cluster/step/pulse.h"
+#include "cluster/step/quiesce.h"
 #include "cluster/step/query.h"
 #include "cluster/step/scatter.h"
 #include "cluster/step/restore.h"
@@ -322,7 +322,7 @@ enum status cluster_step(struct cluster *cluster, const struct now *now, const s
     /* Actions that were only gathered have changed no group, and there are thousands in a turn. */
     const bool gathered = (event->kind == EVENT_ACTIONS || event->kind == EVENT_FORWARD) &&
                           cluster->submitted_bytes == submitted_bytes;
-    if (status == STATUS_OK && cluster->started && !gathered && !pulse_passes(cluster, event))
+    if (status == STATUS_OK && cluster->started && !gathered && !quiesce_keeps(cluster, event))
         status = groups_work(cluster);
     /* Before anything is written that older programs do not know, or with it. */
     if (cluster->started) {
@@ -330,7 +330,7 @@ enum status cluster_step(struct cluster *cluster, const struct now *now, const s
         level_hold_back(cluster);
     }
     watermark_report(cluster);
-    pulse_stepped(cluster, event);
+    quiesce_stepped(cluster, event);
     effects->stamp = hlc_now(&cluster->hlc, now->physical_us);
     cluster->effects = NULL;
     return status;

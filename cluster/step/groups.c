@@ -26,7 +26,7 @@
 #include "cluster/step/moves.h"
 #include "cluster/step/pausing.h"
 #include "cluster/step/planning.h"
-#include "cluster/step/pulse.h"
+#include "cluster/step/quiesce.h"
 #include "cluster/step/query.h"
 #include "cluster/step/scatter.h"
 #include "cluster/step/rollout.h"
@@ -306,7 +306,7 @@ static void tick_group(struct cluster *cluster, struct group *group)
 
 void groups_node_gone(struct cluster *cluster, uint64_t node)
 {
-    pulse_stir(cluster);
+    quiesce_wake(cluster);
     for (uint32_t place = 0; place <= cluster->range_end; place++) {
         const struct local_replica *replica = groups_at(cluster, place);
         if (replica != NULL)
@@ -406,7 +406,7 @@ static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
         sweep->active = sweep->again;
         sweep->again = false;
         if (kind == SWEEP_TICK)
-            pulse_ticked(cluster);
+            quiesce_ticked(cluster);
     }
     return true;
 }
@@ -440,7 +440,7 @@ static enum status apply_group(struct cluster *cluster, const struct local_repli
     struct log_entry entry;
     while (!cluster->page_answered && cluster_has_room(cluster) &&
            group_next_committed(replica->group, &turn, &index, &entry)) {
-        pulse_stir(cluster);
+        quiesce_wake(cluster);
         const enum status status = local != NULL ? apply_to_range(cluster, local, index, &entry)
                                                  : system_apply(cluster, index, &entry);
         if (status != STATUS_OK)

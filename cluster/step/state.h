@@ -29,7 +29,7 @@
 #include "cluster/step/pausing.h"
 #include "cluster/step/scatter.h"
 #include "cluster/step/planning.h"
-#include "cluster/step/pulse.h"
+#include "cluster/step/quiesce.h"
 #include "cluster/step/restore.h"
 #include "cluster/step/rollout.h"
 #include "cluster/step/router.h"
@@ -54,7 +54,7 @@ struct cluster {
     uint64_t ticket, persisted_ticket;
     size_t submitted_bytes; /* put into logs in this turn */
     uint64_t next_tick_us;
-    struct pulse pulse;
+    struct quiesce quiesce;
     uint64_t skewed_messages; /* stamped too far ahead, and dropped */
     bool started, stopping;
     uint64_t stopping_ms; /* since */

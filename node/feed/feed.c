@@ -250,7 +250,7 @@ static bool is_time(const struct feed *feed, uint64_t now_us)
 static bool is_due(const struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us)
 {
     return !feed->asking && feed->told != NULL && is_time(feed, now_us) &&
-           (feed->more || !hunt->whole || hunt->pulse != feed->pulse ||
+           (feed->more || !hunt->whole || hunt->heartbeat != feed->heartbeat ||
             now_us - feed->asked_us >= LOOK_US);
 }
 
@@ -264,7 +264,7 @@ static void ask(struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us
                                 .told = &feed->told->told};
     feed->asking = true;
     feed->asked_us = now_us;
-    feed->pulse = hunt->pulse;
+    feed->heartbeat = hunt->heartbeat;
     settings->ask(settings->context, &query, on_told, feed);
 }
 

@@ -36,7 +36,7 @@ struct feed_hunt {
     uint64_t cluster; /* whose ids the stamps are */
     uint32_t ranges;
     bool whole;                           /* this node holds all of them ... */
-    uint64_t pulse;                       /* ... and here nothing has happened while it is equal */
+    uint64_t heartbeat;                   /* ... and here nothing has happened while it is equal */
     const struct definition_names *names; /* of its treasures */
     bool tells_finds;                     /* there is EVENT_VIEW_FINDS ... */
     uint64_t before; /* ... which may not know of this stamp and later ones; 0: it may know all */

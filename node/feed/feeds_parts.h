@@ -87,7 +87,7 @@ struct feed {
     bool asking;
     bool more;         /* there was, the last time */
     uint64_t asked_us; /* the last time, and how it was here then */
-    uint64_t pulse;
+    uint64_t heartbeat;
     uint64_t before; /* as of the hunt, the last time */
     struct {
         struct json_text text; /* the message about the hunt */

@@ -227,7 +227,7 @@ static void on_message(void *context, const struct peer_delivery *from)
     if (!reader_ok(&body))
         drop_incoming(node, from->node, DROP_MALFORMED);
     /* Heartbeats have nothing to gather with: they are answered in this round. */
-    if (cluster_calm(node->cluster))
+    if (cluster_quiescent(node->cluster))
         loop_timer_now(node->hurry);
     else
         turn_put_off(node);

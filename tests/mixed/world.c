@@ -22,7 +22,7 @@
 
 #define START_US     UINT64_C(1790000000000000)
 #define ROUGH_MS     20000 /* simulated time with restarts */
-#define CALM_MS      20000 /* then everything must have come to rest within this */
+#define QUIET_MS     20000 /* then everything must have come to rest within this */
 #define EPOCH_MS     500
 #define AWAY_MS_MAX  1500
 #define PUT_AGAIN_MS 700
@@ -455,7 +455,7 @@ static void send_action(struct world *world, uint32_t number)
         node->program->act(node->actor, now_of(world), ACTIONS_MAX + number, bytes, writer.used);
 }
 
-static void play(struct world *world, bool calm)
+static void play(struct world *world, bool quiet)
 {
     if (world->active_epoch == 0) {
         /* Whoever was asked may be gone, or not lead. */
@@ -465,7 +465,7 @@ static void play(struct world *world, bool calm)
     }
     if (present_epoch(world) < world->active_epoch)
         return;
-    if (!calm && world->now_ms % 10 == 0 && world->action_count < ACTIONS_MAX) {
+    if (!quiet && world->now_ms % 10 == 0 && world->action_count < ACTIONS_MAX) {
         const int64_t time_ms = (int64_t)(START_US / 1000 + world->now_ms);
         generate_action(world->players, &world->rng, time_ms,
                         &world->actions[world->action_count].action);
@@ -478,7 +478,7 @@ static void play(struct world *world, bool calm)
 
 /* --- The world -------------------------------------------------------------------------------- */
 
-static void advance(struct world *world, bool calm)
+static void advance(struct world *world, bool quiet)
 {
     world->now_ms++;
     deliver(world);
@@ -489,8 +489,8 @@ static void advance(struct world *world, bool calm)
         else if (world->now_ms >= node->start_ms)
             start_again(world, node);
     }
-    play(world, calm);
-    if (calm || world->now_ms < world->restart_ms)
+    play(world, quiet);
+    if (quiet || world->now_ms < world->restart_ms)
         return;
     world->restart_ms = world->now_ms + rng_between(&world->rng, 300, 2500);
     struct node *node = &world->nodes[rng_below(&world->rng, ACTOR_NODES)];
@@ -569,7 +569,7 @@ static void run(uint64_t seed)
         advance(world, false);
     const uint64_t epoch = present_epoch(world);
     while (!at_rest(world, epoch)) {
-        if (world->now_ms > ROUGH_MS + CALM_MS)
+        if (world->now_ms > ROUGH_MS + QUIET_MS)
             fail(world, "an epoch is not settled by all (epoch)", epoch, 0);
         advance(world, true);
     }

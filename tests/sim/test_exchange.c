@@ -19,7 +19,7 @@
 #define REST_MS   6000 /* longer than until a leader is moved again */
 #define PUSHED_MS 100  /* after the boundary: closed, pushed, merged */
 #define PULLED_MS 900  /* the same where all that is pushed is lost */
-#define CALM_MS   8000 /* after a disturbance: elections, catching up, settling */
+#define QUIET_MS  8000 /* after a disturbance: elections, catching up, settling */
 
 static struct play play;
 
@@ -173,7 +173,7 @@ static void assert_same_board(uint64_t epoch)
 static void wait_for_board(uint64_t epoch)
 {
     for (uint32_t ms = 0; !have_board(epoch); ms += 10) {
-        assert_true(ms < CALM_MS);
+        assert_true(ms < QUIET_MS);
         rig_run(&play.rig, 10);
     }
     assert_same_board(epoch);
@@ -345,7 +345,7 @@ static void find_split(uint32_t *ret_a, uint32_t *ret_b, bool *ret_dead)
 
 static void wait_for_other_leaders(const bool *dead)
 {
-    for (uint32_t ms = 0; ms < CALM_MS; ms += 10) {
+    for (uint32_t ms = 0; ms < QUIET_MS; ms += 10) {
         bool all = rig_leader(&play.rig, GROUP_SYSTEM) != RIG_NOBODY;
         for (uint32_t range = 0; range < RANGES; range++)
             all = all && (dead[range] || rig_leader(&play.rig, range) != RIG_NOBODY);
@@ -426,7 +426,7 @@ static void go_without_a_quorum(uint32_t epochs)
     rig_restart(&play.rig, b);
     rig_settle(&play.rig);
     const uint64_t back = rig_epoch(&play.rig);
-    run_until_settled(back, CALM_MS);
+    run_until_settled(back, QUIET_MS);
     assert_same_board(back);
     assert_earliest_won(PLAY_RARE, SUPPLY);
     assert_int_equal(3, play_page(&play, alive, 20)->reactions);
@@ -469,7 +469,7 @@ static void a_node_that_was_away_for_360_epochs_comes_back(void **state)
     rig_restart(&play.rig, away);
     rig_settle(&play.rig);
     const uint64_t back = rig_epoch(&play.rig);
-    run_until_settled(back, CALM_MS);
+    run_until_settled(back, QUIET_MS);
     for (uint64_t epoch = back - 2; epoch <= back; epoch++)
         assert_same_board(epoch);
     assert_earliest_won(PLAY_RARE, SUPPLY);
@@ -493,7 +493,7 @@ static void a_new_leader_closes_what_the_one_before_left_open(void **state)
     assert_int_equal(RANGES, players_of((leader + 1) % NODES, epoch));
     rig_restart(&play.rig, leader);
     rig_settle(&play.rig);
-    run_until_settled(epoch, CALM_MS);
+    run_until_settled(epoch, QUIET_MS);
     wait_for_board(epoch);
     end();
 }
@@ -582,7 +582,7 @@ static void a_node_that_only_routes_keeps_no_more_than_what_is_not_settled(void 
         most = memory.ledgers_bytes > most ? memory.ledgers_bytes : most;
     }
     assert_in_range(most, 1, 4000);
-    run_until_settled(rig_epoch(&play.rig) - 1, CALM_MS);
+    run_until_settled(rig_epoch(&play.rig) - 1, QUIET_MS);
     assert_earliest_won(PLAY_RARE, SUPPLY);
     end();
 }

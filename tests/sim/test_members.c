@@ -15,7 +15,7 @@
 #define FOREVER (UINT64_C(3600) * SECOND)
 
 /* A quiet network in one building. */
-static struct members_world_options calm(uint64_t seed, uint32_t nodes)
+static struct members_world_options quiet(uint64_t seed, uint32_t nodes)
 {
     return (struct members_world_options){.seed = seed,
                                           .nodes = nodes,
@@ -55,7 +55,7 @@ static void a_killed_process_is_known_to_all_within_half_a_second(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 400; seed++) {
-        const struct members_world_options options = calm(seed, 2 + (uint32_t)(seed % 8));
+        const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
         const uint32_t node = any_node(world);
         members_world_kill(world, node, true);
@@ -73,7 +73,7 @@ static void so_it_is_where_messages_are_lost_and_links_come_and_go(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
-        struct members_world_options options = calm(seed, 3 + (uint32_t)(seed % 30));
+        struct members_world_options options = quiet(seed, 3 + (uint32_t)(seed % 30));
         options.links = seed % 2 == 0;
         options.loss_permille = options.links ? 100 : 0;
         struct members_world *world = settled(&options);
@@ -90,7 +90,7 @@ static void a_silent_node_is_called_failed_by_all_in_bounded_time(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 200; seed++) {
-        const struct members_world_options options = calm(seed, 2 + (uint32_t)(seed % 30));
+        const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 30));
         struct members_world *world = settled(&options);
         const uint32_t node = any_node(world);
         members_world_kill(world, node, false);
@@ -104,7 +104,7 @@ static void a_node_that_joins_is_known_to_all_within_three_tenths_of_a_second(vo
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 200; seed++) {
-        const struct members_world_options options = calm(seed, 1 + (uint32_t)(seed % 40));
+        const struct members_world_options options = quiet(seed, 1 + (uint32_t)(seed % 40));
         struct members_world *world = settled(&options);
         members_world_join(world, options.nodes);
         const uint64_t us = members_world_until(world, options.nodes, LIVENESS_ALIVE, SECOND);
@@ -118,7 +118,7 @@ static void a_node_that_leaves_is_not_taken_for_failed(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 50; seed++) {
-        const struct members_world_options options = calm(seed, 2 + (uint32_t)(seed % 8));
+        const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
         const uint32_t node = any_node(world);
         members_leave(world->nodes[node].members);
@@ -148,7 +148,7 @@ static void a_node_that_answers_two_observers_is_never_called_failed(void **stat
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 300; seed++) {
-        const struct members_world_options options = calm(seed, 3 + (uint32_t)(seed % 6));
+        const struct members_world_options options = quiet(seed, 3 + (uint32_t)(seed % 6));
         struct members_world *world = settled(&options);
         for (uint32_t i = 3; i < options.nodes; i++) {
             const enum world_cut there = (enum world_cut)rng_below(&world->rng, 3);
@@ -173,7 +173,7 @@ static void loss_and_delay_alone_make_nobody_fail(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 60; seed++) {
-        struct members_world_options options = calm(seed, 3 + (uint32_t)(seed % 6));
+        struct members_world_options options = quiet(seed, 3 + (uint32_t)(seed % 6));
         options.loss_permille = (uint32_t)(seed % 4) * 50;
         options.duplicate_permille = 100;
         options.delay_us_max = 30000;
@@ -190,7 +190,7 @@ static void a_paused_process_convicts_nobody(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 200; seed++) {
-        struct members_world_options options = calm(seed, 2 + (uint32_t)(seed % 8));
+        struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
         const uint32_t node = any_node(world);
         for (uint32_t i = 0; i < 10; i++) {
@@ -212,7 +212,7 @@ static void a_suspicion_from_before_a_pause_is_heard_out_after_it(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
-        const struct members_world_options options = calm(seed, 2 + (uint32_t)(seed % 4));
+        const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 4));
         struct members_world *world = settled(&options);
         for (uint32_t i = 1; i < options.nodes; i++)
             members_world_cut(world, i, 0, WORLD_CUT);
@@ -234,7 +234,7 @@ static void when_all_were_paused_nobody_fails(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
-        struct members_world_options options = calm(seed, 2 + (uint32_t)(seed % 8));
+        struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
         const uint64_t pause_us = rng_between(&world->rng, SECOND, 100 * SECOND);
         for (uint32_t i = 0; i < options.nodes; i++)
@@ -265,7 +265,7 @@ static void a_partition_of_any_length_heals_without_an_operator(void **state)
     (void)state;
     static const uint64_t lengths[] = {300 * MS, SECOND, 3 * SECOND, 10 * SECOND, 100 * SECOND};
     for (uint64_t seed = 1; seed <= 200; seed++) {
-        const struct members_world_options options = calm(seed, 2 + (uint32_t)(seed % 6));
+        const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 6));
         struct members_world *world = settled(&options);
         partition(world, 1 + (uint32_t)rng_below(&world->rng, options.nodes - 1));
         members_world_run(world, lengths[seed % 5]);
@@ -279,7 +279,7 @@ static void a_partition_of_an_hour_heals_too(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 2; seed++) {
-        struct members_world_options options = calm(seed, 3);
+        struct members_world_options options = quiet(seed, 3);
         options.links = seed == 1;
         struct members_world *world = settled(&options);
         partition(world, 1);
@@ -297,7 +297,7 @@ static void halves_of_a_larger_cluster_find_together(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 6; seed++) {
-        const struct members_world_options options = calm(seed, 20 + (uint32_t)seed * 10);
+        const struct members_world_options options = quiet(seed, 20 + (uint32_t)seed * 10);
         struct members_world *world = settled(&options);
         partition(world, options.nodes / 2);
         members_world_run(world, 20 * SECOND);
@@ -357,7 +357,7 @@ static void end_faults(struct members_world *world)
 
 static struct members_world *rough(uint64_t seed, uint64_t us)
 {
-    struct members_world_options options = calm(seed, 2 + (uint32_t)(seed % 6));
+    struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 6));
     options.links = seed % 5 != 0;
     options.loss_permille = (uint32_t)(seed % 3) * 150;
     options.duplicate_permille = (uint32_t)(seed % 2) * 100;
@@ -403,7 +403,7 @@ static void the_one_whose_clock_is_off_finds_out_and_the_others_do_not_follow(vo
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
-        const struct members_world_options options = calm(seed, 2 + (uint32_t)(seed % 8));
+        const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
         const uint32_t node = any_node(world);
         const bool fast = rng_chance(&world->rng, 1, 2);
@@ -425,7 +425,7 @@ static void the_one_whose_clock_is_off_finds_out_and_the_others_do_not_follow(vo
 /* Bytes that an idle node sends in a second, its envelopes not counted. */
 static uint64_t idle_bytes(uint32_t nodes)
 {
-    const struct members_world_options options = calm(1, nodes);
+    const struct members_world_options options = quiet(1, nodes);
     struct members_world *world = settled(&options);
     members_world_run(world, 5 * SECOND);
     for (uint32_t i = 0; i < nodes; i++)

@@ -13,7 +13,7 @@
 
 /* After the faults, every request must be answered within this time, and another epoch must be
  * complete on every node. */
-#define CALM_US_MAX UINT64_C(60000000)
+#define QUIET_US_MAX UINT64_C(60000000)
 
 void world_fail(struct world *world, const char *format, ...)
 {
@@ -150,12 +150,12 @@ static uint64_t next_moment(const struct world *world)
 {
     uint64_t next = earliest(net_next_us(world), clients_next_us(world));
     next = earliest(next, earliest(organiser_next_us(world), follower_next_us(world)));
-    if (!world->calm) {
+    if (!world->quiet) {
         next = earliest(next, directories_next_us(world));
         next = earliest(next, earliest(orders_next_us(world), corrections_next_us(world)));
         next = earliest(next, hunts_next_us(world));
     }
-    if (!world->calm && !directories_hold(world)) {
+    if (!world->quiet && !directories_hold(world)) {
         next = earliest(next, earliest(world->next_crash_us, faults_next_us(world)));
         next = earliest(next, outages_next_us(world));
     }
@@ -172,14 +172,14 @@ static void advance(struct world *world)
     CHECK(next != UINT64_MAX);
     if (next > world->now_us)
         world->now_us = next;
-    if (!world->calm)
+    if (!world->quiet)
         directories_wake(world);
     moves_wake(world);
-    if (!world->calm) {
+    if (!world->quiet) {
         orders_wake(world);
         hunts_wake(world);
     }
-    if (!world->calm && !directories_hold(world)) {
+    if (!world->quiet && !directories_hold(world)) {
         maybe_crash(world);
         faults_wake(world);
         outages_wake(world);
@@ -189,7 +189,7 @@ static void advance(struct world *world)
     clients_wake(world);
     organiser_wake(world);
     follower_wake(world);
-    if (!world->calm && !world->report->failed)
+    if (!world->quiet && !world->report->failed)
         corrections_wake(world);
     for (uint32_t i = 0; i < world->options.nodes; i++)
         node_wake(world, &world->nodes[i]);
@@ -278,27 +278,27 @@ static void fail_to_converge(struct world *world, uint64_t epoch)
 
 /* The faults are over: everything that was asked is answered, and an epoch that began afterwards
  * is complete everywhere. */
-static void calm_down(struct world *world)
+static void quiet_down(struct world *world)
 {
-    world->calm = true;
-    world->calm_us = world->now_us;
+    world->quiet = true;
+    world->quiet_us = world->now_us;
     faults_end(world);
     levels_end(world);
     directories_end(world);
-    const uint64_t until = world->now_us + CALM_US_MAX;
+    const uint64_t until = world->now_us + QUIET_US_MAX;
     while (!world->report->failed && !(clients_quiet(world) && organiser_quiet(world))) {
         if (world->now_us > until) {
             const char *what = world->requests != NULL ? "a player's request" : "a hunt's version";
             fail_if_not_ready(world);
             world_fail(world, "liveness: %s is not answered %llu ms after the last fault",
                        clients_quiet(world) ? "a command of the organiser" : what,
-                       (unsigned long long)(CALM_US_MAX / 1000));
+                       (unsigned long long)(QUIET_US_MAX / 1000));
             return;
         }
         advance(world);
     }
     const uint64_t epoch = present_epoch(world);
-    const uint64_t more = world->now_us + CALM_US_MAX;
+    const uint64_t more = world->now_us + QUIET_US_MAX;
     while (!world->report->failed && !converged(world, epoch)) {
         if (world->now_us > more) {
             fail_to_converge(world, epoch);
@@ -345,7 +345,7 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
     while (!ret_report->failed && world->now_us < end)
         advance(world);
     if (!ret_report->failed)
-        calm_down(world);
+        quiet_down(world);
     if (!ret_report->failed)
         check_end(world);
     finish(world);

@@ -242,7 +242,7 @@ void clients_replied(struct world *world, struct node *node, const struct reply 
     delays_answered(world, node, reply);
     if (thief_answered(world, node, reply))
         return;
-    if (!world->calm && rng_chance(&world->rng, world->climate.reply_loss_percent, 100))
+    if (!world->quiet && rng_chance(&world->rng, world->climate.reply_loss_percent, 100))
         return;
     struct request *request = find_request(world, node, reply->token);
     if (request == NULL)
@@ -368,7 +368,7 @@ static void wake_hunts(struct world *world)
         if (hunt->wanted != NULL && world->now_us >= hunt->put_us)
             put_hunt(world, hunt);
     }
-    if (world->calm || world->now_us < world->next_redefine_us)
+    if (world->quiet || world->now_us < world->next_redefine_us)
         return;
     world->next_redefine_us += UINT64_C(1000) * world->climate.redefine_every_ms;
     struct played_hunt *hunt = &world->hunts[rng_below(&world->rng, world->hunt_count)];
@@ -380,14 +380,14 @@ static void wake_hunts(struct world *world)
 
 uint64_t clients_next_us(const struct world *world)
 {
-    uint64_t next = world->calm ? UINT64_MAX : world->next_request_us;
+    uint64_t next = world->quiet ? UINT64_MAX : world->next_request_us;
     if (world->retry_us < next)
         next = world->retry_us;
     for (uint32_t i = 0; i < world->hunt_count; i++) {
         if (world->hunts[i].wanted != NULL && world->hunts[i].put_us < next)
             next = world->hunts[i].put_us;
     }
-    if (!world->calm && world->next_redefine_us < next)
+    if (!world->quiet && world->next_redefine_us < next)
         next = world->next_redefine_us;
     return next;
 }
@@ -399,7 +399,7 @@ void clients_wake(struct world *world)
     wake_hunts(world);
     if (retries)
         retry_due(world);
-    if (!world->calm && world->now_us >= world->next_request_us) {
+    if (!world->quiet && world->now_us >= world->next_request_us) {
         world->next_request_us =
             world->now_us +
             rng_between(&world->rng, 1, 2 * (uint64_t)world->climate.request_every_us);

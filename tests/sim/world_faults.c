@@ -55,12 +55,12 @@ void faults_draw(struct world *world)
  * before. Only the jumps are gone at once. */
 int64_t faults_clock_us(const struct world *world, const struct node *node)
 {
-    const uint64_t until_us = world->calm ? world->calm_us : world->now_us;
+    const uint64_t until_us = world->quiet ? world->quiet_us : world->now_us;
     const int64_t drift_us = (int64_t)until_us * node->drift_ppm / 1000000;
     const int64_t offset_us = node->clock_offset_us + drift_us;
-    if (!world->calm)
+    if (!world->quiet)
         return offset_us + node->jump_us;
-    const int64_t slewed_us = (int64_t)(world->now_us - world->calm_us) / 100;
+    const int64_t slewed_us = (int64_t)(world->now_us - world->quiet_us) / 100;
     const int64_t wanted_us = node->clock_offset_us / 2;
     if (offset_us > wanted_us)
         return offset_us - slewed_us > wanted_us ? offset_us - slewed_us : wanted_us;
@@ -69,12 +69,12 @@ int64_t faults_clock_us(const struct world *world, const struct node *node)
 
 bool faults_cut(const struct world *world, uint32_t from, uint32_t to)
 {
-    return !world->calm && world->rough.cut_until_us[from][to] > world->now_us;
+    return !world->quiet && world->rough.cut_until_us[from][to] > world->now_us;
 }
 
 bool faults_paused(const struct world *world, const struct node *node)
 {
-    return !world->calm && node->paused_until_us > world->now_us;
+    return !world->quiet && node->paused_until_us > world->now_us;
 }
 
 static struct node *any_node(struct world *world)

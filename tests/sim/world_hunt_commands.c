@@ -74,5 +74,5 @@ uint64_t commands_next_us(const struct world *world)
 
 bool commands_insist(struct world *world)
 {
-    return !world->calm && rng_chance(&world->hunt_commands.rng, 1, 2);
+    return !world->quiet && rng_chance(&world->hunt_commands.rng, 1, 2);
 }

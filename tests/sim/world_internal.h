@@ -330,9 +330,9 @@ struct world {
     struct world_report *report;
     struct delays *delays;
     struct rng rng;
-    uint64_t now_us;  /* true time, since the start */
-    bool calm;        /* faults are over */
-    uint64_t calm_us; /* since */
+    uint64_t now_us;   /* true time, since the start */
+    bool quiet;        /* faults are over */
+    uint64_t quiet_us; /* since */
     struct settings settings;
     struct member members[WORLD_NODES_MAX];
     struct node nodes[WORLD_NODES_MAX];

@@ -31,7 +31,7 @@ void levels_boot(struct world *world, struct node *node)
         !node->links.in_cluster && (node->joins || node->number >= world->moves.founders);
     const bool changes = rng_chance(&levels->rng, 2, 3), returns = rng_chance(&levels->rng, 1, 6);
     const bool upgraded = node->boot > 1 && node->knows == levels->founding && changes;
-    if (world->calm || joins || node->disk.level > levels->founding || upgraded)
+    if (world->quiet || joins || node->disk.level > levels->founding || upgraded)
         node->knows = RULES_NEWEST;
     else if (node->boot > 1 && node->knows == RULES_NEWEST && returns)
         node->knows = levels->founding;

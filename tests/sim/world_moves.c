@@ -304,7 +304,7 @@ void moves_wake(struct world *world)
         return;
     retire_left_out(world);
     remove_departed(world);
-    if (world->calm) {
+    if (world->quiet) {
         undrain_where_needed(world);
         moves->next_us = world->now_us + REMOVE_US;
         return;

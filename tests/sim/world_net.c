@@ -33,12 +33,12 @@ static void post(struct world *world, const struct envelope *addressed,
     struct envelope *envelope = malloc(sizeof *envelope);
     CHECK(envelope != NULL);
     uint64_t delay = rng_between(&world->rng, 50, world->climate.delay_us_max);
-    if (!world->calm && rng_chance(&world->rng, 1, 200))
+    if (!world->quiet && rng_chance(&world->rng, 1, 200))
         delay *= 50;
     *envelope = *addressed;
     envelope->at_us = world->now_us + delay;
     uint64_t *last_us = &world->arrives_us[envelope->sender][envelope->to];
-    if (world->calm && envelope->at_us < *last_us)
+    if (world->quiet && envelope->at_us < *last_us)
         envelope->at_us = *last_us;
     *last_us = envelope->at_us;
     mail_init(&envelope->mail, message);
@@ -98,7 +98,7 @@ void net_send(struct world *world, const struct node *from, const struct effect 
     if (envelope.to == WORLD_NOBODY || faults_cut(world, from->number, envelope.to))
         return;
     count_sent(world, effect->send.message->kind);
-    const bool faults = !world->calm;
+    const bool faults = !world->quiet;
     if (faults && rng_chance(&world->rng, world->climate.loss_percent, 100))
         return;
     post(world, &envelope, effect->send.message);

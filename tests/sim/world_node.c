@@ -59,8 +59,8 @@ static void store_snapshot(struct world *world, struct node *node, const struct 
 {
     const uint64_t done_us =
         world->now_us + rng_between(&world->rng, 50, 20 * (uint64_t)world->climate.sync_us_max);
-    const bool rarely = !world->calm && rng_chance(&world->rng, 1, 20);
-    const bool full = rarely || (!world->calm && node->full_until_us > world->now_us);
+    const bool rarely = !world->quiet && rng_chance(&world->rng, 1, 20);
+    const bool full = rarely || (!world->quiet && node->full_until_us > world->now_us);
     disk_snapshot_check(node->core, effect);
     disk_snapshot_add(&node->disk, effect, done_us, full);
     if (effect->kind == EFFECT_SNAPSHOT_COMMIT)
@@ -144,7 +144,7 @@ static void end_turn(struct world *world, struct node *node)
 {
     const struct world_climate *climate = &world->climate;
     uint64_t sync_us = rng_between(&world->rng, 50, climate->sync_us_max);
-    if (!world->calm && rng_chance(&world->rng, climate->slow_sync_percent, 100))
+    if (!world->quiet && rng_chance(&world->rng, climate->slow_sync_percent, 100))
         sync_us *= 50;
     const uint64_t begin = node->disk_free_us > world->now_us ? node->disk_free_us : world->now_us;
     if (disk_submit(&node->disk, cluster_ticket(node->core), begin + sync_us))

@@ -294,7 +294,7 @@ static void a_calm_member_is_ticked_seldom_and_probes_as_often(void **state)
     const uint64_t until_us = now.monotonic_us + 10000 * US_PER_MS;
     while (now.monotonic_us < until_us) {
         const uint64_t wait_us = members_next_us(members) - now.monotonic_us;
-        pass(wait_us < MEMBERS_CALM_US ? wait_us : MEMBERS_CALM_US);
+        pass(wait_us < MEMBERS_QUIET_US ? wait_us : MEMBERS_QUIET_US);
         ticks++;
         pings += sent(GOSSIP_PING, 0) != NULL;
         answer_pings(0);

@@ -95,10 +95,10 @@ static void it_is_back_after_ten_calm_seconds(void **state)
         assert_int_equal(skew_step(&skew, now_us += SECOND, &view), SKEW_BEHIND);
     view = view_of(3, 2, 125 * MS);
     assert_int_equal(skew_step(&skew, now_us += SECOND, &view), SKEW_BEHIND);
-    assert_int_equal(skew_step(&skew, now_us + SKEW_CALM_US - 1, &view), SKEW_BEHIND);
-    assert_int_equal(skew_step(&skew, now_us + SKEW_CALM_US, &view), SKEW_NONE);
+    assert_int_equal(skew_step(&skew, now_us + SKEW_QUIET_US - 1, &view), SKEW_BEHIND);
+    assert_int_equal(skew_step(&skew, now_us + SKEW_QUIET_US, &view), SKEW_NONE);
     view = view_of(3, 2, 200 * MS);
-    assert_int_equal(skew_step(&skew, now_us + SKEW_CALM_US + SECOND, &view), SKEW_NONE);
+    assert_int_equal(skew_step(&skew, now_us + SKEW_QUIET_US + SECOND, &view), SKEW_NONE);
 }
 
 static void one_bad_measurement_starts_the_wait_again(void **state)

@@ -1,4 +1,4 @@
-/* tests/sim/test_pulse.c -- A cluster in which nothing happens does little, and is awake for
+/* tests/sim/test_quiesce.c -- A cluster in which nothing happens does little, and is awake for
  * whatever does. */
 #include <stdarg.h>
 #include <stddef.h>
@@ -14,8 +14,8 @@
 #define EPOCH_MS 10000
 
 /* For a heartbeat each 50 ms, and a probe each 200 ms. */
-#define CALM_TICKS 20
-#define PROBES     5
+#define QUIESCENT_TICKS 20
+#define PROBES          5
 
 /* While something is under way there is a tick each 10 ms. */
 #define STIRRED_MS    30
@@ -50,7 +50,7 @@ static void a_calm_node_ticks_for_heartbeats_and_probes_alone(void **state)
     begin();
     count_ticks(1000, ticks);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_in_range(ticks[node], CALM_TICKS, CALM_TICKS + PROBES);
+        assert_in_range(ticks[node], QUIESCENT_TICKS, QUIESCENT_TICKS + PROBES);
     play_fini(&play);
 }
 

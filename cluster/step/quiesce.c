@@ -1,4 +1,4 @@
-#include "cluster/step/pulse.h"
+#include "cluster/step/quiesce.h"
 
 #include "cluster/step/clocks.h"
 #include "cluster/step/epochs.h"
@@ -11,21 +11,21 @@
 #define TICK_US UINT64_C(10000)
 
 /* Between ticks when nothing is. What is looked for now and then may be so much late. */
-#define CALM_TICK_US UINT64_C(50000)
+#define QUIESCENT_TICK_US UINT64_C(50000)
 
 /* Nothing has happened for so long. Each tick that finds something to do makes something happen,
  * here or at the node that is told. */
-#define CALM_AFTER_US UINT64_C(30000)
+#define QUIESCENT_AFTER_US UINT64_C(30000)
 
 static uint64_t earlier(uint64_t a, uint64_t b)
 {
     return a < b ? a : b;
 }
 
-void pulse_stir(struct cluster *cluster)
+void quiesce_wake(struct cluster *cluster)
 {
-    cluster->pulse.stirred_us = cluster->now.monotonic_us;
-    cluster->pulse.calm = false;
+    cluster->quiesce.woken_us = cluster->now.monotonic_us;
+    cluster->quiesce.quiescent = false;
     cluster->next_tick_us = earlier(cluster->next_tick_us, cluster->now.monotonic_us + TICK_US);
 }
 
@@ -54,9 +54,9 @@ static bool is_quiet(const struct cluster *cluster, const struct event *event)
     return !cluster->effects->more;
 }
 
-bool pulse_passes(const struct cluster *cluster, const struct event *event)
+bool quiesce_keeps(const struct cluster *cluster, const struct event *event)
 {
-    if (!cluster->pulse.calm || event->kind != EVENT_MESSAGE || !is_quiet(cluster, event))
+    if (!cluster->quiesce.quiescent || event->kind != EVENT_MESSAGE || !is_quiet(cluster, event))
         return false;
     const struct message *message = event->received.message;
     if (message->kind != MESSAGE_GROUP)
@@ -65,18 +65,18 @@ bool pulse_passes(const struct cluster *cluster, const struct event *event)
     return local != NULL && !group_has_committed(local->replica.group);
 }
 
-void pulse_stepped(struct cluster *cluster, const struct event *event)
+void quiesce_stepped(struct cluster *cluster, const struct event *event)
 {
     if (!is_quiet(cluster, event))
-        pulse_stir(cluster);
+        quiesce_wake(cluster);
     else if (cluster->started) /* gossip may have brought news to pass on */
         cluster->next_tick_us = earlier(cluster->next_tick_us, membership_next_us(cluster));
 }
 
-static bool is_calm(const struct cluster *cluster)
+static bool is_quiescent(const struct cluster *cluster)
 {
     return cluster->started && !cluster->stopping && !clocks_skewed(cluster) &&
-           cluster->now.monotonic_us - cluster->pulse.stirred_us >= CALM_AFTER_US &&
+           cluster->now.monotonic_us - cluster->quiesce.woken_us >= QUIESCENT_AFTER_US &&
            !cluster_has_work(cluster);
 }
 
@@ -91,18 +91,18 @@ static uint64_t next_group_us(const struct cluster *cluster)
     return next_ms * 1000;
 }
 
-bool cluster_calm(const struct cluster *cluster)
+bool cluster_quiescent(const struct cluster *cluster)
 {
-    return cluster->pulse.calm;
+    return cluster->quiesce.quiescent;
 }
 
-void pulse_ticked(struct cluster *cluster)
+void quiesce_ticked(struct cluster *cluster)
 {
     const uint64_t now_us = cluster->now.monotonic_us;
     uint64_t next_us = now_us + TICK_US;
-    cluster->pulse.calm = is_calm(cluster);
-    if (cluster->pulse.calm) {
-        next_us = earlier(now_us + CALM_TICK_US, membership_next_us(cluster));
+    cluster->quiesce.quiescent = is_quiescent(cluster);
+    if (cluster->quiesce.quiescent) {
+        next_us = earlier(now_us + QUIESCENT_TICK_US, membership_next_us(cluster));
         next_us = earlier(next_us, epochs_next_us(cluster));
     }
     cluster->next_tick_us = earlier(next_us, next_group_us(cluster));
