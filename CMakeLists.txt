@@ -305,7 +305,7 @@ cairn_library(cairn_cluster
         cluster/step/member_states.c
         cluster/step/health.c
         cluster/step/hunt_numbers.c
-        cluster/step/behind.c
+        cluster/step/stale_reads.c
         cluster/step/rollout.c
         cluster/step/frozen.c
         cluster/step/pausing.c

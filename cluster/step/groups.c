@@ -335,7 +335,7 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
 static void tick_node(struct cluster *cluster)
 {
     forward_flush(cluster);
-    behind_tick(cluster);
+    stale_reads_tick(cluster);
     scatter_tick(cluster);
     player_commands_tick(cluster);
     if (cluster->system_replica != NULL) {

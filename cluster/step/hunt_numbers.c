@@ -8,14 +8,14 @@
 
 bool cluster_system_current(const struct cluster *cluster)
 {
-    return behind_system_within(cluster, CURRENT_MS);
+    return stale_reads_system_within(cluster, CURRENT_MS);
 }
 
 /* Half the delay before reuse; the rest is the margin for detecting a partition. */
 static bool has_lease(const struct cluster *cluster)
 {
     const uint64_t epoch_ms = cluster_settings(cluster)->epoch_ms;
-    return behind_system_within(cluster, epoch_ms * BOARDS_KEPT / 2);
+    return stale_reads_system_within(cluster, epoch_ms * BOARDS_KEPT / 2);
 }
 
 /* A replica that merely lags behind the system state proves nothing. */
@@ -35,12 +35,12 @@ bool cluster_hunt_outdated(const struct cluster *cluster, const struct hunt *hun
         if (local != NULL && local->state != NULL && contradicts(local->state, hunt))
             return true;
     }
-    return !has_lease(cluster) && behind_reconnected(cluster);
+    return !has_lease(cluster) && stale_reads_reconnected(cluster);
 }
 
 bool cluster_may_hold_write(const struct cluster *cluster, const struct player_id *player)
 {
     return has_lease(cluster) ||
-           !behind_cut_off(cluster,
-                           hash_range(hash_player(player), cluster_settings(cluster)->ranges));
+           !stale_reads_cut_off(cluster,
+                                hash_range(hash_player(player), cluster_settings(cluster)->ranges));
 }

@@ -2,7 +2,7 @@
 #include "cluster/step/query_read.h"
 
 #include "cluster/base/check.h"
-#include "cluster/step/behind.h"
+#include "cluster/step/stale_reads.h"
 #include "cluster/step/groups.h"
 #include "cluster/step/query_events.h"
 #include "cluster/step/query_list.h"
@@ -293,7 +293,7 @@ void query_read(struct cluster *cluster, const struct query_message *ask,
             continue;
         range_set_add(&ret_told->ranges, range);
         ret_told->behind_since_ms =
-            behind_earlier(ret_told->behind_since_ms, cluster_behind_since_ms(cluster, range));
+            stale_reads_earlier(ret_told->behind_since_ms, cluster_behind_since_ms(cluster, range));
     }
     switch (ask->kind) {
     case ASK_SETTLED:

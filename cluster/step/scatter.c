@@ -19,7 +19,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
-#include "cluster/step/behind.h"
+#include "cluster/step/stale_reads.h"
 #include "cluster/step/groups.h"
 #include "cluster/step/leaders.h"
 #include "cluster/step/membership.h"
@@ -239,7 +239,7 @@ static void take_awards(struct scatter *scatter, const struct query_reply_messag
 
 static void take(struct scatter *scatter, const struct query_reply_message *told)
 {
-    scatter->behind_since_ms = behind_earlier(scatter->behind_since_ms, told->behind_since_ms);
+    scatter->behind_since_ms = stale_reads_earlier(scatter->behind_since_ms, told->behind_since_ms);
     switch (told->kind) {
     case ASK_SETTLED:
         if (told->settled_next < scatter->settled_next)

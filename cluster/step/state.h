@@ -9,7 +9,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/cluster.h"
 #include "cluster/step/backup.h"
-#include "cluster/step/behind.h"
+#include "cluster/step/stale_reads.h"
 #include "cluster/step/clocks.h"
 #include "cluster/step/player_commands.h"
 #include "cluster/step/epochs.h"
@@ -72,7 +72,7 @@ struct cluster {
 
     /* Claims. */
     struct router router;
-    struct behind behind;
+    struct stale_reads stale_reads;
     struct forwards forwards;
     struct scatters scatters;
     struct player_commands player_commands;

@@ -1,7 +1,7 @@
-/* cluster/step/behind.h -- Ranges that nobody leads any more: their replicas still answer
+/* cluster/step/stale_reads.h -- Ranges that nobody leads any more: their replicas still answer
  * questions, and say since when they may lack something. */
-#ifndef CAIRN_CLUSTER_STEP_BEHIND_H
-#define CAIRN_CLUSTER_STEP_BEHIND_H
+#ifndef CAIRN_CLUSTER_STEP_STALE_READS_H
+#define CAIRN_CLUSTER_STEP_STALE_READS_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -11,7 +11,7 @@
 struct cluster;
 
 /* When each range was last known to have a leader that is there; zeros: not in this start. */
-struct behind {
+struct stale_reads {
     uint64_t since_ms; /* this node looks after it; monotonic */
     struct led {
         uint64_t ms; /* monotonic */
@@ -24,16 +24,16 @@ struct behind {
     uint64_t pause_due_ms, quorum_due_ms;
 };
 
-void behind_tick(struct cluster *cluster);
+void stale_reads_tick(struct cluster *cluster);
 
 /* The system state is current, or was less than `ms` ago. The settings must be known. */
-bool behind_system_within(const struct cluster *cluster, uint64_t ms);
+bool stale_reads_system_within(const struct cluster *cluster, uint64_t ms);
 /* No leader of the range has been known for longer than an election takes, or since the boot. */
-bool behind_cut_off(const struct cluster *cluster, uint32_t range);
+bool stale_reads_cut_off(const struct cluster *cluster, uint32_t range);
 /* That has just ended for some range. */
-bool behind_reconnected(const struct cluster *cluster);
+bool stale_reads_reconnected(const struct cluster *cluster);
 
 /* Of two moments since when something may be missing; 0: nothing is. */
-uint64_t behind_earlier(uint64_t a, uint64_t b);
+uint64_t stale_reads_earlier(uint64_t a, uint64_t b);
 
 #endif

@@ -1,7 +1,7 @@
 /* A range without a leader takes no claims, and it may stay so: then what its replicas know is all
  * there is. They answer once it has lasted longer than any change of leaders, and name the moment
  * up to which they knew everything. The same is tracked for the system state (hunt_numbers.h). */
-#include "cluster/step/behind.h"
+#include "cluster/step/stale_reads.h"
 
 #include "cluster/base/hlc.h"
 #include "cluster/raft/group.h"
@@ -12,7 +12,7 @@
 #include "cluster/step/system_copy.h"
 
 /* No change of leaders takes so long. */
-#define BEHIND_AFTER_MS 3000
+#define STALE_AFTER_MS 3000
 
 /* A follower believes in its leader for up to two election time-outs after the last word. */
 #define BELIEF_MS (3 * GROUP_ELECTION_MS)
@@ -23,8 +23,8 @@
 /* The process was paused, so all that it believes about leaders may be old. */
 static bool was_paused(const struct cluster *cluster)
 {
-    const uint64_t tick_ms = cluster->behind.tick_ms;
-    return tick_ms != 0 && cluster_now_ms(cluster) - tick_ms >= BEHIND_AFTER_MS &&
+    const uint64_t tick_ms = cluster->stale_reads.tick_ms;
+    return tick_ms != 0 && cluster_now_ms(cluster) - tick_ms >= STALE_AFTER_MS &&
            system_state_members(cluster->system) > 1;
 }
 
@@ -42,71 +42,71 @@ static bool reaches_system_quorum(const struct cluster *cluster)
  * The first copy after a boot is current. */
 static bool follows_system(const struct cluster *cluster)
 {
-    const struct behind *behind = &cluster->behind;
+    const struct stale_reads *stale_reads = &cluster->stale_reads;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (was_paused(cluster) || now_ms < behind->pause_due_ms ||
-        (now_ms < behind->quorum_due_ms && !system_leads(cluster)))
+    if (was_paused(cluster) || now_ms < stale_reads->pause_due_ms ||
+        (now_ms < stale_reads->quorum_due_ms && !system_leads(cluster)))
         return false;
     if (system_is_ours(cluster))
         return cluster_system_read(cluster);
-    return behind->system_ms == 0 || !system_copy_coming(cluster);
+    return stale_reads->system_ms == 0 || !system_copy_coming(cluster);
 }
 
 static void watch_system(struct cluster *cluster)
 {
-    struct behind *behind = &cluster->behind;
+    struct stale_reads *stale_reads = &cluster->stale_reads;
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (follows_system(cluster))
-        behind->system_ms = now_ms;
+        stale_reads->system_ms = now_ms;
     if (was_paused(cluster))
-        behind->pause_due_ms = now_ms + CATCH_UP_MS;
-    if (behind->system_ms != 0 && !reaches_system_quorum(cluster))
-        behind->quorum_due_ms = now_ms + CATCH_UP_MS;
+        stale_reads->pause_due_ms = now_ms + CATCH_UP_MS;
+    if (stale_reads->system_ms != 0 && !reaches_system_quorum(cluster))
+        stale_reads->quorum_due_ms = now_ms + CATCH_UP_MS;
 }
 
-void behind_tick(struct cluster *cluster)
+void stale_reads_tick(struct cluster *cluster)
 {
-    struct behind *behind = &cluster->behind;
+    struct stale_reads *stale_reads = &cluster->stale_reads;
     const struct settings *settings = cluster_settings(cluster);
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (behind->since_ms == 0)
-        behind->since_ms = now_ms;
+    if (stale_reads->since_ms == 0)
+        stale_reads->since_ms = now_ms;
     if (settings == NULL)
         return;
     watch_system(cluster);
     for (uint32_t range = 0; range < settings->ranges; range++) {
         if (cluster_range_live_leader(cluster, range) == 0)
             continue;
-        if (behind_cut_off(cluster, range))
-            behind->reconnected_ms = now_ms;
-        behind->led[range] = (struct led){now_ms, cluster->now.physical_us};
+        if (stale_reads_cut_off(cluster, range))
+            stale_reads->reconnected_ms = now_ms;
+        stale_reads->led[range] = (struct led){now_ms, cluster->now.physical_us};
     }
-    behind->tick_ms = now_ms;
+    stale_reads->tick_ms = now_ms;
 }
 
-bool behind_system_within(const struct cluster *cluster, uint64_t ms)
+bool stale_reads_system_within(const struct cluster *cluster, uint64_t ms)
 {
-    const uint64_t system_ms = cluster->behind.system_ms;
+    const uint64_t system_ms = cluster->stale_reads.system_ms;
     return (system_ms != 0 && cluster_now_ms(cluster) - system_ms < ms) || follows_system(cluster);
 }
 
-bool behind_cut_off(const struct cluster *cluster, uint32_t range)
+bool stale_reads_cut_off(const struct cluster *cluster, uint32_t range)
 {
-    const uint64_t led_ms = cluster->behind.led[range].ms;
-    return led_ms == 0 || cluster_now_ms(cluster) - led_ms >= BEHIND_AFTER_MS;
+    const uint64_t led_ms = cluster->stale_reads.led[range].ms;
+    return led_ms == 0 || cluster_now_ms(cluster) - led_ms >= STALE_AFTER_MS;
 }
 
-bool behind_reconnected(const struct cluster *cluster)
+bool stale_reads_reconnected(const struct cluster *cluster)
 {
-    const uint64_t reconnected_ms = cluster->behind.reconnected_ms;
+    const uint64_t reconnected_ms = cluster->stale_reads.reconnected_ms;
     return was_paused(cluster) ||
-           (reconnected_ms != 0 && cluster_now_ms(cluster) - reconnected_ms < BEHIND_AFTER_MS);
+           (reconnected_ms != 0 && cluster_now_ms(cluster) - reconnected_ms < STALE_AFTER_MS);
 }
 
 /* Not in this start: then the last stamp that was applied tells, or the newest board. */
 static uint64_t last_known_ms(const struct cluster *cluster, uint32_t range)
 {
-    const struct led *led = &cluster->behind.led[range];
+    const struct led *led = &cluster->stale_reads.led[range];
     if (led->us > 0)
         return led->us / 1000 - BELIEF_MS;
     const struct range_replica *local = cluster_range_replica(cluster, range);
@@ -122,15 +122,16 @@ static uint64_t last_known_ms(const struct cluster *cluster, uint32_t range)
 
 uint64_t cluster_behind_since_ms(const struct cluster *cluster, uint32_t range)
 {
-    const struct behind *behind = &cluster->behind;
-    const uint64_t seen_ms = behind->led[range].ms > 0 ? behind->led[range].ms : behind->since_ms;
+    const struct stale_reads *stale_reads = &cluster->stale_reads;
+    const uint64_t seen_ms =
+        stale_reads->led[range].ms > 0 ? stale_reads->led[range].ms : stale_reads->since_ms;
     /* Who takes no part knows nothing of the others. */
-    if (!cluster->started || seen_ms == 0 || cluster_now_ms(cluster) < seen_ms + BEHIND_AFTER_MS)
+    if (!cluster->started || seen_ms == 0 || cluster_now_ms(cluster) < seen_ms + STALE_AFTER_MS)
         return 0;
     return last_known_ms(cluster, range);
 }
 
-uint64_t behind_earlier(uint64_t a, uint64_t b)
+uint64_t stale_reads_earlier(uint64_t a, uint64_t b)
 {
     return b == 0 || (a != 0 && a < b) ? a : b;
 }
@@ -140,6 +141,6 @@ uint64_t cluster_all_behind_since_ms(const struct cluster *cluster)
     const struct settings *settings = cluster_settings(cluster);
     uint64_t earliest = 0;
     for (uint32_t range = 0; settings != NULL && range < settings->ranges; range++)
-        earliest = behind_earlier(earliest, cluster_behind_since_ms(cluster, range));
+        earliest = stale_reads_earlier(earliest, cluster_behind_since_ms(cluster, range));
     return earliest;
 }
