@@ -272,7 +272,7 @@ cairn_library(cairn_cluster
         cluster/ranges/range_recover.c
         cluster/ranges/range_backup.c
         cluster/system/hunt_command.c
-        cluster/system/hunt_places.c
+        cluster/system/hunt_quota.c
         cluster/system/system_snapshot.c
         cluster/system/system_recover.c
         cluster/step/cluster.c
@@ -283,7 +283,7 @@ cairn_library(cairn_cluster
         cluster/step/corrections.c
         cluster/step/forward.c
         cluster/step/player_commands.c
-        cluster/step/entering.c
+        cluster/step/join_quota.c
         cluster/step/secret.c
         cluster/step/leaders.c
         cluster/step/join.c

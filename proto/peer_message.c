@@ -349,10 +349,10 @@ static void write_content(const struct message *message, struct writer *writer)
     case MESSAGE_FORWARD_TOKENS:
         write_forward(&message->forward, message->kind == MESSAGE_FORWARD_TOKENS, writer);
         return;
-    case MESSAGE_CROWDED:
-        put_u32(writer, message->crowded.range);
-        put_u16(writer, message->crowded.hunt);
-        put_u32(writer, message->crowded.entered);
+    case MESSAGE_QUOTA_REQUEST:
+        put_u32(writer, message->quota_request.range);
+        put_u16(writer, message->quota_request.hunt);
+        put_u32(writer, message->quota_request.entered);
         return;
     case MESSAGE_RESULTS:
         peer_results_write(&message->results, writer);
@@ -470,10 +470,10 @@ static bool read_content(struct message *message, struct arena *arena, struct re
     case MESSAGE_FORWARD_TOKENS:
         return read_forward(&message->forward, message->kind == MESSAGE_FORWARD_TOKENS, arena,
                             reader);
-    case MESSAGE_CROWDED:
-        message->crowded.range = take_u32(reader);
-        message->crowded.hunt = take_u16(reader);
-        message->crowded.entered = take_u32(reader);
+    case MESSAGE_QUOTA_REQUEST:
+        message->quota_request.range = take_u32(reader);
+        message->quota_request.hunt = take_u16(reader);
+        message->quota_request.entered = take_u32(reader);
         return true;
     case MESSAGE_RESULTS:
         return peer_results_read(&message->results, arena, reader);

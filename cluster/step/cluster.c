@@ -9,7 +9,7 @@
 #include "cluster/step/clocks.h"
 #include "cluster/step/corrections.h"
 #include "cluster/step/player_commands.h"
-#include "cluster/step/entering.h"
+#include "cluster/step/join_quota.h"
 #include "cluster/step/epochs.h"
 #include "cluster/step/exchange.h"
 #include "cluster/step/forward.h"
@@ -152,8 +152,8 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
     case MESSAGE_LEVEL:
     case MESSAGE_WATERMARK:
         UNREACHABLE(); /* receive() takes them */
-    case MESSAGE_CROWDED:
-        entering_crowded(cluster, &message->crowded);
+    case MESSAGE_QUOTA_REQUEST:
+        join_quota_requested(cluster, &message->quota_request);
         break;
     case MESSAGE_FORWARD:
     case MESSAGE_FORWARD_TOKENS:

@@ -39,7 +39,7 @@ struct range_replica {
     uint64_t spread_after_ms; /* the range is not handed to where it belongs before */
     uint64_t reports_due_ms;  /* when promises are told again */
     uint64_t pauses_due_ms;   /* and pauses */
-    uint64_t places_due_ms;   /* when places for players are asked for again */
+    uint64_t quota_due_ms;    /* when places for players are asked for again */
     /* What this node has put into the log in one term. It may be lost with the term, so another one
      * begins afresh. */
     struct range_term {

@@ -18,7 +18,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
-#include "cluster/step/entering.h"
+#include "cluster/step/join_quota.h"
 #include "cluster/step/groups.h"
 #include "cluster/step/leaders.h"
 #include "cluster/step/membership.h"
@@ -156,16 +156,16 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_NOT_LEADER});
         return false;
     }
-    enum entering entering = ENTERING_GOES;
+    enum join_quota quota = JOIN_QUOTA_GRANTED;
     if (command->kind == RECORD_ENTER)
-        entering = entering_look(cluster, local, command);
+        quota = join_quota_check(cluster, local, command);
     if (command->generation != 0 &&
         command->generation != engine_generation(engine, command->hunt, &command->player))
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_CONFLICT});
-    else if (entering == ENTERING_FULL)
+    else if (quota == JOIN_QUOTA_EXHAUSTED)
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_TOO_LARGE});
     else
-        return entering == ENTERING_GOES &&
+        return quota == JOIN_QUOTA_GRANTED &&
                cluster_level(cluster) >= player_command_body_level(command);
     return false;
 }

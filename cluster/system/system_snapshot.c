@@ -107,7 +107,7 @@ static bool take_hunt_commands(struct reader *reader, struct hunt *hunt)
 
 /* What level 4 does: u64 the first epoch plus 1, u16 how many ranges have places, 0 or all, each:
  * u32. */
-static void put_places(const struct system_state *state, struct writer *writer,
+static void put_quotas(const struct system_state *state, struct writer *writer,
                        const struct hunt *hunt)
 {
     uint32_t count = 0;
@@ -119,7 +119,7 @@ static void put_places(const struct system_state *state, struct writer *writer,
         put_u32(writer, hunt->places[i]);
 }
 
-static bool take_places(const struct system_state *state, struct reader *reader, struct hunt *hunt)
+static bool take_quotas(const struct system_state *state, struct reader *reader, struct hunt *hunt)
 {
     hunt->began_plus_1 = take_u64(reader);
     const uint16_t count = take_u16(reader);
@@ -160,7 +160,7 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
     if (state->rules >= 3)
         put_hunt_commands(&writer, hunt);
     if (state->rules >= 4)
-        put_places(state, &writer, hunt);
+        put_quotas(state, &writer, hunt);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_HUNT, bytes, writer.used, NULL);
 }
@@ -393,7 +393,7 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
         named && hunt->number == state->hunt_count && take_versions(&reader, hunt) &&
         take_ids(&reader, &hunt->names) &&
         (state->rules < 3 || take_hunt_commands(&reader, hunt)) &&
-        (state->rules < 4 || take_places(state, &reader, hunt)) && reader_done(&reader) &&
+        (state->rules < 4 || take_quotas(state, &reader, hunt)) && reader_done(&reader) &&
         (hunt->ended_from != 0 || system_state_find_hunt(state, hunt->name.text) == NULL) &&
         hunt->freed == (hunt->version_count == 0);
     if (!ok) {

@@ -502,7 +502,7 @@ static enum status apply_decision(struct system_state *state, const struct recor
         version->state = VERSION_ACTIVE;
         version->active_from_epoch = record->epoch;
         hunt_command_activated(state, hunt, version);
-        hunt_places_begin(state, hunt);
+        hunt_quota_begin(state, hunt);
     } else {
         version->state = VERSION_CANCELLED;
     }
@@ -566,8 +566,8 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     case RECORD_SECRET:
         ret_change->status = apply_secret(state, &record) ? STATUS_OK : STATUS_INVALID;
         break;
-    case RECORD_PLACES:
-        ret_change->status = hunt_places_apply(state, &record) ? STATUS_OK : STATUS_INVALID;
+    case RECORD_JOIN_QUOTA:
+        ret_change->status = hunt_quota_apply(state, &record) ? STATUS_OK : STATUS_INVALID;
         break;
     case RECORD_LEVEL:
         ret_change->status = apply_level(state, &record, rules_before) ? STATUS_OK : STATUS_INVALID;

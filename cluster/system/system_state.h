@@ -51,7 +51,7 @@ struct hunt {
     uint64_t ended_from; /* it is deleted, and nobody judges it from this epoch on; 0: it is not */
     bool freed;          /* nothing is left of it but its number, which another one may have */
     /* From level 4 on, where there is a limit to those who enter the hunt: how many may in each
-     * range. They only grow, so a copy of this that is old allows less (hunt_places.c). */
+     * range. They only grow, so a copy of this that is old allows less (hunt_quota.c). */
     uint32_t places[RANGES_MAX];
     /* From level 4 on: the first epoch in which a version judged, plus 1, as far as was known when
      * the cluster came to it; 0: none has. */
@@ -141,9 +141,9 @@ const uint8_t *system_state_secret(const struct system_state *state);
 
 /* How many players may have entered the hunt in a range; and how many more than have `entered` that
  * is to be where these are as many, 0: no place is left. */
-uint32_t hunt_places(const struct system_state *state, const struct hunt *hunt, uint32_t range);
-uint32_t hunt_places_due(const struct system_state *state, const struct hunt *hunt, uint32_t range,
-                         uint32_t entered);
+uint32_t hunt_quota(const struct system_state *state, const struct hunt *hunt, uint32_t range);
+uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hunt, uint32_t range,
+                        uint32_t entered);
 
 /* The last epoch that is in a whole backup of the cluster; 0: none was noted. */
 uint64_t system_state_backed_up(const struct system_state *state);

@@ -48,8 +48,8 @@ void hunt_command_activated(struct system_state *state, struct hunt *hunt,
                             struct hunt_version *version);
 
 /* PLACES: how many may enter a hunt in a range. */
-bool hunt_places_apply(struct system_state *state, const struct record *record);
+bool hunt_quota_apply(struct system_state *state, const struct record *record);
 /* A version is active: each range has a share to begin with. */
-void hunt_places_begin(const struct system_state *state, struct hunt *hunt);
+void hunt_quota_begin(const struct system_state *state, struct hunt *hunt);
 
 #endif

@@ -83,7 +83,7 @@ struct player_command_result_message {
 
 /* A range's leader tells the system group's: as many players have entered this hunt in my range as
  * may, and there are more. */
-struct crowded_message {
+struct quota_request_message {
     uint32_t range;
     uint16_t hunt;
     uint32_t entered; /* so many have */
@@ -286,7 +286,7 @@ enum message_kind {
     MESSAGE_PLAYER_COMMAND = 20,
     MESSAGE_PLAYER_COMMAND_RESULT = 21,
     MESSAGE_FORWARD_TOKENS = 22, /* a forward_message */
-    MESSAGE_CROWDED = 23,
+    MESSAGE_QUOTA_REQUEST = 23,
     MESSAGE_SUMMARY_PART = 24,
     MESSAGE_SUMMARY_PART_PULL = 25,
 };
@@ -305,7 +305,7 @@ struct message {
         struct learned_message learned;
         struct paused_message paused;
         struct left_message left;
-        struct crowded_message crowded;
+        struct quota_request_message quota_request;
         struct forward_message forward;
         struct results_message results;
         struct remarks_message remarks;

@@ -66,7 +66,7 @@ static unsigned record_parts(unsigned kind, uint32_t rules)
         return rules >= 4 ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
     case RECORD_SECRET:
         return rules >= 4 ? HAS_BODY : 0;
-    case RECORD_PLACES:
+    case RECORD_JOIN_QUOTA:
         return rules >= 4 ? HAS_HUNT | HAS_BODY : 0;
     default:
         return 0;

@@ -78,7 +78,8 @@ enum record_kind {
     RECORD_FREE = 32,    /* hunt: nothing is left of it, and another one may have its number */
     RECORD_BACKUP = 33,  /* from version 3; a whole backup was taken of all until `epoch` ended */
     RECORD_SECRET = 34,  /* from version 4; body: SECRET_BYTES, the cluster's for good */
-    RECORD_PLACES = 35, /* from version 4: hunt; body: u32 range, u32 how many may enter it there */
+    RECORD_JOIN_QUOTA =
+        35, /* from version 4: hunt; body: u32 range, u32 how many may enter it there */
 };
 
 struct record {

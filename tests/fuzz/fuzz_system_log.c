@@ -79,7 +79,7 @@ static void check_places(const struct system_state *state, const struct hunt *hu
     if (system_state_settings(state) == NULL)
         return;
     for (uint32_t i = 0; i < system_state_settings(state)->ranges && max > 0; i++)
-        places += hunt_places(state, hunt, i);
+        places += hunt_quota(state, hunt, i);
     CHECK(places <= max);
 }
 

@@ -346,7 +346,7 @@ static const struct message samples[] = {
          {.place = {1, 2, 3, 4, 5}, .whole = true, .size = 69, .data = blob, .bytes = 64}},
     {.kind = MESSAGE_SUMMARY_PART, .summary_part = {.place = {1, 2, 3, 4, 5}}},
     {.kind = MESSAGE_SUMMARY_PART_PULL, .summary_part_pull = {1, 2, 3, 4, 5}},
-    {.kind = MESSAGE_CROWDED, .crowded = {.range = 1, .hunt = 2, .entered = 3}},
+    {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.range = 1, .hunt = 2, .entered = 3}},
     {.kind = MESSAGE_LEFT, .left = {.group = 1, .replica = UINT64_MAX}},
     {.kind = MESSAGE_SNAPSHOT_TAKEN,
      .snapshot_taken = {.group = 1, .from = 2, .to = 3, .index = 4, .chunks = 5}},

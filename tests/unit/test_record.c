@@ -51,7 +51,7 @@ static const struct record samples[] = {
     {.kind = RECORD_ENTER, .rules = 4, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 4},
     {.kind = RECORD_RENEW, .rules = 4, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 2},
     {.kind = RECORD_SECRET, .rules = 4, .body = body, .body_bytes = 7},
-    {.kind = RECORD_PLACES, .rules = 4, .hunt = 6, .body = body, .body_bytes = 8},
+    {.kind = RECORD_JOIN_QUOTA, .rules = 4, .hunt = 6, .body = body, .body_bytes = 8},
 };
 
 #define SAMPLES (sizeof samples / sizeof samples[0])

@@ -2,7 +2,7 @@
  *
  * Each range's leader lets in players of its own, and must not ask others for every one. So each
  * range has places of its own: half of all are dealt out when the hunt begins, and who has used up
- * his gets a few more of the rest (step/entering.c), at the end one by one. Never are more given
+ * his gets a few more of the rest (step/join_quota.c), at the end one by one. Never are more given
  * than `max`; when it is reached, a range here and there may have one that nobody took. */
 #include "cluster/base/check.h"
 #include "cluster/system/system_state_internal.h"
@@ -22,8 +22,8 @@ static uint32_t limit_of(const struct hunt *hunt)
     return version != NULL && version->definition != NULL ? version->definition->join.max : 0;
 }
 
-uint32_t hunt_places_due(const struct system_state *state, const struct hunt *hunt, uint32_t range,
-                         uint32_t entered)
+uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hunt, uint32_t range,
+                        uint32_t entered)
 {
     CHECK(range < state->settings.ranges);
     const uint32_t own = hunt->places[range];
@@ -36,7 +36,7 @@ uint32_t hunt_places_due(const struct system_state *state, const struct hunt *hu
     return share > 0 ? share : 1;
 }
 
-uint32_t hunt_places(const struct system_state *state, const struct hunt *hunt, uint32_t range)
+uint32_t hunt_quota(const struct system_state *state, const struct hunt *hunt, uint32_t range)
 {
     CHECK(range < state->settings.ranges);
     const uint32_t limit = limit_of(hunt);
@@ -48,7 +48,7 @@ uint32_t hunt_places(const struct system_state *state, const struct hunt *hunt, 
                           : (uint32_t)((uint64_t)hunt->places[range] * limit / given);
 }
 
-bool hunt_places_apply(struct system_state *state, const struct record *record)
+bool hunt_quota_apply(struct system_state *state, const struct record *record)
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
@@ -65,7 +65,7 @@ bool hunt_places_apply(struct system_state *state, const struct record *record)
     return true;
 }
 
-void hunt_places_begin(const struct system_state *state, struct hunt *hunt)
+void hunt_quota_begin(const struct system_state *state, struct hunt *hunt)
 {
     if (!state->founded || count_given(state, hunt) > 0)
         return;
