@@ -525,7 +525,7 @@ cairn_library(cairn_node SYSTEM
         node/store/snapshots.c
         node/store/disk_space.c
         node/turn/anew.c
-        node/turn/concerns.c
+        node/turn/alarms.c
         node/turn/contacts.c
         node/turn/identity.c
         node/turn/admission.c
@@ -533,7 +533,7 @@ cairn_library(cairn_node SYSTEM
         node/turn/node_requests.c
         node/turn/node_snapshots.c
         node/turn/node_peers.c
-        node/turn/node_concerns.c
+        node/turn/node_alarms.c
         node/turn/node_turn.c
         node/turn/node_restore.c
         node/turn/node.c

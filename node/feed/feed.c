@@ -160,8 +160,8 @@ static void tell_live(struct feed *feed, const struct feed_hunt *hunt,
 
 /* --- Those who are not live ------------------------------------------------------------------- */
 
-static bool concerns(const struct feed_waiter *waiter, const struct feed_hunt *hunt,
-                     const struct events_answer *answer)
+static bool alarms(const struct feed_waiter *waiter, const struct feed_hunt *hunt,
+                   const struct events_answer *answer)
 {
     const struct telling telling = {.hunt = hunt, .answer = answer, .view = waiter->view};
     for (uint32_t i = 0; i < answer->count; i++) {
@@ -177,7 +177,7 @@ static void wake_waiters(struct feed *feed, const struct feed_hunt *hunt,
     struct feed_waiter *waiter = TAILQ_FIRST(&feed->waiters);
     while (waiter != NULL) {
         struct feed_waiter *next = TAILQ_NEXT(waiter, entry);
-        if (concerns(waiter, hunt, answer))
+        if (alarms(waiter, hunt, answer))
             feeds_wake(waiter);
         waiter = next;
     }

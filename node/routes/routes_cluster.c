@@ -349,7 +349,7 @@ void routes_get_health(const struct call *call)
 }
 
 /* It serves; what is not well all the same goes along. */
-static void reply_ready(struct http_request *request, const struct concerns *concerns)
+static void reply_ready(struct http_request *request, const struct alarms *alarms)
 {
     struct json_text text = {0};
     json_text_object(&text);
@@ -357,9 +357,9 @@ static void reply_ready(struct http_request *request, const struct concerns *con
     json_text_string(&text, "ready");
     json_text_key(&text, "warnings");
     json_text_array(&text);
-    for (int kind = 0; kind < CONCERN_COUNT; kind++) {
-        if (concerns->text[kind][0] != '\0')
-            json_text_string(&text, concerns->text[kind]);
+    for (int kind = 0; kind < ALARM_COUNT; kind++) {
+        if (alarms->text[kind][0] != '\0')
+            json_text_string(&text, alarms->text[kind]);
     }
     json_text_array_end(&text);
     json_text_object_end(&text);
@@ -367,18 +367,18 @@ static void reply_ready(struct http_request *request, const struct concerns *con
 }
 
 /* The most specific cause is the detail; all warnings go along. */
-static void refuse_not_ready(struct http_request *request, const struct concerns *concerns,
+static void refuse_not_ready(struct http_request *request, const struct alarms *alarms,
                              const char *reason)
 {
     json_t *warnings = json_array();
-    for (int kind = 0; kind < CONCERN_COUNT; kind++) {
-        if (concerns->text[kind][0] != '\0')
-            (void)json_array_append_new(warnings, json_string(concerns->text[kind]));
+    for (int kind = 0; kind < ALARM_COUNT; kind++) {
+        if (alarms->text[kind][0] != '\0')
+            (void)json_array_append_new(warnings, json_string(alarms->text[kind]));
     }
-    if (concerns->text[CONCERN_MAJORITY][0] != '\0')
-        reason = concerns->text[CONCERN_MAJORITY];
-    else if (concerns->text[CONCERN_JOINING][0] != '\0')
-        reason = concerns->text[CONCERN_JOINING];
+    if (alarms->text[ALARM_MAJORITY][0] != '\0')
+        reason = alarms->text[ALARM_MAJORITY];
+    else if (alarms->text[ALARM_JOINING][0] != '\0')
+        reason = alarms->text[ALARM_JOINING];
     json_t *members = warnings != NULL ? json_pack("{s:o}", "warnings", warnings) : NULL;
     http_reply_problem(
         request, &(struct http_problem){
@@ -389,10 +389,10 @@ static void refuse_not_ready(struct http_request *request, const struct concerns
 void routes_get_ready(const struct call *call)
 {
     const char *reason = NULL;
-    struct concerns concerns;
-    node_concerns(call->routes->node, &concerns);
+    struct alarms alarms;
+    node_alarms(call->routes->node, &alarms);
     if (cluster_ready(node_cluster(call->routes->node), &reason))
-        reply_ready(call->request, &concerns);
+        reply_ready(call->request, &alarms);
     else
-        refuse_not_ready(call->request, &concerns, reason);
+        refuse_not_ready(call->request, &alarms, reason);
 }

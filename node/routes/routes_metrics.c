@@ -240,14 +240,14 @@ static void write_members(const struct page *page)
 static void write_health(const struct page *page)
 {
     struct cluster_health health;
-    struct concerns concerns;
+    struct alarms alarms;
     cluster_health(node_cluster(page->node), &health);
-    node_concerns(page->node, &concerns);
+    node_alarms(page->node, &alarms);
     metrics_text_family(page->text, "cairn_warning", METRICS_GAUGE,
                         "1 while /readyz warns of this cause, with the details; else 0.");
-    for (int kind = 0; kind < CONCERN_COUNT; kind++) {
-        const struct metrics_label cause = {"cause", concern_cause((enum concern_kind)kind)};
-        metrics_text_number(page->text, &cause, concerns.text[kind][0] != '\0');
+    for (int kind = 0; kind < ALARM_COUNT; kind++) {
+        const struct metrics_label cause = {"cause", alarm_cause((enum alarm_kind)kind)};
+        metrics_text_number(page->text, &cause, alarms.text[kind][0] != '\0');
     }
     gauge(page, "cairn_range_copies_wanted", health.copies_wanted,
           "How many voting replicas each range should have on nodes that are there.");
@@ -256,7 +256,7 @@ static void write_health(const struct page *page)
     gauge(page, "cairn_ranges_short", health.ranges_short, "Ranges with fewer than wanted.");
     gauge(page, "cairn_ranges_without_majority", health.ranges_stalled,
           "Ranges that take no claims, because most of their voters are gone.");
-    gauge(page, "cairn_clock_synchronised", concerns.text[CONCERN_UNSYNCHRONISED][0] == '\0',
+    gauge(page, "cairn_clock_synchronised", alarms.text[ALARM_UNSYNCHRONISED][0] == '\0',
           "1 while something keeps the machine's clock right, as the kernel says, else 0.");
     gauge_seconds(page, "cairn_clock_uncertainty_seconds", page->now.uncertainty_us,
                   "How far this node's clock may be off, as awards say it.");

@@ -84,7 +84,7 @@ static void on_tick(void *context)
         turn_deliver(node);
     }
     node_watch_room(node);
-    node_log_concerns(node);
+    node_log_alarms(node);
     node->tick_due = true;
     node->flush_due = true; /* whatever could not be put into the log when it was tried */
     turn_run(node);

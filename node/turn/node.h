@@ -19,7 +19,7 @@
 #include "node/store/snapshots.h"
 #include "node/store/store.h"
 #include "node/turn/admission.h"
-#include "node/turn/concerns.h"
+#include "node/turn/alarms.h"
 
 #define NODE_REQUEST_MS 10000
 
@@ -167,7 +167,7 @@ const struct snapshots *node_snapshot_files(const struct node *node);
 struct store *node_store(const struct node *node);
 
 /* What an operator should know now. */
-void node_concerns(const struct node *node, struct concerns *ret_concerns);
+void node_alarms(const struct node *node, struct alarms *ret_alarms);
 
 /* When the certificate ends that HTTPS is served with, since 1970; 0: there is none. */
 void node_set_certificate_end(struct node *node, uint64_t end_s);

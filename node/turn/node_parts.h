@@ -6,7 +6,7 @@
  *   node_snapshots.c  snapshots: from the core to their files, and what becomes of those; room
  *   node_peers.c      the core's messages: to other nodes, and from them
  *   node_turn.c       stepping the core and carrying out what it decides
- *   node_concerns.c   what an operator should know
+ *   node_alarms.c   what an operator should know
  *   node_requests.c   who waits for an answer */
 #ifndef CAIRN_NODE_TURN_NODE_PARTS_H
 #define CAIRN_NODE_TURN_NODE_PARTS_H
@@ -61,9 +61,9 @@ struct node_snapshots {
 };
 
 /* A concern that the log has told. */
-struct logged_concern {
+struct logged_alarm {
     uint64_t since_us; /* last; 0: it is none now */
-    char text[CONCERN_BYTES];
+    char text[ALARM_BYTES];
 };
 
 /* Who is handed the pieces of one kind that is not the core's. */
@@ -123,10 +123,10 @@ struct node {
     uint32_t flushed;    /* how many they were */
     uint64_t queue_us;   /* how long the last request waited for its turn */
     uint64_t tick_at_us; /* when `ticks` is to fire */
-    uint64_t concerns_due_us;
+    uint64_t alarms_due_us;
     uint64_t oversized_due_us; /* no oversized message is logged before */
     uint64_t certificate_end_s;
-    struct logged_concern told[CONCERN_COUNT];
+    struct logged_alarm told[ALARM_COUNT];
 
     /* What is to be stepped as soon as the turn allows it. */
     bool persisted_due, tick_due, flush_due, stop_due;
@@ -235,10 +235,10 @@ void node_snapshots_clean(struct node *node);
 /* Whether claims can be taken. */
 void node_watch_room(struct node *node);
 
-/* node_concerns.c */
+/* node_alarms.c */
 
 /* To be called often; looks once a second. */
-void node_log_concerns(struct node *node);
+void node_log_alarms(struct node *node);
 
 /* node_restore.c */
 

@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/turn/concerns.h"
+#include "node/turn/alarms.h"
 #include "tests/sim/play.h"
 #include "tests/sim/roster.h"
 
@@ -14,7 +14,7 @@
 #define WAIT_MS  30000
 
 static struct play play;
-static struct concerns concerns;
+static struct alarms alarms;
 
 static const struct cluster *core(uint32_t node)
 {
@@ -35,23 +35,23 @@ static int end(void **state)
     return 0;
 }
 
-static const char *warning(uint32_t node, enum concern_kind kind)
+static const char *warning(uint32_t node, enum alarm_kind kind)
 {
     struct cluster_health health;
     struct cluster_stalls stalls;
     cluster_health(core(node), &health);
     cluster_stalls(core(node), &stalls);
-    memset(&concerns, 0, sizeof concerns);
-    concerns_add_health(&concerns, cluster_system(core(node)), &health);
-    concerns_add_stalls(&concerns, cluster_system(core(node)), &stalls);
-    return concerns.text[kind];
+    memset(&alarms, 0, sizeof alarms);
+    alarms_add_health(&alarms, cluster_system(core(node)), &health);
+    alarms_add_stalls(&alarms, cluster_system(core(node)), &stalls);
+    return alarms.text[kind];
 }
 
-static void await_warning(uint32_t node, enum concern_kind kind, const char *part)
+static void await_warning(uint32_t node, enum alarm_kind kind, const char *part)
 {
     for (uint32_t ms = 0; strstr(warning(node, kind), part) == NULL; ms += 50) {
         if (ms >= WAIT_MS)
-            fail_msg("node %u says \"%s\", not \"%s\"", node, concerns.text[kind], part);
+            fail_msg("node %u says \"%s\", not \"%s\"", node, alarms.text[kind], part);
         rig_run(&play.rig, 50);
     }
 }
@@ -62,10 +62,10 @@ static const char *any_warning(void)
     for (uint32_t node = 0; node < play.rig.count; node++) {
         if (play.rig.nodes[node].off)
             continue;
-        (void)warning(node, CONCERN_MAJORITY);
-        for (int kind = 0; kind < CONCERN_COUNT; kind++) {
-            if (concerns.text[kind][0] != '\0')
-                return concerns.text[kind];
+        (void)warning(node, ALARM_MAJORITY);
+        for (int kind = 0; kind < ALARM_COUNT; kind++) {
+            if (alarms.text[kind][0] != '\0')
+                return alarms.text[kind];
         }
     }
     return NULL;
@@ -119,9 +119,9 @@ static void a_range_that_elects_nobody_is_named_and_so_is_its_effect_on_settling
     rig_run(&play.rig, 100);
     play.rig.silent_group = 2;
     for (uint32_t node = 0; node < play.rig.count; node++) {
-        await_warning(node, CONCERN_NO_LEADER,
+        await_warning(node, ALARM_NO_LEADER,
                       "ranges 2 have no leader although most of their voters are alive");
-        await_warning(node, CONCERN_SETTLING, "no epoch summary arrives from ranges 2");
+        await_warning(node, ALARM_SETTLING, "no epoch summary arrives from ranges 2");
         assert_int_equal(cluster_range_live_leader(core(node), 2), 0);
     }
     play.rig.silent_group = RIG_NO_GROUP;
@@ -149,7 +149,7 @@ static void a_leader_that_lacks_a_ledger_names_its_range(void **state)
     play.rig.fate = lose_summaries;
     rig_run(&play.rig, 2 * EPOCH_MS);
     play.rig.fate = lose_pulls;
-    await_warning(leader, CONCERN_SETTLING, "this node lacks the ledgers of ranges ");
+    await_warning(leader, ALARM_SETTLING, "this node lacks the ledgers of ranges ");
     play.rig.fate = NULL;
     await_no_warning();
 }
@@ -160,10 +160,10 @@ static void groups_without_a_quorum_name_the_nodes_to_start(void **state)
     grow(3, 3);
     rig_off(&play.rig, 1);
     rig_off(&play.rig, 2);
-    await_warning(0, CONCERN_SYSTEM_MAJORITY,
+    await_warning(0, ALARM_SYSTEM_MAJORITY,
                   "nodes cannot join and hunts cannot change until n2 or n3 is back");
     rig_run(&play.rig, 5000);
-    assert_string_equal(warning(0, CONCERN_NO_LEADER), "");
+    assert_string_equal(warning(0, ALARM_NO_LEADER), "");
 }
 
 static void replicas_that_do_not_start_name_their_groups_and_voters(void **state)
@@ -174,9 +174,9 @@ static void replicas_that_do_not_start_name_their_groups_and_voters(void **state
         rig_off(&play.rig, node);
     rig_restart(&play.rig, 0);
     rig_run(&play.rig, 3000);
-    await_warning(0, CONCERN_NOT_STARTED, "ranges 0-3 and the system group have not started");
+    await_warning(0, ALARM_NOT_STARTED, "ranges 0-3 and the system group have not started");
     /* Its log is not applied, so it knows no names. */
-    await_warning(0, CONCERN_NOT_STARTED, "node 00000000000001f5 or node 00000000000001f6");
+    await_warning(0, ALARM_NOT_STARTED, "node 00000000000001f5 or node 00000000000001f6");
     rig_restart(&play.rig, 1);
     rig_restart(&play.rig, 2);
     await_no_warning();
@@ -196,10 +196,10 @@ static void a_node_that_cannot_join_says_at_which_step(void **state)
     rig_run(&play.rig, 1000);
     rig_join(&play.rig, 3, 0);
     rig_run(&play.rig, 1000);
-    await_warning(3, CONCERN_JOINING, "no member has admitted this node");
+    await_warning(3, ALARM_JOINING, "no member has admitted this node");
     play.rig.silent_group = RIG_NO_GROUP;
     play.rig.fate = lose_all_but_first_chunk;
-    await_warning(3, CONCERN_JOINING, "the transfer of the cluster's state has not finished");
+    await_warning(3, ALARM_JOINING, "the transfer of the cluster's state has not finished");
     play.rig.fate = NULL;
     await_no_warning();
 }
@@ -210,7 +210,7 @@ static void a_node_that_is_rejected_says_why(void **state)
     grow(3, 4);
     play.rig.members[3].name = play.rig.members[1].name;
     rig_join(&play.rig, 3, 0);
-    await_warning(3, CONCERN_JOINING, "does not take this node in: a member has its name already");
+    await_warning(3, ALARM_JOINING, "does not take this node in: a member has its name already");
 }
 
 static enum rig_fate lose_appends_to_new_replicas(const struct message *message)
@@ -225,7 +225,7 @@ static void moves_that_stand_still_are_reported_until_they_go_on(void **state)
     grow(3, 4);
     play.rig.fate = lose_appends_to_new_replicas;
     rig_join(&play.rig, 3, 0);
-    await_warning(rig_leader(&play.rig, GROUP_SYSTEM), CONCERN_MOVES,
+    await_warning(rig_leader(&play.rig, GROUP_SYSTEM), ALARM_MOVES,
                   "replicas are to move, and wait for");
     play.rig.fate = NULL;
     await_no_warning();
@@ -244,15 +244,15 @@ static void the_quorum_warning_names_every_node(void **state)
         health.missing[i] = play.rig.members[0].id;
     for (uint32_t range = 100; range < 1000; range++)
         health.stalled[range] = range % 3 != 0;
-    memset(&concerns, 0, sizeof concerns);
-    concerns_add_health(&concerns, cluster_system(core(0)), &health);
-    char *text = concerns.text[CONCERN_MAJORITY];
+    memset(&alarms, 0, sizeof alarms);
+    alarms_add_health(&alarms, cluster_system(core(0)), &health);
+    char *text = alarms.text[ALARM_MAJORITY];
     assert_non_null(strstr(text, ", 193-194 and 536 more have no majority"));
     assert_true(strlen(text) > (size_t)NODES_MAX * NAME_LENGTH_MAX);
     assert_string_equal(text + strlen(text) - strlen("n is back"), "n is back");
 
-    concern_add(text, "%*s", CONCERN_BYTES, "x");
-    assert_string_equal(text + CONCERN_BYTES - sizeof "...", "...");
+    alarm_add(text, "%*s", ALARM_BYTES, "x");
+    assert_string_equal(text + ALARM_BYTES - sizeof "...", "...");
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)

@@ -52,8 +52,8 @@ struct node {
     struct now now;
     bool wrote;
     uint64_t last_token;
-    uint32_t load;            /* what node_load shall say */
-    struct concerns concerns; /* what it says of itself */
+    uint32_t load;        /* what node_load shall say */
+    struct alarms alarms; /* what it says of itself */
     struct admission admission;
     bool disk_full;               /* what node_disk_full shall say */
     bool deaf;                    /* keeps what it is asked to itself ... */
@@ -344,9 +344,9 @@ uint64_t node_certificate_end(const struct node *node)
     return 0;
 }
 
-void node_concerns(const struct node *node, struct concerns *ret_concerns)
+void node_alarms(const struct node *node, struct alarms *ret_alarms)
 {
-    *ret_concerns = node->concerns;
+    *ret_alarms = node->alarms;
 }
 
 struct node_load node_load(const struct node *node)

@@ -103,7 +103,7 @@ static void a_node_that_serves_is_healthy_and_ready(void **state)
     get(*state, "/readyz");
     assert_string_equal(reply.body, "{\"status\":\"ready\",\"warnings\":[]}");
     struct stage *stage = *state;
-    (void)snprintf(stage->node.concerns.text[CONCERN_DISK], CONCERN_BYTES, "%s", "it is full");
+    (void)snprintf(stage->node.alarms.text[ALARM_DISK], ALARM_BYTES, "%s", "it is full");
     get(stage, "/readyz");
     assert_string_equal(reply.body, "{\"status\":\"ready\",\"warnings\":[\"it is full\"]}");
 }
@@ -115,7 +115,7 @@ static void a_node_that_stops_is_healthy_but_not_ready(void **state)
     get(stage, "/healthz");
     assert_get_refused(stage, "/readyz", 503, "not_ready", "");
     assert_non_null(strstr(reply.head, "Retry-After: 1"));
-    (void)snprintf(stage->node.concerns.text[CONCERN_DISK], CONCERN_BYTES, "%s", "it is full");
+    (void)snprintf(stage->node.alarms.text[ALARM_DISK], ALARM_BYTES, "%s", "it is full");
     assert_get_refused(stage, "/readyz", 503, "not_ready", "");
     assert_non_null(strstr(reply.body, "\"warnings\":[\"it is full\"]"));
 }

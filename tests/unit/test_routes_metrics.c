@@ -57,7 +57,7 @@ static void the_page_says_who_and_since_when(void **state)
 static void warnings_are_shown_by_cause(void **state)
 {
     struct stage *stage = *state;
-    concern_add(stage->node.concerns.text[CONCERN_VOTER_LAGS], "it lags");
+    alarm_add(stage->node.alarms.text[ALARM_VOTER_LAGS], "it lags");
     const char *page = scrape(stage);
     page_assert(page, "cairn_warning{cause=\"voter_lagging\"}", 1);
     page_assert(page, "cairn_warning{cause=\"join_stalled\"}", 0);

@@ -22,23 +22,22 @@
 /* A wall clock further from ours than this was set by somebody, or is broken. */
 #define CLOCK_SET_US INT64_C(1000000)
 
-static void look_at_clock(const struct node *node, struct concerns *concerns)
+static void look_at_clock(const struct node *node, struct alarms *alarms)
 {
     struct clock clock = node->clock; /* looking at it does not move it */
     struct clock_reading reading;
     clock_read(&clock, &reading);
     if (!reading.synchronised)
-        concern_add(
-            concerns->text[CONCERN_UNSYNCHRONISED],
-            "the machine's clock is not synchronised: awards say that it may be off by 16 s");
+        alarm_add(alarms->text[ALARM_UNSYNCHRONISED],
+                  "the machine's clock is not synchronised: awards say that it may be off by 16 s");
     const int64_t ahead_us = clock_behind_us(&clock, &reading);
     if (ahead_us > CLOCK_SET_US || ahead_us < -CLOCK_SET_US)
-        concern_add(concerns->text[CONCERN_CLOCK_SET],
-                    "the machine's clock was set %s by %" PRId64
-                    " s while this node ran; the node follows "
-                    "by a hundredth of the time that passes, and a restart takes it over at once",
-                    ahead_us > 0 ? "forward" : "back",
-                    (ahead_us > 0 ? ahead_us : -ahead_us) / INT64_C(1000000));
+        alarm_add(alarms->text[ALARM_CLOCK_SET],
+                  "the machine's clock was set %s by %" PRId64
+                  " s while this node ran; the node follows "
+                  "by a hundredth of the time that passes, and a restart takes it over at once",
+                  ahead_us > 0 ? "forward" : "back",
+                  (ahead_us > 0 ? ahead_us : -ahead_us) / INT64_C(1000000));
 }
 
 void node_set_certificate_end(struct node *node, uint64_t end_s)
@@ -51,7 +50,7 @@ uint64_t node_certificate_end(const struct node *node)
     return node->certificate_end_s;
 }
 
-static void look_at_certificate(const struct node *node, char text[CONCERN_BYTES])
+static void look_at_certificate(const struct node *node, char text[ALARM_BYTES])
 {
     const uint64_t now_s = (uint64_t)time(NULL);
     const uint64_t end_s = node->certificate_end_s;
@@ -59,16 +58,16 @@ static void look_at_certificate(const struct node *node, char text[CONCERN_BYTES
     if (end_s == 0 || end_s > now_s + CERTIFICATE_SOON_S)
         return;
     certificate_day(day, end_s);
-    concern_add(text,
-                end_s > now_s
-                    ? "the certificate of HTTPS ends on %s: renew it and send SIGHUP"
-                    : "the certificate of HTTPS ended on %s, and clients refuse it: renew it and "
-                      "send SIGHUP",
-                day);
+    alarm_add(text,
+              end_s > now_s
+                  ? "the certificate of HTTPS ends on %s: renew it and send SIGHUP"
+                  : "the certificate of HTTPS ended on %s, and clients refuse it: renew it and "
+                    "send SIGHUP",
+              day);
 }
 
 /* Why nobody takes this node in. Who cannot open what it sends does not answer. */
-static void look_at_joining(const struct node *node, char text[CONCERN_BYTES])
+static void look_at_joining(const struct node *node, char text[ALARM_BYTES])
 {
     if (node->contact_count == 0 || clock_monotonic_us() - node->contacts_us < JOINING_US)
         return;
@@ -79,9 +78,9 @@ static void look_at_joining(const struct node *node, char text[CONCERN_BYTES])
         const char *address = peers_address(node->peers, node->contacts[i]);
         const char *separator = text[0] == '\0' ? "" : "; ";
         if (trouble != NULL)
-            concern_add(text, "%snobody answers at %s: %s", separator, address, trouble);
+            alarm_add(text, "%snobody answers at %s: %s", separator, address, trouble);
         else if (measures.received == 0)
-            concern_add(
+            alarm_add(
                 text,
                 "%s%s takes connections and answers nothing: is it in a cluster, and has it the "
                 "same peer.keys?",
@@ -90,63 +89,62 @@ static void look_at_joining(const struct node *node, char text[CONCERN_BYTES])
 }
 
 /* After a restore, nodes of the old cluster that still run call the address of this one. */
-static void look_at_other_cluster(const struct node *node, char text[CONCERN_BYTES])
+static void look_at_other_cluster(const struct node *node, char text[ALARM_BYTES])
 {
     struct peers_measures measures;
     peers_measure(node->peers, &measures);
     if (measures.other_cluster_ms == 0 ||
         clock_monotonic_us() / 1000 - measures.other_cluster_ms >= OTHER_CLUSTER_MS)
         return;
-    concern_add(text,
-                "a node of another cluster, at %s, takes this node's address for a member's: two "
-                "clusters may be accepting claims. After a restore, stop the old nodes and start "
-                "them with empty data directories",
-                measures.other_cluster_from);
+    alarm_add(text,
+              "a node of another cluster, at %s, takes this node's address for a member's: two "
+              "clusters may be accepting claims. After a restore, stop the old nodes and start "
+              "them with empty data directories",
+              measures.other_cluster_from);
 }
 
-static void look_at_cluster(const struct node *node, struct concerns *concerns)
+static void look_at_cluster(const struct node *node, struct alarms *alarms)
 {
     const struct system_state *system = cluster_system(node->cluster);
     if (node->living) {
         struct cluster_health health;
         cluster_health(node->cluster, &health);
-        concerns_add_health(concerns, system, &health);
+        alarms_add_health(alarms, system, &health);
     }
     if (clock_monotonic_us() - node->metrics.started.monotonic_us < JOINING_US)
         return;
     struct cluster_stalls stalls;
     cluster_stalls(node->cluster, &stalls);
-    concerns_add_stalls(concerns, system, &stalls);
-    look_at_joining(node, concerns->text[CONCERN_JOINING]);
+    alarms_add_stalls(alarms, system, &stalls);
+    look_at_joining(node, alarms->text[ALARM_JOINING]);
 }
 
-void node_concerns(const struct node *node, struct concerns *ret_concerns)
+void node_alarms(const struct node *node, struct alarms *ret_alarms)
 {
-    for (int kind = 0; kind < CONCERN_COUNT; kind++)
-        ret_concerns->text[kind][0] = '\0';
+    for (int kind = 0; kind < ALARM_COUNT; kind++)
+        ret_alarms->text[kind][0] = '\0';
     if (node->disk_full)
-        concern_add(ret_concerns->text[CONCERN_DISK],
-                    "the disk is nearly full: claims and hunts are refused");
-    look_at_clock(node, ret_concerns);
-    look_at_certificate(node, ret_concerns->text[CONCERN_CERTIFICATE]);
-    look_at_other_cluster(node, ret_concerns->text[CONCERN_OTHER_CLUSTER]);
+        alarm_add(ret_alarms->text[ALARM_DISK],
+                  "the disk is nearly full: claims and hunts are refused");
+    look_at_clock(node, ret_alarms);
+    look_at_certificate(node, ret_alarms->text[ALARM_CERTIFICATE]);
+    look_at_other_cluster(node, ret_alarms->text[ALARM_OTHER_CLUSTER]);
     if (!cluster_stays_out(node->cluster))
-        look_at_cluster(node, ret_concerns);
+        look_at_cluster(node, ret_alarms);
 }
 
 /* Few copies are said once: a node that is alone on purpose is no news. The disk and moves have
  * lines of their own. */
-static void tell(struct logged_concern *told, enum concern_kind kind, const char *text,
-                 uint64_t now_us)
+static void tell(struct logged_alarm *told, enum alarm_kind kind, const char *text, uint64_t now_us)
 {
     const bool is_there = *text != '\0';
-    const bool repeats = kind != CONCERN_COPIES && kind != CONCERN_UNSYNCHRONISED &&
-                         kind != CONCERN_CLOCK_SET && kind != CONCERN_CERTIFICATE;
-    if (kind == CONCERN_DISK || kind == CONCERN_MOVES || (!is_there && told->since_us == 0))
+    const bool repeats = kind != ALARM_COPIES && kind != ALARM_UNSYNCHRONISED &&
+                         kind != ALARM_CLOCK_SET && kind != ALARM_CERTIFICATE;
+    if (kind == ALARM_DISK || kind == ALARM_MOVES || (!is_there && told->since_us == 0))
         return;
     if (!is_there) {
         log_write(LOG_LEVEL_INFO, "this is over", LOG_FIELDS(log_text("what", told->text)));
-        *told = (struct logged_concern){0};
+        *told = (struct logged_alarm){0};
         return;
     }
     if (told->since_us != 0 && !(repeats && now_us - told->since_us >= AGAIN_US))
@@ -156,14 +154,14 @@ static void tell(struct logged_concern *told, enum concern_kind kind, const char
     log_write(LOG_LEVEL_WARNING, "this needs somebody", LOG_FIELDS(log_text("what", text)));
 }
 
-void node_log_concerns(struct node *node)
+void node_log_alarms(struct node *node)
 {
     const uint64_t now_us = clock_monotonic_us();
-    if (now_us < node->concerns_due_us)
+    if (now_us < node->alarms_due_us)
         return;
-    node->concerns_due_us = now_us + LOOK_US;
-    struct concerns concerns;
-    node_concerns(node, &concerns);
-    for (int kind = 0; kind < CONCERN_COUNT; kind++)
-        tell(&node->told[kind], (enum concern_kind)kind, concerns.text[kind], now_us);
+    node->alarms_due_us = now_us + LOOK_US;
+    struct alarms alarms;
+    node_alarms(node, &alarms);
+    for (int kind = 0; kind < ALARM_COUNT; kind++)
+        tell(&node->told[kind], (enum alarm_kind)kind, alarms.text[kind], now_us);
 }

@@ -1,0 +1,197 @@
+#include "node/turn/alarms.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+const char *alarm_cause(enum alarm_kind kind)
+{
+    static const char *const causes[ALARM_COUNT] = {
+        [ALARM_MAJORITY] = "no_quorum",
+        [ALARM_SYSTEM_MAJORITY] = "system_no_quorum",
+        [ALARM_NO_LEADER] = "no_leader",
+        [ALARM_NOT_STARTED] = "replica_not_started",
+        [ALARM_REPLICA_FAILED] = "replica_failed",
+        [ALARM_COPIES] = "few_copies",
+        [ALARM_VOTER_LAGS] = "voter_lagging",
+        [ALARM_SETTLING] = "settling_stalled",
+        [ALARM_MOVES] = "moves_stalled",
+        [ALARM_OTHER_CLUSTER] = "other_cluster",
+        [ALARM_DISK] = "disk_full",
+        [ALARM_UNSYNCHRONISED] = "clock_not_synchronised",
+        [ALARM_CLOCK_SET] = "clock_set",
+        [ALARM_JOINING] = "join_stalled",
+        [ALARM_CERTIFICATE] = "certificate_expiring",
+    };
+    CHECK(kind < ALARM_COUNT && causes[kind] != NULL);
+    return causes[kind];
+}
+
+void alarm_add(char text[ALARM_BYTES], const char *format, ...)
+{
+    const size_t used = strlen(text);
+    va_list arguments;
+    va_start(arguments, format);
+    const int length = vsnprintf(text + used, ALARM_BYTES - used, format, arguments);
+    va_end(arguments);
+    if (length > 0 && (size_t)length >= ALARM_BYTES - used)
+        memcpy(text + ALARM_BYTES - sizeof "...", "...", sizeof "...");
+}
+
+/* --- Lists ------------------------------------------------------------------------------------ */
+
+/* "ranges 0-3, 7" */
+static void add_ranges(char text[ALARM_BYTES], const bool listed[RANGES_MAX])
+{
+    uint32_t spans = 0, more = 0;
+    for (uint32_t from = 0, to; from < RANGES_MAX; from = to) {
+        to = from + 1;
+        if (!listed[from])
+            continue;
+        while (to < RANGES_MAX && listed[to])
+            to++;
+        if (spans == ALARM_SPANS_MAX) {
+            more += to - from;
+            continue;
+        }
+        alarm_add(text, "%s%" PRIu32, spans++ == 0 ? "ranges " : ", ", from);
+        if (to > from + 1)
+            alarm_add(text, "-%" PRIu32, to - 1);
+    }
+    if (more > 0)
+        alarm_add(text, " and %" PRIu32 " more", more);
+}
+
+/* "ranges 0-3 and the system group" */
+static void add_groups(char text[ALARM_BYTES], const struct stall *stall)
+{
+    add_ranges(text, stall->ranges);
+    if (stall->system)
+        alarm_add(text, "%sthe system group", stall->range_count > 0 ? " and " : "");
+}
+
+/* "n1, n2 or n3", where `last` is " or ". A node that has not read its log knows ids only. */
+static void add_nodes(char text[ALARM_BYTES], const struct system_state *system,
+                      const uint64_t *nodes, uint32_t count, const char *last)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        const struct member *member = system_state_find_member(system, nodes[i]);
+        const char *separator = i == 0 ? "" : i + 1 == count ? last : ", ";
+        if (member != NULL)
+            alarm_add(text, "%s%s", separator, member->name.text);
+        else
+            alarm_add(text, "%snode %016" PRIx64, separator, nodes[i]);
+    }
+}
+
+/* --- Sentences -------------------------------------------------------------------------------- */
+
+void alarms_add_health(struct alarms *alarms, const struct system_state *system,
+                       const struct cluster_health *health)
+{
+    if (health->ranges_stalled > 0) {
+        char *text = alarms->text[ALARM_MAJORITY];
+        add_ranges(text, health->stalled);
+        alarm_add(text, " have no majority: their claims are refused until ");
+        add_nodes(text, system, health->missing, health->missing_count, " or ");
+        alarm_add(text, " is back");
+    }
+    if (health->ranges_short > 0)
+        alarm_add(alarms->text[ALARM_COPIES],
+                  "%" PRIu32 " ranges have fewer copies than wanted: %" PRIu32 " of %" PRIu32
+                  "; more nodes, or those that are gone, would mend it",
+                  health->ranges_short, health->copies_least, health->copies_wanted);
+}
+
+/* A sentence is `before`, the groups, `between`, the nodes and `after`. */
+static const struct sentence {
+    enum stall_kind stall;
+    enum alarm_kind alarm;
+    const char *before, *between;
+    const char *last; /* before the last node */
+    const char *after;
+} sentences[] = {
+    {STALL_SYSTEM_QUORUM, ALARM_SYSTEM_MAJORITY, "",
+     " has no majority: nodes cannot join and hunts cannot change until ", " or ", " is back"},
+    {STALL_NO_LEADER, ALARM_NO_LEADER, "",
+     " have no leader although most of their voters are alive: see the status of ", " and ",
+     ", and the network between them"},
+    {STALL_NOT_STARTED, ALARM_NOT_STARTED, "this node's replicas of ",
+     " have not started: they wait for other voters to confirm that this data directory is "
+     "current. Start ",
+     " or ", ", or check the network to them"},
+    {STALL_REPLICA_FAILED, ALARM_REPLICA_FAILED, "this node's replicas of ",
+     " have stopped after an error: see the log, and restart the node", "", ""},
+    {STALL_VOTER_LAGS, ALARM_VOTER_LAGS, "copies of ", " lag behind on ", " and ",
+     ": do not stop another node until they have caught up"},
+};
+
+static void add_settling(char text[ALARM_BYTES], const struct cluster_stalls *stalls)
+{
+    static const char *const causes[] = {
+        [SETTLING_NO_SUMMARY] = "no epoch summary arrives from ",
+        [SETTLING_NO_LEDGER] = "this node lacks the ledgers of ",
+        [SETTLING_NOT_LOGGED] = "this node has not applied the result for ",
+    };
+    const struct stall *stall = &stalls->list[STALL_SETTLING];
+    if (stalls->settling_cause == SETTLING_DIVERGED) {
+        alarm_add(text, "settling has stopped, so limited treasures stay pending: copies of a "
+                        "range have diverged. Keep the data directories and report it");
+        return;
+    }
+    alarm_add(text, "settling is %" PRIu64 " epochs behind, so limited treasures stay pending: ",
+              stalls->unsettled_epochs);
+    if (stall->range_count == 0) {
+        alarm_add(text, "ranges on other nodes have not settled; see the status of their leaders");
+        return;
+    }
+    alarm_add(text, "%s", causes[stalls->settling_cause]);
+    add_groups(text, stall);
+}
+
+static void add_joining(char text[ALARM_BYTES], const struct cluster_stalls *stalls)
+{
+    switch (stalls->join) {
+    case JOIN_STALL_NONE:
+        return;
+    case JOIN_STALL_STARTING:
+        alarm_add(text, "%s", stalls->join_detail);
+        return;
+    case JOIN_STALL_REJECTED:
+        alarm_add(text, "the cluster does not take this node in: %s", stalls->join_detail);
+        return;
+    case JOIN_STALL_TRANSFER:
+        alarm_add(text, "the transfer of the cluster's state has not finished: this node must "
+                        "be able to reach every member's peer.advertise");
+        return;
+    case JOIN_STALL_UNANSWERED:
+        alarm_add(text, "no member has admitted this node: the system group needs a leader, and "
+                        "members must be able to reach this node's peer.advertise");
+        return;
+    }
+    UNREACHABLE();
+}
+
+void alarms_add_stalls(struct alarms *alarms, const struct system_state *system,
+                       const struct cluster_stalls *stalls)
+{
+    for (size_t i = 0; i < sizeof sentences / sizeof sentences[0]; i++) {
+        const struct sentence *sentence = &sentences[i];
+        const struct stall *stall = &stalls->list[sentence->stall];
+        char *text = alarms->text[sentence->alarm];
+        if (!stall->present)
+            continue;
+        alarm_add(text, "%s", sentence->before);
+        add_groups(text, stall);
+        alarm_add(text, "%s", sentence->between);
+        if (stall->node_count == 0 && sentence->last[0] != '\0')
+            alarm_add(text, "the other nodes");
+        add_nodes(text, system, stall->nodes, stall->node_count, sentence->last);
+        alarm_add(text, "%s", sentence->after);
+    }
+    if (stalls->list[STALL_SETTLING].present)
+        add_settling(alarms->text[ALARM_SETTLING], stalls);
+    alarm_add(alarms->text[ALARM_MOVES], "%s", stalls->moves);
+    add_joining(alarms->text[ALARM_JOINING], stalls);
+}
