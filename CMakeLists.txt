@@ -711,9 +711,9 @@ cairn_library(cairn_events SYSTEM
 
 set(relay_sources
     node/relay/stop.c
-    node/relay/trouble.c
+    node/relay/stall_log.c
     node/relay/feed.c
-    node/relay/outlet.c
+    node/relay/sink.c
     node/relay/postgres.c
     node/relay/jetstream.c
     node/relay/webhook_call.c

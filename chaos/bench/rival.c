@@ -73,7 +73,7 @@ static void lane_idle(struct rival *rival, struct rival_lane *lane)
 static void end(struct rival *rival, enum status status, const char *why)
 {
     if (status != STATUS_OK)
-        load_trouble(rival->report, "%s", why);
+        load_problem(rival->report, "%s", why);
     if (rival->status == STATUS_OK)
         rival->status = status;
     (void)event_base_loopbreak(rival->base);
@@ -257,13 +257,13 @@ static enum status read_hunt(struct rival *rival)
     json_error_t error;
     json_t *page = json_load_file(rival->options->hunt, 0, &error);
     if (page == NULL) {
-        load_trouble(rival->report, "%s: %s", rival->options->hunt, error.text);
+        load_problem(rival->report, "%s: %s", rival->options->hunt, error.text);
         return STATUS_INVALID;
     }
     const enum status status = load_hunt_from_definition(&rival->hunt, page);
     json_decref(page);
     if (status == STATUS_INVALID)
-        load_trouble(rival->report, "%s has no treasures", rival->options->hunt);
+        load_problem(rival->report, "%s has no treasures", rival->options->hunt);
     return status;
 }
 
@@ -313,7 +313,7 @@ static enum status open_links(struct rival *rival)
         link->door = i % rival->doors_count;
         const enum status status = rival_link_open(link, rival->base, url);
         if (status == STATUS_IO)
-            load_trouble(rival->report, "%s: cannot connect", url->text);
+            load_problem(rival->report, "%s: cannot connect", url->text);
         if (status != STATUS_OK)
             return status;
         for (uint32_t lane = 0; lane < link->lanes_count; lane++)
@@ -415,7 +415,7 @@ enum status rival_run(const struct rival_options *options, struct load_report *r
         play(rival);
     const enum status status = rival->status;
     if (status == STATUS_NO_MEMORY)
-        load_trouble(ret_report, "out of memory");
+        load_problem(ret_report, "out of memory");
     finish(rival);
     free(rival);
     return status;

@@ -118,7 +118,7 @@ int main(int argc, char **argv)
         return 1;
     option_parse(&argp, argc, argv, &arguments);
     if (rival_run(&arguments.rival, &report) != STATUS_OK) {
-        (void)fprintf(stderr, "cairn-rival: %s\n", report.trouble);
+        (void)fprintf(stderr, "cairn-rival: %s\n", report.problem);
         return 1;
     }
     load_print_json(stdout, &report);

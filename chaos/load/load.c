@@ -146,7 +146,7 @@ static enum status begin_players(struct load *load)
     for (uint32_t i = 0; status == STATUS_OK && i < players->ranges; i++) {
         const uint64_t count = players->pools[i].count;
         if (count > 0 && count * ACTIONS_PER_PLAYER_MAX < options->batch) {
-            load_trouble(load->report,
+            load_problem(load->report,
                          "range %u has too few players for requests of %u claims: give more", i,
                          options->batch);
             return STATUS_INVALID;
@@ -168,7 +168,7 @@ static enum status open_record(struct load *load)
     load->record = fopen(load->options->record, "we");
     if (load->record != NULL)
         return STATUS_OK;
-    load_trouble(load->report, "%s: %s", load->options->record, strerror(errno));
+    load_problem(load->report, "%s: %s", load->options->record, strerror(errno));
     return STATUS_IO;
 }
 
@@ -181,8 +181,8 @@ static enum status close_record(struct load *load)
     load->record = NULL;
     if (!failed && closed && json_text_ok(&load->wire.text))
         return STATUS_OK;
-    load->report->trouble[0] = '\0';
-    load_trouble(load->report, "%s: cannot be written", load->options->record);
+    load->report->problem[0] = '\0';
+    load_problem(load->report, "%s: cannot be written", load->options->record);
     return STATUS_IO;
 }
 
@@ -264,7 +264,7 @@ enum status load_run(const struct load_options *options, struct load_report *ret
     if (status == STATUS_OK)
         status = closed;
     if (status == STATUS_NO_MEMORY)
-        load_trouble(ret_report, "out of memory");
+        load_problem(ret_report, "out of memory");
     watch_fini(run);
     load_requests_fini(&run->load);
     load_route_fini(&run->load.route);

@@ -65,7 +65,7 @@ struct load_report {
     uint64_t elapsed_us;              /* the planned time, or until the last answer when later */
     struct histogram latency;
     struct histogram lateness; /* the generator's own, at each 10 ms: its claims were so late too */
-    char trouble[512];         /* the first thing that went wrong, as a sentence, or "" */
+    char problem[512];         /* the first thing that went wrong, as a sentence, or "" */
     char note[256];            /* what the user should know about a run that took place, or "" */
 };
 

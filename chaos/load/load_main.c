@@ -236,7 +236,7 @@ int main(int argc, char **argv)
     const enum status status = load_run(&arguments.load, &report);
     http_trust_free(trust);
     const char *words =
-        status != STATUS_OK || report.trouble[0] != '\0' ? report.trouble : report.note;
+        status != STATUS_OK || report.problem[0] != '\0' ? report.problem : report.note;
     if (words[0] != '\0')
         (void)fprintf(stderr, "cairn-load: %s\n", words);
     if (status != STATUS_OK)

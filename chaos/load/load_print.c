@@ -96,8 +96,8 @@ void load_print_json(FILE *file, const struct load_report *report)
             json_real(quantile_ms(&report->latency, quantiles[i].per_mille)));
     set(object, "late_p99_ms", json_real(quantile_ms(&report->lateness, 990)));
     set(object, "late_max_ms", json_real(quantile_ms(&report->lateness, 1000)));
-    if (report->trouble[0] != '\0')
-        set(object, "trouble", json_string(report->trouble));
+    if (report->problem[0] != '\0')
+        set(object, "trouble", json_string(report->problem));
     if (report->note[0] != '\0')
         set(object, "note", json_string(report->note));
     (void)json_dumpf(object, file, JSON_COMPACT | JSON_REAL_PRECISION(9));

@@ -180,7 +180,7 @@ static void take_result(struct load_request *request, uint32_t at, uint64_t now,
     int32_t treasure = LOAD_NO_TREASURE;
     const struct load_claim *claim = &request->claims[at];
     if (load_wire_read(&outcome, &treasure, result, &load->players, claim) != STATUS_OK) {
-        load_trouble(load->report, "%s gave a result that is not of the claim sent", request->node);
+        load_problem(load->report, "%s gave a result that is not of the claim sent", request->node);
         return;
     }
     if (outcome == OUTCOME_UNAVAILABLE)
@@ -202,7 +202,7 @@ static void take_results(struct load_request *request, const struct http_respons
     const size_t count = load_wire_answer(wire, response);
     size_t next = 0;
     if (count != request->left) {
-        load_trouble(request->load->report, "%s gave %zu results for %u claims", request->node,
+        load_problem(request->load->report, "%s gave %zu results for %u claims", request->node,
                      count, request->left);
     } else {
         for (uint32_t i = 0; i < request->load->options->batch; i++) {
@@ -242,7 +242,7 @@ static void on_answer(void *context, const struct http_response *response)
     struct load_request *request = lane->request;
     lane->request = NULL;
     if (response->failure != HTTP_FAILURE_NONE) {
-        load_trouble_answer(load->report, lane->url->text, "/hunt", response);
+        load_problem_answer(load->report, lane->url->text, "/hunt", response);
         load_lane_rest(lane, pause_after(lane->failures++));
         request_retry(request);
         load_pump(load);
@@ -253,7 +253,7 @@ static void on_answer(void *context, const struct http_response *response)
     if (response->status == 200) {
         take_results(request, response);
     } else {
-        load_trouble_answer(load->report, lane->url->text, "/hunt", response);
+        load_problem_answer(load->report, lane->url->text, "/hunt", response);
         if (is_passing(response->status))
             request_retry(request);
         else
@@ -279,7 +279,7 @@ static void send_request(struct lane *lane, struct load_request *request, uint64
     struct http_call call = {.method = "POST", .target = "/hunt", .token = load->options->token};
     const struct load_wire_claims claims = {&load->players, load->sending, count};
     if (load_wire_request(&load->wire, load->options->hunt, &claims, &call) != STATUS_OK) {
-        load_trouble(load->report, "out of memory");
+        load_problem(load->report, "out of memory");
         load_give_up(load);
         return;
     }

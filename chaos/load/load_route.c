@@ -40,12 +40,12 @@ static enum status learn_first(struct load_route *route, uint32_t target,
     const char *url = route->options->targets[target].text;
     http_client_wait(route->sources[target].client, page_call(&call, route), &response);
     if (!is_answer(&response)) {
-        load_trouble_answer(report, url, call.target, &response);
+        load_problem_answer(report, url, call.target, &response);
         return STATUS_OK;
     }
     const enum status status = learn(route, target, &response, &changed);
     if (status == STATUS_INVALID)
-        load_trouble(report, "%s%s answered with no page of the same cluster", url, call.target);
+        load_problem(report, "%s%s answered with no page of the same cluster", url, call.target);
     return status;
 }
 
@@ -97,7 +97,7 @@ enum status load_route_init(struct load_route *route, const struct load_options 
     if (status != STATUS_OK || route->leaders.ranges == 0)
         return status != STATUS_OK ? status : STATUS_INVALID;
     /* A target that is down matters only when no other answers. */
-    report->trouble[0] = '\0';
+    report->problem[0] = '\0';
     return STATUS_OK;
 }
 

@@ -19,27 +19,27 @@
 #define PAGE_TRIES       50
 #define PAGE_PAUSE_US    100000
 
-void load_trouble(struct load_report *report, const char *sentence, ...)
+void load_problem(struct load_report *report, const char *sentence, ...)
 {
-    if (report->trouble[0] != '\0')
+    if (report->problem[0] != '\0')
         return;
     va_list arguments;
     va_start(arguments, sentence);
-    (void)vsnprintf(report->trouble, sizeof report->trouble, sentence, arguments);
+    (void)vsnprintf(report->problem, sizeof report->problem, sentence, arguments);
     va_end(arguments);
 }
 
-void load_trouble_answer(struct load_report *report, const char *url, const char *target,
+void load_problem_answer(struct load_report *report, const char *url, const char *target,
                          const struct http_response *response)
 {
     if (response->failure != HTTP_FAILURE_NONE) {
-        load_trouble(report, "%s: %s", url, response->trouble);
+        load_problem(report, "%s: %s", url, response->problem);
         return;
     }
     json_t *problem = json_loadb(response->body, response->body_bytes, 0, NULL);
     const char *detail = json_string_value(json_object_get(problem, "detail"));
     const char *field = json_string_value(json_object_get(problem, "field"));
-    load_trouble(report, "%s%s answered %d%s%s%s%s", url, target, response->status,
+    load_problem(report, "%s%s answered %d%s%s%s%s", url, target, response->status,
                  field != NULL ? ": " : "", field != NULL ? field : "", detail != NULL ? ": " : "",
                  detail != NULL ? detail : "");
     json_decref(problem);
@@ -86,7 +86,7 @@ static enum status hunt_from_player(struct load_hunt *ret_hunt, const struct ask
                    "00000000-0000-8000-8000-000000000000");
     ask(asking, target, &response);
     if (!is_answer(&response)) {
-        load_trouble_answer(asking->report, asking->url->text, target, &response);
+        load_problem_answer(asking->report, asking->url->text, target, &response);
         return STATUS_INVALID;
     }
     struct load_report *report = asking->report;
@@ -97,7 +97,7 @@ static enum status hunt_from_player(struct load_hunt *ret_hunt, const struct ask
                        "shown to new players are claimed at",
                        ret_hunt->definition->treasure_count);
     else
-        load_trouble(report, "the hunt's page is for administrators, and new players are shown no "
+        load_problem(report, "the hunt's page is for administrators, and new players are shown no "
                              "places: give --token-file");
     return status;
 }
@@ -112,13 +112,13 @@ static enum status hunt_from(struct load_hunt *ret_hunt, const struct asking *as
     if (response.failure == HTTP_FAILURE_NONE && (response.status == 401 || response.status == 403))
         return hunt_from_player(ret_hunt, asking);
     if (!is_answer(&response)) {
-        load_trouble_answer(asking->report, asking->url->text, target, &response);
+        load_problem_answer(asking->report, asking->url->text, target, &response);
         return response.failure != HTTP_FAILURE_NONE || response.status >= 500 ? STATUS_NOT_FOUND
                                                                                : STATUS_INVALID;
     }
     const enum status status = take_hunt(ret_hunt, &response, false);
     if (status != STATUS_OK)
-        load_trouble(asking->report, "%s%s answered with no hunt that has treasures",
+        load_problem(asking->report, "%s%s answered with no hunt that has treasures",
                      asking->url->text, target);
     return status;
 }
@@ -143,7 +143,7 @@ enum status load_setup_hunt(struct load_hunt *ret_hunt, const struct load_option
     }
     /* A target that is down matters only when no other answers. */
     if (status == STATUS_OK)
-        report->trouble[0] = '\0';
+        report->problem[0] = '\0';
     return status == STATUS_NOT_FOUND ? STATUS_INVALID : status;
 }
 
@@ -221,13 +221,13 @@ static void page_read(void *context, const struct http_response *response)
     json_t *page = answered ? json_loadb(response->body, response->body_bytes, 0, NULL) : NULL;
     enum status status = STATUS_INVALID;
     if (!answered)
-        load_trouble_answer(pages->report, pages->options->targets[0].text, reader->target,
+        load_problem_answer(pages->report, pages->options->targets[0].text, reader->target,
                             response);
     else
         status = load_players_resume(pages->players, reader->player, page);
     json_decref(page);
     if (status != STATUS_OK) {
-        load_trouble(pages->report, "the answer to GET %s is no player's page to go on from",
+        load_problem(pages->report, "the answer to GET %s is no player's page to go on from",
                      reader->target);
         pages_end(pages, status);
     } else if (++pages->done == pages->players->count) {

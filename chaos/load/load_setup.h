@@ -23,11 +23,11 @@ MUST_USE enum status load_setup_players(struct load_players *players,
 
 /* Sets `trouble` unless it is set. */
 PRINTF_LIKE(2, 3)
-void load_trouble(struct load_report *report, const char *sentence, ...);
+void load_problem(struct load_report *report, const char *sentence, ...);
 
 /* The same from an answer that is none of the hoped-for ones: what failed, or what the problem
  * says. */
-void load_trouble_answer(struct load_report *report, const char *url, const char *target,
+void load_problem_answer(struct load_report *report, const char *url, const char *target,
                          const struct http_response *response);
 
 #endif

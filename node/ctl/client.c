@@ -65,7 +65,7 @@ static struct ctl_answer read_answer(const struct ctl *ctl, const struct http_re
 {
     char detail[HTTP_URL_BYTES + 200];
     if (response->failure != HTTP_FAILURE_NONE) {
-        (void)snprintf(detail, sizeof detail, "%s: %s", ctl->url.text, response->trouble);
+        (void)snprintf(detail, sizeof detail, "%s: %s", ctl->url.text, response->problem);
         return ctl_problem(detail);
     }
     struct ctl_answer answer = {.status = response->status};

@@ -59,7 +59,7 @@ struct http_client {
     enum client_state state;
     int fd;
     struct ssl_st *session; /* NULL: plain HTTP */
-    char trouble[HTTP_TROUBLE_BYTES];
+    char problem[HTTP_PROBLEM_BYTES];
     size_t address; /* the one in use, or to be tried first */
     size_t addresses_tried;
     struct event readable;
@@ -245,9 +245,9 @@ static void deliver(struct http_client *client, const struct http_response *resp
 static void fail(struct http_client *client, enum http_failure failure)
 {
     const bool explained = failure == HTTP_FAILURE_SECURE || failure == HTTP_FAILURE_TOO_LARGE;
-    const char *trouble = explained ? client->trouble : http_failure_text(failure);
+    const char *problem = explained ? client->problem : http_failure_text(failure);
     disconnect(client);
-    deliver(client, &(struct http_response){.failure = failure, .trouble = trouble});
+    deliver(client, &(struct http_response){.failure = failure, .problem = problem});
 }
 
 /* Inside a call nobody may be told yet. */
@@ -277,7 +277,7 @@ static bool is_refused(struct http_client *client)
 {
     if (client->session == NULL || http_session_is_open(client->session) || errno != ECONNRESET)
         return false;
-    http_session_trouble(client->session, client->trouble);
+    http_session_problem(client->session, client->problem);
     return true;
 }
 
@@ -485,7 +485,7 @@ static int on_body(http_parser *parser, const char *bytes, size_t count)
     struct http_client *client = parser->data;
     if (count > client->settings.body_bytes_max - client->body.used) {
         client->failure = HTTP_FAILURE_TOO_LARGE;
-        (void)snprintf(client->trouble, sizeof client->trouble,
+        (void)snprintf(client->problem, sizeof client->problem,
                        "the answer is larger than the limit of %zu bytes",
                        client->settings.body_bytes_max);
         return 1;

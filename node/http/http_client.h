@@ -99,7 +99,7 @@ const char *http_failure_text(enum http_failure failure);
 /* Pointers are valid until the next call, or until the client is freed. */
 struct http_response {
     enum http_failure failure;
-    const char *trouble; /* the failure as a sentence; then nothing else is set */
+    const char *problem; /* the failure as a sentence; then nothing else is set */
     int status;
     const char *content_type;   /* "" when there is none; cut when longer than we know any */
     const char *content_coding; /* "" when there is none; cut likewise */

@@ -117,7 +117,7 @@ void http_session_free(struct ssl_st *session)
     ERR_clear_error();
 }
 
-/* What a call gave, as of a socket. What OpenSSL says of a failure stays for http_session_trouble.
+/* What a call gave, as of a socket. What OpenSSL says of a failure stays for http_session_problem.
  */
 static ssize_t result_of(const SSL *ssl, int result)
 {
@@ -166,18 +166,18 @@ bool http_session_is_open(const struct ssl_st *session)
     return SSL_is_init_finished(session) == 1;
 }
 
-void http_session_trouble(const struct ssl_st *session, char ret_text[HTTP_TROUBLE_BYTES])
+void http_session_problem(const struct ssl_st *session, char ret_text[HTTP_PROBLEM_BYTES])
 {
     const long verdict = SSL_get_verify_result(session);
     const unsigned long error = ERR_peek_error();
     const char *reason = ERR_reason_error_string(error);
     if (verdict != X509_V_OK)
-        (void)snprintf(ret_text, HTTP_TROUBLE_BYTES, "its certificate is not trusted: %s",
+        (void)snprintf(ret_text, HTTP_PROBLEM_BYTES, "its certificate is not trusted: %s",
                        X509_verify_cert_error_string(verdict));
     else if (ERR_GET_REASON(error) == SSL_R_WRONG_VERSION_NUMBER)
-        (void)snprintf(ret_text, HTTP_TROUBLE_BYTES,
+        (void)snprintf(ret_text, HTTP_PROBLEM_BYTES,
                        "it does not speak HTTPS: the address may begin with http://");
     else
-        (void)snprintf(ret_text, HTTP_TROUBLE_BYTES, "no TLS with it: %s",
+        (void)snprintf(ret_text, HTTP_PROBLEM_BYTES, "no TLS with it: %s",
                        reason != NULL ? reason : "the connection broke");
 }

@@ -38,7 +38,7 @@ bool http_session_wants_write(const struct ssl_st *session);
 bool http_session_is_open(const struct ssl_st *session);
 
 /* Why there is none, after a failure. */
-#define HTTP_TROUBLE_BYTES 160
-void http_session_trouble(const struct ssl_st *session, char ret_text[HTTP_TROUBLE_BYTES]);
+#define HTTP_PROBLEM_BYTES 160
+void http_session_problem(const struct ssl_st *session, char ret_text[HTTP_PROBLEM_BYTES]);
 
 #endif

@@ -411,10 +411,10 @@ const char *peers_address(struct peers *peers, uint64_t peer)
     return link != NULL ? link->address : "";
 }
 
-const char *peers_trouble(struct peers *peers, uint64_t peer)
+const char *peers_problem(struct peers *peers, uint64_t peer)
 {
     const struct link *link = peers_find(peers, peer);
-    return link != NULL && !link->up ? link->where.trouble : NULL;
+    return link != NULL && !link->up ? link->where.problem : NULL;
 }
 
 static void drop_unlinked(struct peers *peers, struct log_field to)

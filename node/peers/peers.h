@@ -131,7 +131,7 @@ void peers_unlink(struct peers *peers, uint64_t peer);
 const char *peers_address(struct peers *peers, uint64_t peer);
 
 /* Why a peer cannot be reached, in a few words; NULL: nothing is known against it. */
-const char *peers_trouble(struct peers *peers, uint64_t peer);
+const char *peers_problem(struct peers *peers, uint64_t peer);
 
 /* Queues a piece for whoever listens at an address, over a link that is given up after some seconds
  * unless it is there for another reason. `former`: it is for a member of the former cluster, and

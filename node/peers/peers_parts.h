@@ -66,7 +66,7 @@ struct whereabouts {
     bool refused, unheard; /* by one of those; from one of those came nothing at all */
     struct lookup *lookup; /* NULL: none is under way */
     uint64_t asked_ms;     /* when the last one began; 0: there was none */
-    const char *trouble;   /* of the last try or lookup; NULL: none */
+    const char *problem;   /* of the last try or lookup; NULL: none */
 };
 
 struct link {

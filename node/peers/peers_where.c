@@ -49,7 +49,7 @@ static void take_answer(struct whereabouts *where)
     if (answer == NULL)
         return;
     if (answer->count == 0)
-        where->trouble = why;
+        where->problem = why;
     else
         replace_endpoints(where, answer);
     where_end(where);
@@ -88,7 +88,7 @@ void where_found(struct whereabouts *where)
     where->missed = 0;
     where->refused = false;
     where->unheard = false;
-    where->trouble = NULL;
+    where->problem = NULL;
 }
 
 bool where_missed(struct whereabouts *where, int error)
@@ -100,7 +100,7 @@ bool where_missed(struct whereabouts *where, int error)
     }
     where->refused |= error == ECONNREFUSED || error == WHERE_OTHER_NODE;
     where->unheard |= error == ETIMEDOUT;
-    where->trouble = error == WHERE_OTHER_NODE ? "a different node listens there" : strerror(error);
+    where->problem = error == WHERE_OTHER_NODE ? "a different node listens there" : strerror(error);
     where->at = (where->at + 1) % where->count;
     if (++where->missed < where->count)
         return true;

@@ -11,7 +11,7 @@
 #include "node/base/log.h"
 #include "node/relay/sse.h"
 #include "node/relay/stop.h"
-#include "node/relay/trouble.h"
+#include "node/relay/stall_log.h"
 
 #define INFLOW_BYTES    ((size_t)1 << 20)
 #define CHUNK_BYTES     ((size_t)64 << 10) /* what curl hands over at once, at most */
@@ -34,7 +34,7 @@ struct feed {
     uint64_t heard_ms; /* when something came last */
     bool full;         /* curl waits until there is room */
     struct sse sse;
-    struct trouble trouble;
+    struct stall_log stall_log;
     char inflow[INFLOW_BYTES]; /* bytes that have come and are not read yet */
     size_t read, used;
 };
@@ -81,7 +81,7 @@ static size_t take_bytes(char *data, size_t one, size_t bytes, void *context)
 {
     struct feed *feed = context;
     CHECK(one == 1);
-    feed->heard_ms = trouble_now_ms();
+    feed->heard_ms = stall_log_now_ms();
     if (bytes > sizeof feed->inflow - feed->used) {
         feed->full = true;
         return CURL_WRITEFUNC_PAUSE;
@@ -134,7 +134,7 @@ static void ask_node(struct feed *feed, const char *cursor)
         (void)curl_easy_setopt(call, CURLOPT_CAPATH, NULL);
     }
     feed->call = call;
-    feed->heard_ms = trouble_now_ms();
+    feed->heard_ms = stall_log_now_ms();
     (void)snprintf(feed->sse.id, sizeof feed->sse.id, "%s", latest ? "" : cursor);
     sse_begin(&feed->sse);
     CHECK(curl_multi_add_handle(feed->multi, call) == CURLM_OK);
@@ -146,16 +146,16 @@ static void give_up(struct feed *feed, const char *why)
 {
     char whole[CURL_ERROR_SIZE + ADDRESS_BYTES];
     (void)snprintf(whole, sizeof whole, "%s: %s", feed->settings->nodes[feed->at], why);
-    trouble_say(&feed->trouble, WHAT_IS_MISSING, whole);
+    stall_log_report(&feed->stall_log, WHAT_IS_MISSING, whole);
     feed_reset(feed);
     feed->at = (feed->at + 1) % feed->settings->nodes_count;
     feed->next_ms = 0;
     const uint32_t nodes = feed->settings->nodes_count;
-    if (feed->trouble.times % nodes == 0) {
-        uint64_t pause_ms = trouble_pause_ms(feed->trouble.times / nodes, PAUSE_MAX_MS);
+    if (feed->stall_log.times % nodes == 0) {
+        uint64_t pause_ms = stall_log_backoff_ms(feed->stall_log.times / nodes, PAUSE_MAX_MS);
         if (feed->sse.retry_ms != SSE_RETRY_NONE && feed->sse.retry_ms > pause_ms)
             pause_ms = feed->sse.retry_ms;
-        feed->next_ms = trouble_now_ms() + pause_ms;
+        feed->next_ms = stall_log_now_ms() + pause_ms;
     }
 }
 
@@ -251,7 +251,7 @@ static enum status go_on(struct feed *feed, const char *cursor, uint64_t until_m
                          char ret_restart[CURSOR_BYTES])
 {
     struct curl_waitfd stop = {.fd = stop_descriptor(), .events = CURL_WAIT_POLLIN};
-    uint64_t now_ms = trouble_now_ms();
+    uint64_t now_ms = stall_log_now_ms();
     int running, left;
     if (now_ms > until_ms)
         now_ms = until_ms;
@@ -271,7 +271,7 @@ static enum status go_on(struct feed *feed, const char *cursor, uint64_t until_m
     const CURLMsg *news = curl_multi_info_read(feed->multi, &left);
     if (news != NULL)
         return judge_end(feed, news->data.result, ret_restart);
-    if (trouble_now_ms() - feed->heard_ms > SILENCE_MS)
+    if (stall_log_now_ms() - feed->heard_ms > SILENCE_MS)
         give_up(feed, "has become silent");
     else
         (void)curl_multi_poll(feed->multi, &stop, 1, (int)(until_ms - now_ms), NULL);
@@ -289,7 +289,7 @@ enum status feed_read(struct feed *feed, struct place *place, struct batch *batc
                       char ret_restart[CURSOR_BYTES])
 {
     const struct place before = *place;
-    uint64_t until_ms = trouble_now_ms() + QUIET_MS;
+    uint64_t until_ms = stall_log_now_ms() + QUIET_MS;
     const uint32_t count = batch->count;
     enum status status = STATUS_OK;
     while (status == STATUS_OK && !stop_asked()) {
@@ -299,12 +299,12 @@ enum status feed_read(struct feed *feed, struct place *place, struct batch *batc
             start_over(place, &before, batch);
         if (has_begun(place) &&
             (batch->count > count || strcmp(before.cursor, place->cursor) != 0)) {
-            trouble_over(&feed->trouble, "events come again");
+            stall_log_recovered(&feed->stall_log, "events come again");
             break;
         }
-        if (trouble_now_ms() >= until_ms && batch->count == count)
+        if (stall_log_now_ms() >= until_ms && batch->count == count)
             break;
-        if (trouble_now_ms() >= until_ms)
+        if (stall_log_now_ms() >= until_ms)
             until_ms += QUIET_MS;
         status = go_on(feed, place->cursor, until_ms, ret_restart);
     }

@@ -18,7 +18,7 @@
 
 #include "cluster/base/check.h"
 #include "node/base/token_file.h"
-#include "node/relay/outlet.h"
+#include "node/relay/sink.h"
 
 #define ANSWER_MS    5000
 #define SERVERS_MAX  16
@@ -27,8 +27,8 @@
 #define CURSOR_FIELD "Cairn-Cursor"
 
 struct jetstream {
-    struct outlet outlet;
-    const struct outlet_settings *settings;
+    struct sink sink;
+    const struct sink_settings *settings;
     char stream[NAME_BYTES], subjects[NAME_BYTES];
     natsConnection *connection;
     jsCtx *context;
@@ -39,19 +39,19 @@ struct jetstream {
                                          * the ranges said that the cluster was restored */
 };
 
-static enum status fail(struct outlet_fault *fault, const char *what, natsStatus status)
+static enum status fail(struct sink_fault *fault, const char *what, natsStatus status)
 {
     const char *more = nats_GetLastError(NULL);
-    outlet_fault_set(fault, what,
-                     more != NULL && more[0] != '\0' ? more : natsStatus_GetText(status));
+    sink_fault_set(fault, what,
+                   more != NULL && more[0] != '\0' ? more : natsStatus_GetText(status));
     return STATUS_IO;
 }
 
 /* --- Connecting ------------------------------------------------------------------------------- */
 
-static void close_jetstream(struct outlet *outlet)
+static void close_jetstream(struct sink *sink)
 {
-    struct jetstream *jetstream = (struct jetstream *)outlet;
+    struct jetstream *jetstream = (struct jetstream *)sink;
     natsSubscription_Destroy(jetstream->answers);
     jsCtx_Destroy(jetstream->context);
     natsConnection_Destroy(jetstream->connection);
@@ -74,7 +74,7 @@ static natsStatus set_servers(natsOptions *options, const char *to)
 }
 
 /* A file of credentials as `nsc` writes them, USER:PASSWORD, or a token. */
-static natsStatus set_secret(natsOptions *options, const struct outlet_settings *settings)
+static natsStatus set_secret(natsOptions *options, const struct sink_settings *settings)
 {
     char user[TOKEN_BYTES];
     if (settings->secret == NULL)
@@ -92,7 +92,7 @@ static natsStatus set_secret(natsOptions *options, const struct outlet_settings 
 }
 
 /* The library would connect again by itself and then send what had waited: old news by then. */
-static natsStatus set_options(natsOptions *options, const struct outlet_settings *settings)
+static natsStatus set_options(natsOptions *options, const struct sink_settings *settings)
 {
     natsStatus status = set_servers(options, settings->to);
     if (status == NATS_OK)
@@ -110,7 +110,7 @@ static natsStatus set_options(natsOptions *options, const struct outlet_settings
     return status;
 }
 
-static enum status connect_jetstream(struct jetstream *jetstream, struct outlet_fault *fault)
+static enum status connect_jetstream(struct jetstream *jetstream, struct sink_fault *fault)
 {
     char wanted[NAME_BYTES + 2];
     natsOptions *options = NULL;
@@ -137,7 +137,7 @@ static enum status connect_jetstream(struct jetstream *jetstream, struct outlet_
 /* --- Where the stream stands ------------------------------------------------------------------ */
 
 static enum status make_stream(struct jetstream *jetstream, jsStreamInfo **ret_info,
-                               struct outlet_fault *fault)
+                               struct sink_fault *fault)
 {
     const char *subjects[] = {jetstream->subjects};
     jsStreamConfig config;
@@ -164,13 +164,13 @@ static enum status make_stream(struct jetstream *jetstream, jsStreamInfo **ret_i
 
 /* A stream that drops what was read cannot say how far it has come. */
 static enum status check_stream(const struct jetstream *jetstream, const jsStreamInfo *info,
-                                struct outlet_fault *fault)
+                                struct sink_fault *fault)
 {
     if (info->Config->Retention == js_LimitsPolicy)
         return STATUS_OK;
-    outlet_fault_set(fault, jetstream->stream,
-                     ": this stream drops what was read, so it cannot say where to go on; it needs "
-                     "the retention `limits`");
+    sink_fault_set(fault, jetstream->stream,
+                   ": this stream drops what was read, so it cannot say where to go on; it needs "
+                   "the retention `limits`");
     return STATUS_UNSUPPORTED;
 }
 
@@ -186,7 +186,7 @@ static uint32_t range_of(const char *subject)
 
 /* Takes what the last message of a subject says; *newest is the sequence that the cursor is of. */
 static enum status read_last(struct jetstream *jetstream, const char *subject, struct place *place,
-                             uint64_t *newest, struct outlet_fault *fault)
+                             uint64_t *newest, struct sink_fault *fault)
 {
     natsMsg *message = NULL;
     const char *id = NULL, *cursor = NULL;
@@ -210,7 +210,7 @@ static enum status read_last(struct jetstream *jetstream, const char *subject, s
 }
 
 static enum status read_stream(struct jetstream *jetstream, struct place *place,
-                               struct outlet_fault *fault)
+                               struct sink_fault *fault)
 {
     jsStreamInfo *info = NULL;
     jsOptions options;
@@ -238,10 +238,10 @@ static enum status read_stream(struct jetstream *jetstream, struct place *place,
     return status;
 }
 
-static enum status open_jetstream(struct outlet *outlet, struct place *ret_place,
-                                  struct outlet_fault *fault)
+static enum status open_jetstream(struct sink *sink, struct place *ret_place,
+                                  struct sink_fault *fault)
 {
-    struct jetstream *jetstream = (struct jetstream *)outlet;
+    struct jetstream *jetstream = (struct jetstream *)sink;
     memset(jetstream->sequences, 0, sizeof jetstream->sequences);
     enum status status = connect_jetstream(jetstream, fault);
     if (status == STATUS_OK)
@@ -290,11 +290,11 @@ static natsStatus publish(struct jetstream *jetstream, const struct event *event
 
 /* {"stream":"S","seq":7} or {"error":{"err_code":10071,"description":"wrong last sequence: 9"}} */
 static enum status read_answer(struct jetstream *jetstream, natsMsg *message,
-                               struct outlet_fault *fault)
+                               struct sink_fault *fault)
 {
     const uint32_t range = range_of(natsMsg_GetSubject(message));
     if (natsMsg_IsNoResponders(message)) {
-        outlet_fault_set(fault, "nobody keeps the stream ", jetstream->stream);
+        sink_fault_set(fault, "nobody keeps the stream ", jetstream->stream);
         return STATUS_IO;
     }
     json_t *answer =
@@ -304,16 +304,16 @@ static enum status read_answer(struct jetstream *jetstream, natsMsg *message,
     enum status status = STATUS_OK;
     if (error == NULL && sequence > 0 &&
         (uint64_t)sequence <= jetstream->sequences[EVENT_RANGE_NONE] && range != EVENT_RANGE_NONE) {
-        outlet_fault_set(fault, "",
-                         "the server takes an event for one from before the restore: it "
-                         "remembers ids for some minutes");
+        sink_fault_set(fault, "",
+                       "the server takes an event for one from before the restore: it "
+                       "remembers ids for some minutes");
         status = STATUS_IO;
     } else if (error == NULL && sequence > 0) {
         jetstream->sequences[range] = (uint64_t)sequence;
     } else {
         const char *words = json_string_value(json_object_get(error, "description"));
         const json_int_t code = json_integer_value(json_object_get(error, "err_code"));
-        outlet_fault_set(fault, "a message was refused: ", words != NULL ? words : "no reason");
+        sink_fault_set(fault, "a message was refused: ", words != NULL ? words : "no reason");
         status = code == JSStreamWrongLastSequenceErr ? STATUS_CONFLICT : STATUS_IO;
     }
     json_decref(answer);
@@ -321,7 +321,7 @@ static enum status read_answer(struct jetstream *jetstream, natsMsg *message,
 }
 
 static enum status put_round(struct jetstream *jetstream, const struct batch *batch,
-                             const struct round *round, struct outlet_fault *fault)
+                             const struct round *round, struct sink_fault *fault)
 {
     for (uint32_t i = 0; i < round->count; i++) {
         const struct event *event = &batch->events[round->at[i]];
@@ -343,10 +343,9 @@ static enum status put_round(struct jetstream *jetstream, const struct batch *ba
     return STATUS_OK;
 }
 
-static enum status put_jetstream(struct outlet *outlet, struct batch *batch,
-                                 struct outlet_fault *fault)
+static enum status put_jetstream(struct sink *sink, struct batch *batch, struct sink_fault *fault)
 {
-    struct jetstream *jetstream = (struct jetstream *)outlet;
+    struct jetstream *jetstream = (struct jetstream *)sink;
     struct round round = {.count = 0};
     while (round_next(&round, batch)) {
         const enum status status = put_round(jetstream, batch, &round, fault);
@@ -365,12 +364,12 @@ static size_t count_servers(const char *to)
     return count;
 }
 
-struct outlet *jetstream_outlet(const struct outlet_settings *settings)
+struct sink *jetstream_sink(const struct sink_settings *settings)
 {
-    static struct jetstream jetstream = {.outlet = {.name = "the stream",
-                                                    .open = open_jetstream,
-                                                    .put = put_jetstream,
-                                                    .close = close_jetstream}};
+    static struct jetstream jetstream = {.sink = {.name = "the stream",
+                                                  .open = open_jetstream,
+                                                  .put = put_jetstream,
+                                                  .close = close_jetstream}};
     if (strlen(settings->to) >= ADDRESS_MAX ||
         (settings->stream != NULL && strlen(settings->stream) >= NAME_BYTES)) {
         (void)fputs("cairn-relay: --to or --stream is too long\n", stderr);
@@ -390,5 +389,5 @@ struct outlet *jetstream_outlet(const struct outlet_settings *settings)
     else
         (void)snprintf(jetstream.stream, NAME_BYTES, "cairn-%s", settings->hunt);
     (void)snprintf(jetstream.subjects, NAME_BYTES, "cairn.%s.*", settings->hunt);
-    return &jetstream.outlet;
+    return &jetstream.sink;
 }

@@ -50,7 +50,7 @@ enum { KEY_CA = 256, KEY_TO_CA, KEY_STATE, KEY_STREAM, KEY_CURSOR, KEY_ATTEMPTS,
 
 struct arguments {
     struct relay_settings relay;
-    struct outlet_settings outlet;
+    struct sink_settings sink;
     const char *token_file;
     bool json;
     char nodes[NODES_BYTES];
@@ -115,7 +115,7 @@ static void take_hunt(struct arguments *arguments, const char *text, struct argp
     struct name name;
     if (name_set(&name, text, strlen(text)) != STATUS_OK)
         argp_error(state, "'%s' is no hunt's id: 1 to 63 of a-z 0-9 -", text);
-    arguments->relay.feed.hunt = arguments->outlet.hunt = text;
+    arguments->relay.feed.hunt = arguments->sink.hunt = text;
 }
 
 static void check_whole(struct arguments *arguments, struct argp_state *state)
@@ -124,9 +124,9 @@ static void check_whole(struct arguments *arguments, struct argp_state *state)
         take_nodes(arguments, variable(NODE_VARIABLE), state);
     if (arguments->relay.feed.nodes_count == 0)
         argp_error(state, "--from is missing");
-    if (arguments->outlet.hunt == NULL)
+    if (arguments->sink.hunt == NULL)
         argp_error(state, "--hunt is missing");
-    if (arguments->outlet.to == NULL)
+    if (arguments->sink.to == NULL)
         argp_error(state, "--to is missing");
 }
 
@@ -144,31 +144,31 @@ static error_t parse(int key, char *text, struct argp_state *state)
         take_hunt(arguments, text, state);
         return 0;
     case 't':
-        arguments->outlet.to = text;
+        arguments->sink.to = text;
         return 0;
     case 'T':
         arguments->token_file = text;
         return 0;
     case 's':
-        arguments->outlet.secret_file = text;
+        arguments->sink.secret_file = text;
         return 0;
     case KEY_CA:
         arguments->relay.feed.ca_file = text;
         return 0;
     case KEY_TO_CA:
-        arguments->outlet.ca_file = text;
+        arguments->sink.ca_file = text;
         return 0;
     case KEY_STREAM:
-        arguments->outlet.stream = text;
+        arguments->sink.stream = text;
         return 0;
     case KEY_STATE:
-        arguments->outlet.state_file = text;
+        arguments->sink.state_file = text;
         return 0;
     case KEY_ATTEMPTS:
-        arguments->outlet.attempts = option_number32(text, 1, ATTEMPTS_MAX, state);
+        arguments->sink.attempts = option_number32(text, 1, ATTEMPTS_MAX, state);
         return 0;
     case KEY_AGAIN:
-        arguments->outlet.again = true;
+        arguments->sink.again = true;
         return 0;
     case KEY_CURSOR:
         if (!cursor_is_valid(text))
@@ -203,19 +203,19 @@ static bool read_secret(const char **ret_secret, char place[TOKEN_BYTES], const 
     return true;
 }
 
-static struct outlet *choose_outlet(const struct outlet_settings *settings)
+static struct sink *choose_sink(const struct sink_settings *settings)
 {
     static const struct {
         const char *begins;
-        struct outlet *(*outlet)(const struct outlet_settings *settings);
+        struct sink *(*sink)(const struct sink_settings *settings);
     } kinds[] = {
-        {"postgresql://", postgres_outlet}, {"postgres://", postgres_outlet},
-        {"nats://", jetstream_outlet},      {"tls://", jetstream_outlet},
-        {"https://", webhook_outlet},       {"http://", webhook_outlet},
+        {"postgresql://", postgres_sink}, {"postgres://", postgres_sink},
+        {"nats://", jetstream_sink},      {"tls://", jetstream_sink},
+        {"https://", webhook_sink},       {"http://", webhook_sink},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (strncmp(settings->to, kinds[i].begins, strlen(kinds[i].begins)) == 0)
-            return kinds[i].outlet(settings);
+            return kinds[i].sink(settings);
     }
     (void)fputs("cairn-relay: --to is none of postgresql://, nats://, tls:// and https://\n",
                 stderr);
@@ -224,23 +224,23 @@ static struct outlet *choose_outlet(const struct outlet_settings *settings)
 
 int main(int argc, char **argv)
 {
-    static struct arguments arguments = {.relay = {.begin = ""}, .outlet = {.attempts = ATTEMPTS}};
+    static struct arguments arguments = {.relay = {.begin = ""}, .sink = {.attempts = ATTEMPTS}};
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
     option_parse(&argp, argc, argv, &arguments);
     log_setup(LOG_LEVEL_INFO, arguments.json ? LOG_FORMAT_JSON : LOG_FORMAT_TEXT);
     if (arguments.relay.feed.ca_file == NULL)
         arguments.relay.feed.ca_file = variable(CA_VARIABLE);
-    arguments.outlet.secret = variable(SECRET_VARIABLE);
+    arguments.sink.secret = variable(SECRET_VARIABLE);
     if (!read_secret(&arguments.relay.feed.token, arguments.token,
                      arguments.token_file != NULL ? arguments.token_file
                                                   : variable(TOKEN_VARIABLE)) ||
-        !read_secret(&arguments.outlet.secret, arguments.secret, arguments.outlet.secret_file))
+        !read_secret(&arguments.sink.secret, arguments.secret, arguments.sink.secret_file))
         return EXIT_FAILURE;
     if (sodium_init() < 0 || curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK ||
         stop_setup() != STATUS_OK) {
         (void)fprintf(stderr, "cairn-relay: cannot begin: %s\n", strerror(errno));
         return EXIT_FAILURE;
     }
-    struct outlet *outlet = choose_outlet(&arguments.outlet);
-    return outlet != NULL ? relay_run(&arguments.relay, outlet) : EXIT_USAGE;
+    struct sink *sink = choose_sink(&arguments.sink);
+    return sink != NULL ? relay_run(&arguments.relay, sink) : EXIT_USAGE;
 }

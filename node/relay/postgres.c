@@ -8,15 +8,15 @@
 #include <libpq-fe.h>
 
 #include "node/base/log.h"
-#include "node/relay/outlet.h"
+#include "node/relay/sink.h"
 
 #define CONNECT_S  "10"
 #define SILENCE_MS "30000" /* a server that is gone without a word is given up */
 #define VALUES_MAX 4
 
 struct postgres {
-    struct outlet outlet;
-    const struct outlet_settings *settings;
+    struct sink sink;
+    const struct sink_settings *settings;
     PGconn *connection;
     char cursor[CURSOR_BYTES]; /* as it stands there */
 };
@@ -63,7 +63,7 @@ struct postgres_statement {
 
 /* `ret_answer`: the first value of the first row, if there is one. */
 static enum status ask(struct postgres *postgres, const struct postgres_statement *statement,
-                       char ret_answer[CURSOR_BYTES], struct outlet_fault *fault)
+                       char ret_answer[CURSOR_BYTES], struct sink_fault *fault)
 {
     PGresult *result = PQexecParams(postgres->connection, statement->text, statement->count, NULL,
                                     statement->values, NULL, NULL, 0);
@@ -75,7 +75,7 @@ static enum status ask(struct postgres *postgres, const struct postgres_statemen
     } else if (state == PGRES_COMMAND_OK) {
         status = STATUS_OK;
     } else {
-        outlet_fault_set(fault, "", PQerrorMessage(postgres->connection));
+        sink_fault_set(fault, "", PQerrorMessage(postgres->connection));
     }
     PQclear(result);
     return status;
@@ -87,14 +87,14 @@ static void say_nothing(void *context, const char *notice)
     (void)notice;
 }
 
-static void close_postgres(struct outlet *outlet)
+static void close_postgres(struct sink *sink)
 {
-    struct postgres *postgres = (struct postgres *)outlet;
+    struct postgres *postgres = (struct postgres *)sink;
     PQfinish(postgres->connection);
     postgres->connection = NULL;
 }
 
-static enum status connect_postgres(struct postgres *postgres, struct outlet_fault *fault)
+static enum status connect_postgres(struct postgres *postgres, struct sink_fault *fault)
 {
     /* What the address says wins over what stands before it; a secret wins over the address. */
     const char *const names[] = {"connect_timeout", "tcp_user_timeout", "application_name",
@@ -104,14 +104,14 @@ static enum status connect_postgres(struct postgres *postgres, struct outlet_fau
         NULL};
     postgres->connection = PQconnectdbParams(names, values, 1);
     if (PQstatus(postgres->connection) != CONNECTION_OK) {
-        outlet_fault_set(fault, "", PQerrorMessage(postgres->connection));
+        sink_fault_set(fault, "", PQerrorMessage(postgres->connection));
         return STATUS_IO;
     }
     (void)PQsetNoticeProcessor(postgres->connection, say_nothing, NULL);
     return STATUS_OK;
 }
 
-static enum status make_tables(struct postgres *postgres, struct outlet_fault *fault)
+static enum status make_tables(struct postgres *postgres, struct sink_fault *fault)
 {
     char there[CURSOR_BYTES] = "";
     enum status status =
@@ -124,10 +124,10 @@ static enum status make_tables(struct postgres *postgres, struct outlet_fault *f
     return status;
 }
 
-static enum status open_postgres(struct outlet *outlet, struct place *ret_place,
-                                 struct outlet_fault *fault)
+static enum status open_postgres(struct sink *sink, struct place *ret_place,
+                                 struct sink_fault *fault)
 {
-    struct postgres *postgres = (struct postgres *)outlet;
+    struct postgres *postgres = (struct postgres *)sink;
     const char *hunt = postgres->settings->hunt;
     char cursor[CURSOR_BYTES] = "";
     enum status status = connect_postgres(postgres, fault);
@@ -138,7 +138,7 @@ static enum status open_postgres(struct outlet *outlet, struct place *ret_place,
     if (status == STATUS_OK)
         status = ask(postgres, &(struct postgres_statement){read_cursor, 1, {hunt}}, cursor, fault);
     if (status == STATUS_OK && cursor[0] != '\0' && !cursor_is_valid(cursor)) {
-        outlet_fault_set(fault, "hunt_cursors has what is no cursor: ", cursor);
+        sink_fault_set(fault, "hunt_cursors has what is no cursor: ", cursor);
         status = STATUS_INVALID;
     }
     if (status != STATUS_OK)
@@ -148,10 +148,9 @@ static enum status open_postgres(struct outlet *outlet, struct place *ret_place,
     return STATUS_OK;
 }
 
-static enum status put_postgres(struct outlet *outlet, struct batch *batch,
-                                struct outlet_fault *fault)
+static enum status put_postgres(struct sink *sink, struct batch *batch, struct sink_fault *fault)
 {
-    struct postgres *postgres = (struct postgres *)outlet;
+    struct postgres *postgres = (struct postgres *)sink;
     const struct postgres_statement statement = {
         put_events,
         4,
@@ -166,10 +165,9 @@ static enum status put_postgres(struct outlet *outlet, struct batch *batch,
     return STATUS_OK;
 }
 
-static enum status drop_postgres(struct outlet *outlet, const char *cursor,
-                                 struct outlet_fault *fault)
+static enum status drop_postgres(struct sink *sink, const char *cursor, struct sink_fault *fault)
 {
-    struct postgres *postgres = (struct postgres *)outlet;
+    struct postgres *postgres = (struct postgres *)sink;
     char stamp[24], count[CURSOR_BYTES] = "";
     (void)snprintf(stamp, sizeof stamp, "%llu", (unsigned long long)cursor_stamp(cursor));
     const struct postgres_statement statement = {
@@ -184,13 +182,13 @@ static enum status drop_postgres(struct outlet *outlet, const char *cursor,
     return STATUS_OK;
 }
 
-struct outlet *postgres_outlet(const struct outlet_settings *settings)
+struct sink *postgres_sink(const struct sink_settings *settings)
 {
-    static struct postgres postgres = {.outlet = {.name = "the database",
-                                                  .open = open_postgres,
-                                                  .put = put_postgres,
-                                                  .drop = drop_postgres,
-                                                  .close = close_postgres}};
+    static struct postgres postgres = {.sink = {.name = "the database",
+                                                .open = open_postgres,
+                                                .put = put_postgres,
+                                                .drop = drop_postgres,
+                                                .close = close_postgres}};
     /* libpq's own words about an address that it cannot read have the address in them. */
     PQconninfoOption *read = PQconninfoParse(settings->to, NULL);
     if (read == NULL) {
@@ -199,5 +197,5 @@ struct outlet *postgres_outlet(const struct outlet_settings *settings)
     }
     PQconninfoFree(read);
     postgres.settings = settings;
-    return &postgres.outlet;
+    return &postgres.sink;
 }

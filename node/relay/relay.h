@@ -4,7 +4,7 @@
 #define CAIRN_NODE_RELAY_RELAY_H
 
 #include "node/relay/feed.h"
-#include "node/relay/outlet.h"
+#include "node/relay/sink.h"
 
 struct relay_settings {
     struct feed_settings feed;
@@ -13,6 +13,6 @@ struct relay_settings {
 };
 
 /* Returns the exit code of the program. */
-int relay_run(const struct relay_settings *settings, struct outlet *outlet);
+int relay_run(const struct relay_settings *settings, struct sink *sink);
 
 #endif

@@ -13,11 +13,11 @@
 #include "cluster/base/check.h"
 #include "node/base/log.h"
 #include "node/relay/delivery.h"
-#include "node/relay/outlet.h"
+#include "node/relay/sink.h"
 #include "node/relay/place_file.h"
 #include "node/relay/stop.h"
 #include "node/relay/time_text.h"
-#include "node/relay/trouble.h"
+#include "node/relay/stall_log.h"
 #include "node/relay/webhook_call.h"
 
 #define PAUSE_MAX_MS    60000
@@ -26,8 +26,8 @@
 #define DEAD_FILE       "the file of what was put aside: "
 
 struct webhook {
-    struct outlet outlet;
-    const struct outlet_settings *settings;
+    struct sink sink;
+    const struct sink_settings *settings;
     struct caller caller;
     struct place_file file;
     struct place place; /* as it stands there */
@@ -35,7 +35,7 @@ struct webhook {
     struct deliveries deliveries;
     struct call calls[DELIVERIES_MAX]; /* of each */
     uint32_t unnoted;                  /* deliveries that are over since the place was written */
-    struct trouble trouble;
+    struct stall_log stall_log;
     bool again; /* what was put aside is to be sent once more */
 };
 
@@ -68,7 +68,7 @@ static void open_deliveries(struct webhook *webhook, const struct batch *batch)
 {
     uint32_t at;
     const struct delivery *delivery;
-    const uint64_t now_ms = trouble_now_ms();
+    const uint64_t now_ms = stall_log_now_ms();
     while ((delivery = deliveries_open(&webhook->deliveries, batch, now_ms, &at)) != NULL) {
         const struct event *event = &batch->events[at];
         struct call *call = call_of(webhook, delivery);
@@ -84,18 +84,18 @@ static void open_deliveries(struct webhook *webhook, const struct batch *batch)
 }
 
 static enum status put_aside(struct webhook *webhook, struct delivery *delivery, const char *why,
-                             struct outlet_fault *fault)
+                             struct sink_fault *fault)
 {
     const enum status status =
         place_file_bury(&webhook->file, delivery->id, why, call_of(webhook, delivery)->body);
     if (status != STATUS_OK) {
-        outlet_fault_set(fault, DEAD_FILE, strerror(errno));
+        sink_fault_set(fault, DEAD_FILE, strerror(errno));
         return status;
     }
     log_write(LOG_LEVEL_ERROR, "the receiver did not take an event: it is put aside",
               LOG_FIELDS(log_text("event", delivery->id), log_text("why", why),
                          log_text("file", webhook->file.dead_path)));
-    webhook->outlet.put_aside++;
+    webhook->sink.put_aside++;
     delivery_over(&webhook->deliveries, delivery);
     return STATUS_OK;
 }
@@ -110,21 +110,21 @@ static bool is_busy(long answer)
 /* Has it tried again after a pause, which a receiver may make longer. */
 static void postpone(struct delivery *delivery, curl_off_t after_s)
 {
-    const uint64_t pause_ms = trouble_pause_ms(delivery->failures, PAUSE_MAX_MS);
+    const uint64_t pause_ms = stall_log_backoff_ms(delivery->failures, PAUSE_MAX_MS);
     const uint64_t after_ms =
         after_s > 0 ? 1000 * (uint64_t)(after_s < RETRY_AFTER_MAX ? after_s : RETRY_AFTER_MAX) : 0;
-    delivery->wait_ms = trouble_now_ms() + (after_ms > pause_ms ? after_ms : pause_ms);
+    delivery->wait_ms = stall_log_now_ms() + (after_ms > pause_ms ? after_ms : pause_ms);
 }
 
 /* It was not taken. */
 static enum status judge_failure(struct webhook *webhook, struct delivery *delivery, bool refused,
-                                 const char *why, struct outlet_fault *fault)
+                                 const char *why, struct sink_fault *fault)
 {
     const bool passed = delivery->passed;
-    if (delivery_failed(&webhook->deliveries, delivery, trouble_now_ms(), refused))
+    if (delivery_failed(&webhook->deliveries, delivery, stall_log_now_ms(), refused))
         return put_aside(webhook, delivery, why, fault);
     if (!delivery->passed)
-        trouble_say(&webhook->trouble, "waiting for the receiver", why);
+        stall_log_report(&webhook->stall_log, "waiting for the receiver", why);
     else if (!passed)
         log_write(LOG_LEVEL_WARNING,
                   "the receiver takes other events, and not this one: they pass it",
@@ -133,7 +133,7 @@ static enum status judge_failure(struct webhook *webhook, struct delivery *deliv
 }
 
 static enum status judge(struct webhook *webhook, struct delivery *delivery, CURLcode code,
-                         struct outlet_fault *fault)
+                         struct sink_fault *fault)
 {
     long answer = 0;
     curl_off_t after_s = 0;
@@ -145,11 +145,11 @@ static enum status judge(struct webhook *webhook, struct delivery *delivery, CUR
     end_call(webhook, call);
     if (call_is_taken(code, answer)) {
         delivery_taken(&webhook->deliveries, delivery);
-        trouble_over(&webhook->trouble, "the receiver takes events again");
+        stall_log_recovered(&webhook->stall_log, "the receiver takes events again");
         return STATUS_OK;
     }
     if (code == CURLE_OK && answer == 410) {
-        outlet_fault_set(fault, "", "the receiver says 410 Gone: it wants no events any more");
+        sink_fault_set(fault, "", "the receiver says 410 Gone: it wants no events any more");
         return STATUS_UNSUPPORTED;
     }
     const enum status status =
@@ -173,7 +173,7 @@ static void send_delivery(struct webhook *webhook, struct delivery *delivery, ui
 /* Sends what is due; returns how long the next one has to wait, at most WAIT_MS. */
 static int send_due(struct webhook *webhook)
 {
-    const uint64_t now_ms = trouble_now_ms();
+    const uint64_t now_ms = stall_log_now_ms();
     uint64_t wait_ms = WAIT_MS;
     for (uint32_t i = 0; i < DELIVERIES_MAX; i++) {
         struct delivery *delivery = &webhook->deliveries.list[i];
@@ -187,7 +187,7 @@ static int send_due(struct webhook *webhook)
 }
 
 static enum status take_answers(struct webhook *webhook, uint32_t *ret_count,
-                                struct outlet_fault *fault)
+                                struct sink_fault *fault)
 {
     int left;
     enum status status = STATUS_OK;
@@ -205,7 +205,7 @@ static enum status take_answers(struct webhook *webhook, uint32_t *ret_count,
 
 /* Writes down how far it has come, if that has changed. */
 static enum status keep_place(struct webhook *webhook, const struct batch *batch,
-                              struct outlet_fault *fault)
+                              struct sink_fault *fault)
 {
     struct place place = webhook->place;
     deliveries_place(&webhook->deliveries, batch, &place);
@@ -213,7 +213,7 @@ static enum status keep_place(struct webhook *webhook, const struct batch *batch
         return STATUS_OK;
     const enum status status = place_file_write(&webhook->file, &place);
     if (status != STATUS_OK)
-        outlet_fault_set(fault, "the file of --state: ", strerror(errno));
+        sink_fault_set(fault, "the file of --state: ", strerror(errno));
     else
         webhook->place = place;
     webhook->unnoted = 0;
@@ -222,7 +222,7 @@ static enum status keep_place(struct webhook *webhook, const struct batch *batch
 
 /* Until all of the batch have been sent, and it may go on with others. */
 static enum status deliver(struct webhook *webhook, const struct batch *batch,
-                           struct outlet_fault *fault)
+                           struct sink_fault *fault)
 {
     enum status status = STATUS_OK;
     while (status == STATUS_OK && !stop_asked()) {
@@ -238,7 +238,7 @@ static enum status deliver(struct webhook *webhook, const struct batch *batch,
             status = keep_place(webhook, batch, fault);
         if (status != STATUS_OK || answers > 0)
             continue;
-        if (deliveries_want_more(&webhook->deliveries, batch, trouble_now_ms()))
+        if (deliveries_want_more(&webhook->deliveries, batch, stall_log_now_ms()))
             return STATUS_OK;
         (void)curl_multi_poll(webhook->multi, &stop, 1, wait_ms, NULL);
     }
@@ -247,18 +247,17 @@ static enum status deliver(struct webhook *webhook, const struct batch *batch,
 
 /* --- The outlet ------------------------------------------------------------------------------- */
 
-static enum status seal(const struct webhook *webhook, const char *id, struct outlet_fault *fault)
+static enum status seal(const struct webhook *webhook, const char *id, struct sink_fault *fault)
 {
     const enum status status = place_file_seal(&webhook->file, id);
     if (status != STATUS_OK)
-        outlet_fault_set(fault, DEAD_FILE, strerror(errno));
+        sink_fault_set(fault, DEAD_FILE, strerror(errno));
     return status;
 }
 
-static enum status put_webhook(struct outlet *outlet, struct batch *batch,
-                               struct outlet_fault *fault)
+static enum status put_webhook(struct sink *sink, struct batch *batch, struct sink_fault *fault)
 {
-    struct webhook *webhook = (struct webhook *)outlet;
+    struct webhook *webhook = (struct webhook *)sink;
     /* Whatever came before is to be forgotten when the cluster was restored. */
     const bool restored = batch->count > 0 && batch->events[0].range == EVENT_RANGE_NONE;
     if (restored) {
@@ -270,7 +269,7 @@ static enum status put_webhook(struct outlet *outlet, struct batch *batch,
     if (status == STATUS_OK && restored)
         status = seal(webhook, batch->events[0].id, fault);
     /* Whatever has failed: what has arrived need not come again. */
-    struct outlet_fault other;
+    struct sink_fault other;
     const enum status kept = keep_place(webhook, batch, status == STATUS_OK ? fault : &other);
     return status == STATUS_OK ? kept : status;
 }
@@ -283,7 +282,7 @@ static enum place_file_taken send_again(void *context, const char *id, char *bod
     struct call call = {.body = body};
     char why[CURL_ERROR_SIZE];
     long answer = 0;
-    const uint64_t hangs_ms = trouble_now_ms() + DELIVERY_HANGS_MS;
+    const uint64_t hangs_ms = stall_log_now_ms() + DELIVERY_HANGS_MS;
     call_begin(&call, &webhook->caller, id);
     const CURLcode code = stop_asked() ? CURLE_ABORTED_BY_CALLBACK : curl_easy_perform(call.handle);
     (void)curl_easy_getinfo(call.handle, CURLINFO_RESPONSE_CODE, &answer);
@@ -296,32 +295,32 @@ static enum place_file_taken send_again(void *context, const char *id, char *bod
               LOG_FIELDS(log_text("event", id), log_text("why", why)));
     if (taken)
         return PLACE_FILE_TAKEN;
-    if (trouble_now_ms() < hangs_ms)
+    if (stall_log_now_ms() < hangs_ms)
         return PLACE_FILE_LEFT;
     log_write(LOG_LEVEL_ERROR, "the receiver hangs: the others stay put aside, too", NULL);
     return PLACE_FILE_LEFT_ALL;
 }
 
-static const char *waits_webhook(const struct outlet *outlet)
+static const char *waits_webhook(const struct sink *sink)
 {
-    const struct webhook *webhook = (const struct webhook *)outlet;
+    const struct webhook *webhook = (const struct webhook *)sink;
     return deliveries_all_over(&webhook->deliveries) ? NULL : webhook->place.cursor;
 }
 
-static enum status open_webhook(struct outlet *outlet, struct place *ret_place,
-                                struct outlet_fault *fault)
+static enum status open_webhook(struct sink *sink, struct place *ret_place,
+                                struct sink_fault *fault)
 {
-    struct webhook *webhook = (struct webhook *)outlet;
+    struct webhook *webhook = (struct webhook *)sink;
     webhook->place = (struct place){.cursor = ""};
     const enum status status = place_file_read(&webhook->file, &webhook->place);
     if (status != STATUS_OK && status != STATUS_NOT_FOUND) {
-        outlet_fault_set(fault, "the file of --state: ",
-                         status == STATUS_IO ? strerror(errno)
-                                             : "does not say where this hunt goes on");
+        sink_fault_set(fault, "the file of --state: ",
+                       status == STATUS_IO ? strerror(errno)
+                                           : "does not say where this hunt goes on");
         return status;
     }
     if (webhook->again && place_file_raise(&webhook->file, send_again, webhook) != STATUS_OK) {
-        outlet_fault_set(fault, DEAD_FILE, strerror(errno));
+        sink_fault_set(fault, DEAD_FILE, strerror(errno));
         return STATUS_IO;
     }
     webhook->again = false;
@@ -333,22 +332,22 @@ static enum status open_webhook(struct outlet *outlet, struct place *ret_place,
     return webhook->multi != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-static void close_webhook(struct outlet *outlet)
+static void close_webhook(struct sink *sink)
 {
-    struct webhook *webhook = (struct webhook *)outlet;
+    struct webhook *webhook = (struct webhook *)sink;
     end_calls(webhook);
     deliveries_begin(&webhook->deliveries, &webhook->place);
     (void)curl_multi_cleanup(webhook->multi);
     webhook->multi = NULL;
 }
 
-struct outlet *webhook_outlet(const struct outlet_settings *settings)
+struct sink *webhook_sink(const struct sink_settings *settings)
 {
-    static struct webhook webhook = {.outlet = {.name = "the receiver",
-                                                .open = open_webhook,
-                                                .put = put_webhook,
-                                                .waits = waits_webhook,
-                                                .close = close_webhook}};
+    static struct webhook webhook = {.sink = {.name = "the receiver",
+                                              .open = open_webhook,
+                                              .put = put_webhook,
+                                              .waits = waits_webhook,
+                                              .close = close_webhook}};
     if (settings->secret == NULL ||
         webhook_secret_parse(&webhook.caller.secret, settings->secret) != STATUS_OK) {
         (void)fputs(
@@ -372,5 +371,5 @@ struct outlet *webhook_outlet(const struct outlet_settings *settings)
     webhook.again = settings->again;
     webhook.caller.to = settings->to;
     webhook.caller.ca_file = settings->ca_file;
-    return &webhook.outlet;
+    return &webhook.sink;
 }

@@ -74,11 +74,11 @@ static void look_at_joining(const struct node *node, char text[ALARM_BYTES])
     struct peers_measures measures;
     peers_measure(node->peers, &measures);
     for (uint32_t i = 0; i < node->contact_count; i++) {
-        const char *trouble = peers_trouble(node->peers, node->contacts[i]);
+        const char *problem = peers_problem(node->peers, node->contacts[i]);
         const char *address = peers_address(node->peers, node->contacts[i]);
         const char *separator = text[0] == '\0' ? "" : "; ";
-        if (trouble != NULL)
-            alarm_add(text, "%snobody answers at %s: %s", separator, address, trouble);
+        if (problem != NULL)
+            alarm_add(text, "%snobody answers at %s: %s", separator, address, problem);
         else if (measures.received == 0)
             alarm_add(
                 text,

@@ -191,7 +191,7 @@ static void each_address_of_a_name_is_tried(void **state)
     answer[1] = "127.0.0.1";
     link_by_name(side);
     run_until_more(side, &side->heard);
-    assert_null(peers_trouble(side->ours, THEM));
+    assert_null(peers_problem(side->ours, THEM));
     assert_int_equal(0, side->refused);
 }
 
@@ -199,9 +199,9 @@ static void a_name_that_nobody_knows_yet_is_looked_up_again(void **state)
 {
     struct side *side = *state;
     link_by_name(side);
-    while (peers_trouble(side->ours, THEM) == NULL)
+    while (peers_problem(side->ours, THEM) == NULL)
         run_a_little(side);
-    assert_string_equal(gai_strerror(EAI_NONAME), peers_trouble(side->ours, THEM));
+    assert_string_equal(gai_strerror(EAI_NONAME), peers_problem(side->ours, THEM));
     assert_int_equal(0, side->heard);
     answer[0] = "127.0.0.1";
     run_until_more(side, &side->heard);
@@ -273,7 +273,7 @@ static void a_different_node_at_the_address_is_a_miss(void **state)
     link_by_name(side);
     run_until_more(side, &side->refused);
     assert_int_equal(0, side->up);
-    assert_string_equal("a different node listens there", peers_trouble(side->ours, THEM));
+    assert_string_equal("a different node listens there", peers_problem(side->ours, THEM));
     /* Or an empty node at a member's address would found a second cluster. */
     run_until_more(side, &side->overheard);
     answer[0] = "127.0.0.1";

@@ -130,7 +130,7 @@ static void expect_answer(struct caller *caller, const char *target, const char 
 {
     const char *body = get(caller, target);
     if (body == NULL)
-        fail_msg("%s: %s", target, caller->response.trouble);
+        fail_msg("%s: %s", target, caller->response.problem);
     else if (strstr(body, part) == NULL)
         fail_msg("%s has no '%s', but: %s", target, part, body);
 }
@@ -139,7 +139,7 @@ static void expect_distrust(struct caller *caller)
 {
     assert_null(get(caller, "/healthz"));
     assert_int_equal(caller->response.failure, HTTP_FAILURE_SECURE);
-    assert_non_null(strstr(caller->response.trouble, "its certificate is not trusted"));
+    assert_non_null(strstr(caller->response.problem, "its certificate is not trusted"));
 }
 
 /* Exit code. */
@@ -247,7 +247,7 @@ static void plain_http_and_https_tell_each_other(void **state)
     process_start(&test->process);
     struct caller *caller = call_as(test, 0, "ca.pem");
     assert_null(get(caller, "/healthz"));
-    assert_non_null(strstr(caller->response.trouble, "it does not speak HTTPS"));
+    assert_non_null(strstr(caller->response.problem, "it does not speak HTTPS"));
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)

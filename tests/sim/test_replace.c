@@ -503,7 +503,7 @@ static bool many_whole(void)
 }
 
 /* One node is away for a while, long or short; meanwhile others may restart. */
-static void trouble(struct rng *rng)
+static void problem(struct rng *rng)
 {
     const uint32_t away = (uint32_t)rng_below(rng, MANY);
     rig_off(&play.rig, away);
@@ -532,7 +532,7 @@ static void what_dies_when_does_not_matter_in_the_end(void **state)
             rig_join(&play.rig, node, 0);
         rig_run(&play.rig, 5000);
         for (uint32_t round = 0; round < 8; round++) {
-            trouble(&rng);
+            problem(&rng);
             rig_settle(&play.rig);
             claim_all(1 + round);
         }

@@ -380,7 +380,7 @@ static void a_body_over_the_limit_is_refused(void **state)
     new_client(world, ANSWER_MS, 4);
     const struct http_response response = get(world);
     assert_int_equal(response.failure, HTTP_FAILURE_TOO_LARGE);
-    assert_string_equal(response.trouble, "the answer is larger than the limit of 4 bytes");
+    assert_string_equal(response.problem, "the answer is larger than the limit of 4 bytes");
 }
 
 static void silence_has_its_limit(void **state)

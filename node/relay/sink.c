@@ -1,8 +1,8 @@
-#include "node/relay/outlet.h"
+#include "node/relay/sink.h"
 
 #include <stdio.h>
 
-void outlet_fault_set(struct outlet_fault *fault, const char *begin, const char *text)
+void sink_fault_set(struct sink_fault *fault, const char *begin, const char *text)
 {
     const int length = snprintf(fault->text, sizeof fault->text, "%s%s", begin, text);
     size_t end = length < 0 ? 0 : (size_t)length;
