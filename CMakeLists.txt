@@ -246,7 +246,7 @@ cairn_library(cairn_cluster
         cluster/raft/group_compact.c
         cluster/raft/group_adopt.c
         cluster/raft/group_receive.c
-        cluster/raft/group_submit.c
+        cluster/raft/group_propose.c
         cluster/raft/group_life.c
         cluster/values/settings.c
         cluster/system/system_state.c

@@ -289,7 +289,7 @@ bool cluster_gathered(const struct cluster *cluster);
 bool cluster_must_forward(const struct cluster *cluster);
 
 /* Actions in logs that this node leads, whoever sent them, that are not answered yet. */
-uint32_t cluster_flying(const struct cluster *cluster);
+uint32_t cluster_in_flight(const struct cluster *cluster);
 
 /* Reading, on the thinking thread, between steps. */
 

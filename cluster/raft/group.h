@@ -179,15 +179,15 @@ void group_log_read(struct group *group, const struct group_turn *turn, uint64_t
 /* READ_LOG is out, and not answered. */
 bool group_reads(const struct group *group);
 
-/* A block for the payload of one entry, `bytes` a multiple of 8; NULL: no memory. group_submit
+/* A block for the payload of one entry, `bytes` a multiple of 8; NULL: no memory. group_propose
  * takes it over in any case. */
 uint8_t *group_block(uint32_t bytes);
 
 /* Puts a command into the log. *ret_index is its index; it is in the present term.
  * STATUS_NOT_LEADER: not leader, or handing over. STATUS_FULL: too much waits for the disk or for
  * the other replicas; try again after the next event. */
-MUST_USE enum status group_submit(struct group *group, const struct group_turn *turn,
-                                  uint8_t *block, uint32_t bytes, uint64_t *ret_index);
+MUST_USE enum status group_propose(struct group *group, const struct group_turn *turn,
+                                   uint8_t *block, uint32_t bytes, uint64_t *ret_index);
 
 /* Puts another configuration into the log; it must differ from the present one by one replica
  * added, removed or made a voter (replica_set_change). STATUS_CONFLICT: a change is under way,

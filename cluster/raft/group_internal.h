@@ -3,7 +3,7 @@
  *   group_life.c     founding, restoring, time, and what a group tells about itself
  *   group_raft.c     every call of libraft, and taking its updates apart
  *   group_receive.c  judging a message, and splitting an AppendEntries
- *   group_submit.c   new entries, changes of the configuration, handing over
+ *   group_propose.c   new entries, changes of the configuration, handing over
  *   group_durable.c  what is written, and what of it is on disk
  *   group_send.c     messages out, with their entries
  *   group_follower.c a leader's record of each follower; who is behind

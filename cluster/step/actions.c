@@ -181,7 +181,7 @@ enum taken actions_take_one(struct cluster *cluster, const struct action *action
     if (batch->count == entry_max)
         actions_flush(cluster, local);
     if (batch->count == entry_max ||
-        local->actions.flying + batch->count >= caps_or(caps->waiting_actions, WAITING_MAX) ||
+        local->actions.in_flight + batch->count >= caps_or(caps->waiting_actions, WAITING_MAX) ||
         !batch_grow(batch)) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;
@@ -266,7 +266,7 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
         .body = batch->bytes,
         .body_bytes = batch->used,
     };
-    if (groups_submit(cluster, local->replica.group, &record, &flight->index) != STATUS_OK) {
+    if (groups_propose(cluster, local->replica.group, &record, &flight->index) != STATUS_OK) {
         /* Full, or handing over: they stay gathered until the next flush. */
         free(flight);
         return;
@@ -274,7 +274,7 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
     flight->term = group_term(local->replica.group);
     *local->actions.flights_end = flight;
     local->actions.flights_end = &flight->next;
-    local->actions.flying += flight->count;
+    local->actions.in_flight += flight->count;
     batch->count = 0;
     batch->used = 0;
 }
@@ -315,7 +315,7 @@ static struct flight *pop_flight(struct range_actions *actions)
     actions->flights = flight->next;
     if (actions->flights == NULL)
         actions->flights_end = &actions->flights;
-    actions->flying -= flight->count;
+    actions->in_flight -= flight->count;
     return flight;
 }
 

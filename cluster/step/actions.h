@@ -46,7 +46,7 @@ struct flight {
 struct range_actions {
     struct batch batch;
     struct flight *flights, **flights_end;
-    uint32_t flying; /* actions in flights */
+    uint32_t in_flight; /* actions in flights */
 };
 
 void actions_init(struct range_actions *actions);

@@ -36,8 +36,8 @@ void backup_taken(struct cluster *cluster, const struct event *event)
     else if (!is_over(cluster, event->backed_up.epoch, settings->epoch_ms))
         rollout_refuse(cluster, token, STATUS_INVALID);
     else
-        rollout_submit(cluster, token,
-                       &(struct record){.kind = RECORD_BACKUP, .epoch = event->backed_up.epoch});
+        rollout_propose(cluster, token,
+                        &(struct record){.kind = RECORD_BACKUP, .epoch = event->backed_up.epoch});
 }
 
 bool backup_holds(const struct cluster *cluster, uint64_t bytes, uint64_t least)

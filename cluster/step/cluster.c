@@ -317,11 +317,11 @@ enum status cluster_step(struct cluster *cluster, const struct now *now, const s
     effects->count = 0;
     effects->more = false;
 
-    const size_t submitted_bytes = cluster->submitted_bytes;
+    const size_t proposed_bytes = cluster->proposed_bytes;
     enum status status = dispatch(cluster, event);
     /* Actions that were only gathered have changed no group, and there are thousands in a turn. */
     const bool gathered = (event->kind == EVENT_ACTIONS || event->kind == EVENT_FORWARD) &&
-                          cluster->submitted_bytes == submitted_bytes;
+                          cluster->proposed_bytes == proposed_bytes;
     if (status == STATUS_OK && cluster->started && !gathered && !quiesce_keeps(cluster, event))
         status = groups_work(cluster);
     /* Before anything is written that older programs do not know, or with it. */
@@ -339,7 +339,7 @@ enum status cluster_step(struct cluster *cluster, const struct now *now, const s
 void cluster_turn_end(struct cluster *cluster)
 {
     arena_reset(&cluster->arena, TURN_BYTES_KEPT);
-    cluster->submitted_bytes = 0;
+    cluster->proposed_bytes = 0;
     snapshots_turn_end(cluster);
     snapshot_send_turn_end(cluster);
     moves_turn_end(cluster);
@@ -377,14 +377,14 @@ bool cluster_must_forward(const struct cluster *cluster)
     return cluster->forwards.fresh;
 }
 
-uint32_t cluster_flying(const struct cluster *cluster)
+uint32_t cluster_in_flight(const struct cluster *cluster)
 {
-    uint32_t flying = 0;
+    uint32_t in_flight = 0;
     for (uint32_t i = 0; i < cluster->range_end; i++) {
         if (cluster->range_replicas[i] != NULL)
-            flying += cluster->range_replicas[i]->actions.flying;
+            in_flight += cluster->range_replicas[i]->actions.in_flight;
     }
-    return flying;
+    return in_flight;
 }
 
 void cluster_memory(const struct cluster *cluster, struct cluster_memory *ret_memory)

@@ -25,7 +25,7 @@ static bool put(struct cluster *cluster, struct range_replica *local,
     struct record record;
     correction_write(&waiting->correction, body, &record);
     if (actions_must_hold(cluster, local, 1) ||
-        groups_submit(cluster, local->replica.group, &record, &waiting->index) != STATUS_OK) {
+        groups_propose(cluster, local->replica.group, &record, &waiting->index) != STATUS_OK) {
         waiting->index = 0;
         return false;
     }

@@ -45,7 +45,7 @@ void epochs_tick_range(struct cluster *cluster, struct range_replica *local)
         .epoch = through,
     };
     uint64_t index;
-    if (groups_submit(cluster, local->replica.group, &record, &index) == STATUS_OK)
+    if (groups_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
         local->logged.close_through = through;
 }
 

@@ -73,8 +73,8 @@ struct group *groups_find(const struct cluster *cluster, uint32_t number)
     return replica != NULL ? replica->group : NULL;
 }
 
-enum status groups_submit(struct cluster *cluster, struct group *group, const struct record *record,
-                          uint64_t *ret_index)
+enum status groups_propose(struct cluster *cluster, struct group *group,
+                           const struct record *record, uint64_t *ret_index)
 {
     struct record logged = *record;
     if (logged.rules == 0)
@@ -91,10 +91,10 @@ enum status groups_submit(struct cluster *cluster, struct group *group, const st
     const enum status encoded = record_encode(&logged, block, bytes);
     CHECK(encoded == STATUS_OK);
     const struct group_turn turn = cluster_group_turn(cluster);
-    const enum status submitted = group_submit(group, &turn, block, (uint32_t)bytes, ret_index);
-    if (submitted == STATUS_OK)
-        cluster->submitted_bytes += bytes;
-    return submitted;
+    const enum status proposed = group_propose(group, &turn, block, (uint32_t)bytes, ret_index);
+    if (proposed == STATUS_OK)
+        cluster->proposed_bytes += bytes;
+    return proposed;
 }
 
 void groups_free_range(struct range_replica *local)

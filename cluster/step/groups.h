@@ -90,8 +90,8 @@ void groups_receive(struct cluster *cluster, const struct group_message *message
 void groups_log_read(struct cluster *cluster, const struct event *event);
 
 /* Puts a record into a group's log, with the present level and stamp where it names none. */
-MUST_USE enum status groups_submit(struct cluster *cluster, struct group *group,
-                                   const struct record *record, uint64_t *ret_index);
+MUST_USE enum status groups_propose(struct cluster *cluster, struct group *group,
+                                    const struct record *record, uint64_t *ret_index);
 
 /* It leads, and has applied what leaders before it committed. */
 bool group_leads(const struct group *group);

@@ -56,7 +56,7 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
         record.body_bytes = sizeof extends;
         break;
     }
-    rollout_submit(cluster, command->token, &record);
+    rollout_propose(cluster, command->token, &record);
 }
 
 /* All ranges have settled what was before, and forgotten the hunt with that; and no board that it
@@ -72,8 +72,8 @@ void hunt_commands_tick(struct cluster *cluster)
         if (hunt->ended_from == 0 || hunt->freed || settled < hunt->ended_from + BOARDS_KEPT)
             continue;
         const struct record record = {.kind = RECORD_FREE, .hunt = hunt->number};
-        (void)(groups_submit(cluster, cluster->system_replica->group, &record,
-                             &cluster->rollout.free_index) == STATUS_OK);
+        (void)(groups_propose(cluster, cluster->system_replica->group, &record,
+                              &cluster->rollout.free_index) == STATUS_OK);
         return;
     }
 }

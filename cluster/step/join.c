@@ -264,7 +264,7 @@ static void log_member(struct cluster *cluster, const struct member *member, enu
         .body = body,
         .body_bytes = write_member(cluster, member, body),
     };
-    if (groups_submit(cluster, cluster->system_replica->group, &record, &joining->index) ==
+    if (groups_propose(cluster, cluster->system_replica->group, &record, &joining->index) ==
         STATUS_OK)
         joining->proposed++;
 }

@@ -68,6 +68,6 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
         .kind = RECORD_JOIN_QUOTA, .hunt = message->hunt, .body = body, .body_bytes = sizeof body};
     uint64_t index;
     const enum status logged =
-        groups_submit(cluster, cluster->system_replica->group, &record, &index);
+        groups_propose(cluster, cluster->system_replica->group, &record, &index);
     (void)logged; /* it asks again */
 }

@@ -500,7 +500,7 @@ static void log_level(struct cluster *cluster, uint32_t next)
         .body_bytes = writer.used,
     };
     const enum status logged =
-        groups_submit(cluster, cluster->system_replica->group, &record, &cluster->levels.index);
+        groups_propose(cluster, cluster->system_replica->group, &record, &cluster->levels.index);
     (void)logged; /* what could not be logged is tried again */
 }
 

@@ -143,7 +143,7 @@ void member_states_command(struct cluster *cluster, const struct event *event)
     }
     uint8_t body[MEMBER_STATE_BYTES];
     const struct record record = write_command(command->node, member_state, body);
-    const uint64_t index = rollout_submit(cluster, command->token, &record);
+    const uint64_t index = rollout_propose(cluster, command->token, &record);
     if (index != 0)
         note_proposed(cluster, command->node, member_state, index);
 }
@@ -153,5 +153,5 @@ bool member_states_log(struct cluster *cluster, uint64_t node, enum member_state
 {
     uint8_t body[MEMBER_STATE_BYTES];
     const struct record record = write_command(node, member_state, body);
-    return groups_submit(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
+    return groups_propose(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
 }

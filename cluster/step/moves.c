@@ -42,7 +42,7 @@ bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, u
         .body = body,
         .body_bytes = writer.used,
     };
-    return groups_submit(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
+    return groups_propose(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
 }
 
 /* --- A group's leader ------------------------------------------------------------------------- */

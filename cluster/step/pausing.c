@@ -31,7 +31,7 @@ static void put_pause(struct cluster *cluster, struct range_replica *local, cons
     const struct record record =
         range_pause_record(hunt->number, hunt->pause.number, hunt->pause.since_us, body);
     uint64_t index;
-    if (groups_submit(cluster, local->replica.group, &record, &index) == STATUS_OK)
+    if (groups_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
         local->logged.pauses[hunt->number] = hunt->pause.number;
 }
 

@@ -187,7 +187,7 @@ static void put_into_log(struct cluster *cluster, struct waiting_player_command 
     };
     uint64_t index;
     if (must_hold(cluster, local, record.stamp) ||
-        groups_submit(cluster, local->replica.group, &record, &index) != STATUS_OK)
+        groups_propose(cluster, local->replica.group, &record, &index) != STATUS_OK)
         return;
     waiting->index = index;
     waiting->term = group_term(local->replica.group);

@@ -259,7 +259,7 @@ static void wait_for_barrier(struct cluster *cluster, struct range_replica *loca
     };
     struct waiting_query *waiting = malloc(sizeof *waiting);
     if (waiting == NULL ||
-        groups_submit(cluster, local->replica.group, &record, &waiting->index) != STATUS_OK) {
+        groups_propose(cluster, local->replica.group, &record, &waiting->index) != STATUS_OK) {
         free(waiting);
         query_answer(cluster, query->token, query_new_reply(cluster, STATUS_NOT_LEADER));
         return;

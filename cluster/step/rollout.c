@@ -79,7 +79,7 @@ static const uint8_t *encode_definition(struct cluster *cluster,
     return data;
 }
 
-uint64_t rollout_submit(struct cluster *cluster, uint64_t token, const struct record *record)
+uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record)
 {
     struct defining *defining = free_defining(cluster);
     if (cluster->stopping || !system_leads(cluster) || cluster_settings(cluster) == NULL ||
@@ -89,7 +89,7 @@ uint64_t rollout_submit(struct cluster *cluster, uint64_t token, const struct re
     }
     uint64_t index;
     struct group *group = cluster->system_replica->group;
-    const enum status status = groups_submit(cluster, group, record, &index);
+    const enum status status = groups_propose(cluster, group, record, &index);
     if (status != STATUS_OK) {
         rollout_refuse(cluster, token, status == STATUS_TOO_LARGE ? status : STATUS_NOT_LEADER);
         return 0;
@@ -104,28 +104,28 @@ uint64_t rollout_submit(struct cluster *cluster, uint64_t token, const struct re
     return index;
 }
 
-static uint64_t submit_definition(struct cluster *cluster, uint64_t token,
-                                  const struct definition *definition)
+static uint64_t propose_definition(struct cluster *cluster, uint64_t token,
+                                   const struct definition *definition)
 {
     struct record record = {.kind = RECORD_DEFINE};
     record.body = encode_definition(cluster, definition, &record.body_bytes);
-    return rollout_submit(cluster, token, &record);
+    return rollout_propose(cluster, token, &record);
 }
 
 void rollout_define(struct cluster *cluster, const struct event *event)
 {
-    (void)submit_definition(cluster, event->define.token, event->define.definition);
+    (void)propose_definition(cluster, event->define.token, event->define.definition);
 }
 
 void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
                                 const struct definition *definition)
 {
     struct defining *defining = free_defining(cluster); /* the one that the proposal takes */
-    if (submit_definition(cluster, token, definition) != 0)
+    if (propose_definition(cluster, token, definition) != 0)
         defining->deletes = true;
 }
 
-static void submit_deletions(struct cluster *cluster)
+static void propose_deletions(struct cluster *cluster)
 {
     for (uint32_t i = 0; i < DEFINING_MAX && cluster_has_room(cluster); i++) {
         struct defining *defining = &cluster->rollout.defining[i];
@@ -133,7 +133,7 @@ static void submit_deletions(struct cluster *cluster)
             continue;
         defining->in_use = false;
         const struct record record = {.kind = RECORD_DELETE, .hunt = defining->hunt};
-        (void)rollout_submit(cluster, defining->token, &record);
+        (void)rollout_propose(cluster, defining->token, &record);
     }
 }
 
@@ -253,7 +253,7 @@ static void put_learn(struct cluster *cluster, struct range_replica *local, cons
     };
     record.body = encode_definition(cluster, version->definition, &record.body_bytes);
     uint64_t index;
-    if (groups_submit(cluster, local->replica.group, &record, &index) != STATUS_OK)
+    if (groups_propose(cluster, local->replica.group, &record, &index) != STATUS_OK)
         return;
     local->logged.rollout.learn_version[hunt->number] = version->version;
     local->logged.rollout.learn_index = index;
@@ -285,7 +285,7 @@ static void put_resolve(struct cluster *cluster, struct range_replica *local,
         .epoch = active ? version->active_from_epoch : RECORD_NO_EPOCH,
     };
     uint64_t index;
-    if (groups_submit(cluster, local->replica.group, &record, &index) == STATUS_OK)
+    if (groups_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
         local->logged.rollout.resolve_version[learned->hunt] = learned->version;
 }
 
@@ -393,7 +393,7 @@ static void decide(struct cluster *cluster, const struct hunt *hunt, struct lear
         .epoch = kind == RECORD_ACTIVATE ? hlc_add(learning->promise, 1) : 0,
     };
     uint64_t index;
-    if (groups_submit(cluster, cluster->system_replica->group, &record, &index) == STATUS_OK)
+    if (groups_propose(cluster, cluster->system_replica->group, &record, &index) == STATUS_OK)
         learning->decided = true;
 }
 
@@ -469,7 +469,7 @@ void rollout_tick(struct cluster *cluster)
     if (cluster_settings(cluster) == NULL || !system_leads(cluster))
         return;
     reply_paused(cluster);
-    submit_deletions(cluster);
+    propose_deletions(cluster);
     hunt_commands_tick(cluster);
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         if (!cluster_has_room(cluster))

@@ -64,7 +64,7 @@ void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
                                 const struct definition *definition);
 /* Logs what an operator wants of the system group, and answers with DEFINED when it is applied.
  * Returns the record's index; 0: it was rejected. */
-uint64_t rollout_submit(struct cluster *cluster, uint64_t token, const struct record *record);
+uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record);
 /* So many of them may be waited for at a time. */
 bool rollout_has_room(const struct cluster *cluster);
 /* Answers at once. */

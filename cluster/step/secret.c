@@ -18,6 +18,6 @@ void secret_tick(struct cluster *cluster)
         return;
     const struct record record = {.kind = RECORD_SECRET, .body = drawn, .body_bytes = SECRET_BYTES};
     const enum status logged =
-        groups_submit(cluster, cluster->system_replica->group, &record, &cluster->secret_index);
+        groups_propose(cluster, cluster->system_replica->group, &record, &cluster->secret_index);
     (void)logged; /* what could not be logged is tried again */
 }

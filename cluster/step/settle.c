@@ -200,7 +200,7 @@ static void log_parts(struct cluster *cluster, struct range_replica *local,
             .body = cluster->settling.body,
             .body_bytes = writer.used,
         };
-        if (groups_submit(cluster, local->replica.group, &record, &run->index) != STATUS_OK)
+        if (groups_propose(cluster, local->replica.group, &record, &run->index) != STATUS_OK)
             return;
         run->logged++;
     }

@@ -33,7 +33,7 @@ bool cluster_has_room(const struct cluster *cluster)
     return effects_room(cluster->effects, 2 * GROUP_EFFECTS_MAX) &&
            cluster->effects->count < caps_or(caps->step_effects, EFFECTS_MAX) &&
            cluster->arena.used < TURN_BYTES_MAX &&
-           cluster->submitted_bytes < caps_or(caps->turn_bytes, TURN_BYTES_MAX);
+           cluster->proposed_bytes < caps_or(caps->turn_bytes, TURN_BYTES_MAX);
 }
 
 bool cluster_has_work(const struct cluster *cluster)

@@ -52,7 +52,7 @@ struct cluster {
     bool page_answered;      /* in this step: the page points into the state as it is now */
     struct arena arena;      /* of this turn */
     uint64_t ticket, persisted_ticket;
-    size_t submitted_bytes; /* put into logs in this turn */
+    size_t proposed_bytes; /* put into logs in this turn */
     uint64_t next_tick_us;
     struct quiesce quiesce;
     uint64_t skewed_messages; /* stamped too far ahead, and dropped */

@@ -348,7 +348,7 @@ static bool may_flush(struct node *node, uint64_t now_us)
     const struct pace pace = {
         .alone = system_state_members(cluster_system(node->cluster)) <= 1,
         .disk_idle = disk_idle(node),
-        .flying = cluster_flying(node->cluster),
+        .in_flight = cluster_in_flight(node->cluster),
         .last = node->flushed,
         .since_us = now_us - node->flushed_us,
     };
@@ -373,10 +373,10 @@ static bool step_flush(struct node *node)
     const uint64_t now_us = clock_monotonic_us();
     if (!cluster_gathered(node->cluster) || !may_flush(node, now_us))
         return false;
-    const uint32_t before = cluster_flying(node->cluster);
+    const uint32_t before = cluster_in_flight(node->cluster);
     node->flushed_us = now_us;
     turn_step(node, &(struct event){.kind = EVENT_FLUSH});
-    node->flushed = cluster_flying(node->cluster) - before;
+    node->flushed = cluster_in_flight(node->cluster) - before;
     end_turn(node);
     return true;
 }

@@ -28,11 +28,11 @@
 #define PACE_DISK UINT64_MAX
 
 struct pace {
-    bool alone;        /* no other node is in the cluster */
-    bool disk_idle;    /* nothing is written now, nor waits to be */
-    uint32_t flying;   /* actions in logs that this node leads, not answered yet */
-    uint32_t last;     /* how many actions went into the logs the last time */
-    uint64_t since_us; /* the last time */
+    bool alone;         /* no other node is in the cluster */
+    bool disk_idle;     /* nothing is written now, nor waits to be */
+    uint32_t in_flight; /* actions in logs that this node leads, not answered yet */
+    uint32_t last;      /* how many actions went into the logs the last time */
+    uint64_t since_us;  /* the last time */
 };
 
 /* How long to wait from now on; 0: not at all. */

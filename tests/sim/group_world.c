@@ -586,8 +586,8 @@ bool group_world_all_applied(struct group_world *world)
     return true;
 }
 
-enum status group_world_submit(struct group_world *world, uint64_t number, uint64_t value,
-                               uint32_t bytes)
+enum status group_world_propose(struct group_world *world, uint64_t number, uint64_t value,
+                                uint32_t bytes)
 {
     struct group_world_node *node = &world->nodes[number];
     uint8_t *block = group_block(bytes);
@@ -596,7 +596,7 @@ enum status group_world_submit(struct group_world *world, uint64_t number, uint6
     memcpy(block, &value, 8);
     struct group_turn turn = turn_of(world, node);
     uint64_t index = 0;
-    const enum status status = group_submit(node->group, &turn, block, bytes, &index);
+    const enum status status = group_propose(node->group, &turn, block, bytes, &index);
     CHECK(status != STATUS_OK || index == group_world_view(world, number).last_index);
     carry_out(world, node);
     end_turn(world, node);

@@ -152,10 +152,10 @@ static void claims_go_into_the_log_while_the_own_disk_is_busy(void **state)
     for (uint32_t i = 0; i < 5; i++) {
         const struct play_sent *sent = claim_at(leader, 1, i, PLAY_OWN);
         rig_event(&play.rig, leader, &(struct event){.kind = EVENT_FLUSH});
-        assert_int_equal(1, cluster_flying(play.rig.nodes[leader].core));
+        assert_int_equal(1, cluster_in_flight(play.rig.nodes[leader].core));
         (void)run_until_answered(sent, SOON_MS);
         assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
-        assert_int_equal(0, cluster_flying(play.rig.nodes[leader].core));
+        assert_int_equal(0, cluster_in_flight(play.rig.nodes[leader].core));
     }
     play_fini(&play);
 }

@@ -27,7 +27,7 @@ static int tear_down(void **state)
 
 static void submit(uint64_t node, uint64_t value)
 {
-    assert_int_equal(group_world_submit(&world, node, value, 8), STATUS_OK);
+    assert_int_equal(group_world_propose(&world, node, value, 8), STATUS_OK);
 }
 
 static void settle(void)
@@ -113,14 +113,14 @@ static void submits_are_refused_while_too_much_waits_for_the_disk(void **state)
     world.nodes[1].disk.held = true;
     uint32_t taken = 0;
     enum status status;
-    while ((status = group_world_submit(&world, 1, taken, 256)) == STATUS_OK)
+    while ((status = group_world_propose(&world, 1, taken, 256)) == STATUS_OK)
         taken++;
     assert_int_equal(status, STATUS_FULL);
     assert_int_equal(taken, 8); /* twice the tail */
     world.nodes[1].disk.held = false;
     group_world_run(&world, 20);
     /* A single entry above the bound is taken when nothing waits. */
-    assert_int_equal(group_world_submit(&world, 1, 1, 4096), STATUS_OK);
+    assert_int_equal(group_world_propose(&world, 1, 1, 4096), STATUS_OK);
     settle();
 }
 
@@ -237,7 +237,7 @@ static void submit_large(uint64_t node, uint64_t count)
 {
     const uint64_t before = world.nodes[node].last_value;
     for (uint64_t i = 1; i <= count; i++) {
-        while (group_world_submit(&world, node, before + i, 4096) != STATUS_OK)
+        while (group_world_propose(&world, node, before + i, 4096) != STATUS_OK)
             group_world_run(&world, 1);
     }
     settle();
@@ -341,7 +341,7 @@ static void three_voters_elect_replicate_and_commit(void **state)
         assert_int_equal(group_world_view(&world, i).dropped, 0);
     }
     const uint64_t other = leader % 3 + 1;
-    assert_int_equal(group_world_submit(&world, other, 1, 8), STATUS_NOT_LEADER);
+    assert_int_equal(group_world_propose(&world, other, 1, 8), STATUS_NOT_LEADER);
     assert_int_equal(group_match(world.nodes[leader].group, other), 101);
     assert_int_equal(group_match(world.nodes[other].group, leader), 0);
 }
@@ -470,7 +470,7 @@ static void leadership_is_handed_over_within_fifty_ms(void **state)
     assert_int_equal(group_world_transfer(&world, target, first), STATUS_NOT_LEADER);
     assert_int_equal(group_world_transfer(&world, first, target), STATUS_OK);
     assert_true(group_world_view(&world, first).transferring);
-    assert_int_equal(group_world_submit(&world, first, 2, 8), STATUS_NOT_LEADER);
+    assert_int_equal(group_world_propose(&world, first, 2, 8), STATUS_NOT_LEADER);
     assert_int_equal(group_world_transfer(&world, first, target), STATUS_NOT_LEADER);
     group_world_run(&world, 50);
     assert_int_equal(group_world_leader(&world), target);
@@ -557,7 +557,7 @@ static void entries_older_than_the_tail_are_read_back_for_a_follower(void **stat
     const uint64_t away = leader % 3 + 1;
     group_world_isolate(&world, away, true);
     for (uint64_t i = 1; i <= 3000; i++) {
-        while (group_world_submit(&world, leader, i, 64) != STATUS_OK)
+        while (group_world_propose(&world, leader, i, 64) != STATUS_OK)
             group_world_run(&world, 1);
     }
     group_world_run(&world, 100);
@@ -581,7 +581,7 @@ static void reordered_messages_do_not_multiply_a_catch_up(void **state)
     const uint64_t away = leader % 3 + 1;
     group_world_crash_losing(&world, away);
     for (uint64_t i = 1; i <= ENTRIES; i++) {
-        while (group_world_submit(&world, leader, i, 64) != STATUS_OK)
+        while (group_world_propose(&world, leader, i, 64) != STATUS_OK)
             group_world_run(&world, 1);
     }
     group_world_run(&world, 1000);
@@ -621,7 +621,7 @@ static void an_overlong_append_is_split_into_messages_of_a_mebibyte(void **state
     const uint64_t away = leader % 3 + 1;
     group_world_isolate(&world, away, true);
     for (uint64_t i = 1; i <= 12; i++) {
-        while (group_world_submit(&world, leader, i, i % 4 == 0 ? ENTRY_BYTES_MAX : 400000) !=
+        while (group_world_propose(&world, leader, i, i % 4 == 0 ? ENTRY_BYTES_MAX : 400000) !=
                STATUS_OK)
             group_world_run(&world, 1);
     }

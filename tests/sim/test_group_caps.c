@@ -40,7 +40,7 @@ static int tear_down(void **state)
 
 static enum status submit(void)
 {
-    const enum status status = group_world_submit(&world, leader, submitted + 1, ENTRY_BYTES);
+    const enum status status = group_world_propose(&world, leader, submitted + 1, ENTRY_BYTES);
     submitted += status == STATUS_OK;
     return status;
 }

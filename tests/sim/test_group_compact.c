@@ -18,7 +18,7 @@ static void submit(uint64_t node, uint32_t count)
 {
     static uint64_t value;
     for (uint32_t i = 0; i < count; i++) {
-        assert_int_equal(group_world_submit(&world, node, ++value, 64), STATUS_OK);
+        assert_int_equal(group_world_propose(&world, node, ++value, 64), STATUS_OK);
         group_world_run(&world, 2);
     }
 }

@@ -94,8 +94,8 @@ static void do_something(struct troop *troop, uint64_t rate)
         const uint64_t node =
             leader != 0 && rng_chance(&world.rng, 9, 10) ? leader : any_node(troop);
         if (world.nodes[node].group != NULL)
-            (void)!group_world_submit(&world, node, ++next_value,
-                                      8 * (uint32_t)rng_between(&world.rng, 1, 30));
+            (void)!group_world_propose(&world, node, ++next_value,
+                                       8 * (uint32_t)rng_between(&world.rng, 1, 30));
     }
 }
 
@@ -142,7 +142,7 @@ static void run_seed(uint64_t seed)
     checker_check(&world.checker, leader != 0, "somebody leads when the faults have stopped");
     group_world_run(&world, 1000);
     const uint64_t now = group_world_await_leader(&world);
-    checker_check(&world.checker, group_world_submit(&world, now, ++next_value, 8) == STATUS_OK,
+    checker_check(&world.checker, group_world_propose(&world, now, ++next_value, 8) == STATUS_OK,
                   "the leader takes entries when the faults have stopped");
     checker_check(&world.checker, group_world_run_until(&world, group_world_all_applied, 10000),
                   "everything is applied when the faults have stopped");

@@ -423,7 +423,7 @@ static void entries_that_contradict_committed_ones_break_the_group(void **state)
     assert_int_equal(effects->count, 0);
     assert_int_equal(group_next_tick(group), UINT64_MAX);
     uint64_t index;
-    assert_int_equal(group_submit(group, &turn, group_block(8), 8, &index), STATUS_NOT_LEADER);
+    assert_int_equal(group_propose(group, &turn, group_block(8), 8, &index), STATUS_NOT_LEADER);
     struct log_entry entry;
     assert_false(group_next_committed(group, &turn, &index, &entry));
 }
@@ -625,7 +625,7 @@ static void impossible_acknowledgements_are_dropped(void **state)
     (void)state;
     become_leader();
     uint64_t index;
-    assert_int_equal(group_submit(group, &turn, group_block(8), 8, &index), STATUS_OK);
+    assert_int_equal(group_propose(group, &turn, group_block(8), 8, &index), STATUS_OK);
     assert_int_equal(index, 2);
     end_turn();
     struct group_message result = message_of(GROUP_APPEND_RESULT, 2, view().term);
@@ -683,7 +683,7 @@ static void early_ticks_do_nothing(void **state)
         assert_int_equal(effects->count, 0);
     }
     uint64_t index;
-    assert_int_equal(group_submit(group, &turn, group_block(8), 8, &index), STATUS_OK);
+    assert_int_equal(group_propose(group, &turn, group_block(8), 8, &index), STATUS_OK);
     assert_int_equal(answer()->type, GROUP_APPEND);
     assert_int_equal(answer()->to, 2);
     assert_int_equal(answer()->append.count, 1);

@@ -22,8 +22,8 @@ static bool takes_entries(const struct group *group)
     return group->role == GROUP_LEADER && !libraft_transferring(group);
 }
 
-enum status group_submit(struct group *group, const struct group_turn *turn, uint8_t *block,
-                         uint32_t bytes, uint64_t *ret_index)
+enum status group_propose(struct group *group, const struct group_turn *turn, uint8_t *block,
+                          uint32_t bytes, uint64_t *ret_index)
 {
     CHECK(block != NULL);
     CHECK(bytes > 0);
