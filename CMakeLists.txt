@@ -209,18 +209,18 @@ cairn_library(cairn_cluster
         cluster/hunt/corrections.c
         cluster/hunt/engine.c
         cluster/hunt/engine_correct.c
-        cluster/hunt/engine_done.c
+        cluster/hunt/engine_audit.c
         cluster/hunt/engine_past.c
         cluster/hunt/engine_settle.c
         cluster/hunt/engine_read.c
-        cluster/hunt/engine_roll.c
+        cluster/hunt/engine_scan.c
         cluster/hunt/engine_events.c
         cluster/hunt/rank_index.c
         cluster/hunt/engine_rank.c
         cluster/hunt/engine_names.c
         cluster/hunt/engine_tokens.c
-        cluster/hunt/engine_before.c
-        cluster/hunt/engine_without.c
+        cluster/hunt/engine_as_of.c
+        cluster/hunt/engine_delete_hunt.c
         cluster/hunt/engine_snapshot.c
         cluster/hunt/engine_restore.c
         cluster/hunt/engine_restore_check.c
@@ -326,7 +326,7 @@ cairn_library(cairn_cluster
         cluster/step/query_list.c
         cluster/step/query_events.c
         cluster/step/query_read.c
-        cluster/step/query_before.c
+        cluster/step/query_as_of.c
         cluster/step/scatter.c
         cluster/recovery/recovery_boards.c
         cluster/recovery/recovery_choose.c
@@ -568,7 +568,7 @@ cairn_library(cairn_node SYSTEM
         node/routes/routes_tokens.c
         node/routes/json_correction.c
         node/routes/routes_corrections.c
-        node/routes/routes_done.c
+        node/routes/routes_audit.c
         node/routes/routes_boards.c
         node/routes/routes_awards.c
         node/routes/proof_text.c

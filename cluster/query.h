@@ -10,7 +10,7 @@
 #include "cluster/base/range_set.h"
 #include "cluster/base/status.h"
 #include "cluster/hunt/engine.h"
-#include "cluster/hunt/engine_done.h"
+#include "cluster/hunt/engine_audit.h"
 #include "cluster/raft/group.h"
 #include "cluster/values/player_command.h"
 #include "cluster/values/hunt_event.h"
@@ -108,7 +108,7 @@ struct player_answer {
 /* By rising stamp. */
 struct done_answer {
     uint32_t range;
-    const struct engine_done *list; /* the newest ones */
+    const struct engine_audit *list; /* the newest ones */
     uint32_t count, all;
 };
 

@@ -54,7 +54,7 @@ void engine_end(struct engine *engine, uint16_t hunt);
 /* All that the engine has but what is of these hunts (a bit for each), in a new one. The old one is
  * good for a snapshot that is being taken, for names that it gave out, and for engine_free. NULL:
  * no memory, and neither is of any use. */
-struct engine *engine_without(struct engine *engine, uint64_t hunts);
+struct engine *engine_delete_hunt(struct engine *engine, uint64_t hunts);
 
 /* Nothing is left of the engine but names that it gave out: it is good for engine_free only. */
 void engine_strip(struct engine *engine);

@@ -3,7 +3,7 @@
  *
  * Nothing is kept for it: receipts say what was judged, decisions what became of it and what was
  * done by hand, and both lists rise by stamp. An event is told as it was, whatever came later: a
- * claim that was voided since was found all the same. Reading costs what engine_roll.h says. */
+ * claim that was voided since was found all the same. Reading costs what engine_scan.h says. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_EVENTS_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_EVENTS_H
 

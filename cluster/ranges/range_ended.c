@@ -31,7 +31,7 @@ bool range_ended_settled(struct range_ended *ended, uint64_t settled_next, struc
     if (gone == 0)
         return true;
     struct retired *retired = calloc(1, sizeof *retired);
-    struct engine *left = retired != NULL ? engine_without(*engine, gone) : NULL;
+    struct engine *left = retired != NULL ? engine_delete_hunt(*engine, gone) : NULL;
     if (left == NULL) {
         free(retired);
         return false;

@@ -63,7 +63,7 @@ enum status range_recover_forget(struct range_state *state, uint64_t hunts)
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++)
         has_any |= (hunts >> hunt & 1) != 0 && engine_board(state->engine, hunt) != NULL;
     if (has_any) {
-        struct engine *left = engine_without(state->engine, hunts);
+        struct engine *left = engine_delete_hunt(state->engine, hunts);
         if (left == NULL)
             return STATUS_NO_MEMORY;
         engine_free(state->engine);

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/hunt/engine_roll.h"
+#include "cluster/hunt/engine_scan.h"
 #include "cluster/ranges/range_recover.h"
 #include "cluster/replay/what_if_internal.h"
 
@@ -29,19 +29,19 @@ static bool is_undecided(const struct what_if *what_if, const struct lane *lane)
 static enum status find_player(const struct what_if *what_if, const struct engine *engine)
 {
     const uint32_t players = engine_players(engine);
-    struct engine_roll roll = {.before = UINT64_MAX, .looks = UINT32_MAX, .room = players + 1};
-    roll.entries = malloc(roll.room * sizeof *roll.entries);
-    if (roll.entries == NULL)
+    struct engine_scan scan = {.before = UINT64_MAX, .looks = UINT32_MAX, .room = players + 1};
+    scan.entries = malloc(scan.room * sizeof *scan.entries);
+    if (scan.entries == NULL)
         return STATUS_NO_MEMORY;
-    engine_roll_players(engine, what_if->hunt, &roll);
+    engine_scan_players(engine, what_if->hunt, &scan);
     enum status status = STATUS_OK;
-    for (uint32_t i = 0; i < roll.count && status == STATUS_OK; i++) {
+    for (uint32_t i = 0; i < scan.count && status == STATUS_OK; i++) {
         struct engine_holder holder;
-        engine_read_holder(engine, roll.entries[i].at, 0, &holder);
+        engine_read_holder(engine, scan.entries[i].at, 0, &holder);
         if (engine_last_seq(engine, what_if->hunt, &holder.player) != 0)
             status = STATUS_CONFLICT;
     }
-    free(roll.entries);
+    free(scan.entries);
     return status;
 }
 

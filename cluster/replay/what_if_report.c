@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/epochs/global_board.h"
-#include "cluster/hunt/engine_roll.h"
+#include "cluster/hunt/engine_scan.h"
 #include "cluster/replay/what_if_internal.h"
 
 static struct engine *engine_of(const struct what_if *what_if, uint32_t range, bool changed)
@@ -109,15 +109,15 @@ static bool add_players(const struct what_if *what_if, uint32_t range, struct pl
 {
     const struct engine *engine = engine_of(what_if, range, false);
     const uint32_t players = engine_players(engine);
-    struct engine_roll roll = {.before = UINT64_MAX, .looks = UINT32_MAX, .room = players + 1};
-    roll.entries = malloc(roll.room * sizeof *roll.entries);
-    if (roll.entries == NULL)
+    struct engine_scan scan = {.before = UINT64_MAX, .looks = UINT32_MAX, .room = players + 1};
+    scan.entries = malloc(scan.room * sizeof *scan.entries);
+    if (scan.entries == NULL)
         return false;
-    engine_roll_players(engine, what_if->hunt, &roll);
+    engine_scan_players(engine, what_if->hunt, &scan);
     bool added = true;
-    for (uint32_t i = 0; i < roll.count && added; i++)
-        added = add_player(what_if, range, roll.entries[i].at, places);
-    free(roll.entries);
+    for (uint32_t i = 0; i < scan.count && added; i++)
+        added = add_player(what_if, range, scan.entries[i].at, places);
+    free(scan.entries);
     return added;
 }
 

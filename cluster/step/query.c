@@ -191,13 +191,13 @@ static void answer_done(struct cluster *cluster, const struct range_replica *loc
                         const struct query *query)
 {
     const struct engine *engine = range_state_engine(local->state);
-    struct engine_done *list = arena_take(&cluster->arena, ENGINE_DONE_MAX * sizeof *list);
+    struct engine_audit *list = arena_take(&cluster->arena, ENGINE_AUDIT_MAX * sizeof *list);
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
     reply->behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
     reply->by_hand.range = local->replica.number;
     reply->by_hand.list = list;
     reply->by_hand.count =
-        engine_done(engine, query->hunt, &query->player, list, &reply->by_hand.all);
+        engine_audit(engine, query->hunt, &query->player, list, &reply->by_hand.all);
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
     query_answer(cluster, query->token, reply);
 }

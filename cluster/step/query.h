@@ -48,7 +48,7 @@ void query_board_view_close(struct board_view *view);
 uint64_t query_rank(const struct board_view *view, const struct engine *engine, uint16_t hunt,
                     const struct player_id *player);
 
-/* As things were before the query's stamp (query_before.c). */
+/* As things were before the query's stamp (query_as_of.c). */
 void query_answer_before(struct cluster *cluster, const struct range_replica *local,
                          const struct query *query);
 

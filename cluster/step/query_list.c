@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/hunt/engine_roll.h"
+#include "cluster/hunt/engine_scan.h"
 #include "cluster/step/groups.h"
 #include "cluster/step/state.h"
 
@@ -106,16 +106,16 @@ static const struct engine *engine_of(const struct cluster *cluster, uint32_t ra
     return range_state_engine(cluster->range_replicas[range]->state);
 }
 
-static void roll_range(const struct cluster *cluster, const struct query_message *ask,
-                       uint32_t range, struct engine_roll *roll)
+static void scan_range(const struct cluster *cluster, const struct query_message *ask,
+                       uint32_t range, struct engine_scan *scan)
 {
     const struct engine *engine = engine_of(cluster, range);
     const struct list_place *beyond = &ask->beyond;
-    roll->from = beyond->hlc + (range <= beyond->range && beyond->hlc < UINT64_MAX);
+    scan->from = beyond->hlc + (range <= beyond->range && beyond->hlc < UINT64_MAX);
     if (ask->kind == ASK_PLAYERS)
-        engine_roll_players(engine, ask->hunt, roll);
+        engine_scan_players(engine, ask->hunt, scan);
     else
-        engine_roll_claims(engine, ask->hunt, ask->treasure, roll);
+        engine_scan_claims(engine, ask->hunt, ask->treasure, scan);
 }
 
 static uint32_t count_ranges(const struct cluster *cluster, const struct range_set *ranges)
@@ -136,14 +136,14 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
     const uint32_t looks =
         count > 0 ? caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / count : 0;
     struct list_line *own = arena_take(arena, ask->limit * sizeof *own);
-    struct engine_roll rolled = {.room = ask->limit};
+    struct engine_scan rolled = {.room = ask->limit};
     rolled.entries = arena_take(arena, ask->limit * sizeof *rolled.entries);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(ranges, range))
             continue;
         rolled.before = ask->kind == ASK_PLAYERS ? ask->before : UINT64_MAX;
         rolled.looks = looks;
-        roll_range(cluster, ask, range, &rolled);
+        scan_range(cluster, ask, range, &rolled);
         for (uint32_t i = 0; i < rolled.count; i++)
             own[i] = (struct list_line){.place = {rolled.entries[i].hlc, range},
                                         .seq = rolled.entries[i].at};

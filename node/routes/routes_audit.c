@@ -25,7 +25,7 @@ static void write_text(struct json_text *text, const char *key, const char *valu
 }
 
 /* Where it stands in the log, and since when it counts. */
-static void write_place(struct json_text *text, const struct engine_done *done, uint32_t range,
+static void write_place(struct json_text *text, const struct engine_audit *done, uint32_t range,
                         uint32_t epoch_ms)
 {
     json_text_key(text, "range");
@@ -40,7 +40,7 @@ static void write_place(struct json_text *text, const struct engine_done *done, 
     json_text_number(text, hlc_us(done->hlc) / 1000);
 }
 
-static void write_one(struct json_text *text, const struct engine_done *done,
+static void write_one(struct json_text *text, const struct engine_audit *done,
                       const struct hunt *hunt)
 {
     CHECK(types[done->kind] != NULL);

@@ -1,4 +1,4 @@
-#include "cluster/hunt/engine_roll.h"
+#include "cluster/hunt/engine_scan.h"
 
 #include <string.h>
 
@@ -21,22 +21,22 @@ uint32_t engine_seek(const uint64_t *stamp, size_t stride, uint32_t count, uint6
     return low;
 }
 
-static void begin(struct engine_roll *roll)
+static void begin(struct engine_scan *scan)
 {
-    CHECK(roll->looks > 0);
-    CHECK(roll->room > 0);
-    roll->count = 0;
-    roll->through = UINT64_MAX;
+    CHECK(scan->looks > 0);
+    CHECK(scan->room > 0);
+    scan->count = 0;
+    scan->through = UINT64_MAX;
 }
 
-static bool may_go_on(const struct engine_roll *roll)
+static bool may_go_on(const struct engine_scan *scan)
 {
-    return roll->looks > 0 && roll->count < roll->room;
+    return scan->looks > 0 && scan->count < scan->room;
 }
 
-static void enter(struct engine_roll *roll, uint64_t hlc, uint32_t at)
+static void enter(struct engine_scan *scan, uint64_t hlc, uint32_t at)
 {
-    roll->entries[roll->count++] = (struct engine_roll_entry){.hlc = hlc, .at = at};
+    scan->entries[scan->count++] = (struct engine_scan_entry){.hlc = hlc, .at = at};
 }
 
 /* The first place of the next block. */
@@ -45,47 +45,47 @@ static uint32_t next_block(uint32_t at, uint32_t block)
     return (at / block + 1) * block;
 }
 
-void engine_roll_players(const struct engine *engine, uint16_t hunt, struct engine_roll *roll)
+void engine_scan_players(const struct engine *engine, uint16_t hunt, struct engine_scan *scan)
 {
     const struct players *players = &engine->players;
     const struct player *records = players->records;
-    uint32_t at = engine_seek(&records->joined, sizeof records[0], players->count, roll->from);
-    begin(roll);
-    for (; at < players->count && may_go_on(roll); roll->looks--) {
+    uint32_t at = engine_seek(&records->joined, sizeof records[0], players->count, scan->from);
+    begin(scan);
+    for (; at < players->count && may_go_on(scan); scan->looks--) {
         if ((players->hunts[at / PLAYERS_BLOCK] >> hunt & 1) == 0) {
             at = next_block(at, PLAYERS_BLOCK);
             continue;
         }
-        if (records[at].joined >= roll->before)
+        if (records[at].joined >= scan->before)
             return;
-        if (records[at].hunt == hunt && !engine_banned_before(engine, &records[at], roll->before))
-            enter(roll, records[at].joined, at);
+        if (records[at].hunt == hunt && !engine_banned_before(engine, &records[at], scan->before))
+            enter(scan, records[at].joined, at);
         at++;
     }
     if (at < players->count)
-        roll->through = records[at - 1].joined;
+        scan->through = records[at - 1].joined;
 }
 
-void engine_roll_claims(const struct engine *engine, uint16_t hunt, uint16_t treasure,
-                        struct engine_roll *roll)
+void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t treasure,
+                        struct engine_scan *scan)
 {
     const struct receipts *receipts = &engine->receipts;
     const struct receipt *list = receipts->list;
-    uint32_t at = engine_seek(&list->hlc, sizeof list[0], receipts->count, roll->from);
-    begin(roll);
-    for (; at < receipts->count && may_go_on(roll); roll->looks--) {
+    uint32_t at = engine_seek(&list->hlc, sizeof list[0], receipts->count, scan->from);
+    begin(scan);
+    for (; at < receipts->count && may_go_on(scan); scan->looks--) {
         if (!receipts_may_have(receipts, at, hunt, treasure)) {
             at = next_block(at, RECEIPTS_BLOCK);
             continue;
         }
-        if (list[at].hlc >= roll->before)
+        if (list[at].hlc >= scan->before)
             return;
         if (list[at].treasure == treasure && engine->players.records[list[at].player].hunt == hunt)
-            enter(roll, list[at].hlc, at);
+            enter(scan, list[at].hlc, at);
         at++;
     }
     if (at < receipts->count)
-        roll->through = list[at - 1].hlc;
+        scan->through = list[at - 1].hlc;
 }
 
 /* Treasures, by number. */

@@ -1,4 +1,5 @@
-/* tests/unit/test_engine_without.c -- An engine that has forgotten a hunt is one that never had it.
+/* tests/unit/test_engine_delete_hunt.c -- An engine that has forgotten a hunt is one that never had
+ * it.
  */
 #include <stdarg.h>
 #include <stddef.h>
@@ -127,7 +128,7 @@ static void what_is_left_is_as_if_it_had_never_been_there(void **state)
         play_on(&with, seed + 100, false);
         play_on(&never, seed + 100, false);
         struct engine *old = with.engine;
-        with.engine = engine_without(old, UINT64_C(1) << GONE);
+        with.engine = engine_delete_hunt(old, UINT64_C(1) << GONE);
         assert_non_null(with.engine);
         assert_int_equal(engine_players(with.engine), engine_players(never.engine));
         assert_int_equal(engine_receipts(with.engine), engine_receipts(never.engine));

@@ -1,4 +1,4 @@
-/* tests/unit/test_engine_roll.c -- Lists in the order of the log, of a range where another hunt is
+/* tests/unit/test_engine_scan.c -- Lists in the order of the log, of a range where another hunt is
  * played by thousands. */
 #include <stdarg.h>
 #include <stddef.h>
@@ -6,7 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "cluster/hunt/engine_roll.h"
+#include "cluster/hunt/engine_scan.h"
 #include "tests/unit/stage.h"
 
 #define OTHER_HUNT (STAGE_HUNT + 1)
@@ -54,19 +54,19 @@ static int end(void **state)
     return 0;
 }
 
-typedef void roll_fn(struct engine_roll *roll);
+typedef void scan_fn(struct engine_scan *scan);
 
-static void roll_players(struct engine_roll *roll)
+static void scan_players(struct engine_scan *scan)
 {
-    engine_roll_players(stage.engine, STAGE_HUNT, roll);
+    engine_scan_players(stage.engine, STAGE_HUNT, scan);
 }
 
-static void roll_claims(struct engine_roll *roll)
+static void scan_claims(struct engine_scan *scan)
 {
-    engine_roll_claims(stage.engine, STAGE_HUNT, 0, roll);
+    engine_scan_claims(stage.engine, STAGE_HUNT, 0, scan);
 }
 
-static roll_fn *const rolls[] = {roll_players, roll_claims};
+static scan_fn *const rolls[] = {scan_players, scan_claims};
 
 /* Though it may look at a few only, it comes to the end, and names each once. */
 static void small_looks_together_see_everybody(void **state)
@@ -74,15 +74,15 @@ static void small_looks_together_see_everybody(void **state)
     (void)state;
     for (uint32_t kind = 0; kind < 2; kind++) {
         for (uint32_t looks = 1; looks < 200; looks += 66) {
-            struct engine_roll_entry entries[2];
-            struct engine_roll roll = {.before = UINT64_MAX, .room = 2, .entries = entries};
+            struct engine_scan_entry entries[2];
+            struct engine_scan scan = {.before = UINT64_MAX, .room = 2, .entries = entries};
             uint32_t seen = 0;
-            while (roll.through != UINT64_MAX) {
-                roll.looks = looks;
-                roll.from = roll.through + 1;
-                rolls[kind](&roll);
-                assert_true(roll.through >= roll.from);
-                for (uint32_t i = 0; i < roll.count; i++)
+            while (scan.through != UINT64_MAX) {
+                scan.looks = looks;
+                scan.from = scan.through + 1;
+                rolls[kind](&scan);
+                assert_true(scan.through >= scan.from);
+                for (uint32_t i = 0; i < scan.count; i++)
                     assert_true(entries[i].hlc == stamps[seen++]);
             }
             assert_int_equal(seen, OURS);
@@ -96,16 +96,16 @@ static void the_crowd_of_another_hunt_is_passed_over(void **state)
     (void)state;
     const uint32_t enough[] = {CROWD / 64 + 2 + OURS * 64, CROWD / 512 + 2 + OURS * 512};
     for (uint32_t kind = 0; kind < 2; kind++) {
-        struct engine_roll_entry entries[OURS + 1];
-        struct engine_roll roll = {
+        struct engine_scan_entry entries[OURS + 1];
+        struct engine_scan scan = {
             .before = UINT64_MAX, .looks = enough[kind], .room = OURS + 1, .entries = entries};
-        rolls[kind](&roll);
-        assert_int_equal(roll.count, OURS);
-        assert_true(roll.through == UINT64_MAX);
-        roll.looks = 2;
-        roll.from = stamps[OURS - 1];
-        rolls[kind](&roll);
-        assert_int_equal(roll.count, 1);
+        rolls[kind](&scan);
+        assert_int_equal(scan.count, OURS);
+        assert_true(scan.through == UINT64_MAX);
+        scan.looks = 2;
+        scan.from = stamps[OURS - 1];
+        rolls[kind](&scan);
+        assert_int_equal(scan.count, 1);
     }
 }
 
@@ -113,12 +113,12 @@ static void a_list_ends_where_it_is_told_to(void **state)
 {
     (void)state;
     for (uint32_t kind = 0; kind < 2; kind++) {
-        struct engine_roll_entry entries[OURS];
-        struct engine_roll roll = {
+        struct engine_scan_entry entries[OURS];
+        struct engine_scan scan = {
             .before = stamps[3], .looks = 10000, .room = OURS, .entries = entries};
-        rolls[kind](&roll);
-        assert_int_equal(roll.count, 3);
-        assert_true(roll.through == UINT64_MAX);
+        rolls[kind](&scan);
+        assert_int_equal(scan.count, 3);
+        assert_true(scan.through == UINT64_MAX);
     }
 }
 
@@ -127,9 +127,9 @@ static void a_player_is_read_as_he_was(void **state)
 {
     (void)state;
     static struct engine_holder holder;
-    struct engine_roll_entry entry;
-    struct engine_roll roll = {.before = UINT64_MAX, .looks = 10000, .room = 1, .entries = &entry};
-    roll_players(&roll);
+    struct engine_scan_entry entry;
+    struct engine_scan scan = {.before = UINT64_MAX, .looks = 10000, .room = 1, .entries = &entry};
+    scan_players(&scan);
     const uint64_t later = find(STAGE_HUNT, EACH - 1, 1).hlc;
     engine_read_holder(stage.engine, entry.at, later, &holder);
     const struct player_id himself = player(EACH - 1);

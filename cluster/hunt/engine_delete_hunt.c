@@ -211,7 +211,7 @@ static bool take_all(struct engine *to, struct engine *from, struct moved *moved
     return take_boards(to);
 }
 
-struct engine *engine_without(struct engine *engine, uint64_t hunts)
+struct engine *engine_delete_hunt(struct engine *engine, uint64_t hunts)
 {
     struct moved moved = {
         .gone = hunts,

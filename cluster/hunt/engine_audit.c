@@ -1,4 +1,4 @@
-#include "cluster/hunt/engine_done.h"
+#include "cluster/hunt/engine_audit.h"
 
 #include <string.h>
 
@@ -22,7 +22,7 @@ static uint64_t log_index_of(const struct decisions *decisions, uint64_t hlc)
 }
 
 /* The newest references, by rising one; most come in that order. Returns how many there are. */
-static uint32_t newest(const struct engine *engine, uint32_t slot, uint32_t list[ENGINE_DONE_MAX],
+static uint32_t newest(const struct engine *engine, uint32_t slot, uint32_t list[ENGINE_AUDIT_MAX],
                        uint32_t *ret_all)
 {
     struct corrections_walk walk = corrections_of(&engine->corrections, slot);
@@ -30,9 +30,9 @@ static uint32_t newest(const struct engine *engine, uint32_t slot, uint32_t list
     *ret_all = 0;
     while (corrections_next(&walk) != NULL) {
         ++*ret_all;
-        if (count == ENGINE_DONE_MAX && walk.reference < list[0])
+        if (count == ENGINE_AUDIT_MAX && walk.reference < list[0])
             continue;
-        if (count == ENGINE_DONE_MAX)
+        if (count == ENGINE_AUDIT_MAX)
             memmove(list, list + 1, --count * sizeof list[0]);
         uint32_t at = count++;
         for (; at > 0 && list[at - 1] > walk.reference; at--)
@@ -42,12 +42,12 @@ static uint32_t newest(const struct engine *engine, uint32_t slot, uint32_t list
     return count;
 }
 
-static void fill(const struct engine *engine, uint32_t reference, struct engine_done *ret_done)
+static void fill(const struct engine *engine, uint32_t reference, struct engine_audit *ret_done)
 {
     const struct corrections *corrections = &engine->corrections;
     const struct corrected *corrected = corrections_at(corrections, reference);
     CHECK(corrected != NULL);
-    *ret_done = (struct engine_done){
+    *ret_done = (struct engine_audit){
         .kind = (enum correction_kind)corrected->kind,
         .hlc = corrected->hlc,
         .log_index = log_index_of(&engine->decisions, corrected->hlc),
@@ -65,11 +65,11 @@ static void fill(const struct engine *engine, uint32_t reference, struct engine_
     ret_done->points = -(int64_t)receipt->points;
 }
 
-uint32_t engine_done(const struct engine *engine, uint16_t hunt, const struct player_id *player,
-                     struct engine_done list[ENGINE_DONE_MAX], uint32_t *ret_all)
+uint32_t engine_audit(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                      struct engine_audit list[ENGINE_AUDIT_MAX], uint32_t *ret_all)
 {
     const struct player *known = players_find(&engine->players, hunt, player);
-    uint32_t references[ENGINE_DONE_MAX];
+    uint32_t references[ENGINE_AUDIT_MAX];
     *ret_all = 0;
     if (known == NULL || !known->corrected)
         return 0;

@@ -1,11 +1,11 @@
-/* cluster/hunt/engine_roll.h -- Lists of a range that are in the order of its log, to be read from
+/* cluster/hunt/engine_scan.h -- Lists of a range that are in the order of its log, to be read from
  * any stamp on: who plays a hunt, and who claimed a treasure.
  *
  * Records lie in that order, so a list goes on where it ended by bisection, and what comes later is
  * at its end. A reading looks at a bounded number of them, so what it costs does not grow with
  * them: it may end early, and says how far it came. */
-#ifndef CAIRN_CLUSTER_HUNT_ENGINE_ROLL_H
-#define CAIRN_CLUSTER_HUNT_ENGINE_ROLL_H
+#ifndef CAIRN_CLUSTER_HUNT_ENGINE_SCAN_H
+#define CAIRN_CLUSTER_HUNT_ENGINE_SCAN_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -13,24 +13,24 @@
 #include "cluster/hunt/engine.h"
 
 /* One of a list: his first action's stamp, or the claim's, and where the engine has it. */
-struct engine_roll_entry {
+struct engine_scan_entry {
     uint64_t hlc;
     uint32_t at;
 };
 
-struct engine_roll {
+struct engine_scan {
     uint64_t from, before; /* the first stamp that counts, and the first after it that does not */
     uint32_t looks;        /* at so many records, at least 1; fewer are left afterwards */
     uint32_t room;         /* at least 1 */
-    struct engine_roll_entry *entries; /* the caller's, with that room; by rising stamp */
+    struct engine_scan_entry *entries; /* the caller's, with that room; by rising stamp */
     uint32_t count;
     uint64_t through; /* up to this stamp nobody is missing; UINT64_MAX: nobody is at all */
 };
 
-void engine_roll_players(const struct engine *engine, uint16_t hunt, struct engine_roll *roll);
+void engine_scan_players(const struct engine *engine, uint16_t hunt, struct engine_scan *scan);
 /* Accepted claims: found, pending, won and lost ones. */
-void engine_roll_claims(const struct engine *engine, uint16_t hunt, uint16_t treasure,
-                        struct engine_roll *roll);
+void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t treasure,
+                        struct engine_scan *scan);
 
 /* A player as boards counted him before the stamp `before`, an epoch's start: his score and the
  * treasures that brought it, those that he found and then those that he won, each by rising

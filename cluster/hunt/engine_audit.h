@@ -1,7 +1,7 @@
-/* cluster/hunt/engine_done.h -- What was done to one player by hand, to be read: each correction as
- * it stands in the log. */
-#ifndef CAIRN_CLUSTER_HUNT_ENGINE_DONE_H
-#define CAIRN_CLUSTER_HUNT_ENGINE_DONE_H
+/* cluster/hunt/engine_audit.h -- What was done to one player by hand, to be read: each correction
+ * as it stands in the log. */
+#ifndef CAIRN_CLUSTER_HUNT_ENGINE_AUDIT_H
+#define CAIRN_CLUSTER_HUNT_ENGINE_AUDIT_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -9,9 +9,9 @@
 #include "cluster/hunt/engine.h"
 
 /* The newest ones that are told of a player. */
-#define ENGINE_DONE_MAX 200
+#define ENGINE_AUDIT_MAX 200
 
-struct engine_done {
+struct engine_audit {
     enum correction_kind kind;
     uint64_t hlc, log_index;
     struct name key;   /* ADJUST, WITHDRAW */
@@ -23,7 +23,7 @@ struct engine_done {
 };
 
 /* By rising stamp. Returns how many were written; *ret_all is how many there are. */
-uint32_t engine_done(const struct engine *engine, uint16_t hunt, const struct player_id *player,
-                     struct engine_done list[ENGINE_DONE_MAX], uint32_t *ret_all);
+uint32_t engine_audit(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                      struct engine_audit list[ENGINE_AUDIT_MAX], uint32_t *ret_all);
 
 #endif
