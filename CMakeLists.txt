@@ -524,7 +524,7 @@ cairn_library(cairn_node SYSTEM
         node/store/snapshots_worker.c
         node/store/snapshots.c
         node/store/disk_space.c
-        node/turn/anew.c
+        node/turn/rejoin.c
         node/turn/alarms.c
         node/turn/contacts.c
         node/turn/identity.c

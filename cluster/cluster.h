@@ -270,7 +270,7 @@ bool cluster_stays_out(const struct cluster *cluster);
  * it votes in has a majority without it. With an empty directory this node would take its own
  * place, as a new member. False where it has another address than it had: then it may be a copy of
  * a node that comes back. */
-bool cluster_begins_anew(const struct cluster *cluster);
+bool cluster_rejoins(const struct cluster *cluster);
 
 /* A start is not decided yet, and EVENT_OVERHEARD helps. */
 bool cluster_listens(const struct cluster *cluster);

@@ -23,7 +23,7 @@
 #include "node/http/http.h"
 #include "node/recover/recover.h"
 #include "node/routes/routes.h"
-#include "node/turn/anew.h"
+#include "node/turn/rejoin.h"
 #include "node/turn/contacts.h"
 #include "node/turn/node.h"
 
@@ -60,7 +60,7 @@ struct program {
     struct loop_event *terminate, *interrupt, *hangup, *stop_timer;
     uint32_t stop_waited_ms;
     bool stopping, node_stopping, node_stopped;
-    bool anew;             /* it is to run once more, with an empty directory */
+    bool rejoin;           /* it is to run once more, with an empty directory */
     struct contacts known; /* by then: where the other members are */
     int exit_code;
 };
@@ -288,13 +288,13 @@ static void on_terminate(void *context)
 
 /* Ends as when it is told to, to start again with an empty directory. A supervisor hears nothing of
  * it: it would see to it that the process ends. */
-static void on_anew(void *context)
+static void on_rejoin(void *context)
 {
     struct program *program = context;
     if (program->stopping)
         return;
     program->known = *node_contacts(program->node);
-    program->anew = true;
+    program->rejoin = true;
     begin_to_stop(program);
 }
 
@@ -419,7 +419,7 @@ static bool start_node(struct program *program)
         .allow_clock_jump = program->allow_clock_jump,
         .known = &program->known,
         .ready = on_ready,
-        .anew = on_anew,
+        .rejoin = on_rejoin,
         .context = program,
     };
     if (node_start(&program->node, &settings, program->base, &program->exit_code) != STATUS_OK)
@@ -488,13 +488,13 @@ static void run(struct program *program)
 }
 
 /* True: the node is to run once more, as a new member. */
-static bool begin_anew(struct program *program)
+static bool rejoin_cluster(struct program *program)
 {
     const char *data = program->config.node.data;
-    char aside[ANEW_PATH_BYTES];
-    if (!program->anew || program->exit_code != EXIT_SUCCESS)
+    char aside[REJOIN_PATH_BYTES];
+    if (!program->rejoin || program->exit_code != EXIT_SUCCESS)
         return false;
-    if (anew_set_aside(data, (uint64_t)time(NULL), aside) != STATUS_OK) {
+    if (rejoin_set_aside(data, (uint64_t)time(NULL), aside) != STATUS_OK) {
         log_write(LOG_LEVEL_ERROR, "what the data directory holds cannot be moved aside",
                   LOG_FIELDS(log_text("data", data), log_text("why", strerror(errno))));
         program->exit_code = EXIT_DISK;
@@ -504,7 +504,7 @@ static bool begin_anew(struct program *program)
               "nobody needs what this directory holds: it is moved aside, and this node comes back "
               "as a new member",
               LOG_FIELDS(log_text("moved_to", aside)));
-    program->anew = program->stopping = program->node_stopping = program->node_stopped = false;
+    program->rejoin = program->stopping = program->node_stopping = program->node_stopped = false;
     program->stop_waited_ms = 0;
     return true;
 }
@@ -565,7 +565,7 @@ int main(int argument_count, char **arguments)
     else
         do
             run(&program);
-        while (begin_anew(&program));
+        while (rejoin_cluster(&program));
     config_fini(&program.config);
     free(program.settings);
     free(program.others);

@@ -36,7 +36,7 @@
 #define FORMER_MS 20
 
 /* Several directories may have been put back together, and the others have not noticed yet. */
-#define ANEW_AFTER_MS 3000
+#define REJOIN_AFTER_MS 3000
 
 /* What a start waits for is said when it has waited so long, and again after a minute. */
 #define TOLD_AFTER_MS 1000
@@ -215,10 +215,10 @@ static bool was_here(const struct cluster *cluster)
     return cluster->inquiry.listed_here;
 }
 
-bool cluster_begins_anew(const struct cluster *cluster)
+bool cluster_rejoins(const struct cluster *cluster)
 {
     const struct starting *starting = &cluster->starting;
-    if (!starting->out || cluster_now_ms(cluster) - starting->out_ms < ANEW_AFTER_MS ||
+    if (!starting->out || cluster_now_ms(cluster) - starting->out_ms < REJOIN_AFTER_MS ||
         starting->replaced_by != 0 || cluster->levels.marked < MOVES_LEVEL || !was_here(cluster))
         return false;
     const struct start_view view = view_of(cluster);

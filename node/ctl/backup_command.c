@@ -467,7 +467,7 @@ static void show_verified(const json_t *read)
 
 /* A range that moves, a node that was far behind, or one that dies takes away what was to be
  * copied: then all of it begins anew, with what the others have. */
-static bool copy_anew(struct backup *backup)
+static bool copy_again(struct backup *backup)
 {
     bool made = false;
     for (int left = TRIES; left > 0 && !made; left--) {
@@ -517,7 +517,7 @@ static int make(struct backup *backup)
     struct unfinished file;
     bool made = unfinished_open(&file, path, 0600) || refuse_file(backup);
     backup->file.fd = file.fd;
-    made = made && copy_anew(backup) && (unfinished_publish(&file) || refuse_file(backup));
+    made = made && copy_again(backup) && (unfinished_publish(&file) || refuse_file(backup));
     unfinished_close(&file);
     if (backup->shows)
         (void)fputs("\r\033[K", stderr);

@@ -92,7 +92,7 @@ static struct rpc_node *add_node(struct rpc *rpc, uint64_t node)
 }
 
 /* It has started anew: what it knew is gone, and so is whoever waited there. */
-static void start_anew(struct rpc *rpc, struct rpc_node *node, uint64_t boot)
+static void restart(struct rpc *rpc, struct rpc_node *node, uint64_t boot)
 {
     node->boot = boot;
     node->answers = false;
@@ -114,7 +114,7 @@ static struct rpc_node *sender_of(struct rpc *rpc, struct rpc_peer from)
     if (node == NULL || from.boot < node->boot)
         return NULL;
     if (from.boot > node->boot)
-        start_anew(rpc, node, from.boot);
+        restart(rpc, node, from.boot);
     return node;
 }
 

@@ -41,10 +41,10 @@ static void watch(struct node *node)
         node->metrics.heap_at_ready_bytes = vitals.heap_used_bytes + vitals.heap_mapped_bytes;
         ready(node->ready_context);
     }
-    if (node->anew != NULL && node->living && cluster_begins_anew(node->cluster)) {
-        void (*anew)(void *context) = node->anew;
-        node->anew = NULL;
-        anew(node->ready_context);
+    if (node->rejoin != NULL && node->living && cluster_rejoins(node->cluster)) {
+        void (*rejoin)(void *context) = node->rejoin;
+        node->rejoin = NULL;
+        rejoin(node->ready_context);
     }
     if (node->stopped == NULL || node->stop_due || requests_count(node->requests) > 0)
         return;
@@ -173,7 +173,7 @@ enum status node_start(struct node **ret_node, const struct node_settings *setti
     arena_init(&node->outgoing);
     arena_init(&node->incoming);
     node->ready = settings->ready;
-    node->anew = settings->anew;
+    node->rejoin = settings->rejoin;
     node->ready_context = settings->context;
     enum status status = inbox_init(&node->inbox);
     if (status != STATUS_OK) {

@@ -38,8 +38,8 @@ struct node_settings {
     const struct contacts *known; /* members to join by, besides cluster.join; NULL: none */
     void (*ready)(void *context); /* called once, when everything that this node holds is served */
     /* Called once, when the directory is old and nobody needs it: with an empty one this node would
-     * come back (cluster_begins_anew). */
-    void (*anew)(void *context);
+     * come back (cluster_rejoins). */
+    void (*rejoin)(void *context);
     void *context;
 };
 

@@ -133,8 +133,8 @@ struct node {
     bool found_due; /* EFFECT_FOUND */
     struct log_readings readings;
 
-    void (*ready)(void *context); /* NULL once it was called */
-    void (*anew)(void *context);  /* the same */
+    void (*ready)(void *context);  /* NULL once it was called */
+    void (*rejoin)(void *context); /* the same */
     void *ready_context;
     uint64_t ready_ticket;          /* of what was written until it was ready; 0: it was not yet */
     void (*stopped)(void *context); /* NULL: not asked to stop, or called */

@@ -90,7 +90,7 @@ static void a_directory_that_was_put_back_takes_no_part(void **state)
     assert_all_found();
     assert_int_equal(0, led_by(1));
     rig_run(&play.rig, 4000);
-    assert_true(cluster_begins_anew(core(1)));
+    assert_true(cluster_rejoins(core(1)));
     play_fini(&play);
 }
 
@@ -137,8 +137,8 @@ static void of_two_that_are_put_back_together_neither_begins_anew(void **state)
     rig_restart(&play.rig, 2);
     for (uint32_t i = 0; i < 100; i++) {
         rig_run(&play.rig, 100);
-        assert_false(cluster_begins_anew(core(1)));
-        assert_false(cluster_begins_anew(core(2)));
+        assert_false(cluster_rejoins(core(1)));
+        assert_false(cluster_rejoins(core(2)));
     }
     assert_true(cluster_stays_out(core(1)) && cluster_stays_out(core(2)));
     play_fini(&play);
@@ -158,10 +158,10 @@ static void an_old_directory_is_kept_while_it_may_be_needed(void **state)
     rig_restart(&play.rig, 1);
     rig_run(&play.rig, 3000);
     assert_false(cluster_acts(core(1)));
-    assert_false(cluster_begins_anew(core(1)));
+    assert_false(cluster_rejoins(core(1)));
     rig_restart(&play.rig, 0);
     rig_run(&play.rig, 3000);
-    assert_true(cluster_begins_anew(core(1)));
+    assert_true(cluster_rejoins(core(1)));
     play_fini(&play);
 }
 
@@ -392,7 +392,7 @@ static void of_two_processes_with_one_directory_the_running_one_stays(void **sta
     for (uint32_t i = 0; i < 30; i++) {
         rig_run(&play.rig, 100);
         assert_false(cluster_acts(core(3)));
-        assert_false(cluster_begins_anew(core(3)));
+        assert_false(cluster_rejoins(core(3)));
     }
     assert_string_equal("ready", why_not_ready(2));
     assert_all_found();

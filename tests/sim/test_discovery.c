@@ -292,7 +292,7 @@ static void an_old_directory_without_a_system_replica_begins_anew(void **state)
 {
     (void)state;
     const uint32_t node = put_back_without_system_replica(false);
-    assert_true(cluster_begins_anew(core(node)));
+    assert_true(cluster_rejoins(core(node)));
     play_fini(&play);
 }
 
@@ -300,7 +300,7 @@ static void at_another_address_it_may_be_a_copy_and_is_kept(void **state)
 {
     (void)state;
     const uint32_t node = put_back_without_system_replica(true);
-    assert_false(cluster_begins_anew(core(node)));
+    assert_false(cluster_rejoins(core(node)));
     play_fini(&play);
 }
 

@@ -104,7 +104,7 @@ static void a_copy_that_is_put_back_is_behind(void **state)
 
 /* --- What a program must know ----------------------------------------------------------------- */
 
-static void start_anew(struct scratch *scratch, struct identity *identity)
+static void restart(struct scratch *scratch, struct identity *identity)
 {
     scratch_open(scratch);
     assert_int_equal(identity_load(identity, scratch->store, false, 0), STATUS_OK);
@@ -115,7 +115,7 @@ static void a_directory_needs_level_1_until_it_is_marked(void **state)
     struct scratch *scratch = *state;
     struct identity identity;
     assert_int_equal(store_level(scratch->store), 1);
-    start_anew(scratch, &identity);
+    restart(scratch, &identity);
     assert_int_equal(store_level(scratch->store), 1);
     assert_int_equal(store_put_level(scratch->store, 1), STATUS_OK);
     scratch_submit(scratch);
@@ -126,12 +126,12 @@ static void a_mark_counts_when_it_is_durable_and_stays(void **state)
 {
     struct scratch *scratch = *state;
     struct identity first, second;
-    start_anew(scratch, &first);
+    restart(scratch, &first);
     assert_int_equal(store_put_level(scratch->store, 2), STATUS_OK);
     assert_int_equal(store_level(scratch->store), 1);
     scratch_submit(scratch);
     assert_int_equal(store_level(scratch->store), 2);
-    start_anew(scratch, &second); /* which writes the start number again */
+    restart(scratch, &second); /* which writes the start number again */
     assert_int_equal(store_level(scratch->store), 2);
     assert_int_equal(second.node, first.node);
     assert_true(second.boot > first.boot);
@@ -148,7 +148,7 @@ static void a_program_that_knows_less_is_told_what_is_needed(void **state)
     struct scratch *scratch = *state;
     struct store_error error;
     struct identity identity;
-    start_anew(scratch, &identity);
+    restart(scratch, &identity);
     assert_int_equal(store_put_level(scratch->store, 3), STATUS_OK);
     scratch_submit(scratch);
     scratch_close(scratch);
@@ -159,7 +159,7 @@ static void a_program_that_knows_less_is_told_what_is_needed(void **state)
         assert_non_null(strstr(error.text, "knows level 3"));
     }
     scratch->settings.level = 3;
-    start_anew(scratch, &identity);
+    restart(scratch, &identity);
 }
 
 /* Programs that know no levels read the start number first, and refuse any version but 1. */

@@ -1,4 +1,4 @@
-#include "node/turn/anew.h"
+#include "node/turn/rejoin.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -25,13 +25,13 @@ static bool sync_directory(const char *path)
 
 static bool move_to(const char *data, const char *name, const char *aside)
 {
-    char from[ANEW_PATH_BYTES + 16], to[ANEW_PATH_BYTES + 16];
+    char from[REJOIN_PATH_BYTES + 16], to[REJOIN_PATH_BYTES + 16];
     (void)snprintf(from, sizeof from, "%s/%s", data, name);
     (void)snprintf(to, sizeof to, "%s/%s", aside, name);
     return rename(from, to) == 0 || errno == ENOENT;
 }
 
-enum status anew_set_aside(const char *data, uint64_t now_s, char ret_path[ANEW_PATH_BYTES])
+enum status rejoin_set_aside(const char *data, uint64_t now_s, char ret_path[REJOIN_PATH_BYTES])
 {
     const time_t seconds = (time_t)now_s;
     char stamp[32];
@@ -39,8 +39,8 @@ enum status anew_set_aside(const char *data, uint64_t now_s, char ret_path[ANEW_
     if (gmtime_r(&seconds, &parts) == NULL ||
         strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", &parts) == 0)
         return STATUS_IO;
-    const int length = snprintf(ret_path, ANEW_PATH_BYTES, "%s/old-%s", data, stamp);
-    if (length >= ANEW_PATH_BYTES) {
+    const int length = snprintf(ret_path, REJOIN_PATH_BYTES, "%s/old-%s", data, stamp);
+    if (length >= REJOIN_PATH_BYTES) {
         errno = ENAMETOOLONG;
         return STATUS_IO;
     }
