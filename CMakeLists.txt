@@ -537,7 +537,7 @@ cairn_library(cairn_node SYSTEM
         node/turn/node_turn.c
         node/turn/node_restore.c
         node/turn/node.c
-        node/recover/leftover.c
+        node/recover/survivor.c
         node/recover/listens.c
         node/recover/rebuild.c
         node/recover/recover.c

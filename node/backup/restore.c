@@ -14,7 +14,7 @@
 #include "node/base/directory.h"
 #include "node/base/exit_code.h"
 #include "node/base/log.h"
-#include "node/recover/leftover.h"
+#include "node/recover/survivor.h"
 #include "node/recover/rebuild.h"
 #include "node/turn/restore_marker.h"
 
@@ -25,7 +25,7 @@ struct restoring {
     const char *file;
     int fd;
     struct rebuild_news news;
-    struct leftover directory; /* the new one */
+    struct survivor directory; /* the new one */
     struct recovery *recovery;
     struct backup_info told;
 };
@@ -57,7 +57,7 @@ static void on_written(void *context, uint64_t ticket, enum status status)
     (void)status; /* store_drain says it */
 }
 
-static enum status open_store(struct leftover *directory, struct store_error *error)
+static enum status open_store(struct survivor *directory, struct store_error *error)
 {
     char path[PATH_BYTES + 16];
     (void)snprintf(path, sizeof path, "%s/log", directory->data);
@@ -69,7 +69,7 @@ static enum status open_store(struct leftover *directory, struct store_error *er
 static enum status open_snapshots(struct restoring *restoring, struct snapshots_error *error)
 {
     char path[PATH_BYTES + 16];
-    struct leftover *directory = &restoring->directory;
+    struct survivor *directory = &restoring->directory;
     (void)snprintf(path, sizeof path, "%s/snapshots", directory->data);
     return snapshots_open(&directory->snapshots, path, rebuild_report, &restoring->news, error);
 }
@@ -85,7 +85,7 @@ static bool is_of_other_user(const char *data)
 static int open_directory(struct restoring *restoring)
 {
     static const char what[] = "cannot restore to this data directory";
-    struct leftover *directory = &restoring->directory;
+    struct survivor *directory = &restoring->directory;
     struct store_error store_error = {.text = ""};
     struct snapshots_error snapshots_error = {.text = ""};
     directory->data = restoring->config->node.data;
@@ -184,7 +184,7 @@ int restore_run(const struct config *config, const char *file)
     worker_init(&restoring.news.worker);
     const int code = restore(&restoring);
     recovery_free(restoring.recovery);
-    leftover_close(&restoring.directory);
+    survivor_close(&restoring.directory);
     worker_fini(&restoring.news.worker);
     if (restoring.fd >= 0)
         (void)close(restoring.fd);

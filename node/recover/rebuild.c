@@ -48,7 +48,7 @@ static enum status wait_for_end(struct rebuild_news *news, struct snapshot_sum *
 }
 
 /* Writes out what the writer has, and waits until it is durable. */
-static enum status write_all(struct leftover *leftover, struct rebuild_news *news,
+static enum status write_all(struct survivor *survivor, struct rebuild_news *news,
                              struct snapshot_writer *writer, struct snapshot_sum *ret_sum)
 {
     uint8_t *chunk = malloc(SNAPSHOT_CHUNK_BYTES_MAX);
@@ -59,13 +59,13 @@ static enum status write_all(struct leftover *leftover, struct rebuild_news *new
         const uint32_t bytes = snapshot_next(writer, chunk);
         if (bytes == 0)
             break;
-        snapshots_chunk(leftover->snapshots, chunk, bytes);
+        snapshots_chunk(survivor->snapshots, chunk, bytes);
         handed++;
     }
     free(chunk);
     if (snapshot_failed(writer))
         return STATUS_NO_MEMORY;
-    snapshots_commit(leftover->snapshots);
+    snapshots_commit(survivor->snapshots);
     return wait_for_end(news, ret_sum);
 }
 
@@ -76,7 +76,7 @@ struct rebuilt {
     struct snapshot_sum sum;
 };
 
-static enum status write_snapshot(struct leftover *leftover, struct rebuild_news *news,
+static enum status write_snapshot(struct survivor *survivor, struct rebuild_news *news,
                                   struct recovery *recovery, uint32_t place, uint64_t cluster,
                                   struct rebuilt *ret_rebuilt)
 {
@@ -87,15 +87,15 @@ static enum status write_snapshot(struct leftover *leftover, struct rebuild_news
         return status;
     const struct snapshot_id id = {
         .cluster = cluster,
-        .node = leftover->identity.node,
+        .node = survivor->identity.node,
         .group = rebuilt.group,
         .index = rebuilt.base.index,
         .term = rebuilt.base.term,
     };
     news->chunks = 0;
     news->stored = false;
-    snapshots_begin(leftover->snapshots, &id);
-    status = write_all(leftover, news, writer, &rebuilt.sum);
+    snapshots_begin(survivor->snapshots, &id);
+    status = write_all(survivor, news, writer, &rebuilt.sum);
     recovery_snapshot_end(recovery, place, writer);
     *ret_rebuilt = rebuilt;
     return status;
@@ -124,10 +124,10 @@ static void put_group(struct store *store, const struct rebuilt *rebuilt)
     store_compact(store, rebuilt->group, &compaction);
 }
 
-static enum status write_store(struct leftover *leftover, const struct rebuilt *list,
+static enum status write_store(struct survivor *survivor, const struct rebuilt *list,
                                uint32_t count, uint32_t level, uint64_t cluster)
 {
-    struct store *store = leftover->store;
+    struct store *store = survivor->store;
     struct store_error error;
     enum status status = store_each_group(store, &error, drop_group, store);
     if (status == STATUS_OK)
@@ -136,12 +136,12 @@ static enum status write_store(struct leftover *leftover, const struct rebuilt *
         return status;
     for (uint32_t i = 0; i < count; i++)
         put_group(store, &list[i]);
-    identity_put_recovered(store, cluster, leftover->identity.cluster);
+    identity_put_recovered(store, cluster, survivor->identity.cluster);
     status = store_submit(store, 1);
     return status == STATUS_OK ? store_drain(store) : status;
 }
 
-enum status rebuild(struct leftover *leftover, struct rebuild_news *news, struct recovery *recovery,
+enum status rebuild(struct survivor *survivor, struct rebuild_news *news, struct recovery *recovery,
                     uint64_t cluster)
 {
     const uint32_t ranges = recovery_settings(recovery)->ranges;
@@ -150,10 +150,10 @@ enum status rebuild(struct leftover *leftover, struct rebuild_news *news, struct
         return STATUS_NO_MEMORY;
     enum status status = STATUS_OK;
     for (uint32_t i = 0; i <= ranges && status == STATUS_OK; i++)
-        status = write_snapshot(leftover, news, recovery, i < ranges ? i : RECOVERY_SYSTEM, cluster,
+        status = write_snapshot(survivor, news, recovery, i < ranges ? i : RECOVERY_SYSTEM, cluster,
                                 &list[i]);
     if (status == STATUS_OK)
-        status = write_store(leftover, list, ranges + 1, recovery_level(recovery), cluster);
+        status = write_store(survivor, list, ranges + 1, recovery_level(recovery), cluster);
     free(list);
     return status;
 }

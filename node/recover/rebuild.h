@@ -5,7 +5,7 @@
 #include "cluster/base/status.h"
 #include "cluster/recovery/recovery.h"
 #include "node/base/worker.h"
-#include "node/recover/leftover.h"
+#include "node/recover/survivor.h"
 
 /* What the snapshots' worker has done, for the thread that waits for it. */
 struct rebuild_news {
@@ -21,7 +21,7 @@ snapshot_report_fn rebuild_report;
 /* First the snapshots, then one write that makes them, and nothing else, the directory's. After a
  * failure the directory is the old cluster's still. STATUS_FULL: no room on the disk; STATUS_IO,
  * STATUS_NO_MEMORY. */
-MUST_USE enum status rebuild(struct leftover *leftover, struct rebuild_news *news,
+MUST_USE enum status rebuild(struct survivor *survivor, struct rebuild_news *news,
                              struct recovery *recovery, uint64_t cluster);
 
 /* Waits for the first epoch of the new cluster: its stamps begin there, and other nodes take none

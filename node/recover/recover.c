@@ -12,7 +12,7 @@
 #include "cluster/base/hlc.h"
 #include "node/base/exit_code.h"
 #include "node/base/log.h"
-#include "node/recover/leftover.h"
+#include "node/recover/survivor.h"
 #include "node/recover/listens.h"
 #include "node/recover/rebuild.h"
 
@@ -23,7 +23,7 @@
 struct work {
     const struct recover_settings *settings;
     struct rebuild_news news;
-    struct leftover *list; /* this node's first */
+    struct survivor *list; /* this node's first */
     uint32_t count;
     struct recovery_choice choice;
     struct recovery *recovery;
@@ -64,7 +64,7 @@ static enum status open_all(struct work *work)
     for (uint32_t i = 0; i <= settings->other_count; i++) {
         const char *data = i == 0 ? settings->config->node.data : settings->others[i - 1];
         work->count++;
-        const enum status status = leftover_open(&work->list[i], data, rebuild_report, &work->news);
+        const enum status status = survivor_open(&work->list[i], data, rebuild_report, &work->news);
         if (status != STATUS_OK)
             return status;
     }
@@ -121,10 +121,10 @@ static enum status read_all(struct work *work)
     if (work->recovery == NULL)
         return STATUS_NO_MEMORY;
     for (uint32_t i = 0; i < work->count && status == STATUS_OK; i++)
-        status = leftover_tell_settings(&work->list[i], work->recovery);
-    for (int part = 0; part < LEFTOVER_PARTS; part++) {
+        status = survivor_tell_settings(&work->list[i], work->recovery);
+    for (int part = 0; part < SURVIVOR_PARTS; part++) {
         for (uint32_t i = 0; i < work->count && status == STATUS_OK; i++)
-            status = leftover_read(&work->list[i], (enum leftover_part)part, &work->choice, i,
+            status = survivor_read(&work->list[i], (enum survivor_part)part, &work->choice, i,
                                    work->recovery);
     }
     return status;
@@ -411,7 +411,7 @@ int recover_run(const struct recover_settings *settings)
     const int code = work_on(work);
     recovery_free(work->recovery);
     for (uint32_t i = 0; i < work->count; i++)
-        leftover_close(&work->list[i]);
+        survivor_close(&work->list[i]);
     free(work->list);
     worker_fini(&work->news.worker);
     free(work);

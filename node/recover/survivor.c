@@ -1,4 +1,4 @@
-#include "node/recover/leftover.h"
+#include "node/recover/survivor.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -10,7 +10,7 @@
 
 #define PATH_BYTES 4096
 
-uint32_t leftover_place(uint32_t group)
+uint32_t survivor_place(uint32_t group)
 {
     if (group == GROUP_SYSTEM)
         return RECOVERY_SYSTEM;
@@ -20,7 +20,7 @@ uint32_t leftover_place(uint32_t group)
 /* --- How far the logs go ---------------------------------------------------------------------- */
 
 struct scan {
-    struct leftover *leftover;
+    struct survivor *survivor;
     struct recovery_log *log;
     struct store_error error;
 };
@@ -38,16 +38,16 @@ static enum status scan_entry(void *context, uint64_t index, const struct store_
 static enum status scan_group(void *context, const struct store_group *group)
 {
     struct scan *scan = context;
-    const uint32_t place = leftover_place(group->group);
+    const uint32_t place = survivor_place(group->group);
     if (place == RECOVERY_PLACES)
         return STATUS_CORRUPT;
-    scan->log = &scan->leftover->says.logs[place];
+    scan->log = &scan->survivor->says.logs[place];
     *scan->log = (struct recovery_log){
         .term = group->term,
         .index = group->snapshot.index,
         .last_term = group->snapshot.term,
     };
-    return store_restore(scan->leftover->store, group, &scan->error, scan_entry, scan);
+    return store_restore(scan->survivor->store, group, &scan->error, scan_entry, scan);
 }
 
 /* --- Opening ---------------------------------------------------------------------------------- */
@@ -59,83 +59,83 @@ static void on_written(void *context, uint64_t ticket, enum status status)
     (void)status; /* store_drain says it */
 }
 
-static enum status refuse(const struct leftover *leftover, enum status status, const char *why)
+static enum status refuse(const struct survivor *survivor, enum status status, const char *why)
 {
     log_write(LOG_LEVEL_ERROR, "cannot read what is left in this data directory",
-              LOG_FIELDS(log_text("data", leftover->data), log_text("status", status_name(status)),
+              LOG_FIELDS(log_text("data", survivor->data), log_text("status", status_name(status)),
                          log_text("why", why)));
     return status;
 }
 
-static enum status open_store(struct leftover *leftover)
+static enum status open_store(struct survivor *survivor)
 {
     char path[PATH_BYTES];
     struct stat about;
     struct store_error error = {.text = ""};
-    const int length = snprintf(path, sizeof path, "%s/log", leftover->data);
+    const int length = snprintf(path, sizeof path, "%s/log", survivor->data);
     /* Opening would make what is missing. */
     if (length < 0 || (size_t)length >= sizeof path || stat(path, &about) != 0)
-        return refuse(leftover, STATUS_NOT_FOUND, "it is none, or was never used");
+        return refuse(survivor, STATUS_NOT_FOUND, "it is none, or was never used");
     const struct store_settings settings = {
         .path = path, .level = RULES_NEWEST, .completed = on_written};
-    const enum status status = store_open(&leftover->store, &settings, &error);
+    const enum status status = store_open(&survivor->store, &settings, &error);
     if (status == STATUS_CONFLICT)
-        return refuse(leftover, status, "a process uses it: stop that first");
-    return status == STATUS_OK ? status : refuse(leftover, status, error.text);
+        return refuse(survivor, status, "a process uses it: stop that first");
+    return status == STATUS_OK ? status : refuse(survivor, status, error.text);
 }
 
-static enum status open_snapshots(struct leftover *leftover, snapshot_report_fn *report,
+static enum status open_snapshots(struct survivor *survivor, snapshot_report_fn *report,
                                   void *context)
 {
     char path[PATH_BYTES];
     struct snapshots_error error = {.text = ""};
-    (void)snprintf(path, sizeof path, "%s/snapshots", leftover->data);
-    const enum status status = snapshots_open(&leftover->snapshots, path, report, context, &error);
-    return status == STATUS_OK ? status : refuse(leftover, status, error.text);
+    (void)snprintf(path, sizeof path, "%s/snapshots", survivor->data);
+    const enum status status = snapshots_open(&survivor->snapshots, path, report, context, &error);
+    return status == STATUS_OK ? status : refuse(survivor, status, error.text);
 }
 
-enum status leftover_open(struct leftover *leftover, const char *data, snapshot_report_fn *report,
+enum status survivor_open(struct survivor *survivor, const char *data, snapshot_report_fn *report,
                           void *context)
 {
-    *leftover = (struct leftover){.data = data};
-    enum status status = open_store(leftover);
+    *survivor = (struct survivor){.data = data};
+    enum status status = open_store(survivor);
     if (status == STATUS_OK)
-        status = open_snapshots(leftover, report, context);
+        status = open_snapshots(survivor, report, context);
     if (status != STATUS_OK)
         return status;
-    status = identity_look(&leftover->identity, leftover->store);
+    status = identity_look(&survivor->identity, survivor->store);
     if (status != STATUS_OK)
-        return refuse(leftover, status, "it does not tell whose it is");
-    leftover->says.cluster = leftover->identity.cluster;
-    leftover->says.node = leftover->identity.node;
-    leftover->says.made_of = leftover->identity.made_of;
-    struct scan scan = {.leftover = leftover};
-    status = store_each_group(leftover->store, &scan.error, scan_group, &scan);
-    return status == STATUS_OK ? status : refuse(leftover, status, scan.error.text);
+        return refuse(survivor, status, "it does not tell whose it is");
+    survivor->says.cluster = survivor->identity.cluster;
+    survivor->says.node = survivor->identity.node;
+    survivor->says.made_of = survivor->identity.made_of;
+    struct scan scan = {.survivor = survivor};
+    status = store_each_group(survivor->store, &scan.error, scan_group, &scan);
+    return status == STATUS_OK ? status : refuse(survivor, status, scan.error.text);
 }
 
-void leftover_close(struct leftover *leftover)
+void survivor_close(struct survivor *survivor)
 {
-    snapshots_close(leftover->snapshots);
-    store_close(leftover->store);
-    *leftover = (struct leftover){0};
+    snapshots_close(survivor->snapshots);
+    store_close(survivor->store);
+    *survivor = (struct survivor){0};
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-enum status leftover_tell_settings(const struct leftover *leftover, struct recovery *recovery)
+enum status survivor_tell_settings(const struct survivor *survivor, struct recovery *recovery)
 {
-    const struct settings *settings = &leftover->identity.settings;
+    const struct settings *settings = &survivor->identity.settings;
     const enum status status =
         settings->ranges != 0 ? recovery_stored_settings(recovery, settings) : STATUS_OK;
     return status == STATUS_OK
                ? status
-               : refuse(leftover, status, "its settings differ from those of another directory");
+               : refuse(survivor, status, "its settings differ from those of another directory");
 }
 
 struct reading {
-    struct leftover *leftover;
-    enum leftover_part part;
+    struct survivor *survivor;
+    enum survivor_part part;
     const struct recovery_choice *choice;
     uint32_t directory;
     struct recovery *recovery;
@@ -179,10 +179,10 @@ static enum status read_entry(void *context, uint64_t index, const struct store_
 
 static enum status read_snapshot(struct reading *reading, const struct store_group *group)
 {
-    const struct leftover *leftover = reading->leftover;
+    const struct survivor *survivor = reading->survivor;
     const struct snapshot_id id = {
-        .cluster = leftover->identity.cluster,
-        .node = leftover->identity.node,
+        .cluster = survivor->identity.cluster,
+        .node = survivor->identity.node,
         .group = group->group,
         .index = group->snapshot.index,
         .term = group->snapshot.term,
@@ -191,7 +191,7 @@ static enum status read_snapshot(struct reading *reading, const struct store_gro
         .file_bytes = group->snapshot.bytes,
         .digest = group->snapshot.digest,
     };
-    return snapshots_read(leftover->snapshots, &id, &sum, &reading->snapshot_error, read_chunk,
+    return snapshots_read(survivor->snapshots, &id, &sum, &reading->snapshot_error, read_chunk,
                           reading);
 }
 
@@ -199,35 +199,35 @@ static enum status read_group(void *context, const struct store_group *group)
 {
     struct reading *reading = context;
     const bool snapshot = group->snapshot.index > 0;
-    const enum leftover_part part = group->group == GROUP_SYSTEM ? LEFTOVER_SYSTEM
-                                    : snapshot                   ? LEFTOVER_SNAPSHOT
-                                                                 : LEFTOVER_LOG;
-    reading->place = leftover_place(group->group);
+    const enum survivor_part part = group->group == GROUP_SYSTEM ? SURVIVOR_SYSTEM
+                                    : snapshot                   ? SURVIVOR_SNAPSHOT
+                                                                 : SURVIVOR_LOG;
+    reading->place = survivor_place(group->group);
     if (part != reading->part || reading->choice->newest[reading->place] != reading->directory)
         return STATUS_OK;
     const enum status status = snapshot ? read_snapshot(reading, group) : STATUS_OK;
     if (status != STATUS_OK)
         return status;
-    return store_restore(reading->leftover->store, group, &reading->error, read_entry, reading);
+    return store_restore(reading->survivor->store, group, &reading->error, read_entry, reading);
 }
 
-enum status leftover_read(struct leftover *leftover, enum leftover_part part,
+enum status survivor_read(struct survivor *survivor, enum survivor_part part,
                           const struct recovery_choice *choice, uint32_t place,
                           struct recovery *recovery)
 {
     struct reading reading = {
-        .leftover = leftover,
+        .survivor = survivor,
         .part = part,
         .choice = choice,
         .directory = place,
         .recovery = recovery,
     };
     const enum status status =
-        store_each_group(leftover->store, &reading.error, read_group, &reading);
+        store_each_group(survivor->store, &reading.error, read_group, &reading);
     if (status == STATUS_OK)
         return status;
     const char *snapshot = reading.snapshot_error.text;
-    return refuse(leftover, status,
+    return refuse(survivor, status,
                   reading.why != NULL   ? reading.why
                   : snapshot[0] != '\0' ? snapshot
                                         : reading.error.text);

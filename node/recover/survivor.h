@@ -1,7 +1,7 @@
-/* node/recover/leftover.h -- A data directory whose node does not run, as --recover reads it. One
+/* node/recover/survivor.h -- A data directory whose node does not run, as --recover reads it. One
  * thread. */
-#ifndef CAIRN_NODE_RECOVER_LEFTOVER_H
-#define CAIRN_NODE_RECOVER_LEFTOVER_H
+#ifndef CAIRN_NODE_RECOVER_SURVIVOR_H
+#define CAIRN_NODE_RECOVER_SURVIVOR_H
 
 #include "cluster/base/status.h"
 #include "cluster/recovery/recovery.h"
@@ -9,7 +9,7 @@
 #include "node/store/store.h"
 #include "node/turn/identity.h"
 
-struct leftover {
+struct survivor {
     const char *data; /* the caller's */
     struct store *store;
     struct snapshots *snapshots;
@@ -20,30 +20,30 @@ struct leftover {
 /* Opens the directory and reads how far its logs go. Snapshots that are written to it are reported
  * to `report`. Failures are logged: STATUS_NOT_FOUND: there is none; STATUS_CONFLICT: a process
  * uses it; and those of store_open and snapshots_open. Close it in any case. */
-MUST_USE enum status leftover_open(struct leftover *leftover, const char *data,
+MUST_USE enum status survivor_open(struct survivor *survivor, const char *data,
                                    snapshot_report_fn *report, void *context);
 /* Accepts a zeroed one. */
-void leftover_close(struct leftover *leftover);
+void survivor_close(struct survivor *survivor);
 
 /* Hands over the cluster's settings, if the directory has stored them. A failure is logged. */
-MUST_USE enum status leftover_tell_settings(const struct leftover *leftover,
+MUST_USE enum status survivor_tell_settings(const struct survivor *survivor,
                                             struct recovery *recovery);
 
 /* Which groups are read. */
-enum leftover_part {
-    LEFTOVER_SYSTEM,   /* the system group */
-    LEFTOVER_SNAPSHOT, /* ranges that have a snapshot, which says what the cluster's settings are */
-    LEFTOVER_LOG,      /* ranges that have none */
-    LEFTOVER_PARTS,
+enum survivor_part {
+    SURVIVOR_SYSTEM,   /* the system group */
+    SURVIVOR_SNAPSHOT, /* ranges that have a snapshot, which says what the cluster's settings are */
+    SURVIVOR_LOG,      /* ranges that have none */
+    SURVIVOR_PARTS,
 };
 
 /* Hands over those whose newest log is said to be in this directory: its place in the choice.
  * Failures are logged. */
-MUST_USE enum status leftover_read(struct leftover *leftover, enum leftover_part part,
+MUST_USE enum status survivor_read(struct survivor *survivor, enum survivor_part part,
                                    const struct recovery_choice *choice, uint32_t place,
                                    struct recovery *recovery);
 
 /* Of a group in a store: where it stands in a recovery; RECOVERY_PLACES: it is none. */
-uint32_t leftover_place(uint32_t group);
+uint32_t survivor_place(uint32_t group);
 
 #endif
