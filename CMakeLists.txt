@@ -777,15 +777,15 @@ cairn_library(cairn_bench SYSTEM
 cairn_program(cairn-bench LINKS cairn_bench cairn_option SOURCES chaos/bench/bench_main.c)
 
 # The same claims for Redis and etcd: for ./dev bench cluster.
-cairn_library(cairn_rival SYSTEM
+cairn_library(cairn_baseline SYSTEM
     LINKS cairn_load
     SOURCES
-        chaos/bench/rival_redis.c
-        chaos/bench/rival_etcd.c
-        chaos/bench/rival_link.c
-        chaos/bench/rival.c)
+        chaos/bench/baseline_redis.c
+        chaos/bench/baseline_etcd.c
+        chaos/bench/baseline_link.c
+        chaos/bench/baseline.c)
 
-cairn_program(cairn-rival LINKS cairn_rival cairn_option SOURCES chaos/bench/rival_main.c)
+cairn_program(cairn-rival LINKS cairn_baseline cairn_option SOURCES chaos/bench/baseline_main.c)
 
 # Loaded into Redis, which does not say how often it syncs.
 set_property(GLOBAL APPEND PROPERTY CAIRN_LISTED chaos/bench/syncs.c)

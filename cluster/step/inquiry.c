@@ -56,15 +56,15 @@ void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *addr
         (void)add(&cluster->inquiry, node, address, ASKED_MEMBER);
 }
 
-bool inquiry_add_rival(struct cluster *cluster, uint64_t node, const char *address)
+bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *address)
 {
     struct inquiry *inquiry = &cluster->inquiry;
-    uint32_t rivals = 0;
+    uint32_t competitors = 0;
     for (uint32_t i = 0; i < inquiry->count; i++)
-        rivals += inquiry->asked[i].kind == ASKED_RIVAL && inquiry->asked[i].to != node;
+        competitors += inquiry->asked[i].kind == ASKED_COMPETITOR && inquiry->asked[i].to != node;
     /* They must not take the places of contacts. */
     const uint32_t place =
-        rivals < NODES_MAX ? add(inquiry, node, address, ASKED_RIVAL) : START_PEERS_MAX;
+        competitors < NODES_MAX ? add(inquiry, node, address, ASKED_COMPETITOR) : START_PEERS_MAX;
     if (place == START_PEERS_MAX)
         return false;
     inquiry->asked[place].spoke_ms = cluster_now_ms(cluster);
@@ -116,7 +116,7 @@ static void ask(struct cluster *cluster, uint32_t place)
                       .address = cluster->config.self.peer},
     };
     const struct inquiry_asked *asked = &cluster->inquiry.asked[place];
-    if (asked->kind == ASKED_RIVAL)
+    if (asked->kind == ASKED_COMPETITOR)
         watermark_send_to(cluster, asked->address, &message);
     else
         cluster_send(cluster, asked->to, &message);
@@ -180,8 +180,8 @@ static void look_at_silence(struct cluster *cluster)
         if (!cluster->starting.asks && peer->says == START_SAYS_EMPTY &&
             now_ms - asked->answered_ms >= EMPTY_MS)
             peer->says = START_SAYS_NOTHING;
-        if (asked->kind == ASKED_RIVAL && now_ms - asked->spoke_ms >= INQUIRY_RIVAL_MS &&
-            now_ms - asked->answered_ms >= INQUIRY_RIVAL_MS)
+        if (asked->kind == ASKED_COMPETITOR && now_ms - asked->spoke_ms >= INQUIRY_COMPETITOR_MS &&
+            now_ms - asked->answered_ms >= INQUIRY_COMPETITOR_MS)
             free_place(inquiry, i);
     }
 }
@@ -273,7 +273,7 @@ uint64_t inquiry_route(const struct cluster *cluster, uint64_t node)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
     for (uint32_t i = 0; i < inquiry->count; i++) {
-        if (inquiry->peers[i].node == node && inquiry->asked[i].kind != ASKED_RIVAL)
+        if (inquiry->peers[i].node == node && inquiry->asked[i].kind != ASKED_COMPETITOR)
             return inquiry->asked[i].to;
     }
     return 0;

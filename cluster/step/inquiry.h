@@ -17,12 +17,12 @@ struct cluster;
 struct event;
 
 /* A rival that neither asks nor answers for so long is no longer waited for. */
-#define INQUIRY_RIVAL_MS 10000
+#define INQUIRY_COMPETITOR_MS 10000
 
 enum asked_kind {
-    ASKED_MEMBER,  /* by its id */
-    ASKED_CONTACT, /* an address, whose link is open while cluster_needs_contacts */
-    ASKED_RIVAL,   /* an empty node that has asked this one, and may found in its place */
+    ASKED_MEMBER,     /* by its id */
+    ASKED_CONTACT,    /* an address, whose link is open while cluster_needs_contacts */
+    ASKED_COMPETITOR, /* an empty node that has asked this one, and may found in its place */
 };
 
 /* The two tables have the same places. */
@@ -43,7 +43,7 @@ struct inquiry {
 
 /* Asks a node from now on. Both accept one that is asked already. False: there is no room. */
 void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *address);
-bool inquiry_add_rival(struct cluster *cluster, uint64_t node, const char *address);
+bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *address);
 /* Asks the contacts of EVENT_JOIN, and no others. Those that stay keep their answers. */
 void inquiry_set_contacts(struct cluster *cluster, const struct event *event);
 /* Repeats the question to those that have not answered, and notes who never will. */

@@ -487,8 +487,9 @@ bool starts_asked(struct cluster *cluster, const struct watermark_message *scatt
         return true;
     if (starting->decided)
         return false;
-    const bool rival = starting->joins && scatter->founds && scatter->node < cluster->config.node;
-    return !rival || inquiry_add_rival(cluster, scatter->node, scatter->address);
+    const bool competitor =
+        starting->joins && scatter->founds && scatter->node < cluster->config.node;
+    return !competitor || inquiry_add_competitor(cluster, scatter->node, scatter->address);
 }
 
 enum status starts_answered(struct cluster *cluster, const struct watermark_message *answer)

@@ -122,7 +122,7 @@ static void a_stale_answer_of_the_name_server_makes_no_second_founder(void **sta
     rig_resolve(rig, 0, N0 | N1 | N2, 0);
     rig_resolve(rig, 1, N1 | N2, 0);
     rig_resolve(rig, 2, N1 | N2, 0);
-    rig_run(rig, 2 * INQUIRY_RIVAL_MS);
+    rig_run(rig, 2 * INQUIRY_COMPETITOR_MS);
     assert_int_equal(1, rig->founded);
     resolve_all(3, 0);
     assert_one_cluster(3);
@@ -148,25 +148,25 @@ static void a_rival_that_is_gone_is_not_waited_for_for_ever(void **state)
     rig_resolve(rig, 2, N1 | N2, 0);
     rig_run(rig, 3000);
     rig_off(rig, 0);
-    rig_run(rig, INQUIRY_RIVAL_MS - 1000);
+    rig_run(rig, INQUIRY_COMPETITOR_MS - 1000);
     assert_int_equal(0, rig->founded);
     rig_run(rig, 2000);
     assert_int_equal(1, rig->founded);
 }
 
-static bool answers_rival(uint32_t node, uint64_t rival)
+static bool answers_competitor(uint32_t node, uint64_t competitor)
 {
     const struct message message = {
         .kind = MESSAGE_WATERMARK,
         .watermark = {.kind = WATERMARK_REQUEST,
-                      .node = rival,
+                      .node = competitor,
                       .boot = 1,
                       .founds = true,
                       .address = "tcp://x:1"},
     };
     rig_event(rig, node,
               &(struct event){.kind = EVENT_MESSAGE,
-                              .received = {.node = rival, .boot = 1, .message = &message}});
+                              .received = {.node = competitor, .boot = 1, .message = &message}});
     return rig->effects.count > 0 && rig->effects.list[0].kind == EFFECT_SEND &&
            rig->effects.list[0].send.message->watermark.kind == WATERMARK_RESPONSE;
 }
@@ -177,8 +177,8 @@ static void a_rival_for_which_there_is_no_room_is_not_answered(void **state)
     rig->members[0].id = 1000;
     resolve_all(1, 0);
     for (uint32_t i = 0; i <= NODES_MAX; i++)
-        assert_int_equal(i < NODES_MAX, answers_rival(0, 500 + i));
-    assert_true(answers_rival(0, 500));
+        assert_int_equal(i < NODES_MAX, answers_competitor(0, 500 + i));
+    assert_true(answers_competitor(0, 500));
 }
 
 /* --- Coming back ------------------------------------------------------------------------------ */

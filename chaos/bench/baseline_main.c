@@ -4,8 +4,8 @@
 #include <string.h>
 #include <sys/random.h>
 
-#include "chaos/bench/rival.h"
-#include "chaos/bench/rival_link.h"
+#include "chaos/bench/baseline.h"
+#include "chaos/bench/baseline_link.h"
 #include "chaos/load/load_print.h"
 #include "node/base/option.h"
 
@@ -20,8 +20,8 @@ static const char about[] =
     "Exit code: 0 the run took place, 1 it could not, 2 wrong usage.";
 
 struct arguments {
-    struct rival_options rival;
-    struct http_url targets[RIVAL_TARGETS_MAX];
+    struct baseline_options baseline;
+    struct http_url targets[BASELINE_TARGETS_MAX];
 };
 
 static const struct argp_option choices[] = {
@@ -37,69 +37,69 @@ static const struct argp_option choices[] = {
     {0},
 };
 
-static void take_targets(struct arguments *arguments, const struct rival_protocol *protocol,
+static void take_targets(struct arguments *arguments, const struct baseline_protocol *protocol,
                          char *text, struct argp_state *state)
 {
-    struct rival_options *rival = &arguments->rival;
+    struct baseline_options *baseline = &arguments->baseline;
     char *rest = NULL;
-    if (rival->protocol != NULL)
+    if (baseline->protocol != NULL)
         argp_error(state, "one of --redis and --etcd, once");
-    rival->protocol = protocol;
+    baseline->protocol = protocol;
     for (const char *at = strtok_r(text, ",", &rest); at != NULL; at = strtok_r(NULL, ",", &rest)) {
-        if (rival->targets_count == RIVAL_TARGETS_MAX)
-            argp_error(state, "more than %d targets", RIVAL_TARGETS_MAX);
-        if (http_url_parse(&arguments->targets[rival->targets_count++], at) != STATUS_OK)
+        if (baseline->targets_count == BASELINE_TARGETS_MAX)
+            argp_error(state, "more than %d targets", BASELINE_TARGETS_MAX);
+        if (http_url_parse(&arguments->targets[baseline->targets_count++], at) != STATUS_OK)
             argp_error(state, "'%s' is no HOST:PORT that is known", at);
     }
 }
 
-static void check_whole(const struct rival_options *rival, struct argp_state *state)
+static void check_whole(const struct baseline_options *baseline, struct argp_state *state)
 {
-    if (rival->targets_count == 0)
+    if (baseline->targets_count == 0)
         argp_error(state, "--redis or --etcd is missing");
-    if (rival->hunt == NULL)
+    if (baseline->hunt == NULL)
         argp_error(state, "--hunt is missing");
-    if (rival->connections < rival->targets_count)
+    if (baseline->connections < baseline->targets_count)
         argp_error(state, "each target needs a connection");
 }
 
 static error_t parse(int key, char *text, struct argp_state *state)
 {
     struct arguments *arguments = state->input;
-    struct rival_options *rival = &arguments->rival;
+    struct baseline_options *baseline = &arguments->baseline;
     switch (key) {
     case 'R':
-        take_targets(arguments, &rival_redis, text, state);
+        take_targets(arguments, &baseline_redis, text, state);
         return 0;
     case 'E':
-        take_targets(arguments, &rival_etcd, text, state);
+        take_targets(arguments, &baseline_etcd, text, state);
         return 0;
     case 'H':
-        rival->hunt = text;
+        baseline->hunt = text;
         return 0;
     case 'w':
-        rival->copies = option_number32(text, 0, 5, state);
+        baseline->copies = option_number32(text, 0, 5, state);
         return 0;
     case 'p':
-        rival->players = option_number32(text, 1, LOAD_PLAYERS_MAX, state);
+        baseline->players = option_number32(text, 1, LOAD_PLAYERS_MAX, state);
         return 0;
     case 'r':
-        rival->rate = option_number(text, 0, LOAD_RATE_MAX, state);
+        baseline->rate = option_number(text, 0, LOAD_RATE_MAX, state);
         return 0;
     case 's':
-        rival->seconds = option_number32(text, 1, LOAD_SECONDS_MAX, state);
+        baseline->seconds = option_number32(text, 1, LOAD_SECONDS_MAX, state);
         return 0;
     case 'c':
-        rival->connections = option_number32(text, 1, 900, state);
+        baseline->connections = option_number32(text, 1, 900, state);
         return 0;
     case 'm':
-        rival->streams = option_number32(text, 1, RIVAL_STREAMS_MAX, state);
+        baseline->streams = option_number32(text, 1, BASELINE_STREAMS_MAX, state);
         return 0;
     case ARGP_KEY_ARG:
         argp_error(state, "unexpected argument '%s'", text);
         return 0;
     case ARGP_KEY_END:
-        check_whole(rival, state);
+        check_whole(baseline, state);
         return 0;
     default:
         return ARGP_ERR_UNKNOWN;
@@ -109,15 +109,15 @@ static error_t parse(int key, char *text, struct argp_state *state)
 int main(int argc, char **argv)
 {
     static struct arguments arguments = {
-        .rival = {.players = 20000, .seconds = 10, .connections = 48, .streams = 1}};
+        .baseline = {.players = 20000, .seconds = 10, .connections = 48, .streams = 1}};
     static struct load_report report;
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
-    arguments.rival.targets = arguments.targets;
-    if (getrandom(&arguments.rival.seed, sizeof arguments.rival.seed, 0) !=
-        (ssize_t)sizeof arguments.rival.seed)
+    arguments.baseline.targets = arguments.targets;
+    if (getrandom(&arguments.baseline.seed, sizeof arguments.baseline.seed, 0) !=
+        (ssize_t)sizeof arguments.baseline.seed)
         return 1;
     option_parse(&argp, argc, argv, &arguments);
-    if (rival_run(&arguments.rival, &report) != STATUS_OK) {
+    if (baseline_run(&arguments.baseline, &report) != STATUS_OK) {
         (void)fprintf(stderr, "cairn-rival: %s\n", report.problem);
         return 1;
     }

@@ -1,22 +1,22 @@
-/* chaos/bench/rival.h -- The players of cairn-load, who put the same claims to another system: a
+/* chaos/bench/baseline.h -- The players of cairn-load, who put the same claims to another system: a
  * Redis Cluster whose function judges them, or etcd, whose transactions do. What cairn-load says of
  * open and closed loops holds here too.
  *
  * It is for measuring a system that works. A lost connection or an error ends the run. */
-#ifndef CAIRN_CHAOS_BENCH_RIVAL_H
-#define CAIRN_CHAOS_BENCH_RIVAL_H
+#ifndef CAIRN_CHAOS_BENCH_BASELINE_H
+#define CAIRN_CHAOS_BENCH_BASELINE_H
 
 #include <stdint.h>
 
-#include "chaos/bench/rival_speech.h"
+#include "chaos/bench/baseline_protocol.h"
 #include "chaos/load/load.h"
 #include "cluster/base/status.h"
 #include "node/http/http_client.h"
 
-#define RIVAL_TARGETS_MAX 16
+#define BASELINE_TARGETS_MAX 16
 
-struct rival_options {
-    const struct rival_protocol *protocol;
+struct baseline_options {
+    const struct baseline_protocol *protocol;
     /* Redis: the primaries in the order of their slots, of which each has an equal share. etcd:
      * members. Claims are spread over all of them. */
     const struct http_url *targets;
@@ -32,6 +32,7 @@ struct rival_options {
 };
 
 /* Runs to the end. Any other status than STATUS_OK: `trouble` says why there is no result. */
-MUST_USE enum status rival_run(const struct rival_options *options, struct load_report *ret_report);
+MUST_USE enum status baseline_run(const struct baseline_options *options,
+                                  struct load_report *ret_report);
 
 #endif

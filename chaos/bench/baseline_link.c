@@ -1,4 +1,4 @@
-#include "chaos/bench/rival_link.h"
+#include "chaos/bench/baseline_link.h"
 
 #include <errno.h>
 #include <netinet/in.h>
@@ -12,12 +12,12 @@
 
 #include "cluster/base/check.h"
 
-static void fail(const struct rival_link *link, const char *why)
+static void fail(const struct baseline_link *link, const char *why)
 {
     link->events->failed(link->events->context, why);
 }
 
-void rival_link_flush(struct rival_link *link)
+void baseline_link_flush(struct baseline_link *link)
 {
     while (link->sent < link->out.used) {
         const ssize_t sent =
@@ -39,10 +39,10 @@ static void on_writable(evutil_socket_t fd, short what, void *context)
 {
     (void)fd;
     (void)what;
-    rival_link_flush(context);
+    baseline_link_flush(context);
 }
 
-static struct rival_lane *lane_of(const struct rival_link *link, uint32_t number)
+static struct baseline_lane *lane_of(const struct baseline_link *link, uint32_t number)
 {
     for (uint32_t i = 0; i < link->lanes_count; i++) {
         if (link->lanes[i].number == number && number != 0)
@@ -52,15 +52,15 @@ static struct rival_lane *lane_of(const struct rival_link *link, uint32_t number
 }
 
 /* False: nothing more is to be read. */
-static bool take_news(struct rival_link *link, const struct rival_heard *heard)
+static bool take_news(struct baseline_link *link, const struct baseline_reply *heard)
 {
-    struct rival_lane *lane = lane_of(link, heard->number);
+    struct baseline_lane *lane = lane_of(link, heard->number);
     switch (heard->news) {
-    case RIVAL_PART:
+    case BASELINE_PART:
         return false;
-    case RIVAL_NOTHING:
+    case BASELINE_NOTHING:
         return true;
-    case RIVAL_ANSWER:
+    case BASELINE_ANSWER:
         if (lane == NULL) {
             fail(link, "an answer came that nobody had asked for");
             return false;
@@ -68,11 +68,11 @@ static bool take_news(struct rival_link *link, const struct rival_heard *heard)
         lane->number = 0;
         link->events->answered(link->events->context, lane, heard->outcome);
         return true;
-    case RIVAL_ENDED:
+    case BASELINE_ENDED:
         if (lane != NULL)
             fail(link, "a claim was refused");
         return lane == NULL;
-    case RIVAL_FAULT:
+    case BASELINE_FAULT:
         fail(link, link->speech.fault);
         return false;
     }
@@ -81,9 +81,9 @@ static bool take_news(struct rival_link *link, const struct rival_heard *heard)
 
 static void on_readable(evutil_socket_t fd, short what, void *context)
 {
-    struct rival_link *link = context;
+    struct baseline_link *link = context;
     (void)what;
-    const ssize_t got = recv(fd, link->in_data + link->heard, RIVAL_BUFFER - link->heard, 0);
+    const ssize_t got = recv(fd, link->in_data + link->heard, BASELINE_BUFFER - link->heard, 0);
     if (got < 0 && (errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR))
         return;
     if (got <= 0) {
@@ -92,7 +92,7 @@ static void on_readable(evutil_socket_t fd, short what, void *context)
     }
     link->heard += (size_t)got;
     size_t at = 0;
-    struct rival_heard heard;
+    struct baseline_reply heard;
     do {
         heard =
             link->protocol->hear(&link->speech, link->in_data + at, link->heard - at, &link->out);
@@ -100,14 +100,14 @@ static void on_readable(evutil_socket_t fd, short what, void *context)
     } while (take_news(link, &heard));
     memmove(link->in_data, link->in_data + at, link->heard - at);
     link->heard -= at;
-    if (link->heard == RIVAL_BUFFER)
+    if (link->heard == BASELINE_BUFFER)
         fail(link, "an answer is longer than any that is expected");
     link->events->heard(link->events->context);
     if (link->out.used > link->sent)
-        rival_link_flush(link);
+        baseline_link_flush(link);
 }
 
-static enum status connect_to(struct rival_link *link, const struct http_url *url)
+static enum status connect_to(struct baseline_link *link, const struct http_url *url)
 {
     const int on = 1;
     const struct sockaddr_storage *name = &url->addresses[0].name;
@@ -120,13 +120,13 @@ static enum status connect_to(struct rival_link *link, const struct http_url *ur
     return STATUS_OK;
 }
 
-enum status rival_link_open(struct rival_link *link, struct event_base *base,
-                            const struct http_url *url)
+enum status baseline_link_open(struct baseline_link *link, struct event_base *base,
+                               const struct http_url *url)
 {
-    CHECK(link->lanes_count > 0 && link->lanes_count <= RIVAL_STREAMS_MAX);
+    CHECK(link->lanes_count > 0 && link->lanes_count <= BASELINE_STREAMS_MAX);
     link->fd = -1;
-    link->out_data = malloc(RIVAL_BUFFER);
-    link->in_data = malloc(RIVAL_BUFFER);
+    link->out_data = malloc(BASELINE_BUFFER);
+    link->in_data = malloc(BASELINE_BUFFER);
     link->lanes = calloc(link->lanes_count, sizeof *link->lanes);
     if (link->out_data == NULL || link->in_data == NULL || link->lanes == NULL)
         return STATUS_NO_MEMORY;
@@ -139,13 +139,13 @@ enum status rival_link_open(struct rival_link *link, struct event_base *base,
     link->writable = event_new(base, link->fd, EV_WRITE, on_writable, link);
     if (link->readable == NULL || link->writable == NULL || event_add(link->readable, NULL) != 0)
         return STATUS_NO_MEMORY;
-    writer_init(&link->out, link->out_data, RIVAL_BUFFER);
+    writer_init(&link->out, link->out_data, BASELINE_BUFFER);
     link->protocol->greet(&link->speech, &link->out);
-    rival_link_flush(link);
+    baseline_link_flush(link);
     return STATUS_OK;
 }
 
-void rival_link_close(struct rival_link *link)
+void baseline_link_close(struct baseline_link *link)
 {
     if (link->readable != NULL)
         event_free(link->readable);
@@ -156,12 +156,12 @@ void rival_link_close(struct rival_link *link)
     free(link->out_data);
     free(link->in_data);
     free(link->lanes);
-    *link = (struct rival_link){.fd = -1};
+    *link = (struct baseline_link){.fd = -1};
 }
 
-bool rival_link_ask(struct rival_lane *lane, const struct rival_claim *claim)
+bool baseline_link_ask(struct baseline_lane *lane, const struct baseline_claim *claim)
 {
-    struct rival_link *link = lane->link;
+    struct baseline_link *link = lane->link;
     CHECK(lane->number == 0);
     if (!link->protocol->ask(&link->speech, claim, &link->out))
         return false;

@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "chaos/bench/rival_speech.h"
+#include "chaos/bench/baseline_protocol.h"
 #include "cluster/base/check.h"
 
 enum frame {
@@ -66,7 +66,7 @@ static void put_window(struct writer *out, uint32_t bytes)
     put_be32(out, bytes);
 }
 
-static void greet(struct rival_speech *speech, struct writer *out)
+static void greet(struct baseline_driver *speech, struct writer *out)
 {
     static const char preface[] = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
     speech->room = WINDOW_FIRST;
@@ -144,7 +144,7 @@ static void put_put(struct part *txn, unsigned branch, const char *key, const ch
     put_op(txn, branch, OP_PUT, &put);
 }
 
-static void write_txn(struct part *ret_txn, const struct rival_claim *claim)
+static void write_txn(struct part *ret_txn, const struct baseline_claim *claim)
 {
     char player[PLAYER_TEXT_LENGTH + 1], answer[64], found[64];
     struct part inner, range;
@@ -245,7 +245,8 @@ static void put_headers(struct writer *out, uint32_t number)
     put_bytes(out, block, bytes);
 }
 
-static bool ask(struct rival_speech *speech, const struct rival_claim *claim, struct writer *out)
+static bool ask(struct baseline_driver *speech, const struct baseline_claim *claim,
+                struct writer *out)
 {
     struct part txn;
     write_txn(&txn, claim);
@@ -262,10 +263,10 @@ static bool ask(struct rival_speech *speech, const struct rival_claim *claim, st
     return writer_ok(out);
 }
 
-static struct rival_heard fault(struct rival_speech *speech, const char *text)
+static struct baseline_reply fault(struct baseline_driver *speech, const char *text)
 {
     (void)snprintf(speech->fault, sizeof speech->fault, "etcd %s", text);
-    return (struct rival_heard){.news = RIVAL_FAULT};
+    return (struct baseline_reply){.news = BASELINE_FAULT};
 }
 
 struct frame_head {
@@ -276,8 +277,9 @@ struct frame_head {
 };
 
 /* A message comes in one frame: these are far smaller than one may be. */
-static struct rival_heard hear_data(struct rival_speech *speech, const struct frame_head *head,
-                                    const uint8_t *data, struct writer *out)
+static struct baseline_reply hear_data(struct baseline_driver *speech,
+                                       const struct frame_head *head, const uint8_t *data,
+                                       struct writer *out)
 {
     struct reader txn;
     if ((head->flags & FLAG_PADDED) != 0 || head->bytes < MESSAGE_HEAD || data[0] != 0 ||
@@ -292,12 +294,13 @@ static struct rival_heard hear_data(struct rival_speech *speech, const struct fr
     const enum outcome outcome = read_txn(txn);
     if (outcome == OUTCOME_NONE)
         return fault(speech, "gave no outcome");
-    return (struct rival_heard){
-        .news = RIVAL_ANSWER, .number = (head->stream + 1) / 2, .outcome = outcome};
+    return (struct baseline_reply){
+        .news = BASELINE_ANSWER, .number = (head->stream + 1) / 2, .outcome = outcome};
 }
 
-static struct rival_heard hear_frame(struct rival_speech *speech, const struct frame_head *head,
-                                     const uint8_t *data, struct writer *out)
+static struct baseline_reply hear_frame(struct baseline_driver *speech,
+                                        const struct frame_head *head, const uint8_t *data,
+                                        struct writer *out)
 {
     const bool acknowledged = (head->flags & FLAG_ACK) != 0;
     switch (head->kind) {
@@ -306,7 +309,7 @@ static struct rival_heard hear_frame(struct rival_speech *speech, const struct f
     case FRAME_HEADERS:
         if ((head->flags & FLAG_END_STREAM) == 0)
             break;
-        return (struct rival_heard){.news = RIVAL_ENDED, .number = (head->stream + 1) / 2};
+        return (struct baseline_reply){.news = BASELINE_ENDED, .number = (head->stream + 1) / 2};
     case FRAME_SETTINGS:
         if (!acknowledged)
             put_frame(out, FRAME_SETTINGS, FLAG_ACK, 0, 0);
@@ -325,14 +328,14 @@ static struct rival_heard hear_frame(struct rival_speech *speech, const struct f
     case FRAME_GOAWAY:
         return fault(speech, "ended a call or the connection");
     }
-    return (struct rival_heard){.news = RIVAL_NOTHING};
+    return (struct baseline_reply){.news = BASELINE_NOTHING};
 }
 
-static struct rival_heard hear(struct rival_speech *speech, const uint8_t *data, size_t bytes,
-                               struct writer *out)
+static struct baseline_reply hear(struct baseline_driver *speech, const uint8_t *data, size_t bytes,
+                                  struct writer *out)
 {
     if (bytes < FRAME_HEAD)
-        return (struct rival_heard){.news = RIVAL_PART};
+        return (struct baseline_reply){.news = BASELINE_PART};
     const struct frame_head head = {
         .bytes = be32(data) >> 8,
         .kind = data[3],
@@ -340,11 +343,11 @@ static struct rival_heard hear(struct rival_speech *speech, const uint8_t *data,
         .stream = be32(data + 5) & 0x7fffffff,
     };
     if (bytes - FRAME_HEAD < head.bytes)
-        return (struct rival_heard){.news = RIVAL_PART};
-    struct rival_heard heard = hear_frame(speech, &head, data + FRAME_HEAD, out);
-    if (heard.news != RIVAL_FAULT)
+        return (struct baseline_reply){.news = BASELINE_PART};
+    struct baseline_reply heard = hear_frame(speech, &head, data + FRAME_HEAD, out);
+    if (heard.news != BASELINE_FAULT)
         heard.bytes = FRAME_HEAD + head.bytes;
     return heard;
 }
 
-const struct rival_protocol rival_etcd = {greet, ask, hear};
+const struct baseline_protocol baseline_etcd = {greet, ask, hear};

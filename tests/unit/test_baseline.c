@@ -1,5 +1,5 @@
-/* tests/unit/test_rival.c -- What cairn-rival says to Redis and to etcd, and what it makes of their
- * answers. */
+/* tests/unit/test_baseline.c -- What cairn-rival says to Redis and to etcd, and what it makes of
+ * their answers. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -8,9 +8,9 @@
 
 #include <string.h>
 
-#include "chaos/bench/rival_speech.h"
+#include "chaos/bench/baseline_protocol.h"
 
-static const struct rival_claim claim = {
+static const struct baseline_claim claim = {
     .player = {{0x4b, 0xe0, 0x64, 0x3f, 0x1d, 0x98, 0x57, 0x3b, 0x97, 0xcd, 0xca, 0x98, 0xa6, 0x53,
                 0x47, 0xdd}},
     .seq = 7,
@@ -20,13 +20,13 @@ static const struct rival_claim claim = {
 };
 
 struct talk {
-    const struct rival_protocol *protocol;
-    struct rival_speech speech;
+    const struct baseline_protocol *protocol;
+    struct baseline_driver speech;
     struct writer out;
     uint8_t data[4096];
 };
 
-static void begin(struct talk *talk, const struct rival_protocol *protocol, uint32_t copies)
+static void begin(struct talk *talk, const struct baseline_protocol *protocol, uint32_t copies)
 {
     *talk = (struct talk){.protocol = protocol, .speech = {.copies = copies}};
     writer_init(&talk->out, talk->data, sizeof talk->data);
@@ -34,7 +34,7 @@ static void begin(struct talk *talk, const struct rival_protocol *protocol, uint
     talk->out.used = 0;
 }
 
-static struct rival_heard hear(struct talk *talk, const void *data, size_t bytes)
+static struct baseline_reply hear(struct talk *talk, const void *data, size_t bytes)
 {
     return talk->protocol->hear(&talk->speech, data, bytes, &talk->out);
 }
@@ -48,8 +48,8 @@ static void a_claim_and_the_wait_for_its_copy_leave_together(void **state)
 {
     (void)state;
     struct talk talk;
-    begin(&talk, &rival_redis, 1);
-    assert_true(rival_redis.ask(&talk.speech, &claim, &talk.out));
+    begin(&talk, &baseline_redis, 1);
+    assert_true(baseline_redis.ask(&talk.speech, &claim, &talk.out));
     talk.data[talk.out.used] = '\0';
     assert_string_equal((const char *)talk.data,
                         "*10\r\n$5\r\nFCALL\r\n$5\r\nclaim\r\n$1\r\n3\r\n"
@@ -65,11 +65,11 @@ static void an_answer_of_redis_counts_when_it_and_its_copy_are_there(void **stat
     (void)state;
     static const char answer[] = JUDGED("$5\r\nfound\r\n") ":1\r\n";
     struct talk talk;
-    begin(&talk, &rival_redis, 1);
+    begin(&talk, &baseline_redis, 1);
     for (size_t i = 0; i < sizeof answer - 1; i++)
-        assert_int_equal(hear(&talk, answer, i).news, RIVAL_PART);
-    const struct rival_heard heard = hear(&talk, answer, sizeof answer - 1);
-    assert_int_equal(heard.news, RIVAL_ANSWER);
+        assert_int_equal(hear(&talk, answer, i).news, BASELINE_PART);
+    const struct baseline_reply heard = hear(&talk, answer, sizeof answer - 1);
+    assert_int_equal(heard.news, BASELINE_ANSWER);
     assert_int_equal(heard.bytes, sizeof answer - 1);
     assert_int_equal(heard.number, 1);
     assert_int_equal(heard.outcome, OUTCOME_FOUND);
@@ -89,8 +89,8 @@ static void whatever_else_redis_says_is_a_fault(void **state)
                                           "hello\n"};
     for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++) {
         struct talk talk;
-        begin(&talk, &rival_redis, 1);
-        assert_int_equal(hear(&talk, answers[i], strlen(answers[i])).news, RIVAL_FAULT);
+        begin(&talk, &baseline_redis, 1);
+        assert_int_equal(hear(&talk, answers[i], strlen(answers[i])).news, BASELINE_FAULT);
         assert_true(i != 0 || strstr(talk.speech.fault, "MOVED 5") != NULL);
     }
 }
@@ -99,7 +99,7 @@ static void whatever_else_redis_says_is_a_fault(void **state)
 static void slots_are_those_of_the_specification(void **state)
 {
     (void)state;
-    assert_int_equal(rival_redis_slot("123456789"), 0x31c3);
+    assert_int_equal(baseline_redis_slot("123456789"), 0x31c3);
 }
 
 /* --- etcd --------------------------------------------------------------------------------------
@@ -113,10 +113,10 @@ static void slots_are_those_of_the_specification(void **state)
 static enum outcome outcome_of(const uint8_t *answer, size_t bytes)
 {
     struct talk talk;
-    begin(&talk, &rival_etcd, 0);
-    assert_true(rival_etcd.ask(&talk.speech, &claim, &talk.out));
-    const struct rival_heard heard = hear(&talk, answer, bytes);
-    assert_int_equal(heard.news, RIVAL_ANSWER);
+    begin(&talk, &baseline_etcd, 0);
+    assert_true(baseline_etcd.ask(&talk.speech, &claim, &talk.out));
+    const struct baseline_reply heard = hear(&talk, answer, bytes);
+    assert_int_equal(heard.news, BASELINE_ANSWER);
     assert_int_equal(heard.number, 1);
     assert_int_equal(heard.bytes, bytes);
     return heard.outcome;
@@ -143,11 +143,11 @@ static void etcd_gets_an_answer_to_its_settings_and_pings(void **state)
     static const uint8_t settings[] = HEAD(0, 4, 0, 0);
     static const uint8_t ping[] = {0, 0, 8, 6, 0, 0, 0, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8};
     struct talk talk;
-    begin(&talk, &rival_etcd, 0);
-    assert_int_equal(hear(&talk, settings, sizeof settings).news, RIVAL_NOTHING);
+    begin(&talk, &baseline_etcd, 0);
+    assert_int_equal(hear(&talk, settings, sizeof settings).news, BASELINE_NOTHING);
     assert_int_equal(talk.out.used, sizeof settings);
     assert_int_equal(talk.data[4], 1);
-    assert_int_equal(hear(&talk, ping, sizeof ping).news, RIVAL_NOTHING);
+    assert_int_equal(hear(&talk, ping, sizeof ping).news, BASELINE_NOTHING);
     assert_memory_equal(talk.data + sizeof settings + 9, ping + 9, 8);
 }
 
@@ -156,9 +156,9 @@ static void a_call_that_ends_is_told_with_its_claim(void **state)
     (void)state;
     static const uint8_t end[] = HEAD(0, 1, 5, 3);
     struct talk talk;
-    begin(&talk, &rival_etcd, 0);
-    const struct rival_heard heard = hear(&talk, end, sizeof end);
-    assert_int_equal(heard.news, RIVAL_ENDED);
+    begin(&talk, &baseline_etcd, 0);
+    const struct baseline_reply heard = hear(&talk, end, sizeof end);
+    assert_int_equal(heard.news, BASELINE_ENDED);
     assert_int_equal(heard.number, 2);
 }
 
@@ -168,12 +168,12 @@ static void etcd_is_sent_no_more_than_it_takes(void **state)
     static const uint8_t more[] = {0, 0, 4, 8, 0, 0, 0, 0, 0, 0, 1, 0, 0};
     struct talk talk;
     size_t bytes = 0;
-    begin(&talk, &rival_etcd, 0);
-    for (; rival_etcd.ask(&talk.speech, &claim, &talk.out); talk.out.used = 0)
+    begin(&talk, &baseline_etcd, 0);
+    for (; baseline_etcd.ask(&talk.speech, &claim, &talk.out); talk.out.used = 0)
         bytes += talk.out.used;
     assert_in_range(bytes, 60000, 80000);
-    assert_int_equal(hear(&talk, more, sizeof more).news, RIVAL_NOTHING);
-    assert_true(rival_etcd.ask(&talk.speech, &claim, &talk.out));
+    assert_int_equal(hear(&talk, more, sizeof more).news, BASELINE_NOTHING);
+    assert_true(baseline_etcd.ask(&talk.speech, &claim, &talk.out));
 }
 
 int main(void)

@@ -4,18 +4,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "chaos/bench/rival_speech.h"
+#include "chaos/bench/baseline_protocol.h"
 
 #define NUMBER_BYTES 24 /* a 64-bit one, its sign, and a zero */
 #define ELEMENTS     8  /* of the function's answer: the first is the outcome */
 
-static void greet(struct rival_speech *speech, struct writer *out)
+static void greet(struct baseline_driver *speech, struct writer *out)
 {
     (void)speech;
     (void)out;
 }
 
-static bool ask(struct rival_speech *speech, const struct rival_claim *claim, struct writer *out)
+static bool ask(struct baseline_driver *speech, const struct baseline_claim *claim,
+                struct writer *out)
 {
     char player[PLAYER_TEXT_LENGTH + 1], seq[16], x[16], y[16], text[512];
     player_id_format(player, &claim->player);
@@ -131,8 +132,8 @@ static enum status read_answer(struct reader *reader, uint32_t copies, enum outc
     return status;
 }
 
-static struct rival_heard hear(struct rival_speech *speech, const uint8_t *data, size_t bytes,
-                               struct writer *out)
+static struct baseline_reply hear(struct baseline_driver *speech, const uint8_t *data, size_t bytes,
+                                  struct writer *out)
 {
     struct reader reader;
     struct value odd = {0};
@@ -141,21 +142,23 @@ static struct rival_heard hear(struct rival_speech *speech, const uint8_t *data,
     reader_init(&reader, data, bytes);
     const enum status status = read_answer(&reader, speech->copies, &outcome, &odd);
     if (status == STATUS_TRUNCATED)
-        return (struct rival_heard){.news = RIVAL_PART};
+        return (struct baseline_reply){.news = BASELINE_PART};
     if (status != STATUS_OK || outcome == OUTCOME_NONE) {
         const int shown = odd.kind == '-' && odd.bytes < 120 ? (int)odd.bytes : 0;
         (void)snprintf(speech->fault, sizeof speech->fault, "Redis gave no outcome: %.*s", shown,
                        shown > 0 ? odd.text : "");
-        return (struct rival_heard){.news = RIVAL_FAULT};
+        return (struct baseline_reply){.news = BASELINE_FAULT};
     }
-    return (struct rival_heard){
-        .news = RIVAL_ANSWER, .bytes = reader.at, .number = ++speech->answered, .outcome = outcome};
+    return (struct baseline_reply){.news = BASELINE_ANSWER,
+                                   .bytes = reader.at,
+                                   .number = ++speech->answered,
+                                   .outcome = outcome};
 }
 
-const struct rival_protocol rival_redis = {greet, ask, hear};
+const struct baseline_protocol baseline_redis = {greet, ask, hear};
 
 /* CRC-16/XMODEM, as the Redis Cluster specification says. */
-uint32_t rival_redis_slot(const char *tag)
+uint32_t baseline_redis_slot(const char *tag)
 {
     uint32_t crc = 0;
     for (; *tag != '\0'; tag++) {
@@ -163,5 +166,5 @@ uint32_t rival_redis_slot(const char *tag)
         for (int bit = 0; bit < 8; bit++)
             crc = (crc & 0x8000) != 0 ? (crc << 1 ^ 0x1021) & 0xffff : crc << 1 & 0xffff;
     }
-    return crc % RIVAL_SLOTS;
+    return crc % BASELINE_SLOTS;
 }

@@ -1,7 +1,7 @@
 /* What cairn-rival hears from Redis or etcd: a byte that says from which, and with how many copies,
  * then the bytes. Each piece of news is read off what is there, and what is incomplete waits, also
  * when it is cut. */
-#include "chaos/bench/rival_speech.h"
+#include "chaos/bench/baseline_protocol.h"
 #include "tests/fuzz/fuzz.h"
 
 #define ROOM ((size_t)1 << 16)
@@ -11,21 +11,21 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static uint8_t room[ROOM];
     struct fuzz_input input = {data, size};
     const uint8_t choice = fuzz_u8(&input);
-    const struct rival_protocol *protocol = (choice & 1) != 0 ? &rival_etcd : &rival_redis;
-    struct rival_speech speech = {.copies = choice >> 1 & 1};
-    struct rival_heard heard = {.news = RIVAL_NOTHING};
+    const struct baseline_protocol *protocol = (choice & 1) != 0 ? &baseline_etcd : &baseline_redis;
+    struct baseline_driver speech = {.copies = choice >> 1 & 1};
+    struct baseline_reply heard = {.news = BASELINE_NOTHING};
     struct writer out;
     writer_init(&out, room, sizeof room);
     protocol->greet(&speech, &out);
-    while (heard.news != RIVAL_PART && heard.news != RIVAL_FAULT) {
+    while (heard.news != BASELINE_PART && heard.news != BASELINE_FAULT) {
         size_t bytes;
         uint8_t *left = fuzz_bytes(&input, SIZE_MAX, &bytes);
-        struct rival_speech other = speech;
+        struct baseline_driver other = speech;
         heard = protocol->hear(&speech, left, bytes, &out);
         CHECK(heard.bytes <= bytes);
-        CHECK((heard.bytes > 0) == (heard.news != RIVAL_PART && heard.news != RIVAL_FAULT));
+        CHECK((heard.bytes > 0) == (heard.news != BASELINE_PART && heard.news != BASELINE_FAULT));
         if (heard.bytes > 0)
-            CHECK(protocol->hear(&other, left, heard.bytes - 1, &out).news == RIVAL_PART);
+            CHECK(protocol->hear(&other, left, heard.bytes - 1, &out).news == BASELINE_PART);
         free(left);
         input.data = data + (size - bytes) + heard.bytes;
         input.left = bytes - heard.bytes;

@@ -1,0 +1,424 @@
+#include "chaos/bench/baseline.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <event2/event.h>
+#include <jansson.h>
+
+#include "chaos/bench/baseline_link.h"
+#include "chaos/load/load_players.h"
+#include "chaos/load/load_setup.h"
+#include "cluster/base/check.h"
+#include "node/base/clock.h"
+#include "node/base/loop.h"
+
+/* As in cairn-load: what is due within so long is sent together. */
+#define GRAIN_US UINT64_C(200)
+/* How often we look how late we are ourselves. */
+#define TICK_US UINT64_C(10000)
+/* Claims that are due and wait for a connection; then the next ones become due later. */
+#define WAITING_MAX 4096
+/* Each primary of a Redis Cluster gets the keys of so many slots. */
+#define TAGS      16
+#define TAG_BYTES 8
+
+struct waiting {
+    struct load_claim claim;
+    uint64_t due_us;
+};
+
+/* Where the claims of some players go: to one primary of Redis, or to all of etcd. */
+struct door {
+    struct baseline_lane *idle_first, *idle_last; /* so that all take their turns */
+    struct waiting *waiting;                      /* a ring; open loop only */
+    uint32_t waiting_first, waiting_count;
+    uint32_t tags_count;
+    char tags[TAGS][TAG_BYTES];
+};
+
+struct baseline {
+    const struct baseline_options *options;
+    struct load_report *report;
+    enum status status;
+    struct event_base *base;
+    struct load_hunt hunt;
+    struct load_players players;
+    struct baseline_link_events events;
+    struct baseline_link *links;
+    struct baseline_link **asked; /* links that were asked something and not flushed */
+    uint32_t asked_count;
+    struct door *doors;
+    uint32_t doors_count;
+    struct event *due_timer, *end_timer, *tick_timer;
+    uint64_t start_us, end_us, last_answer_us, tick_us;
+    uint64_t wall_offset_us;
+    uint64_t begun, planned; /* claims that have become due; in a closed loop no limit */
+    uint32_t under_way, waiting;
+};
+
+/* --- Lanes and claims ------------------------------------------------------------------------- */
+
+static void lane_idle(struct baseline *baseline, struct baseline_lane *lane)
+{
+    struct door *door = &baseline->doors[lane->link->door];
+    lane->next = NULL;
+    if (door->idle_first == NULL)
+        door->idle_first = lane;
+    else
+        door->idle_last->next = lane;
+    door->idle_last = lane;
+}
+
+static void end(struct baseline *baseline, enum status status, const char *why)
+{
+    if (status != STATUS_OK)
+        load_problem(baseline->report, "%s", why);
+    if (baseline->status == STATUS_OK)
+        baseline->status = status;
+    (void)event_base_loopbreak(baseline->base);
+}
+
+static uint64_t due_of(const struct baseline *baseline, uint64_t nth)
+{
+    return baseline->start_us + nth * UINT64_C(1000000) / baseline->options->rate;
+}
+
+static bool take_claim(struct baseline *baseline, uint32_t door, uint64_t due_us,
+                       struct load_claim *ret_claim)
+{
+    const int64_t time_ms = (int64_t)((due_us + baseline->wall_offset_us) / 1000);
+    return load_players_claim(&baseline->players, door, ret_claim, 1, time_ms);
+}
+
+/* Open loop: each player has the same chance, whoever has his keys. */
+static void gather_due(struct baseline *baseline, uint64_t now)
+{
+    struct load_players *players = &baseline->players;
+    while (baseline->begun < baseline->planned && baseline->waiting < WAITING_MAX) {
+        const uint64_t due_us = due_of(baseline, baseline->begun);
+        const uint32_t at = players->list[rng_below(&players->rng, players->count)].range;
+        struct door *door = &baseline->doors[at];
+        struct waiting *waiting =
+            &door->waiting[(door->waiting_first + door->waiting_count) % WAITING_MAX];
+        if (due_us > now || !take_claim(baseline, at, due_us, &waiting->claim))
+            return;
+        waiting->due_us = due_us;
+        door->waiting_count++;
+        baseline->waiting++;
+        baseline->begun++;
+    }
+}
+
+/* The next claim for a door; false: there is none now. */
+static bool next_claim(struct baseline *baseline, uint32_t at, uint64_t now,
+                       struct baseline_lane *lane)
+{
+    struct door *door = &baseline->doors[at];
+    if (baseline->options->rate == 0) {
+        lane->due_us = now;
+        return now < baseline->end_us && take_claim(baseline, at, now, &lane->claim);
+    }
+    if (door->waiting_count == 0)
+        return false;
+    const struct waiting *waiting = &door->waiting[door->waiting_first];
+    lane->claim = waiting->claim;
+    lane->due_us = waiting->due_us;
+    door->waiting_first = (door->waiting_first + 1) % WAITING_MAX;
+    door->waiting_count--;
+    baseline->waiting--;
+    return true;
+}
+
+static bool send_claim(struct baseline *baseline, struct baseline_lane *lane)
+{
+    const struct load_claim *claim = &lane->claim;
+    const struct door *door = &baseline->doors[lane->link->door];
+    const struct baseline_claim asked = {
+        .player = baseline->players.list[claim->player].id,
+        .seq = claim->seq,
+        .place = claim->place,
+        .treasure = claim->treasure,
+        .tag = door->tags[claim->player % TAGS],
+    };
+    if (!baseline_link_ask(lane, &asked))
+        return false;
+    if (!lane->link->waits) {
+        lane->link->waits = true;
+        baseline->asked[baseline->asked_count++] = lane->link;
+    }
+    baseline->under_way++;
+    baseline->report->claims++;
+    return true;
+}
+
+static void serve_door(struct baseline *baseline, uint32_t at, uint64_t now)
+{
+    struct door *door = &baseline->doors[at];
+    struct baseline_lane *lane;
+    while ((lane = door->idle_first) != NULL && next_claim(baseline, at, now, lane)) {
+        door->idle_first = lane->next;
+        if (!send_claim(baseline, lane)) {
+            end(baseline, STATUS_FULL, "a connection takes no more claims");
+            return;
+        }
+    }
+}
+
+static void pump(struct baseline *baseline)
+{
+    const uint64_t now = clock_monotonic_us();
+    const bool open = baseline->options->rate != 0;
+    if (open)
+        gather_due(baseline, now);
+    for (uint32_t i = 0; i < baseline->doors_count; i++)
+        serve_door(baseline, i, now);
+    while (baseline->asked_count > 0) {
+        struct baseline_link *link = baseline->asked[--baseline->asked_count];
+        link->waits = false;
+        baseline_link_flush(link);
+    }
+    const bool all_begun = open ? baseline->begun == baseline->planned : now >= baseline->end_us;
+    if (all_begun && baseline->under_way + baseline->waiting == 0) {
+        end(baseline, STATUS_OK, NULL);
+        return;
+    }
+    /* What is due already waits for a connection or a player, and both pump when they are free. */
+    if (!open || all_begun || evtimer_pending(baseline->due_timer, NULL))
+        return;
+    const uint64_t due_us = due_of(baseline, baseline->begun);
+    if (due_us > now) {
+        const struct timeval wait = loop_timeval(due_us - now > GRAIN_US ? due_us - now : GRAIN_US);
+        (void)evtimer_add(baseline->due_timer, &wait);
+    }
+}
+
+static void on_answered(void *context, struct baseline_lane *lane, enum outcome outcome)
+{
+    struct baseline *baseline = context;
+    struct load_report *report = baseline->report;
+    const struct load_claim *claim = &lane->claim;
+    const uint64_t now = clock_monotonic_us();
+    if ((outcome == OUTCOME_NOTHING) != (claim->treasure == LOAD_NO_TREASURE)) {
+        end(baseline, STATUS_INVALID, "an outcome came that is not of the claim sent");
+        return;
+    }
+    load_players_learn(&baseline->players, claim, outcome, claim->treasure);
+    load_players_release(&baseline->players, claim, 1);
+    report->acknowledged++;
+    report->outcomes[outcome]++;
+    histogram_add(&report->latency, now - lane->due_us, 1);
+    baseline->last_answer_us = now;
+    baseline->under_way--;
+    lane_idle(baseline, lane);
+}
+
+static void on_heard(void *context)
+{
+    pump(context);
+}
+
+static void on_failed(void *context, const char *why)
+{
+    end(context, STATUS_IO, why);
+}
+
+/* --- Timers ----------------------------------------------------------------------------------- */
+
+static void on_due(evutil_socket_t fd, short what, void *context)
+{
+    (void)fd;
+    (void)what;
+    pump(context);
+}
+
+static void on_end(evutil_socket_t fd, short what, void *context)
+{
+    (void)fd;
+    (void)what;
+    end(context, STATUS_OK, NULL);
+}
+
+static void on_tick(evutil_socket_t fd, short what, void *context)
+{
+    struct baseline *baseline = context;
+    const uint64_t now = clock_monotonic_us();
+    (void)fd;
+    (void)what;
+    for (; baseline->tick_us <= now; baseline->tick_us += TICK_US)
+        histogram_add(&baseline->report->lateness, now - baseline->tick_us, 1);
+    const struct timeval wait = loop_timeval(baseline->tick_us - now);
+    (void)evtimer_add(baseline->tick_timer, &wait);
+}
+
+/* --- A run ------------------------------------------------------------------------------------ */
+
+static enum status read_hunt(struct baseline *baseline)
+{
+    json_error_t error;
+    json_t *page = json_load_file(baseline->options->hunt, 0, &error);
+    if (page == NULL) {
+        load_problem(baseline->report, "%s: %s", baseline->options->hunt, error.text);
+        return STATUS_INVALID;
+    }
+    const enum status status = load_hunt_from_definition(&baseline->hunt, page);
+    json_decref(page);
+    if (status == STATUS_INVALID)
+        load_problem(baseline->report, "%s has no treasures", baseline->options->hunt);
+    return status;
+}
+
+/* The first names that lie in the primary's slots. */
+static void find_tags(struct door *door, uint32_t at, uint32_t doors)
+{
+    for (uint32_t i = 0; door->tags_count < TAGS; i++) {
+        char *tag = door->tags[door->tags_count];
+        (void)snprintf(tag, TAG_BYTES, "r%u", i % 100000);
+        if (baseline_redis_slot(tag) * doors / BASELINE_SLOTS == at)
+            door->tags_count++;
+    }
+}
+
+static enum status make_doors(struct baseline *baseline)
+{
+    const struct baseline_options *options = baseline->options;
+    baseline->doors_count = options->protocol == &baseline_redis ? options->targets_count : 1;
+    baseline->doors = calloc(baseline->doors_count, sizeof *baseline->doors);
+    if (baseline->doors == NULL)
+        return STATUS_NO_MEMORY;
+    for (uint32_t i = 0; i < baseline->doors_count; i++) {
+        struct door *door = &baseline->doors[i];
+        find_tags(door, i, baseline->doors_count);
+        door->waiting = calloc(WAITING_MAX, sizeof *door->waiting);
+        if (door->waiting == NULL)
+            return STATUS_NO_MEMORY;
+    }
+    return STATUS_OK;
+}
+
+static enum status open_links(struct baseline *baseline)
+{
+    const struct baseline_options *options = baseline->options;
+    baseline->events = (struct baseline_link_events){on_answered, on_heard, on_failed, baseline};
+    baseline->links = calloc(options->connections, sizeof *baseline->links);
+    baseline->asked = calloc(options->connections, sizeof(struct baseline_link *));
+    if (baseline->links == NULL || baseline->asked == NULL)
+        return STATUS_NO_MEMORY;
+    for (uint32_t i = 0; i < options->connections; i++) {
+        struct baseline_link *link = &baseline->links[i];
+        const struct http_url *url = &options->targets[i % options->targets_count];
+        link->protocol = options->protocol;
+        link->events = &baseline->events;
+        link->speech.copies = options->copies;
+        link->lanes_count = options->streams;
+        link->door = i % baseline->doors_count;
+        const enum status status = baseline_link_open(link, baseline->base, url);
+        if (status == STATUS_IO)
+            load_problem(baseline->report, "%s: cannot connect", url->text);
+        if (status != STATUS_OK)
+            return status;
+        for (uint32_t lane = 0; lane < link->lanes_count; lane++)
+            lane_idle(baseline, &link->lanes[lane]);
+    }
+    return STATUS_OK;
+}
+
+static enum status prepare(struct baseline *baseline)
+{
+    const struct baseline_options *options = baseline->options;
+    struct rng rng;
+    struct event_config *config = event_config_new();
+    if (config != NULL) {
+        (void)event_config_set_flag(config, EVENT_BASE_FLAG_NOLOCK);
+        (void)event_config_set_flag(config, EVENT_BASE_FLAG_PRECISE_TIMER);
+        baseline->base = event_base_new_with_config(config);
+        event_config_free(config);
+    }
+    if (baseline->base == NULL)
+        return STATUS_NO_MEMORY;
+    baseline->due_timer = evtimer_new(baseline->base, on_due, baseline);
+    baseline->end_timer = evtimer_new(baseline->base, on_end, baseline);
+    baseline->tick_timer = evtimer_new(baseline->base, on_tick, baseline);
+    if (baseline->due_timer == NULL || baseline->end_timer == NULL || baseline->tick_timer == NULL)
+        return STATUS_NO_MEMORY;
+    enum status status = read_hunt(baseline);
+    if (status != STATUS_OK)
+        return status;
+    rng_init(&rng, options->seed);
+    load_hunt_find_empty(&baseline->hunt, &rng);
+    status =
+        load_players_init(&baseline->players, &baseline->hunt, options->players, options->seed);
+    if (status == STATUS_OK)
+        status = make_doors(baseline);
+    if (status == STATUS_OK)
+        status = load_players_begin(&baseline->players, baseline->doors_count);
+    return status == STATUS_OK ? open_links(baseline) : status;
+}
+
+static void play(struct baseline *baseline)
+{
+    const struct baseline_options *options = baseline->options;
+    const uint64_t planned_us = options->seconds * UINT64_C(1000000);
+    const struct timeval end_wait = loop_timeval(planned_us + LOAD_GRACE_US);
+    const struct timeval tick_wait = loop_timeval(TICK_US);
+    struct clock clock = {.offset_us = 0};
+    struct clock_reading now;
+    clock_read(&clock, &now);
+    baseline->start_us = now.monotonic_us;
+    baseline->wall_offset_us = (uint64_t)now.wall_us - now.monotonic_us;
+    baseline->end_us = baseline->start_us + planned_us;
+    baseline->planned = options->rate * options->seconds;
+    baseline->tick_us = baseline->start_us + TICK_US;
+    (void)evtimer_add(baseline->end_timer, &end_wait);
+    (void)evtimer_add(baseline->tick_timer, &tick_wait);
+    pump(baseline);
+    CHECK(event_base_dispatch(baseline->base) >= 0);
+
+    struct load_report *report = baseline->report;
+    const uint64_t until =
+        baseline->last_answer_us > baseline->end_us ? baseline->last_answer_us : baseline->end_us;
+    report->elapsed_us = until - baseline->start_us;
+    report->unknown = baseline->under_way;
+    if (options->rate != 0)
+        report->unsent = baseline->planned - report->claims;
+}
+
+static void finish(struct baseline *baseline)
+{
+    struct event *timers[] = {baseline->due_timer, baseline->end_timer, baseline->tick_timer};
+    for (uint32_t i = 0; baseline->links != NULL && i < baseline->options->connections; i++)
+        baseline_link_close(&baseline->links[i]);
+    for (size_t i = 0; i < sizeof timers / sizeof timers[0]; i++) {
+        if (timers[i] != NULL)
+            event_free(timers[i]);
+    }
+    for (uint32_t i = 0; baseline->doors != NULL && i < baseline->doors_count; i++)
+        free(baseline->doors[i].waiting);
+    free(baseline->doors);
+    free(baseline->links);
+    free(baseline->asked);
+    load_players_fini(&baseline->players);
+    load_hunt_fini(&baseline->hunt);
+    if (baseline->base != NULL)
+        event_base_free(baseline->base);
+}
+
+enum status baseline_run(const struct baseline_options *options, struct load_report *ret_report)
+{
+    CHECK(options->targets_count > 0 && options->connections >= options->targets_count);
+    *ret_report = (struct load_report){0};
+    struct baseline *baseline = calloc(1, sizeof *baseline);
+    if (baseline == NULL)
+        return STATUS_NO_MEMORY;
+    baseline->options = options;
+    baseline->report = ret_report;
+    baseline->status = prepare(baseline);
+    if (baseline->status == STATUS_OK)
+        play(baseline);
+    const enum status status = baseline->status;
+    if (status == STATUS_NO_MEMORY)
+        load_problem(ret_report, "out of memory");
+    finish(baseline);
+    free(baseline);
+    return status;
+}
