@@ -198,7 +198,7 @@ static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
         (void)snprintf(text, room, "replicas of %s are to move, and wait until it has a leader",
                        cluster_group_name(cluster, group));
         return;
-    case PLAN_CROWDED:
+    case PLAN_OVERLOADED:
         (void)snprintf(text, room,
                        "node %s drains, and waits for other nodes that can hold its replicas",
                        name);

@@ -550,7 +550,7 @@ static uint32_t find_unled(const struct plan *plan)
 }
 
 /* A node that drains and holds something that is not on its way; NODES_MAX: there is none. */
-static uint32_t find_crowded(const struct plan *plan)
+static uint32_t find_overloaded(const struct plan *plan)
 {
     uint64_t holders = 0;
     for (uint32_t place = 0; place < plan->placement->group_count; place++)
@@ -582,11 +582,12 @@ void plan_waits(const struct placement *placement, const struct plan_nodes *node
         return;
     const bool held = !plan.may_move;
     plan.may_move = true;
-    const uint32_t unled = find_unled(&plan), crowded = find_crowded(&plan);
+    const uint32_t unled = find_unled(&plan), crowded = find_overloaded(&plan);
     if (held && next_step(&plan, &step))
         *ret_wait = look_at_moves(&plan);
     else if (unled < placement->group_count)
         *ret_wait = (struct plan_wait){.obstacle = PLAN_UNLED, .place = unled};
     else if (crowded < NODES_MAX)
-        *ret_wait = (struct plan_wait){.obstacle = PLAN_CROWDED, .node = nodes->list[crowded].id};
+        *ret_wait =
+            (struct plan_wait){.obstacle = PLAN_OVERLOADED, .node = nodes->list[crowded].id};
 }

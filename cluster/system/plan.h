@@ -76,11 +76,11 @@ uint32_t plan_moving(const struct placement *placement, const struct plan_nodes 
 /* Why plan_next() has nothing more to do although not all is where it should be; the first that
  * applies. */
 enum plan_obstacle {
-    PLAN_FREE,    /* there is none */
-    PLAN_AWAY,    /* a node is away, and may return */
-    PLAN_BUSY,    /* as many groups move as may at a time, among them this one */
-    PLAN_UNLED,   /* this group should change, and nobody leads it */
-    PLAN_CROWDED, /* this node drains, and others have no room for what it holds */
+    PLAN_FREE,       /* there is none */
+    PLAN_AWAY,       /* a node is away, and may return */
+    PLAN_BUSY,       /* as many groups move as may at a time, among them this one */
+    PLAN_UNLED,      /* this group should change, and nobody leads it */
+    PLAN_OVERLOADED, /* this node drains, and others have no room for what it holds */
 };
 
 struct plan_wait {

@@ -31,8 +31,8 @@
 
 /* The same for a node that brings more than this in such a time: a log that one of our replicas
  * lacks, which takes long to judge. */
-#define CROWD_BYTES ((size_t)512 << 10)
-#define CROWD_MS    20
+#define HIGH_LOAD_BYTES ((size_t)512 << 10)
+#define HIGH_LOAD_MS    20
 
 /* Messages of one guest that are taken in a row. */
 #define ROUND_MESSAGES 64
@@ -194,7 +194,8 @@ static void on_readable(void *context);
 /* Without memory it stays where it is until the next read. */
 static void choose_place(struct guest *guest)
 {
-    const bool behind = guest->good ? guest->brought > CROWD_BYTES : guest->reads >= STRANGER_READS;
+    const bool behind =
+        guest->good ? guest->brought > HIGH_LOAD_BYTES : guest->reads >= STRANGER_READS;
     if (behind == guest->behind)
         return;
     struct loop_event *readable = loop_reader_new(
@@ -209,7 +210,7 @@ static void choose_place(struct guest *guest)
 static void count_brought(struct guest *guest, size_t bytes)
 {
     const uint64_t at_ms = now_ms();
-    if (at_ms - guest->counted_ms >= CROWD_MS) {
+    if (at_ms - guest->counted_ms >= HIGH_LOAD_MS) {
         guest->counted_ms = at_ms;
         guest->brought = 0;
     }

@@ -125,7 +125,7 @@ static void let_go(void *state)
     free_forwarded(forwarded);
 }
 
-static void refuse_crowd(struct http_request *request)
+static void reject_overload(struct http_request *request)
 {
     routes_refuse(request, 503, "overloaded", NULL, "too many requests wait for another node");
 }
@@ -133,7 +133,7 @@ static void refuse_crowd(struct http_request *request)
 static void tell_end(struct http_request *request, enum rpc_outcome end)
 {
     if (end == RPC_REJECTED)
-        refuse_crowd(request);
+        reject_overload(request);
     else if (may_repeat(request))
         routes_refuse(request, 503, "no_leader", NULL, "the node that knows does not answer");
     else
@@ -189,7 +189,7 @@ static void ask(const struct call *call, uint64_t node)
         return;
     }
     free_forwarded(forwarded);
-    refuse_crowd(request);
+    reject_overload(request);
 }
 
 /* --- Asking over HTTP ------------------------------------------------------------------------- */

@@ -13,7 +13,7 @@
 #define STREAM_TYPE "text/event-stream"
 
 /* Readers come back when others have left; there may be none to leave. */
-#define CROWDED_RETRY_S 5
+#define OVERLOAD_RETRY_S 5
 
 /* --- What feeds ask --------------------------------------------------------------------------- */
 
@@ -100,7 +100,7 @@ void routes_refuse_reader(struct http_request *request)
                                               .code = "too_many_readers",
                                               .detail = "as many follow events here as may: "
                                                         "another node may have room",
-                                              .retry_after_s = CROWDED_RETRY_S});
+                                              .retry_after_s = OVERLOAD_RETRY_S});
 }
 
 /* It was put a moment ago, at another node: pages come from there, but no stream can. */

@@ -5,7 +5,7 @@ static uint64_t apart_us(const struct pace *pace)
 {
     if (pace->alone)
         return pace->last > 1 ? PACE_ALONE_US : 0;
-    return pace->in_flight >= PACE_CROWD ? PACE_CROWD_US : 0;
+    return pace->in_flight >= PACE_HIGH_LOAD ? PACE_HIGH_LOAD_US : 0;
 }
 
 uint64_t pace_wait_us(const struct pace *pace)

@@ -18,8 +18,8 @@
 #include <stdint.h>
 
 /* From so many actions in the logs on, so long between two times. */
-#define PACE_CROWD    16
-#define PACE_CROWD_US UINT64_C(4000)
+#define PACE_HIGH_LOAD    16
+#define PACE_HIGH_LOAD_US UINT64_C(4000)
 
 /* The same on a node that is alone, where the last time was for several actions. */
 #define PACE_ALONE_US UINT64_C(600)

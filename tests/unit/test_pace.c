@@ -11,18 +11,19 @@ static void a_few_claims_never_wait(void **state)
 {
     (void)state;
     assert_int_equal(0, pace_wait_us(&(struct pace){.in_flight = 0}));
-    assert_int_equal(0, pace_wait_us(&(struct pace){.in_flight = PACE_CROWD - 1}));
+    assert_int_equal(0, pace_wait_us(&(struct pace){.in_flight = PACE_HIGH_LOAD - 1}));
     assert_int_equal(0, pace_wait_us(&(struct pace){.alone = true, .disk_idle = true}));
 }
 
 static void a_crowd_goes_at_a_pace(void **state)
 {
     (void)state;
-    assert_int_equal(PACE_CROWD_US, pace_wait_us(&(struct pace){.in_flight = PACE_CROWD}));
-    assert_int_equal(PACE_CROWD_US, pace_wait_us(&(struct pace){.in_flight = UINT32_MAX}));
-    assert_int_equal(PACE_CROWD_US - 500,
+    assert_int_equal(PACE_HIGH_LOAD_US, pace_wait_us(&(struct pace){.in_flight = PACE_HIGH_LOAD}));
+    assert_int_equal(PACE_HIGH_LOAD_US, pace_wait_us(&(struct pace){.in_flight = UINT32_MAX}));
+    assert_int_equal(PACE_HIGH_LOAD_US - 500,
                      pace_wait_us(&(struct pace){.in_flight = 99, .since_us = 500}));
-    assert_int_equal(0, pace_wait_us(&(struct pace){.in_flight = 99, .since_us = PACE_CROWD_US}));
+    assert_int_equal(0,
+                     pace_wait_us(&(struct pace){.in_flight = 99, .since_us = PACE_HIGH_LOAD_US}));
 }
 
 static void only_a_node_that_is_alone_waits_for_its_disk(void **state)

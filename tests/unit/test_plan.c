@@ -404,7 +404,7 @@ static void what_the_plan_waits_for_is_told(void **state)
     (void)settle();
     nodes.list[1].drains = true;
     (void)settle();
-    assert_int_equal(PLAN_CROWDED, obstacle(&wait));
+    assert_int_equal(PLAN_OVERLOADED, obstacle(&wait));
     assert_int_equal(2, wait.node);
 }
 
