@@ -9,21 +9,21 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-#define FLAG_LZ4    UINT32_C(1)
-#define FLAG_SEALED UINT32_C(2)
+#define FLAG_LZ4       UINT32_C(1)
+#define FLAG_ENCRYPTED UINT32_C(2)
 
 #define HEAD_BYTES 80 /* what the checksum, or the seal, covers besides the body */
 
-_Static_assert(crypto_aead_xchacha20poly1305_ietf_KEYBYTES == SEAL_KEY_BYTES, "libsodium's");
-_Static_assert(crypto_aead_xchacha20poly1305_ietf_ABYTES == ENVELOPE_SEAL_BYTES, "libsodium's");
+_Static_assert(crypto_aead_xchacha20poly1305_ietf_KEYBYTES == ENVELOPE_KEY_BYTES, "libsodium's");
+_Static_assert(crypto_aead_xchacha20poly1305_ietf_ABYTES == ENVELOPE_AEAD_BYTES, "libsodium's");
 _Static_assert(ENVELOPE_BODY_MAX <= LZ4_MAX_INPUT_SIZE, "LZ4's");
 
 static const uint8_t magic[3] = {'C', 'R', 'N'};
 
-uint32_t seal_key_id(const uint8_t bytes[SEAL_KEY_BYTES])
+uint32_t envelope_key_id(const uint8_t bytes[ENVELOPE_KEY_BYTES])
 {
     uint8_t digest[crypto_generichash_BYTES_MIN];
-    (void)crypto_generichash(digest, sizeof digest, bytes, SEAL_KEY_BYTES, magic, 0);
+    (void)crypto_generichash(digest, sizeof digest, bytes, ENVELOPE_KEY_BYTES, magic, 0);
     struct reader reader;
     reader_init(&reader, digest, sizeof digest);
     const uint32_t id = take_u32(&reader);
@@ -38,7 +38,7 @@ const char *envelope_fault_name(enum envelope_fault fault)
         [ENVELOPE_OTHER_VERSION] = "other_version",
         [ENVELOPE_OTHER_CLUSTER] = "other_cluster",
         [ENVELOPE_OTHER_NODE] = "other_node",
-        [ENVELOPE_NOT_SEALED] = "not_sealed",
+        [ENVELOPE_NOT_ENCRYPTED] = "not_sealed",
         [ENVELOPE_OTHER_KEY] = "other_key",
         [ENVELOPE_FORGED] = "forged",
     };
@@ -49,7 +49,7 @@ const char *envelope_fault_name(enum envelope_fault fault)
 size_t envelope_bytes_max(size_t body_bytes)
 {
     CHECK(body_bytes <= ENVELOPE_BODY_MAX);
-    return ENVELOPE_BYTES + body_bytes + ENVELOPE_SEAL_BYTES;
+    return ENVELOPE_BYTES + body_bytes + ENVELOPE_AEAD_BYTES;
 }
 
 /* The fields behind the addresses. */
@@ -117,7 +117,7 @@ static size_t write_body(const void *body, size_t bytes, uint8_t *out, uint32_t 
     return bytes;
 }
 
-size_t envelope_close(const struct envelope *envelope, const struct seal_ring *ring,
+size_t envelope_close(const struct envelope *envelope, const struct envelope_keys *ring,
                       const void *body, size_t body_bytes, uint8_t *message)
 {
     CHECK(envelope->node != 0);
@@ -131,18 +131,18 @@ size_t envelope_close(const struct envelope *envelope, const struct seal_ring *r
         write_checksum(message, checksum_of(message, out, sent));
         return ENVELOPE_BYTES + sent;
     }
-    head.flags |= FLAG_SEALED;
+    head.flags |= FLAG_ENCRYPTED;
     head.key = ring->keys[0].id;
     write_head(envelope, &head, message);
     write_checksum(message, 0);
     uint8_t nonce[crypto_aead_xchacha20poly1305_ietf_NPUBBYTES];
     write_nonce(envelope, nonce);
-    unsigned long long sealed;
+    unsigned long long encrypted;
     const int failed = crypto_aead_xchacha20poly1305_ietf_encrypt(
-        out, &sealed, out, sent, message, ENVELOPE_BYTES, NULL, nonce, ring->keys[0].bytes);
+        out, &encrypted, out, sent, message, ENVELOPE_BYTES, NULL, nonce, ring->keys[0].bytes);
     CHECK(failed == 0);
-    CHECK(sealed == sent + ENVELOPE_SEAL_BYTES);
-    return ENVELOPE_BYTES + (size_t)sealed;
+    CHECK(encrypted == sent + ENVELOPE_AEAD_BYTES);
+    return ENVELOPE_BYTES + (size_t)encrypted;
 }
 
 static enum envelope_fault read_head(struct envelope *envelope, struct head *head,
@@ -168,7 +168,7 @@ static enum envelope_fault read_head(struct envelope *envelope, struct head *hea
     head->plain_bytes = take_u32(&reader);
     head->key = take_u32(&reader);
     CHECK(reader_done(&reader));
-    const bool sound = (head->flags & ~(FLAG_LZ4 | FLAG_SEALED)) == 0 && envelope->node != 0 &&
+    const bool sound = (head->flags & ~(FLAG_LZ4 | FLAG_ENCRYPTED)) == 0 && envelope->node != 0 &&
                        envelope->number != 0 && head->plain_bytes <= ENVELOPE_BODY_MAX;
     return sound ? ENVELOPE_OK : ENVELOPE_GARBAGE;
 }
@@ -184,7 +184,7 @@ enum envelope_fault envelope_misses(const struct envelope *envelope,
     return ours ? ENVELOPE_OK : ENVELOPE_OTHER_NODE;
 }
 
-static const struct seal_key *find_key(const struct seal_ring *ring, uint32_t id)
+static const struct envelope_key *find_key(const struct envelope_keys *ring, uint32_t id)
 {
     for (uint32_t i = 0; i < ring->count; i++) {
         if (ring->keys[i].id == id)
@@ -209,12 +209,12 @@ static enum envelope_fault check_sum(struct opening *opening)
 }
 
 /* Decrypts into `room`, which is as large as any body. */
-static enum envelope_fault unseal(struct opening *opening, const struct envelope *envelope,
-                                  const struct seal_key *key, uint8_t *room)
+static enum envelope_fault decrypt(struct opening *opening, const struct envelope *envelope,
+                                   const struct envelope_key *key, uint8_t *room)
 {
     if (key == NULL)
         return ENVELOPE_OTHER_KEY;
-    if (opening->sent_bytes < ENVELOPE_SEAL_BYTES)
+    if (opening->sent_bytes < ENVELOPE_AEAD_BYTES)
         return ENVELOPE_GARBAGE;
     uint8_t nonce[crypto_aead_xchacha20poly1305_ietf_NPUBBYTES];
     write_nonce(envelope, nonce);
@@ -255,9 +255,9 @@ enum envelope_fault envelope_open(struct envelope *ret_envelope,
         fault = envelope_misses(&envelope, reader);
     if (fault != ENVELOPE_OK)
         return fault;
-    const bool sealed = (head.flags & FLAG_SEALED) != 0;
-    if (sealed != (reader->ring->count > 0))
-        return ENVELOPE_NOT_SEALED;
+    const bool encrypted = (head.flags & FLAG_ENCRYPTED) != 0;
+    if (encrypted != (reader->ring->count > 0))
+        return ENVELOPE_NOT_ENCRYPTED;
 
     struct opening opening = {
         .message = message,
@@ -266,8 +266,8 @@ enum envelope_fault envelope_open(struct envelope *ret_envelope,
     };
     /* Compressed and sealed, it is decrypted into the upper half and unpacked into the lower. */
     uint8_t *room = (head.flags & FLAG_LZ4) != 0 ? body + ENVELOPE_BODY_MAX : body;
-    fault = sealed ? unseal(&opening, &envelope, find_key(reader->ring, head.key), room)
-                   : check_sum(&opening);
+    fault = encrypted ? decrypt(&opening, &envelope, find_key(reader->ring, head.key), room)
+                      : check_sum(&opening);
     if (fault == ENVELOPE_OK)
         fault = unpack(&opening, &head, body);
     if (fault != ENVELOPE_OK)

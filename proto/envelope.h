@@ -36,27 +36,27 @@
 
 #define ENVELOPE_VERSION     1
 #define ENVELOPE_BYTES       88
-#define ENVELOPE_SEAL_BYTES  16
+#define ENVELOPE_AEAD_BYTES  16
 #define ENVELOPE_BODY_MAX    (UINT32_C(4) << 20)
-#define ENVELOPE_MESSAGE_MAX (ENVELOPE_BYTES + ENVELOPE_BODY_MAX + ENVELOPE_SEAL_BYTES)
+#define ENVELOPE_MESSAGE_MAX (ENVELOPE_BYTES + ENVELOPE_BODY_MAX + ENVELOPE_AEAD_BYTES)
 
 /* A body of so many bytes is compressed where that makes it smaller; below, it hardly ever does. */
 #define ENVELOPE_LZ4_BYTES 512
 
-#define SEAL_KEY_BYTES 32
-#define SEAL_KEYS_MAX  8
+#define ENVELOPE_KEY_BYTES 32
+#define ENVELOPE_KEYS_MAX  8
 
 /* The keys of a cluster: the first seals, all open. With none, messages are only checksummed. */
-struct seal_ring {
+struct envelope_keys {
     uint32_t count;
-    struct seal_key {
-        uint32_t id; /* seal_key_id of the bytes; above 0 */
-        uint8_t bytes[SEAL_KEY_BYTES];
-    } keys[SEAL_KEYS_MAX];
+    struct envelope_key {
+        uint32_t id; /* envelope_key_id of the bytes; above 0 */
+        uint8_t bytes[ENVELOPE_KEY_BYTES];
+    } keys[ENVELOPE_KEYS_MAX];
 };
 
 /* Says which key, and nothing about it. */
-uint32_t seal_key_id(const uint8_t bytes[SEAL_KEY_BYTES]);
+uint32_t envelope_key_id(const uint8_t bytes[ENVELOPE_KEY_BYTES]);
 
 struct envelope {
     uint64_t cluster;
@@ -71,7 +71,7 @@ size_t envelope_bytes_max(size_t body_bytes);
 
 /* Wraps the body, at most ENVELOPE_BODY_MAX, into `message` with room for envelope_bytes_max.
  * `ring` without keys: it is not sealed. Returns the bytes written. */
-size_t envelope_close(const struct envelope *envelope, const struct seal_ring *ring,
+size_t envelope_close(const struct envelope *envelope, const struct envelope_keys *ring,
                       const void *body, size_t body_bytes, uint8_t *message);
 
 /* Why a message was refused. */
@@ -80,10 +80,10 @@ enum envelope_fault {
     ENVELOPE_GARBAGE, /* no message of ours, damaged, or over a limit */
     ENVELOPE_OTHER_VERSION,
     ENVELOPE_OTHER_CLUSTER,
-    ENVELOPE_OTHER_NODE, /* for another node, or for another boot of this one */
-    ENVELOPE_NOT_SEALED, /* it must be, and is not; or is, and nobody has a key */
-    ENVELOPE_OTHER_KEY,  /* sealed with a key that is not in the ring */
-    ENVELOPE_FORGED,     /* sealed, but not with that key, or changed since */
+    ENVELOPE_OTHER_NODE,    /* for another node, or for another boot of this one */
+    ENVELOPE_NOT_ENCRYPTED, /* it must be, and is not; or is, and nobody has a key */
+    ENVELOPE_OTHER_KEY,     /* sealed with a key that is not in the ring */
+    ENVELOPE_FORGED,        /* sealed, but not with that key, or changed since */
     ENVELOPE_FAULTS,
 };
 
@@ -94,7 +94,7 @@ const char *envelope_fault_name(enum envelope_fault fault);
 struct envelope_reader {
     uint64_t cluster; /* 0: in none yet, messages of any are taken */
     uint64_t node, boot;
-    const struct seal_ring *ring;
+    const struct envelope_keys *ring;
     bool overhears; /* messages for anybody are opened: envelope_misses says which are not ours */
 };
 

@@ -158,7 +158,7 @@ static void check_keys(struct config_making *making)
     bool readable = true;
     for (uint32_t i = 0; i < keys->count; i++)
         readable &= check_file(making, FIELD(peer, keys), (long)i, keys->items[i]);
-    struct seal_ring ring;
+    struct envelope_keys ring;
     struct key_ring_fault fault;
     if (readable && key_ring_load(&ring, keys->items, keys->count, &fault) != STATUS_OK)
         config_fail(making, FIELD(peer, keys), (long)fault.file, "%s", fault.text);

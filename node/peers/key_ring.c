@@ -14,7 +14,8 @@ static enum status refuse(struct key_ring_fault *fault, enum status status, cons
     return status;
 }
 
-static enum status load_key(struct seal_key *key, const char *path, struct key_ring_fault *fault)
+static enum status load_key(struct envelope_key *key, const char *path,
+                            struct key_ring_fault *fault)
 {
     char text[TOKEN_BYTES];
     const enum status status = token_file_read(text, path);
@@ -27,23 +28,23 @@ static enum status load_key(struct seal_key *key, const char *path, struct key_r
                            : sodium_base642bin(key->bytes, sizeof key->bytes, text, strlen(text),
                                                NULL, &bytes, NULL, sodium_base64_VARIANT_ORIGINAL);
     sodium_memzero(text, sizeof text);
-    if (failed != 0 || bytes != SEAL_KEY_BYTES)
+    if (failed != 0 || bytes != ENVELOPE_KEY_BYTES)
         return refuse(fault, STATUS_INVALID, path, "does not hold 32 bytes in Base64");
-    key->id = seal_key_id(key->bytes);
+    key->id = envelope_key_id(key->bytes);
     return STATUS_OK;
 }
 
-enum status key_ring_load(struct seal_ring *ret_ring, char *const *paths, uint32_t count,
+enum status key_ring_load(struct envelope_keys *ret_ring, char *const *paths, uint32_t count,
                           struct key_ring_fault *fault)
 {
-    struct seal_ring ring = {0};
+    struct envelope_keys ring = {0};
     fault->file = 0;
     if (sodium_init() < 0)
         return refuse(fault, STATUS_IO, "", "cannot be used: libsodium does not start");
-    if (count > SEAL_KEYS_MAX) {
-        fault->file = SEAL_KEYS_MAX;
+    if (count > ENVELOPE_KEYS_MAX) {
+        fault->file = ENVELOPE_KEYS_MAX;
         (void)snprintf(fault->text, sizeof fault->text, "%u key files are more than %d", count,
-                       SEAL_KEYS_MAX);
+                       ENVELOPE_KEYS_MAX);
         return STATUS_FULL;
     }
     for (uint32_t i = 0; i < count; i++) {

@@ -14,9 +14,9 @@ struct key_ring_fault {
 };
 
 /* Reads `count` files, the first of which seals. No files: a ring without keys. STATUS_FULL: more
- * than SEAL_KEYS_MAX; STATUS_IO: a file cannot be read; STATUS_INVALID: it holds no key, the same
- * one as another, or everybody may read it. */
-MUST_USE enum status key_ring_load(struct seal_ring *ret_ring, char *const *paths, uint32_t count,
-                                   struct key_ring_fault *fault);
+ * than ENVELOPE_KEYS_MAX; STATUS_IO: a file cannot be read; STATUS_INVALID: it holds no key, the
+ * same one as another, or everybody may read it. */
+MUST_USE enum status key_ring_load(struct envelope_keys *ret_ring, char *const *paths,
+                                   uint32_t count, struct key_ring_fault *fault);
 
 #endif

@@ -86,7 +86,7 @@ struct peers_settings {
     uint64_t node, boot;          /* ours */
     uint64_t cluster;             /* 0: none yet */
     uint64_t former;              /* the one that ours was recovered from; 0: none */
-    struct seal_ring ring;        /* copied */
+    struct envelope_keys ring;    /* copied */
     bool (*ready)(void *context); /* false: no message can be taken now, ask again; NULL: always */
     void (*received)(void *context, const struct peer_delivery *message);
     void (*news)(void *context, uint64_t peer, enum peer_news news);

@@ -323,7 +323,7 @@ static bool is_off_loopback(const char *listen)
 }
 
 /* Without keys anybody who reaches the port could speak for a node. */
-static enum status load_ring(const struct config *config, struct seal_ring *ret_ring)
+static enum status load_ring(const struct config *config, struct envelope_keys *ret_ring)
 {
     struct key_ring_fault fault = {.text = ""};
     const enum status status =

@@ -12,23 +12,23 @@
 
 static uint8_t body[ENVELOPE_ROOM];
 
-static struct seal_ring ring_of(bool sealed)
+static struct envelope_keys ring_of(bool encrypted)
 {
-    struct seal_ring ring = {0};
-    if (!sealed)
+    struct envelope_keys ring = {0};
+    if (!encrypted)
         return ring;
     ring.count = 1;
     memset(ring.keys[0].bytes, 0x5a, sizeof ring.keys[0].bytes);
-    ring.keys[0].id = seal_key_id(ring.keys[0].bytes);
+    ring.keys[0].id = envelope_key_id(ring.keys[0].bytes);
     return ring;
 }
 
-static struct envelope_reader reader_of(const struct seal_ring *ring)
+static struct envelope_reader reader_of(const struct envelope_keys *ring)
 {
     return (struct envelope_reader){.cluster = CLUSTER, .node = NODE, .boot = BOOT, .ring = ring};
 }
 
-static void check_good(const struct envelope *envelope, const struct seal_ring *ring,
+static void check_good(const struct envelope *envelope, const struct envelope_keys *ring,
                        const uint8_t *data, size_t bytes)
 {
     struct envelope again;
@@ -52,7 +52,7 @@ static void open_raw(struct fuzz_input *input)
     struct envelope envelope;
     size_t bytes;
     size_t opened = SIZE_MAX;
-    const struct seal_ring ring = ring_of(fuzz_u8(input) % 2 == 1);
+    const struct envelope_keys ring = ring_of(fuzz_u8(input) % 2 == 1);
     const struct envelope_reader reader = reader_of(&ring);
     uint8_t *message = fuzz_bytes(input, SIZE_MAX, &bytes);
     const enum envelope_fault fault =
@@ -89,7 +89,7 @@ static void open_damaged(struct fuzz_input *input)
 {
     size_t bytes;
     size_t opened;
-    const struct seal_ring ring = ring_of(fuzz_u8(input) % 2 == 1);
+    const struct envelope_keys ring = ring_of(fuzz_u8(input) % 2 == 1);
     const struct envelope_reader reader = reader_of(&ring);
     struct envelope envelope = {.cluster = CLUSTER,
                                 .node = 100U + fuzz_u8(input),

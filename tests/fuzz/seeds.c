@@ -161,7 +161,7 @@ static void write_messages(void)
 {
     static char text[600];
     static uint8_t message[2048];
-    const struct seal_ring none = {0};
+    const struct envelope_keys none = {0};
     const struct envelope envelope = {
         .cluster = 7, .node = 1, .boot = 2, .number = 5, .to_node = 11, .to_boot = 3, .stamp = 9};
     memset(text, 'a', sizeof text);
@@ -171,12 +171,12 @@ static void write_messages(void)
     put_bytes(&out, (const uint8_t[]){0, 0}, 2);
     put_bytes(&out, message, used);
     end("envelope", "message");
-    for (uint8_t sealed = 0; sealed < 2; sealed++) {
+    for (uint8_t encrypted = 0; encrypted < 2; encrypted++) {
         begin();
-        put_bytes(&out, (const uint8_t[]){1, sealed, 1, 2, 5, 0, 0, 0, 0, 0, 0, 0}, 12);
+        put_bytes(&out, (const uint8_t[]){1, encrypted, 1, 2, 5, 0, 0, 0, 0, 0, 0, 0}, 12);
         put_part(text, sizeof text);
         put_bytes(&out, (const uint8_t[]){1, 90, 0, 4}, 4);
-        end("envelope", sealed == 0 ? "damaged" : "forged");
+        end("envelope", encrypted == 0 ? "damaged" : "forged");
     }
 }
 

@@ -63,11 +63,11 @@ static void never_stuck(void *context)
     abort();
 }
 
-static struct seal_ring test_ring(bool sealed)
+static struct envelope_keys test_ring(bool encrypted)
 {
-    struct seal_ring ring = {.count = sealed ? 1 : 0};
-    memset(ring.keys[0].bytes, 7, SEAL_KEY_BYTES);
-    ring.keys[0].id = seal_key_id(ring.keys[0].bytes);
+    struct envelope_keys ring = {.count = encrypted ? 1 : 0};
+    memset(ring.keys[0].bytes, 7, ENVELOPE_KEY_BYTES);
+    ring.keys[0].id = envelope_key_id(ring.keys[0].bytes);
     return ring;
 }
 
@@ -102,7 +102,7 @@ struct side {
     struct event_base *base;
     struct peers *peers;
     struct loop_event *timer;
-    bool sealed;
+    bool encrypted;
     size_t frame_bytes; /* of what is sent at each tick */
     uint64_t count;     /* put into each piece */
     uint64_t echoed;    /* the highest that came back */
@@ -155,9 +155,9 @@ static void send_frames(void *context)
     loop_timer_after(side->timer, 1000);
 }
 
-static void open_side(struct side *side, bool sealed, size_t frame_bytes)
+static void open_side(struct side *side, bool encrypted, size_t frame_bytes)
 {
-    *side = (struct side){.sealed = sealed, .frame_bytes = frame_bytes};
+    *side = (struct side){.encrypted = encrypted, .frame_bytes = frame_bytes};
     side->base = loop_new();
     assert_non_null(side->base);
     const struct peers_settings settings = {
@@ -165,7 +165,7 @@ static void open_side(struct side *side, bool sealed, size_t frame_bytes)
         .node = US,
         .boot = 1,
         .cluster = 77,
-        .ring = test_ring(sealed),
+        .ring = test_ring(encrypted),
         .received = on_echo,
         .news = on_news,
         .stuck = never_stuck,
@@ -203,7 +203,7 @@ static void start_child(struct side *side)
         (void)dup2(out[1], STDOUT_FILENO);
         (void)close(out[0]);
         (void)close(out[1]);
-        (void)execl(program, program, "echo", listen, ours, boot, side->sealed ? "1" : "0",
+        (void)execl(program, program, "echo", listen, ours, boot, side->encrypted ? "1" : "0",
                     (char *)NULL);
         _exit(127);
     }
@@ -251,10 +251,10 @@ static void run_for(struct side *side, uint64_t ms)
     loop_run(side->base);
 }
 
-static void survives_kills(bool sealed, size_t frame_bytes, uint32_t kills)
+static void survives_kills(bool encrypted, size_t frame_bytes, uint32_t kills)
 {
     struct side side;
-    open_side(&side, sealed, frame_bytes);
+    open_side(&side, encrypted, frame_bytes);
     start_child(&side);
     link_child(&side);
     uint64_t worst_ms = 0;
@@ -327,17 +327,17 @@ static void a_stranger_is_counted_and_not_heard(void **state)
     (void)state;
     struct side side;
     open_side(&side, true, 200);
-    side.sealed = false; /* the peer has no key */
+    side.encrypted = false; /* the peer has no key */
     start_child(&side);
-    side.sealed = true;
+    side.encrypted = true;
     link_child(&side);
     struct peers_measures measures = {0};
     const uint64_t begin_ms = peers_now_ms();
-    while (measures.refused[ENVELOPE_NOT_SEALED] == 0 && peers_now_ms() - begin_ms < BACK_MS) {
+    while (measures.refused[ENVELOPE_NOT_ENCRYPTED] == 0 && peers_now_ms() - begin_ms < BACK_MS) {
         run_for(&side, 10);
         peers_measure(side.peers, &measures);
     }
-    assert_int_not_equal(0, measures.refused[ENVELOPE_NOT_SEALED]);
+    assert_int_not_equal(0, measures.refused[ENVELOPE_NOT_ENCRYPTED]);
     assert_int_equal(0, measures.received);
     assert_int_equal(0, side.echoed);
     kill_child(&side);

@@ -205,7 +205,7 @@ static int tear_down(void **state)
 
 static void send_as(struct side *side, const struct envelope *envelope)
 {
-    const struct seal_ring no_keys = {0};
+    const struct envelope_keys no_keys = {0};
     while (!peer_conn_idle(side->to_us)) {
         assert_int_not_equal(PEER_CONN_ENDED, peer_conn_state(side->to_us));
         run_a_little(side);
@@ -421,7 +421,7 @@ static struct letter *await_letter(struct side *side)
 static struct came take_next(struct side *side)
 {
     static uint8_t body[ENVELOPE_ROOM];
-    const struct seal_ring no_keys = {0};
+    const struct envelope_keys no_keys = {0};
     const struct envelope_reader reader = {
         .cluster = CLUSTER, .node = THEM, .boot = 2, .ring = &no_keys};
     struct envelope envelope;

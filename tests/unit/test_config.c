@@ -488,8 +488,8 @@ static void files_that_are_named_must_be_there_and_keep_their_secret(void **stat
 
 static void assert_keys_fault(const char *const *paths, size_t count, const char *part)
 {
-    char texts[SEAL_KEYS_MAX + 1][64];
-    const char *settings[SEAL_KEYS_MAX + 1];
+    char texts[ENVELOPE_KEYS_MAX + 1][64];
+    const char *settings[ENVELOPE_KEYS_MAX + 1];
     for (size_t i = 0; i < count; i++) {
         (void)snprintf(texts[i], sizeof texts[i], "peer.keys=%s", paths[i]);
         settings[i] = texts[i];
@@ -507,11 +507,11 @@ static void keys_that_startup_would_reject_are_rejected(void **state)
     char *hex =
         file_with("0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef\n", 0600);
     char *key = secret_file(0600);
-    const char *paths[SEAL_KEYS_MAX + 1];
-    for (size_t i = 0; i <= SEAL_KEYS_MAX; i++)
+    const char *paths[ENVELOPE_KEYS_MAX + 1];
+    for (size_t i = 0; i <= ENVELOPE_KEYS_MAX; i++)
         paths[i] = key;
     assert_keys_fault(paths, 2, "holds the same key as another");
-    assert_keys_fault(paths, SEAL_KEYS_MAX + 1, "9 key files are more than 8");
+    assert_keys_fault(paths, ENVELOPE_KEYS_MAX + 1, "9 key files are more than 8");
     paths[1] = hex;
     assert_keys_fault(paths, 2, "does not hold 32 bytes in Base64");
     remove_file(hex);

@@ -17,14 +17,14 @@ static uint8_t message[ENVELOPE_MESSAGE_MAX];
 static uint8_t plain[ENVELOPE_BODY_MAX];
 static uint8_t room[ENVELOPE_ROOM];
 
-static const struct seal_ring no_keys;
+static const struct envelope_keys no_keys;
 
-static struct seal_ring keys(uint8_t first, uint32_t count)
+static struct envelope_keys keys(uint8_t first, uint32_t count)
 {
-    struct seal_ring ring = {.count = count};
+    struct envelope_keys ring = {.count = count};
     for (uint32_t i = 0; i < count; i++) {
-        memset(ring.keys[i].bytes, first + (int)i, SEAL_KEY_BYTES);
-        ring.keys[i].id = seal_key_id(ring.keys[i].bytes);
+        memset(ring.keys[i].bytes, first + (int)i, ENVELOPE_KEY_BYTES);
+        ring.keys[i].id = envelope_key_id(ring.keys[i].bytes);
     }
     return ring;
 }
@@ -40,7 +40,7 @@ static const struct envelope sent = {
     .stamp = UINT64_C(7331840000000000001),
 };
 
-static struct envelope_reader receiver(const struct seal_ring *ring)
+static struct envelope_reader receiver(const struct envelope_keys *ring)
 {
     return (struct envelope_reader){.cluster = 77, .node = 2002, .boot = 9, .ring = ring};
 }
@@ -52,7 +52,7 @@ static enum envelope_fault open_as(const struct envelope_reader *reader, size_t 
     return envelope_open(&envelope, reader, message, bytes, room, &body_bytes);
 }
 
-static void comes_through(const struct seal_ring *ring, size_t body_bytes)
+static void comes_through(const struct envelope_keys *ring, size_t body_bytes)
 {
     const struct envelope_reader reader = receiver(ring);
     const size_t bytes = envelope_close(&sent, ring, plain, body_bytes, message);
@@ -70,7 +70,7 @@ static void a_body_of_any_length_comes_through(void **state)
     (void)state;
     static const size_t lengths[] = {
         0, 1, ENVELOPE_LZ4_BYTES - 1, ENVELOPE_LZ4_BYTES, 100000, ENVELOPE_BODY_MAX};
-    const struct seal_ring ring = keys(1, 1);
+    const struct envelope_keys ring = keys(1, 1);
     for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
         memset(plain, 'a', lengths[i]); /* shrinks */
         comes_through(&no_keys, lengths[i]);
@@ -94,7 +94,7 @@ static void a_long_body_of_the_same_is_sent_in_less(void **state)
 static void whoever_it_is_not_for_does_not_open_it(void **state)
 {
     (void)state;
-    const struct seal_ring ring = keys(1, 1);
+    const struct envelope_keys ring = keys(1, 1);
     const size_t bytes = envelope_close(&sent, &ring, "hello", 5, message);
     struct envelope_reader reader = receiver(&ring);
     reader.cluster = 78;
@@ -126,15 +126,15 @@ static void a_first_contact_names_neither_cluster_nor_receiver(void **state)
 static void every_key_of_the_ring_opens_and_no_other(void **state)
 {
     (void)state;
-    const struct seal_ring old = keys(1, 1);
-    const struct seal_ring both = keys(0, 2); /* seals with 0, opens 0 and 1 */
-    const struct seal_ring other = keys(50, SEAL_KEYS_MAX);
+    const struct envelope_keys old = keys(1, 1);
+    const struct envelope_keys both = keys(0, 2); /* seals with 0, opens 0 and 1 */
+    const struct envelope_keys other = keys(50, ENVELOPE_KEYS_MAX);
     const size_t bytes = envelope_close(&sent, &old, "hello", 5, message);
     struct envelope_reader reader = receiver(&both);
     assert_int_equal(ENVELOPE_OK, open_as(&reader, bytes));
     reader = receiver(&other);
     assert_int_equal(ENVELOPE_OTHER_KEY, open_as(&reader, bytes));
-    struct seal_ring liar = other;
+    struct envelope_keys liar = other;
     liar.keys[3].id = old.keys[0].id;
     reader = receiver(&liar);
     assert_int_equal(ENVELOPE_FORGED, open_as(&reader, bytes));
@@ -143,13 +143,13 @@ static void every_key_of_the_ring_opens_and_no_other(void **state)
 static void sealed_and_plain_do_not_mix(void **state)
 {
     (void)state;
-    const struct seal_ring ring = keys(1, 1);
+    const struct envelope_keys ring = keys(1, 1);
     size_t bytes = envelope_close(&sent, &no_keys, "hello", 5, message);
     struct envelope_reader reader = receiver(&ring);
-    assert_int_equal(ENVELOPE_NOT_SEALED, open_as(&reader, bytes));
+    assert_int_equal(ENVELOPE_NOT_ENCRYPTED, open_as(&reader, bytes));
     bytes = envelope_close(&sent, &ring, "hello", 5, message);
     reader = receiver(&no_keys);
-    assert_int_equal(ENVELOPE_NOT_SEALED, open_as(&reader, bytes));
+    assert_int_equal(ENVELOPE_NOT_ENCRYPTED, open_as(&reader, bytes));
 }
 
 static void another_version_is_told_from_garbage(void **state)
@@ -166,7 +166,7 @@ static void another_version_is_told_from_garbage(void **state)
 }
 
 /* Flips each bit, and cuts at each length: nothing of it may open. */
-static void damage_is_refused(const struct seal_ring *ring, size_t body_bytes)
+static void damage_is_refused(const struct envelope_keys *ring, size_t body_bytes)
 {
     const struct envelope_reader reader = receiver(ring);
     const size_t bytes = envelope_close(&sent, ring, plain, body_bytes, message);
@@ -183,7 +183,7 @@ static void damage_is_refused(const struct seal_ring *ring, size_t body_bytes)
 static void damage_anywhere_is_refused(void **state)
 {
     (void)state;
-    const struct seal_ring ring = keys(1, 1);
+    const struct envelope_keys ring = keys(1, 1);
     memset(plain, 'x', 1000);
     plain[0] = 'h';
     damage_is_refused(&no_keys, 5);

@@ -14,7 +14,7 @@
 
 #include "node/peers/key_ring.h"
 
-#define FILES (SEAL_KEYS_MAX + 1)
+#define FILES (ENVELOPE_KEYS_MAX + 1)
 
 /* 32 bytes, and 31. */
 #define KEY_A "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="
@@ -33,7 +33,7 @@ static void write_file(uint32_t at, const char *text, mode_t mode)
     assert_int_equal(0, chmod(paths[at], mode));
 }
 
-static enum status load(uint32_t count, struct seal_ring *ring)
+static enum status load(uint32_t count, struct envelope_keys *ring)
 {
     struct key_ring_fault fault = {.text = ""};
     const enum status status = key_ring_load(ring, paths, count, &fault);
@@ -69,7 +69,7 @@ static int tear_down(void **state)
 static void no_files_are_no_keys(void **state)
 {
     (void)state;
-    struct seal_ring ring = {.count = 5};
+    struct envelope_keys ring = {.count = 5};
     assert_int_equal(STATUS_OK, load(0, &ring));
     assert_int_equal(0, ring.count);
 }
@@ -77,7 +77,7 @@ static void no_files_are_no_keys(void **state)
 static void the_first_file_seals_and_all_are_there(void **state)
 {
     (void)state;
-    struct seal_ring ring;
+    struct envelope_keys ring;
     write_file(0, KEY_B "\n", 0600);
     write_file(1, KEY_A, 0640);
     assert_int_equal(STATUS_OK, load(2, &ring));
@@ -91,7 +91,7 @@ static void what_holds_no_key_is_refused(void **state)
 {
     (void)state;
     static const char *const texts[] = {"", "\n", "secret", SHORT, KEY_A "AAAA", KEY_A KEY_B};
-    struct seal_ring ring = {.count = 5};
+    struct envelope_keys ring = {.count = 5};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         write_file(0, texts[i], 0600);
         assert_int_equal(STATUS_INVALID, load(1, &ring));
@@ -104,7 +104,7 @@ static void what_holds_no_key_is_refused(void **state)
 static void a_file_that_everybody_reads_is_refused(void **state)
 {
     (void)state;
-    struct seal_ring ring;
+    struct envelope_keys ring;
     write_file(0, KEY_A, 0604);
     assert_int_equal(STATUS_INVALID, load(1, &ring));
 }
@@ -112,7 +112,7 @@ static void a_file_that_everybody_reads_is_refused(void **state)
 static void the_same_key_twice_is_refused(void **state)
 {
     (void)state;
-    struct seal_ring ring;
+    struct envelope_keys ring;
     write_file(0, KEY_A, 0600);
     write_file(1, KEY_A, 0600);
     assert_int_equal(STATUS_INVALID, load(2, &ring));
@@ -121,14 +121,14 @@ static void the_same_key_twice_is_refused(void **state)
 static void eight_keys_are_taken_and_nine_are_not(void **state)
 {
     (void)state;
-    struct seal_ring ring;
+    struct envelope_keys ring;
     for (uint32_t i = 0; i < FILES; i++) {
         char text[] = KEY_A;
         text[0] = (char)('A' + i);
         write_file(i, text, 0600);
     }
-    assert_int_equal(STATUS_OK, load(SEAL_KEYS_MAX, &ring));
-    assert_int_equal(STATUS_FULL, load(SEAL_KEYS_MAX + 1, &ring));
+    assert_int_equal(STATUS_OK, load(ENVELOPE_KEYS_MAX, &ring));
+    assert_int_equal(STATUS_FULL, load(ENVELOPE_KEYS_MAX + 1, &ring));
 }
 
 int main(void)
