@@ -150,7 +150,7 @@ static enum status convert(struct decoded *decoded, const char *name, const char
 }
 
 /* One kind of line end, at the end of the last line too. */
-static void mend_lines(struct decoded *decoded)
+static void fix_line_endings(struct decoded *decoded)
 {
     size_t used = 0;
     for (size_t i = 0; i < decoded->size; i++) {
@@ -194,7 +194,7 @@ static enum status fill(struct decoded *decoded, const char *bytes, size_t size,
         return STATUS_INVALID;
     }
     decoded->encoding = encoding.shown;
-    mend_lines(decoded);
+    fix_line_endings(decoded);
     return STATUS_OK;
 }
 

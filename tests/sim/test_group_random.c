@@ -41,7 +41,7 @@ static void kill_or_start(const struct troop *troop)
     }
 }
 
-static void cut_or_mend(const struct troop *troop)
+static void cut_or_repair(const struct troop *troop)
 {
     const uint64_t a = any_node(troop), b = any_node(troop);
     if (a == b)
@@ -81,7 +81,7 @@ static void do_something(struct troop *troop, uint64_t rate)
     if (what < rate) {
         kill_or_start(troop);
     } else if (what < 2 * rate) {
-        cut_or_mend(troop);
+        cut_or_repair(troop);
     } else if (what < 3 * rate) {
         struct group_disk *disk = &world.nodes[any_node(troop)].disk;
         disk->held = !disk->held && rng_chance(&world.rng, 1, 4);
@@ -99,7 +99,7 @@ static void do_something(struct troop *troop, uint64_t rate)
     }
 }
 
-static void mend(const struct troop *troop)
+static void repair(const struct troop *troop)
 {
     for (uint64_t a = 0; a < WORLD_NODES; a++) {
         for (uint64_t b = 0; b < WORLD_NODES; b++)
@@ -131,11 +131,11 @@ static void run_seed(uint64_t seed)
     for (int i = 1; i <= 6000; i++) {
         do_something(&troop, rate);
         if (i % 1500 == 0)
-            mend(&troop);
+            repair(&troop);
         group_world_run(&world, 1);
     }
 
-    mend(&troop);
+    repair(&troop);
     world.loss_percent = world.duplicate_percent = 0;
     world.delay_ms_max = 3;
     const uint64_t leader = group_world_await_leader(&world);
