@@ -7,7 +7,7 @@
 
 /* All of the text, in one of libsodium's variants, to at most `room` bytes. False: it is none, or
  * longer. libsodium 1.0.18 takes bytes above 127 for digits; here they are none. */
-bool base64_read(void *data, size_t room, const char *text, size_t length, int variant,
+bool base64_read(void *data, size_t capacity, const char *text, size_t length, int variant,
                  size_t *ret_bytes);
 
 #endif

@@ -210,7 +210,7 @@ static enum envelope_fault check_sum(struct opening *opening)
 
 /* Decrypts into `room`, which is as large as any body. */
 static enum envelope_fault decrypt(struct opening *opening, const struct envelope *envelope,
-                                   const struct envelope_key *key, uint8_t *room)
+                                   const struct envelope_key *key, uint8_t *capacity)
 {
     if (key == NULL)
         return ENVELOPE_OTHER_KEY;
@@ -219,11 +219,11 @@ static enum envelope_fault decrypt(struct opening *opening, const struct envelop
     uint8_t nonce[crypto_aead_xchacha20poly1305_ietf_NPUBBYTES];
     write_nonce(envelope, nonce);
     unsigned long long plain;
-    if (crypto_aead_xchacha20poly1305_ietf_decrypt(room, &plain, NULL, opening->sent,
+    if (crypto_aead_xchacha20poly1305_ietf_decrypt(capacity, &plain, NULL, opening->sent,
                                                    opening->sent_bytes, opening->message,
                                                    ENVELOPE_BYTES, nonce, key->bytes) != 0)
         return ENVELOPE_FORGED;
-    opening->sent = room;
+    opening->sent = capacity;
     opening->sent_bytes = (size_t)plain;
     return ENVELOPE_OK;
 }
@@ -265,8 +265,8 @@ enum envelope_fault envelope_open(struct envelope *ret_envelope,
         .sent_bytes = bytes - ENVELOPE_BYTES,
     };
     /* Compressed and sealed, it is decrypted into the upper half and unpacked into the lower. */
-    uint8_t *room = (head.flags & FLAG_LZ4) != 0 ? body + ENVELOPE_BODY_MAX : body;
-    fault = encrypted ? decrypt(&opening, &envelope, find_key(reader->ring, head.key), room)
+    uint8_t *capacity = (head.flags & FLAG_LZ4) != 0 ? body + ENVELOPE_BODY_MAX : body;
+    fault = encrypted ? decrypt(&opening, &envelope, find_key(reader->ring, head.key), capacity)
                       : check_sum(&opening);
     if (fault == ENVELOPE_OK)
         fault = unpack(&opening, &head, body);

@@ -102,10 +102,10 @@ struct envelope_reader {
 enum envelope_fault envelope_misses(const struct envelope *envelope,
                                     const struct envelope_reader *reader);
 
-/* Opens a message. The body is written to `body`, which has room for ENVELOPE_ROOM (it is unpacked
- * into the first half); nothing more than the head is looked at before the seal or the checksum is
- * right. */
-#define ENVELOPE_ROOM (2 * (size_t)ENVELOPE_BODY_MAX)
+/* Opens a message. The body is written to `body`, which has room for ENVELOPE_OVERHEAD_BYTES (it is
+ * unpacked into the first half); nothing more than the head is looked at before the seal or the
+ * checksum is right. */
+#define ENVELOPE_OVERHEAD_BYTES (2 * (size_t)ENVELOPE_BODY_MAX)
 MUST_USE enum envelope_fault envelope_open(struct envelope *ret_envelope,
                                            const struct envelope_reader *reader,
                                            const uint8_t *message, size_t bytes, uint8_t *body,

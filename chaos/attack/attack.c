@@ -99,11 +99,11 @@ static bool send_some(struct attacker *attacker, size_t most)
 /* False: there will be no more. */
 static bool receive(struct attacker *attacker)
 {
-    const size_t room = sizeof attacker->answer - 1 - attacker->used;
+    const size_t capacity = sizeof attacker->answer - 1 - attacker->used;
     char *end = attacker->answer + attacker->used;
     const ssize_t got = attacker->session != NULL
-                            ? http_session_receive(attacker->session, end, room)
-                            : recv(attacker->fd, end, room, 0);
+                            ? http_session_receive(attacker->session, end, capacity)
+                            : recv(attacker->fd, end, capacity, 0);
     if (got < 0 && errno == EAGAIN)
         return true;
     if (got <= 0)

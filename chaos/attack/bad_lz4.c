@@ -34,10 +34,10 @@ static struct frame frame_of(const void *data, size_t bytes, bool declares)
     LZ4F_preferences_t wanted = LZ4F_INIT_PREFERENCES;
     wanted.frameInfo.contentChecksumFlag = LZ4F_contentChecksumEnabled;
     wanted.frameInfo.contentSize = declares ? bytes : 0;
-    const size_t room = LZ4F_compressFrameBound(bytes, &wanted);
-    struct frame frame = {.bytes = malloc(room)};
+    const size_t capacity = LZ4F_compressFrameBound(bytes, &wanted);
+    struct frame frame = {.bytes = malloc(capacity)};
     CHECK(frame.bytes != NULL);
-    frame.count = LZ4F_compressFrame(frame.bytes, room, data, bytes, &wanted);
+    frame.count = LZ4F_compressFrame(frame.bytes, capacity, data, bytes, &wanted);
     CHECK(LZ4F_isError(frame.count) == 0);
     return frame;
 }

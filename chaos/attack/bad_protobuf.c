@@ -10,7 +10,7 @@
 
 #define HEAD "POST /hunt HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/x-protobuf\r\n"
 
-#define ROOM 4096
+#define CAPACITY 4096
 
 enum wire { VARINT = 0, FIXED_64 = 1, BYTES = 2, GROUP = 3, FIXED_32 = 5 };
 
@@ -54,7 +54,7 @@ static struct player_id player_of(const char *text)
 static void add_action(struct bad_requests *requests, unsigned list, const struct writer *action,
                        const struct bad_answer *answer)
 {
-    uint8_t bytes[ROOM];
+    uint8_t bytes[CAPACITY];
     struct writer writer;
     writer_init(&writer, bytes, sizeof bytes);
     put_hunt(&writer);
@@ -67,7 +67,7 @@ static void add_action(struct bad_requests *requests, unsigned list, const struc
 static void add_claim(struct bad_requests *requests, const uint8_t *member, size_t bytes,
                       const struct bad_answer *answer)
 {
-    uint8_t data[ROOM];
+    uint8_t data[CAPACITY];
     struct writer writer;
     const struct player_id player = player_of(BAD_PLAYER);
     writer_init(&writer, data, sizeof data);
@@ -109,7 +109,7 @@ static void add_players(struct bad_requests *requests)
     static const struct bad_answer missing = {400, "missing_field", "claims[0].player"};
     static const struct bad_answer wrong = {400, "wrong_type", "claims[0].player"};
     const struct player_id player = player_of(BAD_PLAYER);
-    uint8_t data[ROOM];
+    uint8_t data[CAPACITY];
     for (size_t bytes = 0; bytes <= 17; bytes++) {
         struct writer writer;
         uint8_t text[17] = {0};
@@ -125,7 +125,7 @@ static void add_players(struct bad_requests *requests)
 static void add_reaction(struct bad_requests *requests, const char *emoji, bool to,
                          const struct bad_answer *answer)
 {
-    uint8_t data[ROOM];
+    uint8_t data[CAPACITY];
     struct writer writer;
     const struct player_id player = player_of(BAD_PLAYER);
     const struct player_id other = player_of(BAD_OTHER);
@@ -188,7 +188,7 @@ static void add_cuts(struct bad_requests *requests)
 {
     static const struct bad_answer malformed = {400, "malformed", NULL};
     const struct player_id player = player_of(BAD_PLAYER);
-    uint8_t action[ROOM], bytes[ROOM];
+    uint8_t action[CAPACITY], bytes[CAPACITY];
     struct writer claim, writer;
     writer_init(&claim, action, sizeof action);
     put_chunk(&claim, 1, player.bytes, 16);
@@ -208,7 +208,7 @@ static void add_crowd(struct bad_requests *requests)
 {
     static const struct bad_answer answer = {422, "too_many_actions", "claims"};
     static const struct bad_answer first = {400, "missing_field", "claims[0].player"};
-    uint8_t bytes[ROOM];
+    uint8_t bytes[CAPACITY];
     struct writer writer;
     writer_init(&writer, bytes, sizeof bytes);
     put_hunt(&writer);
@@ -224,11 +224,11 @@ static void add_crowd(struct bad_requests *requests)
 static void add_nested(struct bad_requests *requests)
 {
     static const struct bad_answer answer = {400, "wrong_type", "claims[0].seq"};
-    const size_t room = (size_t)1 << 17;
-    uint8_t *bytes = malloc(room);
+    const size_t capacity = (size_t)1 << 17;
+    uint8_t *bytes = malloc(capacity);
     struct writer writer;
     CHECK(bytes != NULL);
-    writer_init(&writer, bytes, room);
+    writer_init(&writer, bytes, capacity);
     put_hunt(&writer);
     for (size_t left = 34000; left > 8; left -= 4) {
         put_key(&writer, 2, BYTES);

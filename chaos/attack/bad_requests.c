@@ -66,10 +66,11 @@ struct bad_request *bad_add_text(struct bad_requests *requests, const char *name
 struct bad_request *bad_add_body(struct bad_requests *requests, const char *name,
                                  const struct bad_answer *answer, const struct bad_body *body)
 {
-    const size_t room = strlen(body->head) + 64 + body->count;
-    char *text = malloc(room);
+    const size_t capacity = strlen(body->head) + 64 + body->count;
+    char *text = malloc(capacity);
     CHECK(text != NULL);
-    const int head = snprintf(text, room, "%sContent-Length: %zu\r\n\r\n", body->head, body->count);
+    const int head =
+        snprintf(text, capacity, "%sContent-Length: %zu\r\n\r\n", body->head, body->count);
     memcpy(text + head, body->bytes, body->count);
     struct bad_request *request = bad_add(requests, name, answer, text, (size_t)head + body->count);
     free(text);

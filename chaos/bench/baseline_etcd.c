@@ -69,7 +69,7 @@ static void put_window(struct writer *out, uint32_t bytes)
 static void greet(struct baseline_driver *speech, struct writer *out)
 {
     static const char preface[] = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
-    speech->room = WINDOW_FIRST;
+    speech->capacity = WINDOW_FIRST;
     put_bytes(out, preface, sizeof preface - 1);
     put_frame(out, FRAME_SETTINGS, 0, 0, 0);
     put_window(out, WINDOW_MORE);
@@ -251,9 +251,9 @@ static bool ask(struct baseline_driver *speech, const struct baseline_claim *cla
     struct part txn;
     write_txn(&txn, claim);
     const size_t bytes = MESSAGE_HEAD + txn.writer.used;
-    if (speech->room < (int64_t)bytes)
+    if (speech->capacity < (int64_t)bytes)
         return false;
-    speech->room -= (int64_t)bytes;
+    speech->capacity -= (int64_t)bytes;
     speech->asked++;
     put_headers(out, speech->asked);
     put_frame(out, FRAME_DATA, FLAG_END_STREAM, stream_of(speech->asked), bytes);
@@ -322,7 +322,7 @@ static struct baseline_reply hear_frame(struct baseline_driver *speech,
         break;
     case FRAME_WINDOW_UPDATE:
         if (head->bytes == 4 && head->stream == 0)
-            speech->room += be32(data) & 0x7fffffff;
+            speech->capacity += be32(data) & 0x7fffffff;
         break;
     case FRAME_RST_STREAM:
     case FRAME_GOAWAY:

@@ -25,8 +25,8 @@ struct baseline_driver {
     uint32_t copies; /* replicas that Redis waits for */
     uint32_t asked;  /* the number of the newest claim; the first is 1 */
     uint32_t answered;
-    int64_t room;   /* bytes that etcd takes before it says that it takes more */
-    uint64_t taken; /* bytes of its answers since it was last told the same */
+    int64_t capacity; /* bytes that etcd takes before it says that it takes more */
+    uint64_t taken;   /* bytes of its answers since it was last told the same */
     char fault[160];
 };
 

@@ -95,11 +95,11 @@ static enum status start_hunt(struct bench_ranges *ranges, const struct bench_hu
 
 /* Players spread unevenly, and a range holds so many receipts for each whom it may hold: room for
  * all that they can find. What is never used is never touched. */
-static uint32_t room_for(uint32_t players, const struct bench_hunt *hunt)
+static uint32_t capacity_for(uint32_t players, const struct bench_hunt *hunt)
 {
     const uint64_t share = hunt->definition->treasure_count / RECEIPTS_PER_PLAYER + 2;
-    const uint64_t room = players * share + UINT64_C(1000) * BENCH_RANGES;
-    return room < PLAYERS_MAX_LIMIT ? (uint32_t)room : PLAYERS_MAX_LIMIT;
+    const uint64_t capacity = players * share + UINT64_C(1000) * BENCH_RANGES;
+    return capacity < PLAYERS_MAX_LIMIT ? (uint32_t)capacity : PLAYERS_MAX_LIMIT;
 }
 
 static enum status make_batches(struct bench_ranges *ranges)
@@ -124,7 +124,7 @@ enum status bench_ranges_init(struct bench_ranges *ranges, const struct bench_hu
                      .ranges = BENCH_RANGES,
                      .replicas = 1,
                      .epoch_ms = EPOCH_MS,
-                     .players_max = room_for(players, hunt)},
+                     .players_max = capacity_for(players, hunt)},
         .us = hlc_us(epoch_start(FIRST_EPOCH, EPOCH_MS)),
         .merge = merge_new(BENCH_RANGES, FIRST_EPOCH),
         .ledgers = ledgers_new(BENCH_RANGES, FIRST_EPOCH, LEDGERS_BYTES),

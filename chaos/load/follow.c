@@ -47,7 +47,7 @@ struct following {
     struct event *interrupt, *terminate;
     FILE *record;
     void (*reading)(void);
-    char room[READ_BYTES];
+    char capacity[READ_BYTES];
 };
 
 static uint64_t wall_us(void)
@@ -269,14 +269,14 @@ static bool say(struct follower *follower)
 /* The same. */
 static bool hear(struct follower *follower)
 {
-    char *room = follower->all->room;
+    char *capacity = follower->all->capacity;
     for (;;) {
         const ssize_t got = follower->session != NULL
-                                ? http_session_receive(follower->session, room, READ_BYTES)
-                                : recv(follower->fd, room, READ_BYTES, 0);
+                                ? http_session_receive(follower->session, capacity, READ_BYTES)
+                                : recv(follower->fd, capacity, READ_BYTES, 0);
         if (got < 0 && errno == EAGAIN)
             break;
-        if (got <= 0 || !take_input(follower, (struct http_span){room, (size_t)got}))
+        if (got <= 0 || !take_input(follower, (struct http_span){capacity, (size_t)got}))
             return false;
         if (follower->session == NULL && got < READ_BYTES)
             break;

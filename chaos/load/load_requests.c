@@ -143,7 +143,7 @@ static bool take_actions(struct load *load, struct load_request *request)
 }
 
 /* In an open loop players of a busy node must not hold up those of others. */
-static bool has_room(const struct load *load)
+static bool has_capacity(const struct load *load)
 {
     return load->unused != NULL &&
            ((load->options->routes && load->options->rate != 0) || load_upstreams_idle(load));
@@ -153,7 +153,7 @@ static bool has_room(const struct load *load)
 static struct load_request *begin_request(struct load *load, uint64_t now)
 {
     struct load_request *request = load->unused;
-    if (!has_room(load) || all_begun(load, now))
+    if (!has_capacity(load) || all_begun(load, now))
         return NULL;
     request->due_us = load->options->rate == 0 ? now : due_of(load, load->begun);
     if (request->due_us > now || !take_actions(load, request))

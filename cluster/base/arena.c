@@ -45,7 +45,7 @@ static struct arena_block *block_new(size_t size, size_t size_min)
 }
 
 /* The next block with room; a kept one that is too small for a large piece is skipped. */
-static struct arena_block *block_with_room(struct arena *arena, size_t size)
+static struct arena_block *block_with_capacity(struct arena *arena, size_t size)
 {
     struct arena_block **link = arena->current != NULL ? &arena->current->next : &arena->first;
     while (*link != NULL && (*link)->capacity < size)
@@ -63,7 +63,7 @@ void *arena_take(struct arena *arena, size_t size)
 
     struct arena_block *block = arena->current;
     if (block == NULL || rounded > block->capacity - block->used) {
-        block = block_with_room(arena, rounded);
+        block = block_with_capacity(arena, rounded);
         arena->current = block;
     }
     void *place = block->data + block->used;

@@ -9,7 +9,7 @@
 #define FIRST_BITS 9
 
 /* Whether 2^bits cells leave a third free. */
-static bool has_room_for(unsigned bits, uint32_t count)
+static bool has_capacity_for(unsigned bits, uint32_t count)
 {
     return 3 * (uint64_t)count <= UINT64_C(2) << bits;
 }
@@ -30,7 +30,7 @@ enum status table_init(struct table *table, uint32_t capacity)
     CHECK(capacity > 0);
     CHECK(capacity <= UINT32_C(1) << 30);
     unsigned bits = 2;
-    while (bits < FIRST_BITS && !has_room_for(bits, capacity))
+    while (bits < FIRST_BITS && !has_capacity_for(bits, capacity))
         bits++;
     *table = (struct table){.capacity = capacity};
     return make_cells(table, bits);
@@ -96,7 +96,7 @@ void table_insert(struct table *table, uint64_t hash, uint32_t number)
 {
     CHECK(table->count < table->capacity);
     CHECK(number != TABLE_NONE);
-    if (!has_room_for(32 - table->shift, table->count + 1))
+    if (!has_capacity_for(32 - table->shift, table->count + 1))
         grow(table);
     enter(table, (struct table_cell){.tag = hash_tag(hash), .number_plus_1 = number + 1});
     table->count++;

@@ -261,18 +261,19 @@ static void add_entry(struct global_hunt *hunt, const struct board_entry *entry)
 
 /* The name of a lane's entry goes with it. Room doubles; the first byte is nobody's. False: no
  * memory. */
-static bool add_name(struct global_hunt *hunt, const struct summary_cursor *cursor, size_t *room)
+static bool add_name(struct global_hunt *hunt, const struct summary_cursor *cursor,
+                     size_t *capacity)
 {
     const size_t needed = hunt->names_bytes + cursor->name_bytes + 2U;
     if (cursor->name_bytes == 0)
         return true;
-    if (needed > *room) {
+    if (needed > *capacity) {
         const size_t grown = 2 * needed + 1024;
         char *names = realloc(hunt->names, grown);
         if (names == NULL)
             return false;
         hunt->names = names;
-        *room = grown;
+        *capacity = grown;
     }
     if (hunt->names_bytes == 0)
         hunt->names[hunt->names_bytes++] = '\0';
@@ -283,20 +284,21 @@ static bool add_name(struct global_hunt *hunt, const struct summary_cursor *curs
     return true;
 }
 
-static bool merge_entries(const struct global_input *input, struct global_hunt *hunt, size_t room)
+static bool merge_entries(const struct global_input *input, struct global_hunt *hunt,
+                          size_t capacity)
 {
     struct lane *lanes = malloc(input->ranges * sizeof *lanes);
-    hunt->entries = calloc(room + 1, sizeof *hunt->entries);
+    hunt->entries = calloc(capacity + 1, sizeof *hunt->entries);
     if (lanes == NULL || hunt->entries == NULL) {
         free(lanes);
         return false;
     }
     uint32_t count = open_lanes(input, hunt->hunt, lanes);
-    size_t names_room = 0;
+    size_t names_capacity = 0;
     bool fits = true;
-    while (count > 0 && hunt->entry_count < room && fits) {
+    while (count > 0 && hunt->entry_count < capacity && fits) {
         add_entry(hunt, &lanes[0].entry);
-        fits = add_name(hunt, &lanes[0].cursor, &names_room);
+        fits = add_name(hunt, &lanes[0].cursor, &names_capacity);
         if (!summary_next_entry(&lanes[0].cursor, &lanes[0].entry))
             lanes[0] = lanes[--count];
         if (count > 0)
@@ -354,11 +356,11 @@ static enum status merge_hunt(const struct global_input *input, struct global_bo
     if (!find_ties(input, number, &hunt->ties))
         return STATUS_CORRUPT;
     const struct sizes sizes = add_sizes(input, number);
-    const size_t room = sizes.entries < BOARD_TOP ? sizes.entries : BOARD_TOP;
-    if (!merge_histograms(input, hunt, sizes.buckets) || !merge_entries(input, hunt, room))
+    const size_t capacity = sizes.entries < BOARD_TOP ? sizes.entries : BOARD_TOP;
+    if (!merge_histograms(input, hunt, sizes.buckets) || !merge_entries(input, hunt, capacity))
         return STATUS_NO_MEMORY;
     hunt->digest = hunt_digest(hunt);
-    board->bytes += sizeof *hunt + room * sizeof *hunt->entries + hunt->names_bytes +
+    board->bytes += sizeof *hunt + capacity * sizeof *hunt->entries + hunt->names_bytes +
                     hunt->bucket_count * (sizeof *hunt->scores + sizeof *hunt->above);
     return STATUS_OK;
 }

@@ -149,7 +149,7 @@ static struct shelf *newest_after(struct ledgers *ledgers, uint64_t epoch)
 
 /* Makes room by giving up the newest runs that begin after the epoch; all or nothing. The oldest
  * epoch is accepted even above the budget. */
-static bool make_room(struct ledgers *ledgers, size_t bytes, uint64_t epoch)
+static bool ensure_capacity(struct ledgers *ledgers, size_t bytes, uint64_t epoch)
 {
     if (ledgers->bytes + bytes <= ledgers->budget)
         return true;
@@ -217,7 +217,7 @@ static enum status shelf_put(struct ledgers *ledgers, const struct summary *summ
         join_next(ledgers, shelf, before);
         return STATUS_OK;
     }
-    if (!make_room(ledgers, addition->bytes, addition->from))
+    if (!ensure_capacity(ledgers, addition->bytes, addition->from))
         return STATUS_FULL;
     return shelf_insert(ledgers, summary, addition);
 }

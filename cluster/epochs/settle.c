@@ -310,8 +310,8 @@ static void add_up(struct scratch *scratch)
             list[kept++] = list[i];
             continue;
         }
-        const uint32_t room = UINT32_MAX - list[kept - 1].count;
-        list[kept - 1].count += list[i].count < room ? list[i].count : room;
+        const uint32_t capacity = UINT32_MAX - list[kept - 1].count;
+        list[kept - 1].count += list[i].count < capacity ? list[i].count : capacity;
     }
     scratch->tally_count = kept;
 }

@@ -91,13 +91,13 @@ static void put_buckets(struct writer *writer, const struct board *board, struct
     put_varint(writer, hunt->buckets);
     hunt->buckets_at = writer->used;
     struct board_bucket some[256];
-    const uint32_t room = sizeof some / sizeof some[0];
+    const uint32_t capacity = sizeof some / sizeof some[0];
     int64_t last = -1;
-    uint32_t count = room;
-    for (uint32_t put = 0; count == room; put += count) {
-        count = board_buckets_after(board, last, some, room);
-        CHECK(count < room || put + count <= hunt->buckets);
-        CHECK(count == room || put + count == hunt->buckets);
+    uint32_t count = capacity;
+    for (uint32_t put = 0; count == capacity; put += count) {
+        count = board_buckets_after(board, last, some, capacity);
+        CHECK(count < capacity || put + count <= hunt->buckets);
+        CHECK(count == capacity || put + count == hunt->buckets);
         for (uint32_t i = 0; i < count; i++) {
             put_varint(writer, (uint64_t)(some[i].score - last - 1));
             put_varint(writer, some[i].players);
@@ -366,7 +366,8 @@ struct summary *summary_build(const struct summary_input *input)
     CHECK(input->count <= HUNTS_MAX);
     const size_t capacity = size_at_most(input);
     struct summary *summary = calloc(1, sizeof *summary);
-    uint8_t *data = input->room != NULL ? arena_take(input->room, capacity) : malloc(capacity);
+    uint8_t *data =
+        input->capacity != NULL ? arena_take(input->capacity, capacity) : malloc(capacity);
     if (summary != NULL && data != NULL) {
         struct writer writer;
         writer_init(&writer, data, capacity);
@@ -375,7 +376,7 @@ struct summary *summary_build(const struct summary_input *input)
         if (summary->bytes != NULL)
             memcpy(summary->bytes, data, summary->size);
     }
-    if (input->room == NULL)
+    if (input->capacity == NULL)
         free(data);
     if (summary == NULL || summary->bytes == NULL) {
         free(summary);

@@ -91,7 +91,7 @@ struct summary_input {
     uint32_t count;                       /* of sources, at most HUNTS_MAX */
     const struct ledger *ledger;          /* of `from`; NULL: an empty one with nothing settled */
     const struct engine *engine;          /* the players' names; NULL: nobody has one */
-    struct arena *room;                   /* where it is written at first; NULL: the heap */
+    struct arena *capacity;               /* where it is written at first; NULL: the heap */
 };
 
 /* A summary with one reference, the caller's. The boards' top lists are sorted in place; nothing

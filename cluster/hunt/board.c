@@ -620,18 +620,18 @@ static const struct leaf *seek_leaf(const struct board *board, uint64_t *score)
 }
 
 uint32_t board_buckets_after(const struct board *board, int64_t after, struct board_bucket *list,
-                             uint32_t room)
+                             uint32_t capacity)
 {
     CHECK(after >= -1);
     uint64_t score = (uint64_t)(after + 1);
     uint32_t count = 0;
-    while (count < room && score >> span_bits(board->levels) == 0) {
+    while (count < capacity && score >> span_bits(board->levels) == 0) {
         const struct leaf *leaf = seek_leaf(board, &score);
         if (leaf == NULL)
             continue;
         const uint64_t base = score & ~(uint64_t)(LEAF_SCORES - 1);
         uint32_t slot = first_occupied(leaf->players, (uint32_t)(score - base), LEAF_SCORES);
-        while (slot < LEAF_SCORES && count < room) {
+        while (slot < LEAF_SCORES && count < capacity) {
             list[count++] = (struct board_bucket){.score = (int64_t)(base + slot),
                                                   .players = leaf->players[slot]};
             slot = first_occupied(leaf->players, slot + 1, LEAF_SCORES);

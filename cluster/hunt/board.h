@@ -91,7 +91,7 @@ struct board_bucket {
     uint64_t players;
 };
 uint32_t board_buckets_after(const struct board *board, int64_t after, struct board_bucket *list,
-                             uint32_t room);
+                             uint32_t capacity);
 
 /* For checks: bytes held. */
 uint64_t board_bytes(const struct board *board);

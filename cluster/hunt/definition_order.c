@@ -76,10 +76,10 @@ struct definition *definition_resumed(const struct definition *definition, uint6
     struct definition *resumed = definition_copy(definition);
     if (resumed == NULL || resumed->paused_at_ms == 0)
         return resumed;
-    const int64_t room_ms = MOMENT_MS_MAX - latest_time(resumed);
+    const int64_t margin_ms = MOMENT_MS_MAX - latest_time(resumed);
     const int64_t start = start_ms < MOMENT_MS_MAX ? (int64_t)start_ms : MOMENT_MS_MAX;
     const int64_t pause_ms = later(start - resumed->paused_at_ms, 0);
-    move_times(resumed, pause_ms < room_ms ? pause_ms : room_ms);
+    move_times(resumed, pause_ms < margin_ms ? pause_ms : margin_ms);
     resumed->paused_at_ms = 0;
     return resumed;
 }

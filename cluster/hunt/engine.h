@@ -132,7 +132,7 @@ struct engine_returned {
     uint32_t count;
 };
 uint32_t engine_returned(const struct engine *engine, uint64_t epoch, struct engine_returned *list,
-                         uint32_t room);
+                         uint32_t capacity);
 
 /* ---- Settling.
  *
@@ -158,7 +158,7 @@ struct engine_claim {
  * rising (hunt, treasure, hlc). Returns how many there are; when `room` is less, nothing is
  * written. Linear in the claims that are pending. */
 uint32_t engine_candidates(const struct engine *engine, uint64_t epoch, struct engine_claim *claims,
-                           uint32_t room);
+                           uint32_t capacity);
 
 /* Reactions for one player, added up. */
 struct engine_reaction {
@@ -171,7 +171,7 @@ struct engine_reaction {
 /* The reactions given in the open epoch, by rising (hunt, bytes of the receiver, bytes of the
  * emoji). Returns how many there are; when `room` is less, nothing is written. */
 uint32_t engine_given(const struct engine *engine, struct engine_reaction *reactions,
-                      uint32_t room);
+                      uint32_t capacity);
 
 /* Whether the open epoch's ledger takes no further reaction (but for ones like those that it has).
  * The leader then refuses reactions before they reach the log. */
@@ -236,7 +236,7 @@ uint32_t engine_left(const struct engine *engine, uint16_t hunt, uint16_t treasu
 /* All treasures of which settled epochs have awarded something, by rising (hunt, treasure). Returns
  * how many there are; when `room` is less, nothing is written. */
 uint32_t engine_awarded_list(const struct engine *engine, struct engine_awarded *list,
-                             uint32_t room);
+                             uint32_t capacity);
 
 /* For a recovery that has lost voids: only this many of a treasure's awards count as returned. */
 void engine_limit_returned(struct engine *engine, uint16_t hunt, uint16_t treasure,
@@ -388,7 +388,7 @@ struct engine_award_position {
 };
 uint32_t engine_awards(const struct engine *engine, uint16_t hunt,
                        struct engine_award_position after, struct engine_award *list,
-                       uint32_t room);
+                       uint32_t capacity);
 
 /* The highest place that a claim of this range has won of a treasure with claims up to the end of
  * `epoch`; 0: none. Linear in this range's awards of the treasure. */
@@ -444,7 +444,8 @@ const char *engine_treasure_id(const struct engine *engine, uint16_t hunt, uint1
 struct board *engine_board(struct engine *engine, uint16_t hunt);
 
 /* Whether the player can be judged: known in this hunt, or there is room for one more. */
-bool engine_has_room(const struct engine *engine, uint16_t hunt, const struct player_id *player);
+bool engine_has_capacity(const struct engine *engine, uint16_t hunt,
+                         const struct player_id *player);
 
 uint32_t engine_players(const struct engine *engine);
 uint32_t engine_receipts(const struct engine *engine);

@@ -323,7 +323,7 @@ static uint32_t count_returned(struct engine_returned *list, uint32_t count,
 }
 
 uint32_t engine_returned(const struct engine *engine, uint64_t epoch, struct engine_returned *list,
-                         uint32_t room)
+                         uint32_t capacity)
 {
     const uint64_t start = epoch_start(epoch, engine->config.epoch_ms);
     const struct corrections *corrections = &engine->corrections;
@@ -340,8 +340,8 @@ uint32_t engine_returned(const struct engine *engine, uint64_t epoch, struct eng
             .treasure = receipt->treasure,
             .count = 1,
         };
-        if (voided++ < room)
+        if (voided++ < capacity)
             count = count_returned(list, count, &one);
     }
-    return voided <= room ? count : voided;
+    return voided <= capacity ? count : voided;
 }

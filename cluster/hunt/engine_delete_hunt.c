@@ -222,9 +222,10 @@ struct engine *engine_delete_hunt(struct engine *engine, uint64_t hunts)
         .corrections = calloc((size_t)engine->corrections.count + 1, sizeof(uint32_t)),
     };
     struct engine *left = engine_new(&engine->config);
-    const bool room = left != NULL && moved.slots != NULL && moved.receipts != NULL &&
-                      moved.awards != NULL && moved.received != NULL && moved.corrections != NULL;
-    if (!room || !take_all(left, engine, &moved)) {
+    const bool capacity = left != NULL && moved.slots != NULL && moved.receipts != NULL &&
+                          moved.awards != NULL && moved.received != NULL &&
+                          moved.corrections != NULL;
+    if (!capacity || !take_all(left, engine, &moved)) {
         engine_free(left);
         left = NULL;
     }

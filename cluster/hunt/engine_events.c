@@ -16,7 +16,7 @@ struct walk {
 static struct walk begin(const struct engine *engine, struct engine_events *events, uint64_t from)
 {
     CHECK(events->looks > 0);
-    CHECK(events->room > 0);
+    CHECK(events->capacity > 0);
     const struct receipts *receipts = &engine->receipts;
     const struct decisions *decisions = &engine->decisions;
     const struct hunt_state *hunt = engine_hunt(engine, events->hunt);
@@ -134,7 +134,8 @@ static void step(struct walk *walk)
 void engine_first_events(const struct engine *engine, struct engine_events *events)
 {
     struct walk walk = begin(engine, events, hlc_add(events->after, 1));
-    for (; events->looks > 0 && events->count < events->room && next_stamp(&walk) < events->before;
+    for (; events->looks > 0 && events->count < events->capacity &&
+           next_stamp(&walk) < events->before;
          events->looks--)
         step(&walk);
     if (next_stamp(&walk) < events->before)
@@ -167,7 +168,7 @@ static void step_back(struct walk *walk)
 void engine_last_events(const struct engine *engine, struct engine_events *events)
 {
     struct walk walk = begin(engine, events, events->before);
-    for (; events->looks > 0 && events->count < events->room &&
+    for (; events->looks > 0 && events->count < events->capacity &&
            (last_receipt(&walk) > events->after || last_decision(&walk) > events->after);
          events->looks--)
         step_back(&walk);

@@ -25,7 +25,7 @@ struct engine_events {
     uint32_t types;         /* a bit for each */
     uint64_t after, before; /* only those between these stamps */
     uint32_t looks;         /* at so many records, at least 1; fewer are left afterwards */
-    uint32_t room;          /* at least 1 */
+    uint32_t capacity;      /* at least 1 */
     struct engine_event_place *places; /* the caller's, with that room; by rising stamp */
     uint32_t count;
     uint64_t through; /* up to this stamp none is missing; UINT64_MAX: none is at all */

@@ -152,14 +152,15 @@ static void fill_award(const struct engine *engine, uint16_t treasure, const str
 }
 
 uint32_t engine_awards(const struct engine *engine, uint16_t hunt,
-                       struct engine_award_position after, struct engine_award *list, uint32_t room)
+                       struct engine_award_position after, struct engine_award *list,
+                       uint32_t capacity)
 {
     const struct hunt_state *found = engine_hunt(engine, hunt);
     const uint32_t numbers = found != NULL ? found->names_count : 0;
     uint32_t count = 0;
-    for (uint32_t number = after.treasure; number < numbers && count < room; number++) {
+    for (uint32_t number = after.treasure; number < numbers && count < capacity; number++) {
         const struct award *award = awards_at(&engine->awards, found->awards[number].first);
-        for (; award != NULL && count < room; award = awards_at(&engine->awards, award->next)) {
+        for (; award != NULL && count < capacity; award = awards_at(&engine->awards, award->next)) {
             if (number > after.treasure || award->place > after.place)
                 fill_award(engine, (uint16_t)number, award, &list[count++]);
         }
@@ -235,7 +236,7 @@ struct board *engine_board(struct engine *engine, uint16_t hunt)
     return found->board;
 }
 
-bool engine_has_room(const struct engine *engine, uint16_t hunt, const struct player_id *player)
+bool engine_has_capacity(const struct engine *engine, uint16_t hunt, const struct player_id *player)
 {
     return !players_full(&engine->players) || players_find(&engine->players, hunt, player) != NULL;
 }

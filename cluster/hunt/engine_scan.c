@@ -24,14 +24,14 @@ uint32_t engine_seek(const uint64_t *stamp, size_t stride, uint32_t count, uint6
 static void begin(struct engine_scan *scan)
 {
     CHECK(scan->looks > 0);
-    CHECK(scan->room > 0);
+    CHECK(scan->capacity > 0);
     scan->count = 0;
     scan->through = UINT64_MAX;
 }
 
 static bool may_go_on(const struct engine_scan *scan)
 {
-    return scan->looks > 0 && scan->count < scan->room;
+    return scan->looks > 0 && scan->count < scan->capacity;
 }
 
 static void enter(struct engine_scan *scan, uint64_t hlc, uint32_t at)

@@ -21,7 +21,7 @@ struct engine_scan_entry {
 struct engine_scan {
     uint64_t from, before; /* the first stamp that counts, and the first after it that does not */
     uint32_t looks;        /* at so many records, at least 1; fewer are left afterwards */
-    uint32_t room;         /* at least 1 */
+    uint32_t capacity;     /* at least 1 */
     struct engine_scan_entry *entries; /* the caller's, with that room; by rising stamp */
     uint32_t count;
     uint64_t through; /* up to this stamp nobody is missing; UINT64_MAX: nobody is at all */

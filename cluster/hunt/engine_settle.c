@@ -103,11 +103,11 @@ static void lay_out_candidates(const struct engine *engine)
 }
 
 uint32_t engine_candidates(const struct engine *engine, uint64_t epoch, struct engine_claim *claims,
-                           uint32_t room)
+                           uint32_t capacity)
 {
     const struct stretch stretch = pending_in(engine, epoch);
     const uint32_t count = count_candidates(engine, stretch);
-    if (count > room)
+    if (count > capacity)
         return count;
     lay_out_candidates(engine);
     for (uint32_t n = stretch.first; n < stretch.end; n++) {
@@ -130,10 +130,11 @@ uint32_t engine_candidates(const struct engine *engine, uint64_t epoch, struct e
     return count;
 }
 
-uint32_t engine_given(const struct engine *engine, struct engine_reaction *reactions, uint32_t room)
+uint32_t engine_given(const struct engine *engine, struct engine_reaction *reactions,
+                      uint32_t capacity)
 {
     const uint32_t count = engine->given.count;
-    if (count > room)
+    if (count > capacity)
         return count;
     const struct given_reaction *const *given = given_sorted(&engine->given);
     for (uint32_t i = 0; i < count; i++) {
@@ -272,8 +273,8 @@ static void deliver(struct engine *engine, const struct engine_reaction *reactio
         return;
     }
     players_touch(&engine->players, player);
-    const uint32_t room = UINT32_MAX - player->reactions;
-    player->reactions += reaction->count < room ? reaction->count : room;
+    const uint32_t capacity = UINT32_MAX - player->reactions;
+    player->reactions += reaction->count < capacity ? reaction->count : capacity;
     engine->tally.reactions_delivered += reaction->count;
 
     const uint16_t emoji = hunt_state_emoji(engine_hunt(engine, reaction->hunt), &reaction->emoji);
@@ -377,10 +378,10 @@ static uint32_t list_awarded(const struct engine *engine, struct engine_awarded 
 }
 
 uint32_t engine_awarded_list(const struct engine *engine, struct engine_awarded *list,
-                             uint32_t room)
+                             uint32_t capacity)
 {
     const uint32_t count = list_awarded(engine, NULL);
-    return count <= room ? list_awarded(engine, list) : count;
+    return count <= capacity ? list_awarded(engine, list) : count;
 }
 
 void engine_limit_returned(struct engine *engine, uint16_t hunt, uint16_t treasure,

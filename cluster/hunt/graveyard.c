@@ -24,12 +24,12 @@ void graveyard_take(struct graveyard *graveyard, struct definition *definition)
         definition_free(definition);
         return;
     }
-    if (graveyard->count == graveyard->room) {
-        const uint32_t room = graveyard->room == 0 ? 4 : 2 * graveyard->room;
-        struct definition **list = realloc(graveyard->list, room * sizeof(struct definition *));
+    if (graveyard->count == graveyard->capacity) {
+        const uint32_t capacity = graveyard->capacity == 0 ? 4 : 2 * graveyard->capacity;
+        struct definition **list = realloc(graveyard->list, capacity * sizeof(struct definition *));
         CHECK(list != NULL);
         graveyard->list = list;
-        graveyard->room = room;
+        graveyard->capacity = capacity;
     }
     graveyard->list[graveyard->count++] = definition;
 }

@@ -12,7 +12,7 @@
 struct graveyard {
     bool open;
     struct definition **list;
-    uint32_t count, room;
+    uint32_t count, capacity;
 };
 
 void graveyard_open(struct graveyard *graveyard);

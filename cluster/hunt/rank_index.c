@@ -73,27 +73,27 @@ static uint32_t find_in(const struct rank_block *block, const struct rank_key *k
 
 /* --- Blocks ----------------------------------------------------------------------------------- */
 
-static bool make_room(struct rank_index *ranks)
+static bool ensure_capacity(struct rank_index *ranks)
 {
-    if (ranks->count < ranks->room)
+    if (ranks->count < ranks->capacity)
         return true;
-    const uint32_t room = ranks->room > 0 ? 2 * ranks->room : 64;
-    struct rank_block **blocks = realloc(ranks->blocks, room * sizeof(struct rank_block *));
+    const uint32_t capacity = ranks->capacity > 0 ? 2 * ranks->capacity : 64;
+    struct rank_block **blocks = realloc(ranks->blocks, capacity * sizeof(struct rank_block *));
     if (blocks == NULL)
         return false;
     ranks->blocks = blocks;
-    struct rank_key *firsts = realloc(ranks->firsts, room * sizeof *firsts);
+    struct rank_key *firsts = realloc(ranks->firsts, capacity * sizeof *firsts);
     if (firsts == NULL)
         return false;
     ranks->firsts = firsts;
-    ranks->room = room;
+    ranks->capacity = capacity;
     return true;
 }
 
 /* An empty one. */
 static bool open_block(struct rank_index *ranks, uint32_t at)
 {
-    struct rank_block *block = make_room(ranks) ? calloc(1, sizeof *block) : NULL;
+    struct rank_block *block = ensure_capacity(ranks) ? calloc(1, sizeof *block) : NULL;
     if (block == NULL)
         return false;
     const size_t after = ranks->count - at;

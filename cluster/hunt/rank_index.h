@@ -25,7 +25,7 @@ struct rank_block;
 struct rank_index {
     struct rank_block **blocks;
     struct rank_key *firsts;   /* nothing in a block is before its own, but for the first one */
-    uint32_t count, room;      /* of blocks */
+    uint32_t count, capacity;  /* of blocks */
     struct rank_block **where; /* by slot; NULL: he is not in it */
     uint32_t slots;
 };

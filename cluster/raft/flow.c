@@ -18,7 +18,7 @@ static uint32_t find(const struct flow *flow, uint64_t node)
     return at;
 }
 
-uint32_t flow_room(const struct flow *flow, uint64_t node, uint64_t now_ms)
+uint32_t flow_capacity(const struct flow *flow, uint64_t node, uint64_t now_ms)
 {
     const uint32_t at = find(flow, node);
     if (at == flow->count || has_expired(flow->peers[at].sent_ms, now_ms))

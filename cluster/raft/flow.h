@@ -47,9 +47,9 @@ struct flow {
 };
 
 /* Bytes that may be sent to the node now; 0: none. A batch may exceed them by its last entry. */
-uint32_t flow_room(const struct flow *flow, uint64_t node, uint64_t now_ms);
+uint32_t flow_capacity(const struct flow *flow, uint64_t node, uint64_t now_ms);
 
-/* Requires flow_room() > 0 at batch->sent_ms. */
+/* Requires flow_capacity() > 0 at batch->sent_ms. */
 void flow_sent(struct flow *flow, uint64_t node, const struct flow_batch *batch);
 
 /* The node has the group's log on disk through this index. */

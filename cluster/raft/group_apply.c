@@ -98,7 +98,7 @@ static bool apply_wants(const struct group *group, uint64_t *ret_first, uint64_t
 
 void apply_read_log(struct group *group, const struct group_turn *turn)
 {
-    if (group->reading || !group_room(group, turn, 1))
+    if (group->reading || !group_capacity(group, turn, 1))
         return;
     uint64_t first = 0, last = 0, send_first = 0, send_last = 0;
     uint32_t bytes_max = LOG_READ_BYTES_MAX, send_bytes_max = 0;

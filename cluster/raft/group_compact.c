@@ -72,7 +72,7 @@ void group_compact(struct group *group, const struct group_turn *turn,
 void compact_more(struct group *group, const struct group_turn *turn)
 {
     const uint64_t index = group->base.index;
-    if (index == 0 || group->terms.base >= index || !group_room(group, turn, 2))
+    if (index == 0 || group->terms.base >= index || !group_capacity(group, turn, 2))
         return;
     const uint64_t through = last_to_go(group, index);
     const uint64_t more = through - group->terms.base;

@@ -120,7 +120,7 @@ void durable_report(struct group *group, const struct group_turn *turn)
     libraft_persisted(group, turn, group->durable_index);
 }
 
-bool durable_has_room(const struct group *group, uint64_t bytes, uint64_t entries)
+bool durable_has_capacity(const struct group *group, uint64_t bytes, uint64_t entries)
 {
     const uint64_t settled = group->role == GROUP_LEADER
                                  ? smaller(group->durable_index, group->commit)

@@ -151,7 +151,7 @@ MUST_USE bool group_enter(struct group *group, const struct group_turn *turn);
 void group_leave(struct group *group, const struct group_turn *turn);
 void group_break(struct group *group, const struct group_turn *turn, const char *why);
 /* Room for n more effects of this call. */
-bool group_room(const struct group *group, const struct group_turn *turn, uint32_t n);
+bool group_capacity(const struct group *group, const struct group_turn *turn, uint32_t n);
 
 /* group_raft.c */
 void libraft_open(struct group *group);
@@ -200,7 +200,7 @@ void durable_write_entries(struct group *group, const struct group_turn *turn, u
 /* Tells libraft what has become durable, when it can hear it. */
 void durable_report(struct group *group, const struct group_turn *turn);
 /* Payload bytes and entries that are not durable, or, on a leader, not committed. */
-bool durable_has_room(const struct group *group, uint64_t bytes, uint64_t entries);
+bool durable_has_capacity(const struct group *group, uint64_t bytes, uint64_t entries);
 
 /* group_send.c */
 void send_hold(struct group *group, const struct group_message *message, uint64_t node);

@@ -36,7 +36,7 @@ void group_free(struct group *group)
 
 bool group_enter(struct group *group, const struct group_turn *turn)
 {
-    CHECK(effects_room(turn->effects, GROUP_EFFECTS_MAX));
+    CHECK(effects_capacity(turn->effects, GROUP_EFFECTS_MAX));
     CHECK(turn->ticket > 0);
     CHECK(turn->ticket >= group->turn_ticket);
     /* Another ticket is another turn: nobody looks at the last one's effects any more. */
@@ -69,7 +69,7 @@ void group_break(struct group *group, const struct group_turn *turn, const char 
 {
     group->broken = true;
     outbox_clear(&group->outbox);
-    if (!group_room(group, turn, 1))
+    if (!group_capacity(group, turn, 1))
         return;
     struct effect *effect = effects_add(turn->effects, EFFECT_NOTE);
     effect->group = group->config.group;
@@ -77,7 +77,7 @@ void group_break(struct group *group, const struct group_turn *turn, const char 
     effect->note.text = why;
 }
 
-bool group_room(const struct group *group, const struct group_turn *turn, uint32_t n)
+bool group_capacity(const struct group *group, const struct group_turn *turn, uint32_t n)
 {
     return turn->effects->count + n <= group->effects_limit;
 }

@@ -32,7 +32,7 @@ enum status group_propose(struct group *group, const struct group_turn *turn, ui
     enum status refusal = STATUS_OK;
     if (!group_enter(group, turn) || !takes_entries(group))
         refusal = STATUS_NOT_LEADER;
-    else if (!durable_has_room(group, bytes, 1))
+    else if (!durable_has_capacity(group, bytes, 1))
         refusal = STATUS_FULL;
     if (refusal != STATUS_OK) {
         tail_block_free(block);

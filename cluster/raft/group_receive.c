@@ -246,7 +246,7 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
     /* Too much waits for the disk: it counts as lost, the leader's sign of life does not. */
     struct group_message taken = *message;
     pass_over_base(group, &taken);
-    if (!durable_has_room(group, append_bytes(&taken), taken.append.count))
+    if (!durable_has_capacity(group, append_bytes(&taken), taken.append.count))
         taken.append.count = 0;
     uint32_t at = 0, parts = 0;
     do {

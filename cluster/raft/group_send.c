@@ -102,11 +102,11 @@ static bool entry_to_send(const struct group *group, const struct group_turn *tu
 /* As many of the message's next entries as are at hand and fit into one message. The last one may
  * exceed `room`. */
 static uint32_t gather(const struct group *group, const struct group_turn *turn,
-                       const struct group_message *message, uint32_t room, struct log_entry *list,
-                       uint32_t *ret_cost)
+                       const struct group_message *message, uint32_t capacity,
+                       struct log_entry *list, uint32_t *ret_cost)
 {
     uint32_t count = 0, bytes = 0, cost = 0;
-    while (count < message->append.count && cost < room) {
+    while (count < message->append.count && cost < capacity) {
         const uint64_t index = message->append.previous_index + 1 + count;
         struct log_entry *entry = &list[count];
         if (!entry_to_send(group, turn, index, entry))
@@ -210,20 +210,20 @@ static uint32_t allowance(const struct group *group, const struct follower *foll
         (follower->recovering && follower->credits == 0))
         return 0;
     return is_backlog(group, follower)
-               ? flow_room(group->config.flow, follower->next.node, group->now_ms)
+               ? flow_capacity(group->config.flow, follower->next.node, group->now_ms)
                : UINT32_MAX;
 }
 
 /* One message with entries of the run. False: they must be read from the log first. */
 static bool send_batch(struct group *group, const struct group_turn *turn,
-                       struct follower *follower, uint32_t room)
+                       struct follower *follower, uint32_t capacity)
 {
     struct group_message batch = follower->next.message;
     if (batch.append.count > GROUP_APPEND_ENTRIES_MAX)
         batch.append.count = GROUP_APPEND_ENTRIES_MAX;
     struct log_entry *list = arena_take(turn->arena, batch.append.count * sizeof *list);
     uint32_t cost = 0;
-    const uint32_t count = gather(group, turn, &batch, room, list, &cost);
+    const uint32_t count = gather(group, turn, &batch, capacity, list, &cost);
     if (count == 0)
         return false;
     emit(group, turn, &follower->next, list, count);
@@ -243,9 +243,9 @@ static bool send_batch(struct group *group, const struct group_turn *turn,
 }
 
 /* One place is kept for READ_LOG. */
-static bool has_room(const struct group *group, const struct group_turn *turn)
+static bool has_capacity(const struct group *group, const struct group_turn *turn)
 {
-    return group_room(group, turn, 2);
+    return group_capacity(group, turn, 2);
 }
 
 /* Sends what the run allows, else the heartbeat that is due. False: no room in this call's
@@ -256,15 +256,15 @@ static bool send_run(struct group *group, const struct group_turn *turn, struct 
         end_run(group, follower);
         return true;
     }
-    for (uint32_t room; (room = allowance(group, follower)) > 0;) {
-        if (!has_room(group, turn))
+    for (uint32_t capacity; (capacity = allowance(group, follower)) > 0;) {
+        if (!has_capacity(group, turn))
             return false;
-        if (!send_batch(group, turn, follower, room))
+        if (!send_batch(group, turn, follower, capacity))
             return true;
     }
     if (!follower->heartbeat_due)
         return true;
-    if (!has_room(group, turn))
+    if (!has_capacity(group, turn))
         return false;
     emit(group, turn, &follower->next, NULL, 0);
     follower->heartbeat_due = false;
@@ -285,7 +285,7 @@ static bool send_outbox(struct group *group, const struct group_turn *turn)
             i++;
             continue;
         }
-        if (!has_room(group, turn))
+        if (!has_capacity(group, turn))
             return false;
         bool sent = true;
         if (held->message.type == GROUP_APPEND)
@@ -317,13 +317,13 @@ bool send_wants(const struct group *group, uint64_t *ret_first, uint64_t *ret_la
         const uint64_t first = follower->next.message.append.previous_index + 1;
         if (!is_running(group, follower) || first >= group->tail.first)
             continue;
-        const uint32_t room = allowance(group, follower);
-        if (room == 0)
+        const uint32_t capacity = allowance(group, follower);
+        if (capacity == 0)
             continue;
         *ret_first = first;
         *ret_last =
             run_end(follower) < group->tail.first ? run_end(follower) : group->tail.first - 1;
-        *ret_bytes_max = room < LOG_READ_BYTES_MAX ? room : LOG_READ_BYTES_MAX;
+        *ret_bytes_max = capacity < LOG_READ_BYTES_MAX ? capacity : LOG_READ_BYTES_MAX;
         return true;
     }
     return false;

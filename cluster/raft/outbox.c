@@ -43,7 +43,7 @@ static uint32_t count_for(const struct outbox *outbox, uint64_t to)
     return count;
 }
 
-static void make_room(struct outbox *outbox, uint64_t to)
+static void ensure_capacity(struct outbox *outbox, uint64_t to)
 {
     if (count_for(outbox, to) >= OUTBOX_PEER_MAX) {
         outbox_remove(outbox, victim(outbox, to));
@@ -64,7 +64,7 @@ static void make_room(struct outbox *outbox, uint64_t to)
 void outbox_add(struct outbox *outbox, const struct held_message *held)
 {
     CHECK(held->message.to != 0);
-    make_room(outbox, held->message.to);
+    ensure_capacity(outbox, held->message.to);
     CHECK(outbox->count < OUTBOX_MAX);
     outbox->list[outbox->count++] = *held;
 }

@@ -26,13 +26,13 @@ static size_t unsettled_bytes(const struct range_kept *kept, const struct summar
 
 static enum status push(struct range_kept *kept, struct summary *summary)
 {
-    if (kept->count == kept->room) {
-        const uint32_t room = kept->room == 0 ? BOARDS_KEPT : 2 * kept->room;
-        struct summary **list = realloc(kept->list, room * sizeof(struct summary *));
+    if (kept->count == kept->capacity) {
+        const uint32_t capacity = kept->capacity == 0 ? BOARDS_KEPT : 2 * kept->capacity;
+        struct summary **list = realloc(kept->list, capacity * sizeof(struct summary *));
         if (list == NULL)
             return STATUS_NO_MEMORY;
         kept->list = list;
-        kept->room = room;
+        kept->capacity = capacity;
     }
     kept->list[kept->count++] = summary;
     kept->unsettled_bytes += unsettled_bytes(kept, summary);

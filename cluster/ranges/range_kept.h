@@ -16,7 +16,7 @@
 
 struct range_kept {
     struct summary **list; /* by rising epoch; the newest BOARDS_KEPT are whole */
-    uint32_t count, room;
+    uint32_t count, capacity;
     uint64_t all_settled_next; /* every range has settled what is before */
     size_t unsettled_bytes;    /* memory of the ledgers from that epoch on, once decoded */
 };

@@ -39,7 +39,7 @@ struct summary *range_summary(struct engine *engine, const struct range_run *run
         .count = list_sources(engine, sources),
         .ledger = &ledger,
         .engine = engine,
-        .room = arena,
+        .capacity = arena,
     };
     return summary_build(&input);
 }

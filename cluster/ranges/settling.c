@@ -49,15 +49,15 @@ enum status settling_take(struct settling *settling, struct settle_part *part, u
     }
     if (part->part == 1)
         forget(settling);
-    if (settling->count == settling->room) {
-        const uint32_t room = settling->room == 0 ? 4 : 2 * settling->room;
-        struct settle_part **parts = realloc(settling->parts, room * sizeof *parts);
+    if (settling->count == settling->capacity) {
+        const uint32_t capacity = settling->capacity == 0 ? 4 : 2 * settling->capacity;
+        struct settle_part **parts = realloc(settling->parts, capacity * sizeof *parts);
         if (parts == NULL) {
             free(part);
             return STATUS_NO_MEMORY;
         }
         settling->parts = parts;
-        settling->room = room;
+        settling->capacity = capacity;
     }
     settling->term = term;
     settling->parts[settling->count++] = part;

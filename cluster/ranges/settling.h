@@ -17,7 +17,7 @@
 
 struct settling {
     struct settle_part **parts; /* of the unfinished run */
-    uint32_t count, room;
+    uint32_t count, capacity;
     uint64_t term;
 };
 

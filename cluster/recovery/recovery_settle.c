@@ -13,7 +13,7 @@ struct deciding {
     struct recovery *recovery;
     struct settle_ledger *ledgers; /* all that are left; by rising (epoch, range) */
     struct ledger **blocks;        /* what they point to */
-    uint32_t count, room;
+    uint32_t count, capacity;
     struct supplies supplies;
 };
 
@@ -56,20 +56,20 @@ static enum status close_all(struct recovery *recovery)
 
 /* --- Ledgers ---------------------------------------------------------------------------------- */
 
-static enum status make_room(struct deciding *deciding)
+static enum status ensure_capacity(struct deciding *deciding)
 {
-    if (deciding->count < deciding->room)
+    if (deciding->count < deciding->capacity)
         return STATUS_OK;
-    const uint32_t room = deciding->room == 0 ? 64 : 2 * deciding->room;
-    struct settle_ledger *ledgers = realloc(deciding->ledgers, room * sizeof *ledgers);
+    const uint32_t capacity = deciding->capacity == 0 ? 64 : 2 * deciding->capacity;
+    struct settle_ledger *ledgers = realloc(deciding->ledgers, capacity * sizeof *ledgers);
     if (ledgers == NULL)
         return STATUS_NO_MEMORY;
     deciding->ledgers = ledgers;
-    struct ledger **blocks = realloc(deciding->blocks, room * sizeof(struct ledger *));
+    struct ledger **blocks = realloc(deciding->blocks, capacity * sizeof(struct ledger *));
     if (blocks == NULL)
         return STATUS_NO_MEMORY;
     deciding->blocks = blocks;
-    deciding->room = room;
+    deciding->capacity = capacity;
     return STATUS_OK;
 }
 
@@ -87,7 +87,7 @@ static void strip_hunts(struct ledger *ledger, uint64_t dropped)
 
 static enum status add_ledger(struct deciding *deciding, const struct summary *summary)
 {
-    enum status status = make_room(deciding);
+    enum status status = ensure_capacity(deciding);
     struct ledger *ledger;
     if (status == STATUS_OK)
         status = summary_ledger(summary, &ledger);

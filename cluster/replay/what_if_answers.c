@@ -38,13 +38,13 @@ static bool note_moved(struct what_if *what_if, const struct player_id *player)
     if (count == MOVED_MAX ||
         (what_if->moved.cells == NULL && table_init(&what_if->moved, MOVED_MAX) != STATUS_OK))
         return no_memory(what_if);
-    if (count == what_if->moved_room) {
-        const uint32_t room = what_if->moved_room == 0 ? 256 : 2 * what_if->moved_room;
-        struct player_id *grown = realloc(what_if->moved_list, room * sizeof *grown);
+    if (count == what_if->moved_capacity) {
+        const uint32_t capacity = what_if->moved_capacity == 0 ? 256 : 2 * what_if->moved_capacity;
+        struct player_id *grown = realloc(what_if->moved_list, capacity * sizeof *grown);
         if (grown == NULL)
             return no_memory(what_if);
         what_if->moved_list = grown;
-        what_if->moved_room = room;
+        what_if->moved_capacity = capacity;
     }
     what_if->moved_list[count] = *player;
     table_insert(&what_if->moved, hash_player(player), count);
@@ -70,13 +70,13 @@ static bool same_answer(const struct result *played, const struct result *change
 
 static bool wait_for(struct what_if *what_if, struct lane *lane, const struct action *action)
 {
-    if (lane->claim_count == lane->claim_room) {
-        const uint32_t room = lane->claim_room == 0 ? 64 : 2 * lane->claim_room;
-        struct waiting_claim *grown = realloc(lane->claims, room * sizeof *grown);
+    if (lane->claim_count == lane->claim_capacity) {
+        const uint32_t capacity = lane->claim_capacity == 0 ? 64 : 2 * lane->claim_capacity;
+        struct waiting_claim *grown = realloc(lane->claims, capacity * sizeof *grown);
         if (grown == NULL)
             return no_memory(what_if);
         lane->claims = grown;
-        lane->claim_room = room;
+        lane->claim_capacity = capacity;
     }
     lane->claims[lane->claim_count++] =
         (struct waiting_claim){.player = action->player, .seq = action->seq};

@@ -29,8 +29,8 @@ static bool is_undecided(const struct what_if *what_if, const struct lane *lane)
 static enum status find_player(const struct what_if *what_if, const struct engine *engine)
 {
     const uint32_t players = engine_players(engine);
-    struct engine_scan scan = {.before = UINT64_MAX, .looks = UINT32_MAX, .room = players + 1};
-    scan.entries = malloc(scan.room * sizeof *scan.entries);
+    struct engine_scan scan = {.before = UINT64_MAX, .looks = UINT32_MAX, .capacity = players + 1};
+    scan.entries = malloc(scan.capacity * sizeof *scan.entries);
     if (scan.entries == NULL)
         return STATUS_NO_MEMORY;
     engine_scan_players(engine, what_if->hunt, &scan);

@@ -57,7 +57,7 @@ struct lane {
 
     struct settling settling; /* as the log has it */
     struct waiting_claim *claims;
-    uint32_t claim_count, claim_room;
+    uint32_t claim_count, claim_capacity;
     struct waiting_record *records;
     uint32_t record_count;
 };
@@ -82,7 +82,7 @@ struct what_if {
     struct what_if_counts counts;
     struct table moved; /* players with a changed answer */
     struct player_id *moved_list;
-    uint32_t moved_room;
+    uint32_t moved_capacity;
 
     struct lane lanes[];
 };

@@ -77,7 +77,7 @@ static struct what_if_place place_of(const struct what_if *what_if, uint32_t ran
 struct places {
     const struct global_board *played, *changed;
     struct what_if_player *list;
-    uint32_t count, room;
+    uint32_t count, capacity;
 };
 
 static bool add_player(const struct what_if *what_if, uint32_t range, uint32_t at,
@@ -92,13 +92,13 @@ static bool add_player(const struct what_if *what_if, uint32_t range, uint32_t a
     };
     if (player.played.score == player.changed.score && player.played.rank == player.changed.rank)
         return true;
-    if (places->count == places->room) {
-        const uint32_t room = places->room == 0 ? 256 : 2 * places->room;
-        struct what_if_player *grown = realloc(places->list, room * sizeof *grown);
+    if (places->count == places->capacity) {
+        const uint32_t capacity = places->capacity == 0 ? 256 : 2 * places->capacity;
+        struct what_if_player *grown = realloc(places->list, capacity * sizeof *grown);
         if (grown == NULL)
             return false;
         places->list = grown;
-        places->room = room;
+        places->capacity = capacity;
     }
     places->list[places->count++] = player;
     return true;
@@ -109,8 +109,8 @@ static bool add_players(const struct what_if *what_if, uint32_t range, struct pl
 {
     const struct engine *engine = engine_of(what_if, range, false);
     const uint32_t players = engine_players(engine);
-    struct engine_scan scan = {.before = UINT64_MAX, .looks = UINT32_MAX, .room = players + 1};
-    scan.entries = malloc(scan.room * sizeof *scan.entries);
+    struct engine_scan scan = {.before = UINT64_MAX, .looks = UINT32_MAX, .capacity = players + 1};
+    scan.entries = malloc(scan.capacity * sizeof *scan.entries);
     if (scan.entries == NULL)
         return false;
     engine_scan_players(engine, what_if->hunt, &scan);
@@ -167,18 +167,18 @@ enum status what_if_players(const struct what_if *what_if, struct what_if_player
 
 struct winners {
     struct what_if_winner *list;
-    uint32_t count, room;
+    uint32_t count, capacity;
 };
 
 static bool add_winner(struct winners *winners, const struct what_if_winner *winner)
 {
-    if (winners->count == winners->room) {
-        const uint32_t room = winners->room == 0 ? 64 : 2 * winners->room;
-        struct what_if_winner *grown = realloc(winners->list, room * sizeof *grown);
+    if (winners->count == winners->capacity) {
+        const uint32_t capacity = winners->capacity == 0 ? 64 : 2 * winners->capacity;
+        struct what_if_winner *grown = realloc(winners->list, capacity * sizeof *grown);
         if (grown == NULL)
             return false;
         winners->list = grown;
-        winners->room = room;
+        winners->capacity = capacity;
     }
     winners->list[winners->count++] = *winner;
     return true;

@@ -85,7 +85,7 @@ struct snapshot_reader {
     bool joining;    /* an item goes on */
     bool ended;
     uint8_t *joined; /* what there is of it */
-    size_t joined_bytes, joined_room;
+    size_t joined_bytes, joined_capacity;
 };
 
 /* What a chunk completed. */

@@ -63,13 +63,13 @@ static enum status join(struct snapshot_reader *reader, const uint8_t *payload, 
     const size_t needed = reader->joined_bytes + bytes;
     if (needed > SNAPSHOT_ITEM_BYTES_MAX)
         return STATUS_CORRUPT;
-    if (needed > reader->joined_room) {
-        const size_t room = 2 * needed;
-        uint8_t *joined = realloc(reader->joined, room);
+    if (needed > reader->joined_capacity) {
+        const size_t capacity = 2 * needed;
+        uint8_t *joined = realloc(reader->joined, capacity);
         if (joined == NULL)
             return STATUS_NO_MEMORY;
         reader->joined = joined;
-        reader->joined_room = room;
+        reader->joined_capacity = capacity;
     }
     memcpy(reader->joined + reader->joined_bytes, payload, bytes);
     reader->joined_bytes = needed;

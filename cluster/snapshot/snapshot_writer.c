@@ -19,7 +19,7 @@ struct item {
 
 struct snapshot_writer {
     struct item *items;
-    uint32_t count, room, next;
+    uint32_t count, capacity, next;
     size_t at; /* in the item that is next */
     struct engine *engine;
     uint32_t rules;
@@ -62,13 +62,13 @@ static struct item *add_item(struct snapshot_writer *writer, enum snapshot_secti
 {
     CHECK(writer->chunks == 0);
     CHECK(writer->count == 0 || writer->items[writer->count - 1].section <= section);
-    if (writer->count == writer->room) {
-        const uint32_t room = writer->room == 0 ? 16 : 2 * writer->room;
-        struct item *items = realloc(writer->items, room * sizeof *items);
+    if (writer->count == writer->capacity) {
+        const uint32_t capacity = writer->capacity == 0 ? 16 : 2 * writer->capacity;
+        struct item *items = realloc(writer->items, capacity * sizeof *items);
         if (items == NULL)
             return NULL;
         writer->items = items;
-        writer->room = room;
+        writer->capacity = capacity;
     }
     struct item *item = &writer->items[writer->count++];
     *item = (struct item){.section = section};

@@ -43,17 +43,17 @@ void actions_reply(struct cluster *cluster, struct origin origin, const struct r
 /* Makes room for one more action; false: no memory. */
 static bool batch_grow(struct batch *batch)
 {
-    if (batch->count == batch->room) {
-        const uint32_t room = batch->room == 0 ? 64 : 2 * batch->room;
-        struct action_key *keys = realloc(batch->keys, room * sizeof *keys);
+    if (batch->count == batch->count_max) {
+        const uint32_t count_max = batch->count_max == 0 ? 64 : 2 * batch->count_max;
+        struct action_key *keys = realloc(batch->keys, count_max * sizeof *keys);
         if (keys == NULL)
             return false;
         batch->keys = keys;
-        struct origin *origins = realloc(batch->origins, room * sizeof *origins);
+        struct origin *origins = realloc(batch->origins, count_max * sizeof *origins);
         if (origins == NULL)
             return false;
         batch->origins = origins;
-        batch->room = room;
+        batch->count_max = count_max;
     }
     if (batch->capacity - batch->used < ACTION_BYTES_MAX) {
         const size_t capacity = batch->capacity == 0 ? 4096 : 2 * batch->capacity;
@@ -148,7 +148,7 @@ static bool refuse(struct cluster *cluster, const struct range_replica *local,
         return true;
     }
     enum outcome outcome = OUTCOME_NONE;
-    if (!engine_has_room(engine, action->hunt, &action->player))
+    if (!engine_has_capacity(engine, action->hunt, &action->player))
         outcome = OUTCOME_FULL;
     else if ((action->kind == ACTION_REACTION && engine_ledger_full(engine)) ||
              !settle_admits(cluster, local, action))
@@ -329,7 +329,7 @@ void actions_applied(struct cluster *cluster, struct range_replica *local, uint6
         membership_count_actions(cluster, flight->count);
         reply_to_flight(cluster, flight, ours ? applied->results : NULL);
         free(flight);
-        if (!effects_room(cluster->effects, GROUP_EFFECTS_MAX))
+        if (!effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
             break;
     }
 }
@@ -352,13 +352,13 @@ void actions_check_term(struct cluster *cluster, struct range_replica *local)
     const bool leads = group_role(local->replica.group) == GROUP_LEADER;
     const uint64_t term = group_term(local->replica.group);
     while (local->actions.flights != NULL && (!leads || local->actions.flights->term != term)) {
-        if (!cluster_has_room(cluster))
+        if (!cluster_has_capacity(cluster))
             return;
         struct flight *flight = pop_flight(&local->actions);
         reply_to_flight(cluster, flight, NULL);
         free(flight);
     }
-    if (!leads && cluster_has_room(cluster))
+    if (!leads && cluster_has_capacity(cluster))
         drop_batch(cluster, local);
 }
 

@@ -30,7 +30,7 @@ struct batch {
         uint32_t seq;
     } * keys; /* who is to be told when it fails */
     struct origin *origins;
-    uint32_t count, room;
+    uint32_t count, count_max;
 };
 
 /* An entry of ours in the log, and who waits for it. Answered when it is applied, in log order. */

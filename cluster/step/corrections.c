@@ -36,7 +36,7 @@ static bool put(struct cluster *cluster, struct range_replica *local,
 void corrections_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     struct waiting_correction *waiting = local->corrections;
-    for (; waiting != NULL && cluster_has_room(cluster); waiting = waiting->next) {
+    for (; waiting != NULL && cluster_has_capacity(cluster); waiting = waiting->next) {
         if (waiting->index == 0 && !put(cluster, local, waiting))
             return;
     }
@@ -111,7 +111,7 @@ void corrections_check_term(struct cluster *cluster, struct range_replica *local
     const bool leads = group_role(local->replica.group) == GROUP_LEADER;
     const uint64_t term = group_term(local->replica.group);
     struct waiting_correction **link = &local->corrections;
-    while (*link != NULL && cluster_has_room(cluster)) {
+    while (*link != NULL && cluster_has_capacity(cluster)) {
         struct waiting_correction *waiting = *link;
         if (leads && (waiting->index == 0 || waiting->term == term)) {
             link = &waiting->next;

@@ -36,7 +36,8 @@ void exchange_push(struct cluster *cluster, const struct range_replica *local,
         for (uint32_t at = 0; at < system_state_members(cluster->system); at++) {
             const uint64_t node = system_state_member(cluster->system, at)->id;
             /* What has no room now is pulled. */
-            if (node != cluster->config.node && effects_room(cluster->effects, GROUP_EFFECTS_MAX))
+            if (node != cluster->config.node &&
+                effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
                 summary_parts_send(cluster, node, applied->summaries[i], true);
         }
     }
@@ -221,7 +222,7 @@ void exchange_tick(struct cluster *cluster)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (cluster->boards.merge == NULL || now_ms < cluster->exchange.pull_ms ||
-        !cluster_has_room(cluster))
+        !cluster_has_capacity(cluster))
         return;
     cluster->exchange.pull_ms = now_ms + PULL_MS;
     summary_parts_tick(cluster);
@@ -257,7 +258,7 @@ static enum status take_and_continue(struct cluster *cluster, struct summary *su
     const bool lacked = first_missing(cluster, summary->range, &before);
     const enum status status = epochs_received(cluster, summary, whole);
     if (status == STATUS_OK && lacked && first_missing(cluster, summary->range, &after) &&
-        after > before && cluster_has_room(cluster))
+        after > before && cluster_has_capacity(cluster))
         (void)exchange_ask(cluster, summary->range, after);
     return status;
 }

@@ -152,7 +152,7 @@ static void give_up(struct cluster *cluster, struct forward *forward, const stru
 struct outgoing {
     uint64_t node;
     struct forwarded_action *list;
-    uint32_t count, room;
+    uint32_t count, capacity;
     bool tokens; /* some came with one */
 };
 
@@ -172,7 +172,7 @@ static void send_outgoing(struct cluster *cluster, struct outgoing *outgoing)
     cluster_send(cluster, outgoing->node, &message);
     outgoing->list = NULL;
     outgoing->count = 0;
-    outgoing->room = 0;
+    outgoing->capacity = 0;
     outgoing->tokens = false;
 }
 
@@ -193,13 +193,13 @@ static struct outgoing *find_outgoing(struct outgoings *outgoings, uint64_t node
 static void add_outgoing(struct cluster *cluster, struct outgoing *outgoing,
                          const struct forward *forward)
 {
-    if (outgoing->count == outgoing->room) {
-        const uint32_t room = outgoing->room == 0 ? 32 : 2 * outgoing->room;
-        struct forwarded_action *list = arena_take(&cluster->arena, room * sizeof *list);
+    if (outgoing->count == outgoing->capacity) {
+        const uint32_t capacity = outgoing->capacity == 0 ? 32 : 2 * outgoing->capacity;
+        struct forwarded_action *list = arena_take(&cluster->arena, capacity * sizeof *list);
         if (outgoing->count > 0)
             memcpy(list, outgoing->list, outgoing->count * sizeof *list);
         outgoing->list = list;
-        outgoing->room = room;
+        outgoing->capacity = capacity;
     }
     outgoing->tokens |= forward->action.generation != 0;
     outgoing->list[outgoing->count++] =
@@ -288,7 +288,7 @@ void forward_flush(struct cluster *cluster)
     struct outgoings *outgoings = arena_take(&cluster->arena, sizeof *outgoings);
     outgoings->count = 0;
     struct forward *forward = forwards->waiting.first;
-    while (forward != NULL && cluster_has_room(cluster)) {
+    while (forward != NULL && cluster_has_capacity(cluster)) {
         struct forward *next = forward->next;
         try_one(cluster, outgoings, forward);
         forward = next;
@@ -319,7 +319,7 @@ static void send_remarks(struct cluster *cluster, uint64_t node,
                                                     .hlc = results[i].result.hlc,
                                                     .remark = results[i].result.remark};
     }
-    if (remarks == 0 || !effects_room(cluster->effects, GROUP_EFFECTS_MAX))
+    if (remarks == 0 || !effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
         return;
     const struct message message = {.kind = MESSAGE_REMARKS,
                                     .remarks = {.list = list, .count = remarks}};
@@ -395,8 +395,8 @@ static void answer_node(struct cluster *cluster, const struct flight *flight,
             continue;
         if (list == NULL) {
             const uint32_t left = flight->count - i;
-            const uint32_t room = left < FORWARD_ACTIONS_MAX ? left : FORWARD_ACTIONS_MAX;
-            list = arena_take(&cluster->arena, room * sizeof *list);
+            const uint32_t capacity = left < FORWARD_ACTIONS_MAX ? left : FORWARD_ACTIONS_MAX;
+            list = arena_take(&cluster->arena, capacity * sizeof *list);
         }
         list[count++] = answer_of(flight, i, results);
         done[i] = true;

@@ -111,7 +111,7 @@ static void gather(struct cluster *cluster, struct frozen_hunt *frozen)
             continue;
         if (own != NULL)
             take(cluster, frozen, (struct summary *)(uintptr_t)own);
-        else if (cluster_has_room(cluster))
+        else if (cluster_has_capacity(cluster))
             (void)exchange_ask(cluster, i, frozen->last);
     }
 }

@@ -243,7 +243,7 @@ enum status groups_found(struct cluster *cluster, const struct event *event)
     enum status status = found_group(cluster, event, GROUP_SYSTEM, &founding);
     for (uint32_t i = 0; i < event->found.settings->ranges && status == STATUS_OK; i++) {
         /* A founding of a thousand ranges is one write; the list is made for it. */
-        CHECK(effects_room(cluster->effects, 2));
+        CHECK(effects_capacity(cluster->effects, 2));
         status = found_group(cluster, event, i, NULL);
     }
     last_addresses_found(cluster, event->found.members, event->found.count);
@@ -398,7 +398,7 @@ static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
     struct sweep *sweep = &cluster->sweeps[kind];
     while (sweep->active) {
         for (; sweep->next <= cluster->range_end; sweep->next++) {
-            if (!cluster_has_room(cluster))
+            if (!cluster_has_capacity(cluster))
                 return false;
             sweep_one(cluster, kind, sweep->next);
         }
@@ -438,7 +438,7 @@ static enum status apply_group(struct cluster *cluster, const struct local_repli
     const struct group_turn turn = cluster_group_turn(cluster);
     uint64_t index;
     struct log_entry entry;
-    while (!cluster->page_answered && cluster_has_room(cluster) &&
+    while (!cluster->page_answered && cluster_has_capacity(cluster) &&
            group_next_committed(replica->group, &turn, &index, &entry)) {
         quiesce_wake(cluster);
         const enum status status = local != NULL ? apply_to_range(cluster, local, index, &entry)

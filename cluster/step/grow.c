@@ -73,7 +73,7 @@ enum status grow_make_replicas(struct cluster *cluster)
         if (!placement_find(placement, i, cluster->config.node, &number) ||
             placement_replica(placement, i, number)->leaving || groups_find(cluster, group) != NULL)
             continue;
-        if (!cluster_has_room(cluster))
+        if (!cluster_has_capacity(cluster))
             return STATUS_OK; /* the rest with the next step */
         const enum status status = make_replica(cluster, group, number);
         if (status != STATUS_OK)

@@ -147,7 +147,7 @@ static void announce(struct cluster *cluster)
 
 void join_introduce(struct cluster *cluster, const struct event *event)
 {
-    if (cluster->started && event->link.what == MEMBERS_LINK_UP && cluster_has_room(cluster) &&
+    if (cluster->started && event->link.what == MEMBERS_LINK_UP && cluster_has_capacity(cluster) &&
         cluster_settings(cluster) != NULL)
         send_member(cluster, event->link.node, &cluster->config.self);
 }
@@ -205,10 +205,10 @@ enum status join_begin(struct cluster *cluster, const struct event *event)
 {
     CHECK(event->join.count <= CONTACTS_MAX);
     struct joining *joining = &cluster->joining;
-    const uint32_t room = CONTACTS_MAX - event->join.count;
+    const uint32_t capacity = CONTACTS_MAX - event->join.count;
     /* Those that are named now are asked in any case. */
-    if (joining->member_count > room)
-        joining->member_count = room;
+    if (joining->member_count > capacity)
+        joining->member_count = capacity;
     joining->contact_count = joining->member_count;
     for (uint32_t i = 0; i < event->join.count; i++)
         joining->contacts[joining->contact_count++] = event->join.contacts[i];
@@ -223,7 +223,7 @@ void join_tick(struct cluster *cluster)
         cluster->joining.in_touch = true;
         cluster->joining.dial_due = true; /* members are asked in place of the contacts */
     }
-    if (cluster->joining.dial_due && cluster_has_room(cluster)) {
+    if (cluster->joining.dial_due && cluster_has_capacity(cluster)) {
         cluster->joining.dial_due = false;
         membership_list(cluster);
         inquiry_list_changed(cluster);

@@ -16,7 +16,7 @@ static void ask(struct cluster *cluster, struct range_replica *local, uint16_t h
         .entered = engine_entered(range_state_engine(local->state), hunt)};
     const uint64_t now_ms = cluster_now_ms(cluster);
     const uint64_t leader = cluster_system_leader(cluster);
-    if (now_ms < local->quota_due_ms || !cluster_has_room(cluster))
+    if (now_ms < local->quota_due_ms || !cluster_has_capacity(cluster))
         return;
     local->quota_due_ms = now_ms + ASK_MS;
     if (leader == cluster->config.node)

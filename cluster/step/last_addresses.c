@@ -148,7 +148,7 @@ static void dial(struct cluster *cluster, uint32_t at)
 void last_addresses_dial(struct cluster *cluster)
 {
     struct last_addresses *known = &cluster->last_addresses;
-    if (!known->due || !cluster_has_room(cluster))
+    if (!known->due || !cluster_has_capacity(cluster))
         return;
     known->due = false;
     for (uint32_t i = 0; i < known->count; i++)

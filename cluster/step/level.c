@@ -162,7 +162,7 @@ static void tell(struct cluster *cluster, uint64_t to)
 static void tell_soon(struct cluster *cluster, struct level_peer *peer)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms < peer->tell_ms || !cluster_has_room(cluster))
+    if (now_ms < peer->tell_ms || !cluster_has_capacity(cluster))
         return;
     peer->tell_ms = now_ms + ASK_MS;
     tell(cluster, peer->node);
@@ -171,7 +171,7 @@ static void tell_soon(struct cluster *cluster, struct level_peer *peer)
 void level_link(struct cluster *cluster, const struct event *event)
 {
     if (known_here(cluster) > RULES_FIRST && event->link.what == MEMBERS_LINK_UP &&
-        cluster_has_room(cluster))
+        cluster_has_capacity(cluster))
         tell(cluster, event->link.node);
 }
 
@@ -193,7 +193,8 @@ static void tell_all(struct cluster *cluster)
 {
     struct levels *levels = &cluster->levels;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms < levels->tell_ms || !effects_room(cluster->effects, NODES_MAX + GROUP_EFFECTS_MAX))
+    if (now_ms < levels->tell_ms ||
+        !effects_capacity(cluster->effects, NODES_MAX + GROUP_EFFECTS_MAX))
         return;
     levels->tell_ms = now_ms + TELL_MS;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
@@ -346,7 +347,8 @@ void level_hold_back(struct cluster *cluster)
 void level_mark(struct cluster *cluster, uint32_t level)
 {
     struct levels *levels = &cluster->levels;
-    if (level <= levels->marked || level <= levels->marking || !effects_room(cluster->effects, 1))
+    if (level <= levels->marked || level <= levels->marking ||
+        !effects_capacity(cluster->effects, 1))
         return;
     struct effect *effect = effects_add(cluster->effects, EFFECT_MARK);
     effect->ticket = cluster->ticket;

@@ -26,7 +26,7 @@ static void hang_up(struct cluster *cluster, uint32_t at)
     effects_add(cluster->effects, EFFECT_HANG_UP)->hang_up.node = node;
 }
 
-static void make_room(struct cluster *cluster)
+static void ensure_capacity(struct cluster *cluster)
 {
     const struct links *links = &cluster->links;
     uint32_t oldest = LINKS_MAX;
@@ -47,7 +47,7 @@ static struct node_link *find_or_add(struct cluster *cluster, uint64_t node)
             return &links->list[i];
     }
     if (links->count == LINKS_MAX)
-        make_room(cluster);
+        ensure_capacity(cluster);
     links->list[links->count].node = node;
     return &links->list[links->count++];
 }
@@ -75,7 +75,8 @@ void links_tick(struct cluster *cluster)
 {
     struct links *links = &cluster->links;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms < links->due_ms || !effects_room(cluster->effects, LINKS_MAX + GROUP_EFFECTS_MAX))
+    if (now_ms < links->due_ms ||
+        !effects_capacity(cluster->effects, LINKS_MAX + GROUP_EFFECTS_MAX))
         return;
     links->due_ms = now_ms + SEARCH_MS;
     const bool known = knows_members(cluster);

@@ -96,7 +96,7 @@ static enum status judge(const struct cluster *cluster, const struct member_comm
 {
     const struct settings *settings = cluster_settings(cluster);
     if (cluster->stopping || settings == NULL || !system_leads(cluster) ||
-        !rollout_has_room(cluster))
+        !rollout_has_capacity(cluster))
         return STATUS_NOT_LEADER;
     if (cluster_level(cluster) < MOVES_LEVEL)
         return STATUS_UNSUPPORTED;

@@ -65,7 +65,7 @@ static void tell_of_group(struct cluster *cluster, const struct local_replica *r
     const struct placed *placed = &placement->groups[place_of(cluster, replica->number)];
     struct group_view view;
     group_view(replica->group, &view);
-    for (uint32_t i = 0; i < placed->count && cluster_has_room(cluster); i++) {
+    for (uint32_t i = 0; i < placed->count && cluster_has_capacity(cluster); i++) {
         const uint64_t number = placed->list[i].number;
         if (reshape_is_out(&view, number))
             tell(cluster, replica->number, number);
@@ -163,7 +163,7 @@ static bool drop(struct cluster *cluster, struct local_replica *replica)
 {
     struct moves *moves = &cluster->moves;
     const uint32_t number = replica->number;
-    if (!cluster_has_room(cluster) || cluster->page_answered ||
+    if (!cluster_has_capacity(cluster) || cluster->page_answered ||
         moves->buried_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE) ||
         moves->buried_system != NULL || !let_go(cluster, replica))
         return false;

@@ -56,7 +56,7 @@ void pausing_tick_range(struct cluster *cluster, struct range_replica *local)
         if (hunt->ended_from != 0 || hunt->pause.number == 0 ||
             hunt->pause.until_epoch != RECORD_NO_EPOCH)
             continue;
-        if (!cluster_has_room(cluster))
+        if (!cluster_has_capacity(cluster))
             return;
         if (range_state_pause(local->state, hunt->number) < hunt->pause.number) {
             if (local->logged.pauses[i] < hunt->pause.number)

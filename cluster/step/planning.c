@@ -179,27 +179,27 @@ static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     const uint32_t group = wait->place == ranges ? GROUP_SYSTEM : wait->place;
     char *text = cluster->planning.waits_for;
-    const size_t room = sizeof cluster->planning.waits_for;
+    const size_t capacity = sizeof cluster->planning.waits_for;
     switch (wait->obstacle) {
     case PLAN_FREE:
         text[0] = '\0';
         return;
     case PLAN_AWAY:
-        (void)snprintf(text, room,
+        (void)snprintf(text, capacity,
                        "replicas are to move, and wait for node %s: it is away, and may come back",
                        name);
         return;
     case PLAN_BUSY:
-        (void)snprintf(text, room,
+        (void)snprintf(text, capacity,
                        "replicas are to move, and wait for others that do not arrive, first for %s",
                        cluster_group_name(cluster, group));
         return;
     case PLAN_UNLED:
-        (void)snprintf(text, room, "replicas of %s are to move, and wait until it has a leader",
+        (void)snprintf(text, capacity, "replicas of %s are to move, and wait until it has a leader",
                        cluster_group_name(cluster, group));
         return;
     case PLAN_OVERLOADED:
-        (void)snprintf(text, room,
+        (void)snprintf(text, capacity,
                        "node %s drains, and waits for other nodes that can hold its replicas",
                        name);
         return;
@@ -286,8 +286,8 @@ void planning_tick(struct cluster *cluster)
     }
     struct placement *planned = arena_take(&cluster->arena, sizeof *planned);
     *planned = *present;
-    for (uint32_t i = 0;
-         i < caps_or(cluster->config.caps.plan_steps, STEPS_AT_ONCE) && cluster_has_room(cluster);
+    for (uint32_t i = 0; i < caps_or(cluster->config.caps.plan_steps, STEPS_AT_ONCE) &&
+                         cluster_has_capacity(cluster);
          i++) {
         if (!next_step(cluster, planned, &nodes, &step) || !log_step(cluster, &step))
             return;

@@ -258,7 +258,7 @@ static void take_back(struct cluster *cluster, struct waiting_player_command *wa
 void player_commands_tick(struct cluster *cluster)
 {
     struct waiting_player_command *waiting = cluster->player_commands.first;
-    while (waiting != NULL && cluster_has_room(cluster)) {
+    while (waiting != NULL && cluster_has_capacity(cluster)) {
         struct waiting_player_command *next = waiting->next;
         if (waiting->node != 0)
             take_back(cluster, waiting);

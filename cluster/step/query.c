@@ -314,7 +314,7 @@ void query_check_term(struct cluster *cluster, struct range_replica *local)
     const bool leads = group_role(local->replica.group) == GROUP_LEADER;
     const uint64_t term = group_term(local->replica.group);
     struct waiting_query **link = &local->waiting;
-    while (*link != NULL && cluster_has_room(cluster)) {
+    while (*link != NULL && cluster_has_capacity(cluster)) {
         struct waiting_query *waiting = *link;
         if (leads && waiting->term == term) {
             link = &waiting->next;

@@ -22,17 +22,17 @@ struct mark {
 
 /* The first `room` of all marks that were given, or the last. */
 struct marks {
-    uint32_t room, count;
+    uint32_t capacity, count;
     bool newest;
     bool cut;                  /* there were more */
     struct mark *list, *spare; /* twice `room` each */
 };
 
-static struct marks make_marks(struct arena *arena, uint32_t room, bool newest)
+static struct marks make_marks(struct arena *arena, uint32_t capacity, bool newest)
 {
-    struct marks marks = {.room = room, .newest = newest};
-    marks.list = arena_take(arena, 2 * (size_t)room * sizeof *marks.list);
-    marks.spare = arena_take(arena, 2 * (size_t)room * sizeof *marks.spare);
+    struct marks marks = {.capacity = capacity, .newest = newest};
+    marks.list = arena_take(arena, 2 * (size_t)capacity * sizeof *marks.list);
+    marks.spare = arena_take(arena, 2 * (size_t)capacity * sizeof *marks.spare);
     return marks;
 }
 
@@ -46,15 +46,15 @@ static void merge(struct marks *marks, const struct mark *more, uint32_t count)
 {
     struct mark *merged = marks->spare;
     uint32_t at = 0, next = 0, made = 0;
-    CHECK(count <= marks->room);
+    CHECK(count <= marks->capacity);
     while (at < marks->count || next < count) {
         const bool takes_more =
             next < count && (at == marks->count || is_earlier(&more[next], &marks->list[at]));
         merged[made++] = takes_more ? more[next++] : marks->list[at++];
     }
-    const uint32_t left_out = made > marks->room ? made - marks->room : 0;
+    const uint32_t left_out = made > marks->capacity ? made - marks->capacity : 0;
     if (marks->newest && left_out > 0)
-        memmove(merged, merged + left_out, marks->room * sizeof *merged);
+        memmove(merged, merged + left_out, marks->capacity * sizeof *merged);
     marks->spare = marks->list;
     marks->list = merged;
     marks->count = made - left_out;
@@ -101,7 +101,7 @@ static uint64_t reached(const struct cluster *cluster, const struct query_messag
 }
 
 static void mark_range(struct cluster *cluster, const struct query_message *ask, uint32_t range,
-                       struct engine_events *own, struct mark *room)
+                       struct engine_events *own, struct mark *capacity)
 {
     own->after = ask->newest ? 0 : ask->told->through[range];
     own->before = ask->until;
@@ -110,7 +110,7 @@ static void mark_range(struct cluster *cluster, const struct query_message *ask,
     else
         engine_first_events(engine_of(cluster, range), own);
     for (uint32_t i = 0; i < own->count; i++)
-        room[i] = (struct mark){.range = range, .place = own->places[i]};
+        capacity[i] = (struct mark){.range = range, .place = own->places[i]};
 }
 
 static void find(struct cluster *cluster, const struct query_message *ask,
@@ -119,15 +119,15 @@ static void find(struct cluster *cluster, const struct query_message *ask,
 {
     struct arena *arena = &cluster->arena;
     const uint32_t ranges = count_ranges(&told->ranges);
-    struct mark *room = arena_take(arena, ask->limit * sizeof *room);
-    struct engine_events own = {.hunt = ask->hunt, .types = ask->types, .room = ask->limit};
+    struct mark *capacity = arena_take(arena, ask->limit * sizeof *capacity);
+    struct engine_events own = {.hunt = ask->hunt, .types = ask->types, .capacity = ask->limit};
     own.places = arena_take(arena, ask->limit * sizeof *own.places);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(&told->ranges, range))
             continue;
         own.looks = caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / ranges;
-        mark_range(cluster, ask, range, &own, room);
-        merge(marks, room, own.count);
+        mark_range(cluster, ask, range, &own, capacity);
+        merge(marks, capacity, own.count);
         told->more = told->more || own.through != UINT64_MAX;
         positions->through[range] = reached(cluster, ask, range, own.through);
     }
@@ -266,14 +266,15 @@ void events_take(struct events *events, const struct query_reply_message *told)
 
 static void list_said(struct arena *arena, const struct events *events, struct marks *marks)
 {
-    struct mark *room = arena_take(arena, events->limit * sizeof *room);
+    struct mark *capacity = arena_take(arena, events->limit * sizeof *capacity);
     for (const struct said *said = events->said; said != NULL; said = said->next) {
         const uint32_t count = said->count < events->limit ? said->count : events->limit;
         for (uint32_t i = 0; i < count; i++) {
             const struct hunt_event *event = &said->list[i];
-            room[i] = (struct mark){.range = event->range, .place.hlc = event->hlc, .event = event};
+            capacity[i] =
+                (struct mark){.range = event->range, .place.hlc = event->hlc, .event = event};
         }
-        merge(marks, room, count);
+        merge(marks, capacity, count);
     }
 }
 

@@ -9,17 +9,20 @@
 
 _Static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "each line fits, if it is alone");
 
-size_t lines_bytes(uint32_t room)
+size_t lines_bytes(uint32_t capacity)
 {
-    return 2 * (room * sizeof(struct list_line) + LIST_TREASURES_MAX * sizeof(uint16_t));
+    return 2 * (capacity * sizeof(struct list_line) + LIST_TREASURES_MAX * sizeof(uint16_t));
 }
 
-void lines_init(struct lines *lines, uint32_t room, void *memory)
+void lines_init(struct lines *lines, uint32_t capacity, void *memory)
 {
     struct list_line *list = memory;
-    *lines = (struct lines){
-        .room = room, .list = list, .spare = list + room, .through = LIST_END, .final = true};
-    lines->treasures = (uint16_t *)(void *)(list + 2 * (size_t)room);
+    *lines = (struct lines){.capacity = capacity,
+                            .list = list,
+                            .spare = list + capacity,
+                            .through = LIST_END,
+                            .final = true};
+    lines->treasures = (uint16_t *)(void *)(list + 2 * (size_t)capacity);
     lines->spare_treasures = lines->treasures + LIST_TREASURES_MAX;
 }
 
@@ -58,7 +61,7 @@ void lines_merge(struct lines *lines, const struct list_line *more, uint32_t cou
     uint16_t *treasures = lines->spare_treasures;
     uint32_t at = 0, next = 0, made = 0, used = 0;
     bool fits = true;
-    while (fits && made < lines->room && (at < lines->count || next < count)) {
+    while (fits && made < lines->capacity && (at < lines->count || next < count)) {
         const bool takes_more =
             next < count &&
             (at == lines->count || list_place_before(&more[next].place, &lines->list[at].place));
@@ -136,7 +139,7 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
     const uint32_t looks =
         count > 0 ? caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / count : 0;
     struct list_line *own = arena_take(arena, ask->limit * sizeof *own);
-    struct engine_scan rolled = {.room = ask->limit};
+    struct engine_scan rolled = {.capacity = ask->limit};
     rolled.entries = arena_take(arena, ask->limit * sizeof *rolled.entries);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(ranges, range))

@@ -13,7 +13,7 @@ struct cluster;
 
 /* The first `room` lines of all that were given, with copies of their treasures. */
 struct lines {
-    uint32_t room, count;
+    uint32_t capacity, count;
     struct list_line *list, *spare;        /* `room` each */
     uint16_t *treasures, *spare_treasures; /* LIST_TREASURES_MAX each: what the lines point into */
     struct list_place through;             /* nobody up to here is missing */
@@ -21,8 +21,8 @@ struct lines {
 };
 
 /* The memory is the caller's, aligned for any type. */
-size_t lines_bytes(uint32_t room);
-void lines_init(struct lines *lines, uint32_t room, void *memory);
+size_t lines_bytes(uint32_t capacity);
+void lines_init(struct lines *lines, uint32_t capacity, void *memory);
 
 void lines_merge(struct lines *lines, const struct list_line *more, uint32_t count);
 void lines_take(struct lines *lines, const struct query_reply_message *told);

@@ -9,7 +9,7 @@ void winners_merge(struct winners *winners, const struct award_winner *more, uin
 {
     struct award_winner *merged = winners->spare;
     uint32_t at = 0, next = 0, made = 0;
-    while (made < winners->room && (at < winners->count || next < count)) {
+    while (made < winners->capacity && (at < winners->count || next < count)) {
         const bool takes_more =
             next < count &&
             (at == winners->count || stands_before(&more[next].award, &winners->list[at].award));
@@ -30,7 +30,7 @@ void neighbours_merge(struct neighbours *neighbours, const struct neighbour *mor
 {
     struct neighbour *merged = neighbours->spare;
     uint32_t at = 0, next = 0, made = 0;
-    while (made < neighbours->room && (at < neighbours->count || next < count)) {
+    while (made < neighbours->capacity && (at < neighbours->count || next < count)) {
         const bool takes_more =
             next < count && (at == neighbours->count ||
                              is_nearer(&more[next], &neighbours->list[at], neighbours->above));

@@ -10,7 +10,7 @@
 
 /* By rising (treasure, place). */
 struct winners {
-    uint32_t room, count;
+    uint32_t capacity, count;
     struct award_winner *list, *spare; /* `room` each */
 };
 void winners_merge(struct winners *winners, const struct award_winner *more, uint32_t count);
@@ -18,7 +18,7 @@ void winners_merge(struct winners *winners, const struct award_winner *more, uin
 /* The nearest first: of those above the place the last in the board's order. */
 struct neighbours {
     bool above;
-    uint32_t room, count;
+    uint32_t capacity, count;
     struct neighbour *list, *spare; /* `room` each */
 };
 void neighbours_merge(struct neighbours *neighbours, const struct neighbour *more, uint32_t count);

@@ -94,12 +94,12 @@ static void read_winners_of(const struct reading *reading, uint32_t range, struc
 static struct winners read_winners(const struct reading *reading)
 {
     struct arena *arena = &reading->cluster->arena;
-    const uint32_t room = reading->ask->limit;
-    struct winners winners = {.room = room};
-    winners.list = arena_take(arena, room * sizeof *winners.list);
-    winners.spare = arena_take(arena, room * sizeof *winners.spare);
-    struct engine_award *own = arena_take(arena, room * sizeof *own);
-    struct award_winner *kept = arena_take(arena, room * sizeof *kept);
+    const uint32_t capacity = reading->ask->limit;
+    struct winners winners = {.capacity = capacity};
+    winners.list = arena_take(arena, capacity * sizeof *winners.list);
+    winners.spare = arena_take(arena, capacity * sizeof *winners.spare);
+    struct engine_award *own = arena_take(arena, capacity * sizeof *own);
+    struct award_winner *kept = arena_take(arena, capacity * sizeof *kept);
     for (uint32_t range = 0; next_range(reading, &range); range++)
         read_winners_of(reading, range, &winners, own, kept);
     return winners;
@@ -192,21 +192,21 @@ static void read_place(const struct reading *reading, struct query_reply_message
         look_up_score(reading, &told->self);
 }
 
-static struct neighbours make_neighbours(struct arena *arena, uint32_t room, bool above)
+static struct neighbours make_neighbours(struct arena *arena, uint32_t capacity, bool above)
 {
-    struct neighbours neighbours = {.above = above, .room = room};
-    neighbours.list = arena_take(arena, room * sizeof *neighbours.list);
-    neighbours.spare = arena_take(arena, room * sizeof *neighbours.spare);
+    struct neighbours neighbours = {.above = above, .capacity = capacity};
+    neighbours.list = arena_take(arena, capacity * sizeof *neighbours.list);
+    neighbours.spare = arena_take(arena, capacity * sizeof *neighbours.spare);
     return neighbours;
 }
 
 /* An engine lists both sides in the board's order. */
 static void add_side(struct neighbours *side, const struct board_entry *entries, uint32_t count,
-                     struct neighbour *room)
+                     struct neighbour *capacity)
 {
     for (uint32_t i = 0; i < count; i++)
-        room[i] = (struct neighbour){.entry = entries[side->above ? count - 1 - i : i]};
-    neighbours_merge(side, room, count);
+        capacity[i] = (struct neighbour){.entry = entries[side->above ? count - 1 - i : i]};
+    neighbours_merge(side, capacity, count);
 }
 
 static void tell_side(const struct reading *reading, struct neighbours *side,
@@ -224,15 +224,15 @@ static void read_around(const struct reading *reading, struct query_reply_messag
     const uint32_t limit = reading->ask->limit;
     struct neighbours above = make_neighbours(arena, limit, true);
     struct neighbours below = make_neighbours(arena, limit, false);
-    struct neighbour *room = arena_take(arena, limit * sizeof *room);
+    struct neighbour *capacity = arena_take(arena, limit * sizeof *capacity);
     struct engine_neighbours own = {.limit = limit};
     own.above = arena_take(arena, limit * sizeof *own.above);
     own.below = arena_take(arena, limit * sizeof *own.below);
     for (uint32_t range = 0; next_range(reading, &range); range++) {
         engine_neighbours(engine_of(reading, range), reading->ask->hunt, &reading->ask->place,
                           &own);
-        add_side(&above, own.above, own.above_count, room);
-        add_side(&below, own.below, own.below_count, room);
+        add_side(&above, own.above, own.above_count, capacity);
+        add_side(&below, own.below, own.below_count, capacity);
     }
     tell_side(reading, &above, &told->above, &told->above_count);
     tell_side(reading, &below, &told->below, &told->below_count);

@@ -55,7 +55,7 @@ static struct defining *free_defining(struct cluster *cluster)
     return NULL;
 }
 
-bool rollout_has_room(const struct cluster *cluster)
+bool rollout_has_capacity(const struct cluster *cluster)
 {
     for (uint32_t i = 0; i < DEFINING_MAX; i++) {
         if (!cluster->rollout.defining[i].in_use)
@@ -127,7 +127,7 @@ void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
 
 static void propose_deletions(struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < DEFINING_MAX && cluster_has_room(cluster); i++) {
+    for (uint32_t i = 0; i < DEFINING_MAX && cluster_has_capacity(cluster); i++) {
         struct defining *defining = &cluster->rollout.defining[i];
         if (!defining->in_use || !defining->delete_due)
             continue;
@@ -266,7 +266,8 @@ static void learn_new(struct cluster *cluster, struct range_replica *local)
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         const struct hunt *hunt = system_state_hunt(cluster->system, i);
         const struct hunt_version *version = hunt_undecided(hunt);
-        if (version == NULL || local->logged.rollout.learn_index != 0 || !cluster_has_room(cluster))
+        if (version == NULL || local->logged.rollout.learn_index != 0 ||
+            !cluster_has_capacity(cluster))
             continue;
         if (range_state_learned(local->state, hunt->number) < version->version &&
             local->logged.rollout.learn_version[i] < version->version)
@@ -334,7 +335,7 @@ void rollout_tick_range(struct cluster *cluster, struct range_replica *local)
     struct range_learned learned;
     bool any = false;
     for (uint32_t at = 0; range_state_unresolved(local->state, at, &learned); at++) {
-        if (!cluster_has_room(cluster))
+        if (!cluster_has_capacity(cluster))
             return;
         settle_learned(cluster, local, &learned, reports_due);
         any = true;
@@ -472,7 +473,7 @@ void rollout_tick(struct cluster *cluster)
     propose_deletions(cluster);
     hunt_commands_tick(cluster);
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
-        if (!cluster_has_room(cluster))
+        if (!cluster_has_capacity(cluster))
             return;
         tick_hunt(cluster, system_state_hunt(cluster->system, i));
     }

@@ -66,7 +66,7 @@ void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
  * Returns the record's index; 0: it was rejected. */
 uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record);
 /* So many of them may be waited for at a time. */
-bool rollout_has_room(const struct cluster *cluster);
+bool rollout_has_capacity(const struct cluster *cluster);
 /* Answers at once. */
 void rollout_refuse(struct cluster *cluster, uint64_t token, enum status status);
 /* Nobody waits for a record. */

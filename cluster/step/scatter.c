@@ -66,7 +66,7 @@ struct scatter {
     struct lines lines;
     struct events *events;
     uint32_t supply[TREASURE_NUMBERS_MAX], awarded[TREASURE_NUMBERS_MAX];
-    void *room; /* of the lists */
+    void *buffer; /* of the lists */
 };
 
 /* --- Whether, and whom to ask ----------------------------------------------------------------- */
@@ -139,7 +139,7 @@ static void free_scatter(struct scatter *scatter)
     if (scatter->view.board != NULL)
         query_board_view_close(&scatter->view);
     events_free(scatter->events);
-    free(scatter->room);
+    free(scatter->buffer);
     free(scatter);
 }
 
@@ -189,7 +189,7 @@ static bool is_list(const struct query *query)
 }
 
 /* Room for the lists, which are of one kind. False: no memory. */
-static bool make_room(struct scatter *scatter)
+static bool ensure_capacity(struct scatter *scatter)
 {
     const uint32_t limit = scatter->ask.limit;
     if (scatter->query.kind == QUERY_EVENTS) {
@@ -199,26 +199,26 @@ static bool make_room(struct scatter *scatter)
         return scatter->events != NULL;
     }
     if (is_list(&scatter->query)) {
-        scatter->room = malloc(lines_bytes(limit));
-        if (scatter->room != NULL)
-            lines_init(&scatter->lines, limit, scatter->room);
-        return scatter->room != NULL;
+        scatter->buffer = malloc(lines_bytes(limit));
+        if (scatter->buffer != NULL)
+            lines_init(&scatter->lines, limit, scatter->buffer);
+        return scatter->buffer != NULL;
     }
     const size_t winners = 2 * limit * sizeof(struct award_winner);
     const size_t neighbours = 4 * limit * sizeof(struct neighbour);
-    scatter->room = malloc(scatter->query.kind == QUERY_AWARDS ? winners : neighbours);
-    if (scatter->room == NULL)
+    scatter->buffer = malloc(scatter->query.kind == QUERY_AWARDS ? winners : neighbours);
+    if (scatter->buffer == NULL)
         return false;
-    struct award_winner *list = scatter->room;
-    struct neighbour *side = scatter->room;
+    struct award_winner *list = scatter->buffer;
+    struct neighbour *side = scatter->buffer;
     if (scatter->query.kind == QUERY_AWARDS) {
-        scatter->winners = (struct winners){.room = limit, .list = list, .spare = list + limit};
+        scatter->winners = (struct winners){.capacity = limit, .list = list, .spare = list + limit};
         return true;
     }
     scatter->above =
-        (struct neighbours){.above = true, .room = limit, .list = side, .spare = side + limit};
+        (struct neighbours){.above = true, .capacity = limit, .list = side, .spare = side + limit};
     scatter->below =
-        (struct neighbours){.room = limit, .list = side + 2 * limit, .spare = side + 3 * limit};
+        (struct neighbours){.capacity = limit, .list = side + 2 * limit, .spare = side + 3 * limit};
     return true;
 }
 
@@ -317,7 +317,7 @@ static void ask_others(struct cluster *cluster, struct scatter *scatter)
     const uint32_t first = scatter->asked_count;
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     scatter->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;
-    if (!effects_room(cluster->effects, GROUP_EFFECTS_MAX + NODES_MAX))
+    if (!effects_capacity(cluster->effects, GROUP_EFFECTS_MAX + NODES_MAX))
         return;
     for (uint32_t range = 0; range < ranges; range++) {
         if (!range_set_has(&scatter->ask.ranges, range))
@@ -610,7 +610,7 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
         if (query->before == 0)
             scatter->ask.until = UINT64_MAX;
     }
-    if (scatter == NULL || !make_room(scatter)) {
+    if (scatter == NULL || !ensure_capacity(scatter)) {
         free(scatter);
         if (view.board != NULL)
             query_board_view_close(&view);
@@ -744,7 +744,7 @@ void scatter_tick(struct cluster *cluster)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
     struct scatter *scatter = cluster->scatters.open;
-    while (scatter != NULL && cluster_has_room(cluster)) {
+    while (scatter != NULL && cluster_has_capacity(cluster)) {
         struct scatter *following = scatter->next;
         recall(cluster, scatter);
         if (now_ms >= scatter->deadline_ms || !cluster->started)

@@ -14,7 +14,7 @@ void secret_tick(struct cluster *cluster)
     if (!system_leads(cluster) || cluster_level(cluster) < TOKENS_LEVEL ||
         system_state_secret(cluster->system) != NULL || memcmp(drawn, none, sizeof none) == 0 ||
         cluster->secret_index > group_applied(cluster->system_replica->group) ||
-        !cluster_has_room(cluster))
+        !cluster_has_capacity(cluster))
         return;
     const struct record record = {.kind = RECORD_SECRET, .body = drawn, .body_bytes = SECRET_BYTES};
     const enum status logged =

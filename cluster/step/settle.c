@@ -190,7 +190,7 @@ static void log_parts(struct cluster *cluster, struct range_replica *local,
                       const struct settle_share *share)
 {
     struct settle_run *run = &local->logged.settle_run;
-    while (run->logged < run->parts && cluster_has_room(cluster)) {
+    while (run->logged < run->parts && cluster_has_capacity(cluster)) {
         struct writer writer;
         writer_init(&writer, cluster->settling.body, SETTLE_PART_BYTES_MAX);
         settle_encode_part(share, run->logged + 1, &writer);

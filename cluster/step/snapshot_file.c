@@ -48,7 +48,7 @@ void snapshot_file_begin(struct cluster *cluster, enum snapshot_source source, u
     add_effect(cluster, EFFECT_SNAPSHOT_BEGIN)->snapshot.ours = source == SNAPSHOT_OF_OURS;
 }
 
-bool snapshot_file_has_room(const struct cluster *cluster)
+bool snapshot_file_has_capacity(const struct cluster *cluster)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     return file->chunks - file->written < SNAPSHOT_CHUNKS_AHEAD;

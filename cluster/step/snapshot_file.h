@@ -47,7 +47,7 @@ bool snapshot_file_takes(const struct cluster *cluster, enum snapshot_source sou
 void snapshot_file_begin(struct cluster *cluster, enum snapshot_source source, uint32_t group,
                          const struct group_base *base);
 /* Another chunk may go out: few are waiting for the disk. */
-bool snapshot_file_has_room(const struct cluster *cluster);
+bool snapshot_file_has_capacity(const struct cluster *cluster);
 /* `data` must last until the end of the turn. */
 void snapshot_file_chunk(struct cluster *cluster, const uint8_t *data, uint32_t bytes);
 void snapshot_file_commit(struct cluster *cluster);

@@ -125,7 +125,7 @@ void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
     const struct group *group = groups_find(cluster, message->group);
     if (group == NULL || !cluster->started || cluster->stopping || message->from_node != node ||
         message->to != group_replica(group) || message->index >= RAFT_NUMBER_LIMIT ||
-        !group_follows(group, node, message->raft_term) || !cluster_has_room(cluster))
+        !group_follows(group, node, message->raft_term) || !cluster_has_capacity(cluster))
         return;
     const struct group_base announced = {.index = message->index, .term = message->term};
     if (!group_lacks(group, &announced))
@@ -143,7 +143,7 @@ void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
     if (message->chunk < file->chunks && file->written > 0)
         tell_taken(cluster, message, node, file->written);
     if (snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER) && message->chunk == file->chunks &&
-        snapshot_file_has_room(cluster))
+        snapshot_file_has_capacity(cluster))
         take(cluster, message);
 }
 

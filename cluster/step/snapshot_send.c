@@ -265,7 +265,7 @@ void snapshot_send_work(struct cluster *cluster)
 {
     struct snapshot_send *send = &cluster->snapshot_send;
     /* What a page names may only be freed in a later turn. */
-    if (!send->active || send->in_turn || cluster->page_answered || !cluster_has_room(cluster))
+    if (!send->active || send->in_turn || cluster->page_answered || !cluster_has_capacity(cluster))
         return;
     const uint32_t ahead =
         send->taken == 0 ? 1

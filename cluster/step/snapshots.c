@@ -89,7 +89,7 @@ void snapshots_tick(struct cluster *cluster)
 {
     struct snapshots *snapshots = &cluster->snapshots;
     if (!snapshot_file_free(cluster) || cluster->config.snapshot_bytes == 0 || cluster->stopping ||
-        !effects_room(cluster->effects, 4))
+        !effects_capacity(cluster->effects, 4))
         return;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const uint32_t place = (snapshots->place + i) % (cluster->range_end + 1);
@@ -126,7 +126,7 @@ static void end_cut(struct cluster *cluster)
 static void write_chunk(struct cluster *cluster)
 {
     struct snapshots *snapshots = &cluster->snapshots;
-    if (!snapshot_file_has_room(cluster) || snapshots->turn_chunks >= TURN_CHUNKS_MAX)
+    if (!snapshot_file_has_capacity(cluster) || snapshots->turn_chunks >= TURN_CHUNKS_MAX)
         return;
     uint8_t *chunk = arena_take(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
     const uint32_t bytes = snapshot_next(snapshots->writer, chunk);
@@ -156,7 +156,7 @@ void snapshots_work(struct cluster *cluster)
 {
     /* What a page names may only be freed in a later turn. */
     if (!snapshot_file_takes(cluster, SNAPSHOT_OF_OURS) || cluster->page_answered ||
-        !cluster_has_room(cluster))
+        !cluster_has_capacity(cluster))
         return;
     if (cluster->snapshots.writer != NULL)
         write_chunk(cluster);

@@ -116,7 +116,7 @@ struct group_turn cluster_group_turn(struct cluster *cluster);
 
 /* True when the list, the turn's memory and its write have room for one more piece of work on a
  * group. */
-bool cluster_has_room(const struct cluster *cluster);
+bool cluster_has_capacity(const struct cluster *cluster);
 /* Something was accepted, or is led, that this node has not done with. */
 bool cluster_has_work(const struct cluster *cluster);
 

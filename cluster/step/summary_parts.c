@@ -170,7 +170,7 @@ static void watch(struct cluster *cluster, struct summary_transfer **slot)
     const bool late = cluster_now_ms(cluster) - transfer->asked_ms >= RETRY_MS;
     if (membership_gone(cluster, transfer->node) || (late && transfer->retries == RETRIES_MAX)) {
         drop(slot);
-    } else if (late && cluster_has_room(cluster)) {
+    } else if (late && cluster_has_capacity(cluster)) {
         transfer->retries++;
         ask(cluster, transfer);
     }

@@ -116,7 +116,7 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
     for (uint32_t i = 0; i < caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS) &&
                          at < copy->chunk_count;
          i++, at++) {
-        if (!cluster_has_room(cluster))
+        if (!cluster_has_capacity(cluster))
             return;
         send_chunk(cluster, node, at);
     }

@@ -151,7 +151,7 @@ static bool counts_on_us(const struct effect *effect)
 static void tell_voters(struct cluster *cluster)
 {
     const uint32_t count = cluster->effects->count;
-    for (uint32_t i = 0; i < count && effects_room(cluster->effects, 1); i++) {
+    for (uint32_t i = 0; i < count && effects_capacity(cluster->effects, 1); i++) {
         const struct effect *effect = &cluster->effects->list[i];
         if (!counts_on_us(effect))
             continue;
@@ -169,7 +169,7 @@ static void tell_all(struct cluster *cluster)
     for (uint32_t i = 0; i < count; i++) {
         const uint64_t node = members > 0 ? system_state_member(cluster->system, i)->id
                                           : cluster->last_addresses.list[i].id;
-        if (node != cluster->config.node && effects_room(cluster->effects, 1))
+        if (node != cluster->config.node && effects_capacity(cluster->effects, 1))
             tell(cluster, node);
     }
 }
@@ -224,7 +224,7 @@ void watermark_report(struct cluster *cluster)
     }
     const bool last = cluster->stopping && !watermarks->kept_last && watermarks->count > 0;
     if ((last || (watermarks->news && now_ms >= watermarks->kept_ms + KEEP_MS)) &&
-        effects_room(cluster->effects, 1)) {
+        effects_capacity(cluster->effects, 1)) {
         watermarks->kept_last = cluster->stopping;
         watermarks->kept_ms = now_ms;
         keep(cluster);
@@ -269,7 +269,7 @@ struct effect *watermark_send_to(struct cluster *cluster, const char *address,
 /* It goes to an address: no node has a link to one that asks, and it does not use its id yet. */
 static void answer(struct cluster *cluster, const struct watermark_message *asked)
 {
-    if (asked->address[0] == '\0' || !effects_room(cluster->effects, 1) ||
+    if (asked->address[0] == '\0' || !effects_capacity(cluster->effects, 1) ||
         !starts_asked(cluster, asked))
         return;
     const struct settings *settings = cluster_settings(cluster);

@@ -113,7 +113,7 @@ static struct hunt *find_freed(const struct system_state *state)
     return NULL;
 }
 
-bool system_state_has_room(const struct system_state *state)
+bool system_state_has_capacity(const struct system_state *state)
 {
     return state->hunt_count < HUNTS_MAX || find_freed(state) != NULL;
 }
@@ -375,7 +375,7 @@ static enum status define_allowed(const struct system_state *state,
 {
     const struct hunt *hunt = system_state_find_hunt(state, definition->hunt.text);
     if (hunt == NULL)
-        return system_state_has_room(state) ? STATUS_OK : STATUS_FULL;
+        return system_state_has_capacity(state) ? STATUS_OK : STATUS_FULL;
     if (hunt_undecided(hunt) != NULL)
         return STATUS_CONFLICT;
     struct definition_faults faults = {0};

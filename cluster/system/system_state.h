@@ -106,7 +106,7 @@ uint32_t system_state_hunts(const struct system_state *state);
 /* By number, which is also its place; NULL: none. */
 const struct hunt *system_state_hunt(const struct system_state *state, uint32_t number);
 /* Whether there is room for another hunt. */
-bool system_state_has_room(const struct system_state *state);
+bool system_state_has_capacity(const struct system_state *state);
 /* One that is deleted is not found. */
 const struct hunt *system_state_find_hunt(const struct system_state *state, const char *name);
 

@@ -166,7 +166,7 @@ struct effects {
 };
 
 /* Room for at least `n` more. */
-bool effects_room(const struct effects *effects, uint32_t n);
+bool effects_capacity(const struct effects *effects, uint32_t n);
 
 /* The next effect, zeroed but for its kind. There must be room. */
 struct effect *effects_add(struct effects *effects, enum effect_kind kind);

@@ -90,12 +90,12 @@ static enum status decode_entries(struct reader *reader, backup_entry_fn *fn, vo
 enum status backup_log_decode(const void *frame, size_t bytes, backup_entry_fn *fn, void *context)
 {
     size_t content_bytes = 0;
-    const size_t room =
+    const size_t capacity =
         bytes < BACKUP_LOG_BYTES_MAX / EXPANSION_MAX ? bytes * EXPANSION_MAX : BACKUP_LOG_BYTES_MAX;
-    uint8_t *content = malloc(room > 0 ? room : 1);
+    uint8_t *content = malloc(capacity > 0 ? capacity : 1);
     if (content == NULL)
         return STATUS_NO_MEMORY;
-    enum status status = frame_lz4_decode(content, room, frame, bytes, &content_bytes);
+    enum status status = frame_lz4_decode(content, capacity, frame, bytes, &content_bytes);
     if (status == STATUS_OK && content_bytes > 0) {
         struct reader reader;
         reader_init(&reader, content, content_bytes);

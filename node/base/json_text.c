@@ -19,7 +19,7 @@ bool json_text_ok(const struct json_text *text)
 }
 
 /* Room for `bytes` more; NULL: none. */
-static char *make_room(struct json_text *text, size_t bytes)
+static char *ensure_capacity(struct json_text *text, size_t bytes)
 {
     if (text->failed)
         return NULL;
@@ -40,10 +40,10 @@ static char *make_room(struct json_text *text, size_t bytes)
 
 static void put(struct json_text *text, const char *bytes, size_t count)
 {
-    char *room = make_room(text, count);
-    if (room == NULL)
+    char *capacity = ensure_capacity(text, count);
+    if (capacity == NULL)
         return;
-    memcpy(room, bytes, count);
+    memcpy(capacity, bytes, count);
     text->used += count;
 }
 

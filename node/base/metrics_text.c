@@ -22,12 +22,12 @@ static void put(struct metrics_text *text, const char *format, ...)
 {
     if (text->overflowed)
         return;
-    const size_t room = sizeof text->data - text->used;
+    const size_t capacity = sizeof text->data - text->used;
     va_list arguments;
     va_start(arguments, format);
-    const int bytes = vsnprintf(text->data + text->used, room, format, arguments);
+    const int bytes = vsnprintf(text->data + text->used, capacity, format, arguments);
     va_end(arguments);
-    if (bytes < 0 || (size_t)bytes >= room)
+    if (bytes < 0 || (size_t)bytes >= capacity)
         text->overflowed = true;
     else
         text->used += (size_t)bytes;

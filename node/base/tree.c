@@ -27,9 +27,9 @@ void tree_free(struct tree *tree)
     free(tree);
 }
 
-static char *copy(const char *text, size_t length, size_t room)
+static char *copy(const char *text, size_t length, size_t capacity)
 {
-    char *block = malloc(room);
+    char *block = malloc(capacity);
     if (block == NULL)
         return NULL;
     memcpy(block, text, length);

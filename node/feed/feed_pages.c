@@ -80,7 +80,7 @@ static struct page *find_page(const struct follower *follower)
 }
 
 /* Makes room for one more. False: all are still to be answered. */
-static bool make_room(struct feed *feed)
+static bool ensure_capacity(struct feed *feed)
 {
     struct page *page;
     if (feed->page_count < PAGES_MAX)
@@ -100,7 +100,7 @@ static struct page *new_page(const struct follower *follower)
 {
     const struct channel *channel = follower->channel;
     struct feed *feed = channel->feed;
-    struct page *page = make_room(feed) ? calloc(1, sizeof *page) : NULL;
+    struct page *page = ensure_capacity(feed) ? calloc(1, sizeof *page) : NULL;
     if (page == NULL)
         return NULL;
     page->feed = feed;

@@ -399,8 +399,8 @@ static int on_header_name(http_parser *parser, const char *text, size_t bytes)
     if (client->in_value)
         client->header_name_bytes = 0;
     client->in_value = false;
-    const size_t room = sizeof client->header_name - client->header_name_bytes;
-    const size_t taken = bytes < room ? bytes : room;
+    const size_t left = sizeof client->header_name - client->header_name_bytes;
+    const size_t taken = bytes < left ? bytes : left;
     memcpy(client->header_name + client->header_name_bytes, text, taken);
     client->header_name_bytes += taken;
     return 0;
@@ -430,8 +430,8 @@ static enum header header_of(const struct http_client *client)
 static void append_cut(char *text, size_t capacity, const char *chunk, size_t bytes)
 {
     const size_t used = strlen(text);
-    const size_t room = capacity - 1 - used;
-    const size_t taken = bytes < room ? bytes : room;
+    const size_t left = capacity - 1 - used;
+    const size_t taken = bytes < left ? bytes : left;
     memcpy(text + used, chunk, taken);
     text[used + taken] = '\0';
 }

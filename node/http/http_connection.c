@@ -407,11 +407,12 @@ static void regulate_input(struct http_connection *connection)
 {
     if (connection->stream == NULL || connection->ended)
         return;
-    const bool room = http_input_bytes(connection) < connection->server->settings.header_bytes_max;
-    if (room == connection->reading)
+    const bool capacity =
+        http_input_bytes(connection) < connection->server->settings.header_bytes_max;
+    if (capacity == connection->reading)
         return;
-    if (listen_to(connection, room))
-        connection->reading = room;
+    if (listen_to(connection, capacity))
+        connection->reading = capacity;
 }
 
 void http_connection_run(struct http_connection *connection)

@@ -221,8 +221,8 @@ enum http_step http_input_chunks(struct http_connection *connection)
     if (!append_chunk(connection, &body))
         return run_out_of_memory(connection);
     input_drop(connection, available - span.bytes);
-    const size_t room = connection->server->settings.body_bytes_max;
-    if (connection->body_bytes + connection->chunks.left > room)
+    const size_t capacity = connection->server->settings.body_bytes_max;
+    if (connection->body_bytes + connection->chunks.left > capacity)
         return http_input_refuse(connection, &long_body);
     return status == STATUS_OK ? hand_over(connection) : HTTP_STEP_MORE;
 }

@@ -16,7 +16,7 @@ void http_received_fini(struct http_received *received)
     *received = (struct http_received){0};
 }
 
-static bool make_room(struct http_received *received, size_t bytes)
+static bool ensure_capacity(struct http_received *received, size_t bytes)
 {
     const size_t present = received->to - received->from;
     size_t capacity = received->capacity > 0 ? received->capacity : BYTES_MIN;
@@ -39,7 +39,7 @@ static bool make_room(struct http_received *received, size_t bytes)
 bool http_received_add(struct http_received *received, const void *data, size_t bytes)
 {
     CHECK(bytes > 0);
-    if (bytes > received->capacity - received->to && !make_room(received, bytes))
+    if (bytes > received->capacity - received->to && !ensure_capacity(received, bytes))
         return false;
     memcpy(received->data + received->to, data, bytes);
     received->to += bytes;

@@ -22,7 +22,7 @@ struct csv_rows {
     uint32_t next_line;
     char separator;
     struct csv_parser parser;
-    char *room; /* for the cells' texts; its own */
+    char *capacity; /* for the cells' texts; its own */
     size_t used;
     bool ended; /* the row that is being read */
 

@@ -131,7 +131,7 @@ static enum status convert(struct decoded *decoded, const char *name, const char
                            size_t size, struct hunt_faults *faults)
 {
     /* No character of these encodings needs more than three bytes for one of its own. */
-    size_t room = size * 3;
+    size_t capacity = size * 3;
     char *out = decoded->text;
     char *in = (char *)(uintptr_t)bytes; /* iconv does not write there */
     const iconv_t converter = iconv_open("UTF-8", name);
@@ -139,7 +139,7 @@ static enum status convert(struct decoded *decoded, const char *name, const char
         hunt_fault(faults, 0, "", "this system cannot convert %s: save the file as UTF-8", name);
         return STATUS_INVALID;
     }
-    const size_t converted = iconv(converter, &in, &size, &out, &room);
+    const size_t converted = iconv(converter, &in, &size, &out, &capacity);
     (void)iconv_close(converter);
     decoded->size = (size_t)(out - decoded->text);
     if (converted != (size_t)-1)

@@ -207,8 +207,8 @@ static void copy_clean(char *out, size_t size, const char *text, const char *kep
 {
     size_t used = 0;
     const size_t length = utf8_prefix(text, strlen(text));
-    const size_t room = length < size ? length : utf8_prefix(text, size - 1);
-    for (size_t at = 0; at < room; at++) {
+    const size_t capacity = length < size ? length : utf8_prefix(text, size - 1);
+    for (size_t at = 0; at < capacity; at++) {
         const unsigned char byte = (unsigned char)text[at];
         const bool wide = byte == 0xc2 && (unsigned char)text[at + 1] < 0xa0;
         const bool control = (byte < 0x20 && strchr(kept, text[at]) == NULL) || byte == 0x7f;

@@ -131,8 +131,8 @@ static void on_start(void *context, const char *full_name, const char **attribut
 static void on_text(void *context, const char *text, int length)
 {
     struct reading *reading = context;
-    const size_t room = sizeof reading->text - reading->used;
-    const size_t kept = (size_t)length < room ? (size_t)length : room;
+    const size_t capacity = sizeof reading->text - reading->used;
+    const size_t kept = (size_t)length < capacity ? (size_t)length : capacity;
     if (reading->place_depth == 0)
         return;
     memcpy(reading->text + reading->used, text, kept);
@@ -186,9 +186,10 @@ static void end_inside(struct reading *reading, const char *name)
 static void on_end(void *context, const char *full_name)
 {
     struct reading *reading = context;
-    const size_t room = sizeof reading->text - 1;
+    const size_t capacity = sizeof reading->text - 1;
     /* The last character may have been cut in two. */
-    reading->text[utf8_prefix(reading->text, reading->used < room ? reading->used : room)] = '\0';
+    reading->text[utf8_prefix(reading->text, reading->used < capacity ? reading->used : capacity)] =
+        '\0';
     if (reading->place_depth > 0 && reading->depth == reading->place_depth)
         end_place(reading);
     else if (reading->place_depth > 0)

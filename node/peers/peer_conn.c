@@ -12,7 +12,7 @@
 #include "node/peers/sp.h"
 
 /* Room for a message is kept up to this; what a longer one took is given back. */
-#define ROOM_KEPT ((size_t)64 << 10)
+#define CAPACITY_KEPT ((size_t)64 << 10)
 
 /* A peer says next to nothing on a line. */
 #define HEARD_BYTES_MAX 256
@@ -29,7 +29,7 @@ struct peer_conn {
     struct loop_event *readable; /* NULL before the connection */
     struct loop_event *writable;
     struct loop_event *soon; /* `changed` is to be called */
-    uint8_t *room;
+    uint8_t *buffer;
     size_t capacity;
     size_t sent, bytes; /* of what is in the room; equal: nothing */
 };
@@ -51,7 +51,7 @@ static void write_on(struct peer_conn *conn)
 {
     while (conn->sent < conn->bytes) {
         const ssize_t sent =
-            send(conn->fd, conn->room + conn->sent, conn->bytes - conn->sent, MSG_NOSIGNAL);
+            send(conn->fd, conn->buffer + conn->sent, conn->bytes - conn->sent, MSG_NOSIGNAL);
         if (sent < 0 && errno == EINTR)
             continue;
         if (sent < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) {
@@ -66,10 +66,10 @@ static void write_on(struct peer_conn *conn)
     }
     conn->sent = 0;
     conn->bytes = 0;
-    if (conn->capacity <= ROOM_KEPT)
+    if (conn->capacity <= CAPACITY_KEPT)
         return;
-    free(conn->room);
-    conn->room = NULL;
+    free(conn->buffer);
+    conn->buffer = NULL;
     conn->capacity = 0;
 }
 
@@ -83,20 +83,20 @@ uint8_t *peer_conn_reserve(struct peer_conn *conn, size_t bytes)
     CHECK(peer_conn_idle(conn));
     const size_t wanted = SP_LENGTH_BYTES + bytes;
     if (wanted > conn->capacity) {
-        free(conn->room);
-        conn->room = malloc(wanted);
-        conn->capacity = conn->room != NULL ? wanted : 0;
-        if (conn->room == NULL)
+        free(conn->buffer);
+        conn->buffer = malloc(wanted);
+        conn->capacity = conn->buffer != NULL ? wanted : 0;
+        if (conn->buffer == NULL)
             return NULL;
     }
-    return conn->room + SP_LENGTH_BYTES;
+    return conn->buffer + SP_LENGTH_BYTES;
 }
 
 void peer_conn_send(struct peer_conn *conn, size_t bytes)
 {
     CHECK(peer_conn_idle(conn));
     CHECK(conn->capacity >= SP_LENGTH_BYTES + bytes);
-    sp_measure(conn->room, bytes);
+    sp_measure(conn->buffer, bytes);
     conn->bytes = SP_LENGTH_BYTES + bytes;
     write_on(conn);
     if (conn->state == PEER_CONN_ENDED)
@@ -238,7 +238,7 @@ void peer_conn_close(struct peer_conn *conn)
     if (conn->fd >= 0)
         (void)close(conn->fd);
     sp_stream_fini(&conn->heard);
-    free(conn->room);
+    free(conn->buffer);
     free(conn);
 }
 

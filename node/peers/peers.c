@@ -148,7 +148,7 @@ static void deliver(struct peers *peers, const struct envelope *envelope, size_t
         .stamp = envelope->stamp,
         .to_us = to_us,
         .in_cluster = envelope->cluster != 0 && envelope->cluster == peers->settings.cluster,
-        .body = peers->room,
+        .body = peers->buffer,
         .body_bytes = body_bytes,
     };
     peers->settings.received(peers->settings.context, &message);
@@ -187,11 +187,11 @@ static bool take_former(struct peers *peers, const struct parcel *parcel)
     struct envelope envelope;
     size_t body_bytes;
     if (peers->settings.former == 0 ||
-        envelope_open(&envelope, &reader, parcel->data, parcel->bytes, peers->room, &body_bytes) !=
-            ENVELOPE_OK ||
+        envelope_open(&envelope, &reader, parcel->data, parcel->bytes, peers->buffer,
+                      &body_bytes) != ENVELOPE_OK ||
         envelope.cluster != peers->settings.former)
         return false;
-    peers->settings.heard_former(peers->settings.context, &envelope, peers->room, body_bytes);
+    peers->settings.heard_former(peers->settings.context, &envelope, peers->buffer, body_bytes);
     return true;
 }
 
@@ -209,7 +209,7 @@ static bool take(void *context, const struct parcel *parcel)
     struct envelope envelope;
     size_t body_bytes;
     const enum envelope_fault fault =
-        envelope_open(&envelope, &reader, parcel->data, parcel->bytes, peers->room, &body_bytes);
+        envelope_open(&envelope, &reader, parcel->data, parcel->bytes, peers->buffer, &body_bytes);
     if (fault == ENVELOPE_OTHER_CLUSTER && take_former(peers, parcel))
         return true;
     if (fault != ENVELOPE_OK) {
@@ -488,9 +488,9 @@ static enum status begin(struct peers *peers)
         .dropped = on_connection_dropped,
         .context = peers,
     };
-    peers->room = malloc(ENVELOPE_ROOM);
+    peers->buffer = malloc(ENVELOPE_OVERHEAD_BYTES);
     peers->wake = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-    if (peers->room == NULL || peers->wake < 0)
+    if (peers->buffer == NULL || peers->wake < 0)
         return STATUS_NO_MEMORY;
     peers->woken = loop_reader_new(peers->base, peers->wake, LOOP_URGENT, on_woken, peers);
     peers->timer = loop_timer_new(peers->base, LOOP_URGENT, on_timer, peers);
@@ -546,7 +546,7 @@ void peers_close(struct peers *peers)
     }
     if (peers->wake >= 0)
         (void)close(peers->wake);
-    free(peers->room);
+    free(peers->buffer);
     free(peers);
 }
 

@@ -28,7 +28,7 @@ struct frame_queue {
         size_t end; /* offset behind it */
         uint64_t at_ms;
     } * frames;
-    uint32_t count, room;
+    uint32_t count, count_max;
 };
 
 void peers_queue_fini(struct frame_queue *queue);
@@ -109,7 +109,7 @@ struct peers {
     struct loop_event *soon; /* bulk waits to be sent */
     uint64_t number;         /* of the newest message sent */
     uint64_t stamp;          /* of the newest flush */
-    uint8_t *room;           /* ENVELOPE_ROOM, where bodies are opened */
+    uint8_t *buffer;         /* ENVELOPE_OVERHEAD_BYTES, where bodies are opened */
     struct link links[PEERS_MAX];
     uint32_t links_end; /* none is in use from there on */
     struct sender senders[PEERS_MAX];

@@ -16,7 +16,7 @@ void peers_queue_fini(struct frame_queue *queue)
     *queue = (struct frame_queue){0};
 }
 
-static bool make_room(struct frame_queue *queue, size_t bytes)
+static bool ensure_capacity(struct frame_queue *queue, size_t bytes)
 {
     size_t capacity = queue->capacity > 0 ? queue->capacity : QUEUE_BYTES_FIRST;
     while (capacity - queue->used < bytes && capacity < PEERS_QUEUE_BYTES)
@@ -35,16 +35,16 @@ static bool make_room(struct frame_queue *queue, size_t bytes)
 
 static bool make_place(struct frame_queue *queue)
 {
-    if (queue->count < queue->room)
+    if (queue->count < queue->count_max)
         return true;
-    if (queue->room == QUEUE_FRAMES_MAX)
+    if (queue->count_max == QUEUE_FRAMES_MAX)
         return false;
-    const uint32_t room = queue->room > 0 ? 2 * queue->room : QUEUE_FRAMES_FIRST;
-    struct frame *frames = realloc(queue->frames, room * sizeof *frames);
+    const uint32_t count_max = queue->count_max > 0 ? 2 * queue->count_max : QUEUE_FRAMES_FIRST;
+    struct frame *frames = realloc(queue->frames, count_max * sizeof *frames);
     if (frames == NULL)
         return false;
     queue->frames = frames;
-    queue->room = room;
+    queue->count_max = count_max;
     return true;
 }
 
@@ -52,7 +52,7 @@ bool peers_queue_add(struct frame_queue *queue, const void *frame, size_t bytes,
 {
     CHECK(bytes > 0);
     CHECK(bytes <= ENVELOPE_BODY_MAX);
-    if (!make_room(queue, bytes) || !make_place(queue))
+    if (!ensure_capacity(queue, bytes) || !make_place(queue))
         return false;
     memcpy(queue->data + queue->used, frame, bytes);
     queue->used += bytes;

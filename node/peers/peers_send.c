@@ -40,12 +40,12 @@ static void count_sent(struct peers *peers, size_t bytes)
 /* Sends the first `bytes` of the queue; 0: a message that only confirms. False: no memory. */
 static bool send_envelope(struct peers *peers, struct link *link, size_t bytes, uint64_t now_ms)
 {
-    uint8_t *room = peer_conn_reserve(link->conn, envelope_bytes_max(bytes));
-    if (room == NULL)
+    uint8_t *capacity = peer_conn_reserve(link->conn, envelope_bytes_max(bytes));
+    if (capacity == NULL)
         return false;
     const struct envelope envelope = address_to(peers, link);
     const size_t size =
-        envelope_close(&envelope, &peers->settings.ring, link->queue.data, bytes, room);
+        envelope_close(&envelope, &peers->settings.ring, link->queue.data, bytes, capacity);
     peer_conn_send(link->conn, size);
     count_sent(peers, size);
     link->owes_ms = 0;

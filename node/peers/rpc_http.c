@@ -40,7 +40,7 @@ static void put_text(struct writer *writer, const char *text)
     put_bytes(writer, text, strlen(text));
 }
 
-static size_t head_room(const struct http_request *request)
+static size_t head_capacity(const struct http_request *request)
 {
     size_t bytes =
         HEAD_BYTES_FIXED + strlen(http_request_path(request)) + strlen(http_request_query(request));
@@ -69,12 +69,12 @@ static void put_peer_conn(struct writer *writer, const struct http_request *requ
 char *rpc_write_head(const struct http_request *request, bool sees_all, size_t *ret_bytes)
 {
     char length[48];
-    const size_t room = head_room(request);
-    char *text = malloc(room);
+    const size_t buffer = head_capacity(request);
+    char *text = malloc(buffer);
     if (text == NULL)
         return NULL;
     struct writer writer;
-    writer_init(&writer, text, room);
+    writer_init(&writer, text, buffer);
     put_peer_conn(&writer, request);
     for (size_t i = 0; i < PASSED_ON_COUNT; i++) {
         const char *value = http_request_header(request, passed_on[i]);

@@ -133,7 +133,7 @@ struct rpc {
     uint64_t lost, passed_by;
     struct drop_log drops;
     /* Where a piece of a text is written. */
-    uint8_t room[TEXT_HEAD_BYTES + RPC_FRAME_BYTES];
+    uint8_t buffer[TEXT_HEAD_BYTES + RPC_FRAME_BYTES];
 };
 
 /* rpc.c */

@@ -76,13 +76,13 @@ static struct peer_frame write_frame(struct rpc *rpc, uint8_t kind, uint64_t num
 {
     struct writer writer;
     const uint32_t bytes = frame_bytes(outgoing->bytes, outgoing->sent);
-    writer_init(&writer, rpc->room, sizeof rpc->room);
+    writer_init(&writer, rpc->buffer, sizeof rpc->buffer);
     put_u64(&writer, number);
     put_u32(&writer, outgoing->bytes);
     put_u32(&writer, outgoing->sent);
     put_text(&writer, &outgoing->text, (size_t)outgoing->sent * RPC_FRAME_BYTES, bytes);
     CHECK(writer_ok(&writer));
-    return (struct peer_frame){.kind = kind, .data = rpc->room, .bytes = (uint32_t)writer.used};
+    return (struct peer_frame){.kind = kind, .data = rpc->buffer, .bytes = (uint32_t)writer.used};
 }
 
 bool rpc_send_payload(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number,
@@ -100,7 +100,7 @@ bool rpc_send_payload(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t num
 /* --- In --------------------------------------------------------------------------------------- */
 
 /* Room for the first `bytes`, and a zero. */
-static bool make_room(struct rpc *rpc, struct incoming *incoming, size_t bytes)
+static bool ensure_capacity(struct rpc *rpc, struct incoming *incoming, size_t bytes)
 {
     if (bytes < incoming->capacity)
         return true;
@@ -135,7 +135,7 @@ enum incoming_step incoming_take(struct rpc *rpc, struct incoming *incoming,
     if (!fits(incoming, frame))
         return INCOMING_PASSED;
     const size_t from = (size_t)frame->index * RPC_FRAME_BYTES;
-    if (!make_room(rpc, incoming, from + frame->data_bytes))
+    if (!ensure_capacity(rpc, incoming, from + frame->data_bytes))
         return INCOMING_FULL;
     memcpy(incoming->data + from, frame->data, frame->data_bytes);
     incoming->have[frame->index / 64] |= UINT64_C(1) << frame->index % 64;

@@ -120,11 +120,11 @@ struct rpc_request *rpc_next_request(struct rpc *rpc, const char **ret_text, siz
 /* Sends what may leave, and forgets it when that is all. False: the link has no room. */
 static bool send_answer(struct rpc_request *asked)
 {
-    const bool room = rpc_send_payload(asked->rpc, asked->node->node, RPC_FRAME_RESPONSE,
-                                       asked->number, &asked->answer);
+    const bool buffer = rpc_send_payload(asked->rpc, asked->node->node, RPC_FRAME_RESPONSE,
+                                         asked->number, &asked->answer);
     if (outgoing_is_sent(&asked->answer))
         drop(asked);
-    return room;
+    return buffer;
 }
 
 void asked_taken(struct rpc_node *node, uint64_t number, uint32_t frames)
@@ -181,13 +181,13 @@ void rpc_reject(struct rpc_request *asked)
 void asked_tick(struct rpc_node *node)
 {
     struct rpc_request *asked = TAILQ_FIRST(&node->asked);
-    bool room = true;
+    bool buffer = true;
     while (asked != NULL) {
         struct rpc_request *next = TAILQ_NEXT(asked, entry);
         if (asked->state != ASKED_HANDLED && asked->rpc->now_ms >= asked->until_ms)
             drop(asked);
-        else if (asked->state == ASKED_ANSWERED && room)
-            room = send_answer(asked);
+        else if (asked->state == ASKED_ANSWERED && buffer)
+            buffer = send_answer(asked);
         asked = next;
     }
 }

@@ -26,7 +26,7 @@ void rebuild_report(void *context, const struct snapshot_report *report)
 }
 
 /* Waits until there is room for one more chunk; false: it has failed. */
-static bool wait_for_room(struct rebuild_news *news, uint32_t handed)
+static bool wait_for_capacity(struct rebuild_news *news, uint32_t handed)
 {
     worker_lock(&news->worker);
     while (!news->stored && handed >= news->chunks + SNAPSHOT_CHUNKS_AHEAD)
@@ -55,7 +55,7 @@ static enum status write_all(struct survivor *survivor, struct rebuild_news *new
     if (chunk == NULL)
         return STATUS_NO_MEMORY;
     uint32_t handed = 0;
-    while (wait_for_room(news, handed)) {
+    while (wait_for_capacity(news, handed)) {
         const uint32_t bytes = snapshot_next(writer, chunk);
         if (bytes == 0)
             break;

@@ -86,12 +86,12 @@ static uint32_t find_next(const struct deliveries *deliveries, const struct batc
 struct delivery *deliveries_open(struct deliveries *deliveries, const struct batch *batch,
                                  uint64_t now_ms, uint32_t *ret_at)
 {
-    struct delivery *room = NULL;
-    for (uint32_t i = 0; i < DELIVERIES_MAX && room == NULL; i++)
-        room = deliveries->list[i].open ? NULL : &deliveries->list[i];
+    struct delivery *capacity = NULL;
+    for (uint32_t i = 0; i < DELIVERIES_MAX && capacity == NULL; i++)
+        capacity = deliveries->list[i].open ? NULL : &deliveries->list[i];
     while (deliveries->first < batch->count && deliveries->begun[deliveries->first])
         deliveries->first++;
-    if (room == NULL || deliveries->first == batch->count)
+    if (capacity == NULL || deliveries->first == batch->count)
         return NULL;
     uint32_t at = find_next(deliveries, batch, now_ms);
     if (at == batch->count && is_stuck(deliveries, now_ms))
@@ -99,12 +99,12 @@ struct delivery *deliveries_open(struct deliveries *deliveries, const struct bat
     if (at == batch->count)
         return NULL;
     const struct event *event = &batch->events[at];
-    *room = (struct delivery){
+    *capacity = (struct delivery){
         .open = true, .range = event->range, .hlc = event->hlc, .taken = deliveries->taken};
-    memcpy(room->id, event->id, sizeof room->id);
+    memcpy(capacity->id, event->id, sizeof capacity->id);
     deliveries->begun[at] = true;
     *ret_at = at;
-    return room;
+    return capacity;
 }
 
 /* Beside one that nobody passes it is sent once each time that that one has failed, and at once:

@@ -85,7 +85,7 @@ void batch_clear(struct batch *batch)
     batch->used = 1;
 }
 
-bool batch_has_room(const struct batch *batch)
+bool batch_has_capacity(const struct batch *batch)
 {
     return batch->count < BATCH_EVENTS_MAX &&
            sizeof batch->text - batch->used >= SSE_BYTES_MAX + BETWEEN_BYTES;
@@ -93,7 +93,7 @@ bool batch_has_room(const struct batch *batch)
 
 void batch_add(struct batch *batch, const struct event *event)
 {
-    CHECK(batch_has_room(batch));
+    CHECK(batch_has_capacity(batch));
     CHECK(event->bytes <= SSE_BYTES_MAX);
     if (batch->count > 0)
         batch->text[batch->used++] = ',';

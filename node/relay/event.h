@@ -46,7 +46,7 @@ struct batch {
 void batch_clear(struct batch *batch);
 
 /* Is there room for any event? */
-bool batch_has_room(const struct batch *batch);
+bool batch_has_capacity(const struct batch *batch);
 
 /* Copies the event's text. */
 void batch_add(struct batch *batch, const struct event *event);

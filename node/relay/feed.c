@@ -201,7 +201,7 @@ static bool read_inflow(struct feed *feed, struct place *place, struct batch *ba
 {
     enum sse_news news = SSE_EVENT;
     bool taken = true;
-    while (news == SSE_EVENT && taken && batch_has_room(batch)) {
+    while (news == SSE_EVENT && taken && batch_has_capacity(batch)) {
         struct sse_bytes data, read = {feed->inflow + feed->read, feed->used - feed->read};
         news = sse_next(&feed->sse, &read, &data);
         feed->read = feed->used - read.bytes;
@@ -210,7 +210,7 @@ static bool read_inflow(struct feed *feed, struct place *place, struct batch *ba
     }
     if (feed->read == feed->used)
         feed->read = feed->used = 0;
-    return taken && news != SSE_BROKEN && (has_begun(place) || batch_has_room(batch));
+    return taken && news != SSE_BROKEN && (has_begun(place) || batch_has_capacity(batch));
 }
 
 /* What a node says instead of a stream: a problem (RFC 9457). True: the cluster was restored. */

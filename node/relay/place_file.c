@@ -185,9 +185,9 @@ static bool read_dead(char *line, char ret_id[EVENT_ID_BYTES], char **ret_body)
 static bool pass_sealed(FILE *dead)
 {
     char *line = NULL, *body;
-    size_t room = 0;
+    size_t capacity = 0;
     long behind = 0;
-    while (getline(&line, &room, dead) >= 0) {
+    while (getline(&line, &capacity, dead) >= 0) {
         char id[EVENT_ID_BYTES];
         if (read_dead(line, id, &body) && strncmp(id, RESTORED, strlen(RESTORED)) == 0)
             behind = ftell(dead);
@@ -200,10 +200,10 @@ static bool pass_sealed(FILE *dead)
 static bool offer(FILE *dead, int left, place_file_take *take, void *context)
 {
     char *line = NULL, *copy = NULL, *body;
-    size_t room = 0;
+    size_t capacity = 0;
     bool written = true;
     enum place_file_taken taken = PLACE_FILE_LEFT;
-    while (written && getline(&line, &room, dead) >= 0) {
+    while (written && getline(&line, &capacity, dead) >= 0) {
         char id[EVENT_ID_BYTES];
         free(copy);
         copy = strdup(line);

@@ -46,14 +46,14 @@ static enum status fail(struct against *against, enum status status, const char 
 /* --- The way there ---------------------------------------------------------------------------- */
 
 /* Units; or degrees, exactly. */
-static void write_place(char *text, size_t room, enum plane plane, int32_t place)
+static void write_place(char *text, size_t capacity, enum plane plane, int32_t place)
 {
     const int64_t distance = place < 0 ? -(int64_t)place : place;
     if (plane == PLANE_GEO)
-        (void)snprintf(text, room, "%s%" PRId64 ".%07" PRId64, place < 0 ? "-" : "",
+        (void)snprintf(text, capacity, "%s%" PRId64 ".%07" PRId64, place < 0 ? "-" : "",
                        distance / 10000000, distance % 10000000);
     else
-        (void)snprintf(text, room, "%" PRId32, place);
+        (void)snprintf(text, capacity, "%" PRId32, place);
 }
 
 static size_t write_claim(char line[LINE_BYTES], const struct against_claim *claim)
@@ -118,7 +118,7 @@ static void take_decided(struct against *against)
 /* As many claims as there is room for. */
 static enum status hand_over(struct against *against)
 {
-    while (!against->over && against_program_has_room(&against->program, LINE_BYTES)) {
+    while (!against->over && against_program_has_capacity(&against->program, LINE_BYTES)) {
         struct against_claim claim;
         char line[LINE_BYTES];
         enum status status = against_claims_next(against->claims, &claim, &against->error->range);
@@ -166,12 +166,12 @@ static enum status take_answer(struct against *against, char *line, size_t bytes
 }
 
 /* How it has ended, for people. */
-static void write_end(char *text, size_t room, int how)
+static void write_end(char *text, size_t capacity, int how)
 {
     if (WIFSIGNALED(how))
-        (void)snprintf(text, room, "by signal %d", WTERMSIG(how));
+        (void)snprintf(text, capacity, "by signal %d", WTERMSIG(how));
     else
-        (void)snprintf(text, room, "with exit code %d", WEXITSTATUS(how));
+        (void)snprintf(text, capacity, "with exit code %d", WEXITSTATUS(how));
 }
 
 static enum status tell_early_end(struct against *against)

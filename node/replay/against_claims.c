@@ -63,7 +63,7 @@ static bool was_played(struct range_state *state, uint16_t hunt)
         .types = UINT32_C(1) << HUNT_EVENT_FOUND | UINT32_C(1) << HUNT_EVENT_PENDING,
         .before = UINT64_MAX,
         .looks = UINT32_MAX,
-        .room = 1,
+        .capacity = 1,
         .places = &place,
     };
     engine_first_events(range_state_engine(state), &events);

@@ -144,7 +144,7 @@ int against_program_close(struct against_program *program)
 
 void against_program_put(struct against_program *program, const char *line, size_t bytes)
 {
-    CHECK(against_program_has_room(program, bytes));
+    CHECK(against_program_has_capacity(program, bytes));
     memcpy(program->to + program->to_used, line, bytes);
     program->to_used += bytes;
 }
@@ -179,7 +179,7 @@ static void read_some(struct against_program *program)
     memmove(program->from, program->from + program->from_first, program->from_used);
     program->from_first = 0;
     const ssize_t bytes = read(program->output, program->from + program->from_used,
-                               PROGRAM_ROOM - program->from_used);
+                               PROGRAM_CAPACITY - program->from_used);
     if (bytes > 0)
         program->from_used += (size_t)bytes;
     else if (bytes == 0 || (errno != EAGAIN && errno != EINTR))

@@ -16,7 +16,7 @@
 #include "cluster/base/status.h"
 
 #define PROGRAM_LINE_MAX ((size_t)1024) /* of an answer, with its end */
-#define PROGRAM_ROOM     ((size_t)1 << 16)
+#define PROGRAM_CAPACITY ((size_t)1 << 16)
 
 struct against_program {
     pid_t pid;         /* 0: none */
@@ -24,7 +24,7 @@ struct against_program {
     bool last;         /* no more lines come for it */
     size_t to_used, from_first, from_used;
     struct sigaction sigpipe; /* as it was */
-    char to[PROGRAM_ROOM], from[PROGRAM_ROOM + 1];
+    char to[PROGRAM_CAPACITY], from[PROGRAM_CAPACITY + 1];
 };
 
 /* STATUS_IO: errno says why. */
@@ -35,9 +35,9 @@ MUST_USE enum status against_program_open(struct against_program *program, const
 int against_program_close(struct against_program *program);
 
 /* Whether a line of so many bytes can be given to it now. */
-static inline bool against_program_has_room(const struct against_program *program, size_t bytes)
+static inline bool against_program_has_capacity(const struct against_program *program, size_t bytes)
 {
-    return PROGRAM_ROOM - program->to_used >= bytes;
+    return PROGRAM_CAPACITY - program->to_used >= bytes;
 }
 
 /* Gives it a line, which ends with a line feed; there is room. */

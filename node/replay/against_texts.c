@@ -20,7 +20,7 @@ void against_texts_fini(struct against_texts *texts)
     *texts = (struct against_texts){0};
 }
 
-static enum status make_room(struct against_texts *texts)
+static enum status ensure_capacity(struct against_texts *texts)
 {
     if (texts->count == AGAINST_TEXTS_MAX)
         return STATUS_FULL;
@@ -46,7 +46,7 @@ enum status against_texts_add(struct against_texts *texts, const char *text, uin
             return STATUS_OK;
         }
     }
-    const enum status status = make_room(texts);
+    const enum status status = ensure_capacity(texts);
     if (status != STATUS_OK)
         return status;
     char *copy = strdup(text);

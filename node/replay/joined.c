@@ -54,13 +54,13 @@ static enum status refuse(const struct joined *joined, enum status status, const
 
 static enum status add_part(struct joined *joined, const struct backup_part *part)
 {
-    if (joined->parts_count == joined->parts_room) {
-        const size_t room = joined->parts_room > 0 ? 2 * joined->parts_room : 256;
-        struct joined_part *parts = realloc(joined->parts, room * sizeof *parts);
+    if (joined->parts_count == joined->parts_capacity) {
+        const size_t capacity = joined->parts_capacity > 0 ? 2 * joined->parts_capacity : 256;
+        struct joined_part *parts = realloc(joined->parts, capacity * sizeof *parts);
         if (parts == NULL)
             return STATUS_NO_MEMORY;
         joined->parts = parts;
-        joined->parts_room = room;
+        joined->parts_capacity = capacity;
     }
     joined->parts[joined->parts_count++] =
         (struct joined_part){.part = *part, .at = joined->file.at};

@@ -26,7 +26,7 @@ struct source {
 struct own {
     size_t part;            /* the next one */
     struct log_entry *list; /* what was in the last one */
-    size_t at, count, room;
+    size_t at, count, capacity;
     uint8_t *data;
     size_t used;
 };
@@ -40,7 +40,7 @@ struct joined_log_parts {
     const char *from;               /* who had the last one */
     size_t run;                     /* the next one of the group's */
     struct source *sources;
-    size_t count, room;
+    size_t count, capacity;
     struct own own;
     const char *damaged; /* the last file that was read no further; NULL: none */
     bool contradicts;
@@ -53,13 +53,13 @@ struct joined_log_parts {
 static enum status keep_entry(void *context, const struct log_entry *entry)
 {
     struct own *own = context;
-    if (own->count == own->room) {
-        const size_t room = own->room > 0 ? 2 * own->room : 1024;
-        struct log_entry *list = realloc(own->list, room * sizeof *list);
+    if (own->count == own->capacity) {
+        const size_t capacity = own->capacity > 0 ? 2 * own->capacity : 1024;
+        struct log_entry *list = realloc(own->list, capacity * sizeof *list);
         if (list == NULL)
             return STATUS_NO_MEMORY;
         own->list = list;
-        own->room = room;
+        own->capacity = capacity;
     }
     /* Together they are shorter than the frame's content, which has no more than this. */
     CHECK(entry->bytes <= BACKUP_LOG_BYTES_MAX - own->used);
@@ -153,13 +153,13 @@ static enum status skip(struct joined_log_parts *log, struct source *source, uin
 
 static enum status add_source(struct joined_log_parts *log, const struct joined_run *run)
 {
-    if (log->count == log->room) {
-        const size_t room = log->room > 0 ? 2 * log->room : 4;
-        struct source *sources = realloc(log->sources, room * sizeof *sources);
+    if (log->count == log->capacity) {
+        const size_t capacity = log->capacity > 0 ? 2 * log->capacity : 4;
+        struct source *sources = realloc(log->sources, capacity * sizeof *sources);
         if (sources == NULL)
             return STATUS_NO_MEMORY;
         log->sources = sources;
-        log->room = room;
+        log->capacity = capacity;
     }
     struct source *source = &log->sources[log->count];
     uint64_t term = 0;

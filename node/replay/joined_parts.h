@@ -50,7 +50,7 @@ struct joined {
     struct settings settings;
     uint64_t index_secret;
     struct joined_part *parts;
-    size_t parts_count, parts_room;
+    size_t parts_count, parts_capacity;
     struct archive_list list; /* has the paths */
     struct joined_base *bases;
     size_t bases_count;

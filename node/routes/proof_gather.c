@@ -27,7 +27,7 @@ static bool is_full(const struct proof_gather *gather)
     return gather->reach.lines + gather->count >= PROOF_LINES_MAX;
 }
 
-static void end_without_room(struct proof_gather *gather)
+static void end_without_capacity(struct proof_gather *gather)
 {
     end(gather, is_full(gather) ? GATHER_TOO_LONG : GATHER_NO_MEMORY);
 }
@@ -129,7 +129,7 @@ static void take_events(struct proof_gather *gather, const struct events_answer 
 {
     for (uint32_t i = 0; i < events->count; i++) {
         if (!add_taken_back(gather, &events->list[i])) {
-            end_without_room(gather);
+            end_without_capacity(gather);
             return;
         }
     }
@@ -205,7 +205,7 @@ static void take_awards(struct proof_gather *gather, const struct hunt *hunt,
     else if (!can_name_all(hunt, awards))
         end(gather, GATHER_UNNAMED);
     else if (!add_winners(gather, hunt, awards))
-        end_without_room(gather);
+        end_without_capacity(gather);
     else if (awards->more)
         ask_for_more(gather, awards);
     else

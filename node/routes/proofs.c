@@ -156,7 +156,7 @@ static void free_list(struct list *list)
 }
 
 /* Those that nobody waits for. */
-static void make_room(struct proofs *proofs, uint32_t lists_max)
+static void ensure_capacity(struct proofs *proofs, uint32_t lists_max)
 {
     struct list *list = TAILQ_FIRST(&proofs->lists);
     while (list != NULL && (proofs->count > lists_max || proofs->bytes > BYTES_MAX)) {
@@ -187,7 +187,7 @@ static void answer(void *context);
 /* NULL: there is no memory, or no room. */
 static struct list *new_list(struct proofs *proofs, const struct proof_wish *wish)
 {
-    make_room(proofs, LISTS_MAX - 1);
+    ensure_capacity(proofs, LISTS_MAX - 1);
     struct list *list = proofs->count < LISTS_MAX ? calloc(1, sizeof *list) : NULL;
     if (list == NULL)
         return NULL;
@@ -336,7 +336,7 @@ static void take_text(void *context)
     list->reach = writing->reach;
     list->reach.lines = (uint32_t)list->text->tree.count;
     writing->text = NULL;
-    make_room(list->proofs, LISTS_MAX);
+    ensure_capacity(list->proofs, LISTS_MAX);
     begin_answers(list);
 }
 

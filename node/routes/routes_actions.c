@@ -67,7 +67,7 @@ static void reply_results(const struct waiting *waiting, const struct result *re
         reply_unavailable(waiting->request);
         return;
     }
-    routes_wire_reply(waiting->routes->room, waiting->request, results, count);
+    routes_wire_reply(waiting->routes->scratch, waiting->request, results, count);
 }
 
 static void judged(void *context, const struct result *results, uint32_t count)

@@ -228,7 +228,7 @@ static enum status read_log(struct chunk_reading *chunk)
 
 static enum status read_snapshot(struct chunk_reading *chunk)
 {
-    chunk->data = malloc(chunk->snapshot.room);
+    chunk->data = malloc(chunk->snapshot.capacity);
     if (chunk->data == NULL)
         return STATUS_NO_MEMORY;
     const enum status status =
@@ -300,7 +300,7 @@ void routes_get_backup_chunk(const struct call *call)
     how.log.first_index = at > 0 ? at : 1;
     how.snapshot.group = how.log.group;
     how.snapshot.at = at;
-    how.snapshot.room = CHUNK_BYTES;
+    how.snapshot.capacity = CHUNK_BYTES;
     how.snapshots = node_snapshot_files(node);
     how.store = node_store(node);
     how.reading = (struct reading){.read = read_chunk, .take = take_chunk, .free = free_chunk};

@@ -52,7 +52,7 @@ static bool make_parts(struct routes *routes, struct node *node)
 {
     routes->node = node;
     routes->pages = calloc(1, sizeof *routes->pages);
-    routes->room = calloc(1, sizeof *routes->room);
+    routes->scratch = calloc(1, sizeof *routes->scratch);
     routes->proxy = proxy_new(node_base(node));
     routes->forwarder = routes_forwarder_new(routes);
     routes->player_keys = calloc(1, sizeof *routes->player_keys);
@@ -61,7 +61,7 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->site = site_new();
     routes->feeds = routes_feeds_new(routes);
     routes->proofs = proofs_new(node);
-    if (routes->pages == NULL || routes->room == NULL || routes->proxy == NULL ||
+    if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
         routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
         routes->player_keys == NULL || routes->under_way == NULL || routes->feeds == NULL ||
         routes->proofs == NULL)
@@ -71,9 +71,9 @@ static bool make_parts(struct routes *routes, struct node *node)
                     description_bytes) != STATUS_OK)
         routes->description_gzip_bytes = 0;
     const size_t bytes_max = node_config(node)->limits.body_bytes;
-    return wire_room_init(routes->room,
-                          bytes_max < ROUTES_LARGE_BYTES ? bytes_max : ROUTES_LARGE_BYTES,
-                          bytes_max) == STATUS_OK;
+    return wire_scratch_init(routes->scratch,
+                             bytes_max < ROUTES_LARGE_BYTES ? bytes_max : ROUTES_LARGE_BYTES,
+                             bytes_max) == STATUS_OK;
 }
 
 /* False: a sentence is logged. */
@@ -119,9 +119,9 @@ void routes_free(struct routes *routes)
     free(routes->pages);
     free(routes->description_gzip);
     site_free(routes->site);
-    if (routes->room != NULL)
-        wire_room_fini(routes->room);
-    free(routes->room);
+    if (routes->scratch != NULL)
+        wire_scratch_fini(routes->scratch);
+    free(routes->scratch);
     if (routes->player_keys != NULL)
         sodium_memzero(routes->player_keys, sizeof *routes->player_keys);
     free(routes->player_keys);

@@ -58,7 +58,7 @@ static void refuse_faults(struct http_request *request, const struct hunt_faults
 }
 
 /* Cancelled hunts are in no list, so they are named here. */
-static void explain_no_room(const struct system_state *system, struct definition_faults *faults)
+static void explain_no_capacity(const struct system_state *system, struct definition_faults *faults)
 {
     definition_fault(faults, "hunt",
                      "the cluster has %d hunts already, and can have no more; one that is "
@@ -83,8 +83,8 @@ static bool check_definition(const struct call *call, const struct hunt_file *fi
     struct definition_faults found = {.list = list, .capacity = CHECKED_FAULTS_MAX};
     system_state_check(system, definition, &found);
     if (system_state_find_hunt(system, definition->hunt.text) == NULL &&
-        !system_state_has_room(system))
-        explain_no_room(system, &found);
+        !system_state_has_capacity(system))
+        explain_no_capacity(system, &found);
     hunt_file_add(file, &found, faults);
     return found.count == 0;
 }

@@ -21,14 +21,14 @@ struct feeds;
 struct forwarder;
 struct proofs;
 struct site;
-struct wire_room;
+struct wire_scratch;
 
 struct routes {
     struct node *node;
     struct proxy *proxy;
     struct forwarder *forwarder;
     struct page_cache *pages;        /* of complete boards */
-    struct wire_room *room;          /* of POST /hunt */
+    struct wire_scratch *scratch;    /* of POST /hunt */
     struct body_reader *body_reader; /* reads large bodies */
     struct feeds *feeds;             /* who follow events */
     struct proofs *proofs;           /* lists of winners */

@@ -8,7 +8,7 @@
 #include "proto/frame_lz4.h"
 
 /* What the room keeps between requests; the largest of them and their answers need less. */
-#define ROOM_BYTES_KEPT ((size_t)1 << 20)
+#define SCRATCH_BYTES_KEPT ((size_t)1 << 20)
 
 #define TYPE_JSON     "application/json"
 #define TYPE_PROTOBUF "application/x-protobuf"
@@ -20,38 +20,40 @@ static bool is_protobuf(const struct http_request *request)
 
 /* The room. */
 
-enum status wire_room_init(struct wire_room *room, size_t decoded_bytes, size_t body_bytes_max)
+enum status wire_scratch_init(struct wire_scratch *scratch, size_t decoded_bytes,
+                              size_t body_bytes_max)
 {
-    *room = (struct wire_room){.decoded_bytes = decoded_bytes, .body_bytes_max = body_bytes_max};
-    arena_init(&room->arena);
+    *scratch =
+        (struct wire_scratch){.decoded_bytes = decoded_bytes, .body_bytes_max = body_bytes_max};
+    arena_init(&scratch->arena);
     if (decoded_bytes > 0)
-        room->decoded = malloc(decoded_bytes);
-    return room->decoded != NULL || decoded_bytes == 0 ? STATUS_OK : STATUS_NO_MEMORY;
+        scratch->decoded = malloc(decoded_bytes);
+    return scratch->decoded != NULL || decoded_bytes == 0 ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-void wire_room_fini(struct wire_room *room)
+void wire_scratch_fini(struct wire_scratch *scratch)
 {
-    CHECK(!room->in_use);
-    arena_fini(&room->arena);
-    json_text_fini(&room->text);
-    free(room->decoded);
-    room->decoded = NULL;
+    CHECK(!scratch->in_use);
+    arena_fini(&scratch->arena);
+    json_text_fini(&scratch->text);
+    free(scratch->decoded);
+    scratch->decoded = NULL;
 }
 
-static void room_enter(struct wire_room *room)
+static void scratch_enter(struct wire_scratch *scratch)
 {
-    CHECK(!room->in_use);
-    room->in_use = true;
+    CHECK(!scratch->in_use);
+    scratch->in_use = true;
 }
 
-static void room_leave(struct wire_room *room)
+static void scratch_leave(struct wire_scratch *scratch)
 {
-    CHECK(room->in_use);
-    arena_reset(&room->arena, ROOM_BYTES_KEPT);
-    if (room->text.capacity > ROOM_BYTES_KEPT || !json_text_ok(&room->text))
-        json_text_fini(&room->text);
-    room->text.used = 0;
-    room->in_use = false;
+    CHECK(scratch->in_use);
+    arena_reset(&scratch->arena, SCRATCH_BYTES_KEPT);
+    if (scratch->text.capacity > SCRATCH_BYTES_KEPT || !json_text_ok(&scratch->text))
+        json_text_fini(&scratch->text);
+    scratch->text.used = 0;
+    scratch->in_use = false;
 }
 
 /* Requests. */
@@ -70,16 +72,16 @@ void routes_wire_refuse(const struct call *call, enum status status,
  * room than ours. */
 static enum status decode(struct wire_request *wire, struct request_fault *ret_fault)
 {
-    const struct wire_room *room = wire->room;
+    const struct wire_scratch *scratch = wire->scratch;
     size_t bytes = 0;
-    const enum status status = frame_lz4_decode(room->decoded, room->decoded_bytes, wire->body.data,
-                                                wire->body.bytes, &bytes);
+    const enum status status = frame_lz4_decode(scratch->decoded, scratch->decoded_bytes,
+                                                wire->body.data, wire->body.bytes, &bytes);
     if (status == STATUS_OK) {
-        wire->body = (struct actions_bytes){room->decoded, bytes};
+        wire->body = (struct actions_bytes){scratch->decoded, bytes};
         wire->coded = false;
         return STATUS_OK;
     }
-    const bool more_fits_elsewhere = room->decoded_bytes < room->body_bytes_max;
+    const bool more_fits_elsewhere = scratch->decoded_bytes < scratch->body_bytes_max;
     if (status == STATUS_NO_MEMORY || (status == STATUS_TOO_LARGE && more_fits_elsewhere))
         return status;
     *ret_fault = status == STATUS_TOO_LARGE
@@ -126,26 +128,26 @@ static bool take_body(const struct call *call, struct wire_request *wire)
 }
 
 /* Room for any body. A room of a request's own gets it only when that is read: many may wait. */
-static enum status make_place(struct wire_room *room)
+static enum status make_place(struct wire_scratch *scratch)
 {
-    if (room->decoded != NULL)
+    if (scratch->decoded != NULL)
         return STATUS_OK;
-    room->decoded = malloc(room->body_bytes_max);
-    if (room->decoded == NULL)
+    scratch->decoded = malloc(scratch->body_bytes_max);
+    if (scratch->decoded == NULL)
         return STATUS_NO_MEMORY;
-    room->decoded_bytes = room->body_bytes_max;
+    scratch->decoded_bytes = scratch->body_bytes_max;
     return STATUS_OK;
 }
 
 enum status routes_wire_read(struct wire_request *wire, struct request_fault *ret_fault)
 {
-    enum status status = wire->coded ? make_place(wire->room) : STATUS_OK;
+    enum status status = wire->coded ? make_place(wire->scratch) : STATUS_OK;
     if (status == STATUS_OK && wire->coded)
         status = decode(wire, ret_fault);
     if (status != STATUS_OK)
         return status;
     if (wire->is_protobuf) {
-        status = actions_request_read(&wire->protobuf, &wire->room->arena, wire->body,
+        status = actions_request_read(&wire->protobuf, &wire->scratch->arena, wire->body,
                                       wire->names_hunt, ret_fault);
         if (status == STATUS_OK)
             wire->hunt = wire->protobuf.hunt;
@@ -162,15 +164,15 @@ bool routes_wire_open(const struct call *call, bool names_hunt, struct wire_requ
 {
     struct wire_request wire = {.is_protobuf = is_protobuf(call->request),
                                 .names_hunt = names_hunt,
-                                .room = call->routes->room};
+                                .scratch = call->routes->scratch};
     if (!wire.is_protobuf && !http_request_is_type(call->request, TYPE_JSON)) {
         routes_refuse(call->request, 415, "unsupported_type", NULL,
                       "actions come as " TYPE_JSON " or " TYPE_PROTOBUF);
         return false;
     }
-    room_enter(wire.room);
+    scratch_enter(wire.scratch);
     if (!take_body(call, &wire)) {
-        room_leave(wire.room);
+        scratch_leave(wire.scratch);
         return false;
     }
     *ret_wire = wire;
@@ -179,30 +181,31 @@ bool routes_wire_open(const struct call *call, bool names_hunt, struct wire_requ
 
 bool routes_wire_move(const struct call *call, struct wire_request *wire)
 {
-    CHECK(!wire->owns_room);
-    CHECK(wire->body.data != wire->room->decoded); /* what is decoded here is small */
-    struct wire_room *room = calloc(1, sizeof *room);
-    if (room == NULL || wire_room_init(room, 0, wire->room->body_bytes_max) != STATUS_OK) {
-        free(room);
+    CHECK(!wire->owns_scratch);
+    CHECK(wire->body.data != wire->scratch->decoded); /* what is decoded here is small */
+    struct wire_scratch *scratch = calloc(1, sizeof *scratch);
+    if (scratch == NULL ||
+        wire_scratch_init(scratch, 0, wire->scratch->body_bytes_max) != STATUS_OK) {
+        free(scratch);
         routes_wire_close(wire);
         routes_refuse_memory(call->request);
         return false;
     }
-    room_leave(wire->room);
-    room_enter(room);
-    wire->room = room;
-    wire->owns_room = true;
+    scratch_leave(wire->scratch);
+    scratch_enter(scratch);
+    wire->scratch = scratch;
+    wire->owns_scratch = true;
     return true;
 }
 
 void routes_wire_close(struct wire_request *wire)
 {
     json_request_fini(&wire->json);
-    room_leave(wire->room);
-    if (!wire->owns_room)
+    scratch_leave(wire->scratch);
+    if (!wire->owns_scratch)
         return;
-    wire_room_fini(wire->room);
-    free(wire->room);
+    wire_scratch_fini(wire->scratch);
+    free(wire->scratch);
 }
 
 bool routes_wire_actions(const struct call *call, const struct wire_request *wire,
@@ -232,11 +235,11 @@ static void reply_plain(struct http_request *request, const char *type, struct a
                                               .body_bytes = body.bytes});
 }
 
-static void reply_lz4(struct wire_room *room, struct http_request *request, const char *type,
+static void reply_lz4(struct wire_scratch *scratch, struct http_request *request, const char *type,
                       struct actions_bytes body)
 {
     const size_t capacity = frame_lz4_bytes_max(body.bytes);
-    void *frame = arena_take(&room->arena, capacity);
+    void *frame = arena_take(&scratch->arena, capacity);
     const size_t bytes = frame_lz4_encode(frame, capacity, body.data, body.bytes);
     if (bytes == 0)
         routes_refuse_memory(request);
@@ -248,28 +251,29 @@ static void reply_lz4(struct wire_room *room, struct http_request *request, cons
                                                   .body_bytes = bytes});
 }
 
-static void reply_body(struct wire_room *room, struct http_request *request, const char *type,
+static void reply_body(struct wire_scratch *scratch, struct http_request *request, const char *type,
                        struct actions_bytes body)
 {
     if (http_request_accepts_coding(request, "lz4"))
-        reply_lz4(room, request, type, body);
+        reply_lz4(scratch, request, type, body);
     else
         reply_plain(request, type, body);
 }
 
-void routes_wire_reply(struct wire_room *room, struct http_request *request,
+void routes_wire_reply(struct wire_scratch *scratch, struct http_request *request,
                        const struct result *results, uint32_t count)
 {
-    room_enter(room);
+    scratch_enter(scratch);
     if (is_protobuf(request)) {
-        reply_body(room, request, TYPE_PROTOBUF, actions_reply_write(&room->arena, results, count));
+        reply_body(scratch, request, TYPE_PROTOBUF,
+                   actions_reply_write(&scratch->arena, results, count));
     } else {
-        json_results_write(&room->text, results, count);
-        if (json_text_ok(&room->text))
-            reply_body(room, request, TYPE_JSON,
-                       (struct actions_bytes){room->text.data, room->text.used});
+        json_results_write(&scratch->text, results, count);
+        if (json_text_ok(&scratch->text))
+            reply_body(scratch, request, TYPE_JSON,
+                       (struct actions_bytes){scratch->text.data, scratch->text.used});
         else
             routes_refuse_memory(request);
     }
-    room_leave(room);
+    scratch_leave(scratch);
 }

@@ -15,7 +15,7 @@
 
 /* Memory in which one request after the other is read, and one answer after the other written: they
  * are too large for a heap to take and give back each time without asking the system. */
-struct wire_room {
+struct wire_scratch {
     struct arena arena;
     struct json_text text;
     void *decoded; /* room for a body without its coding, of so many bytes */
@@ -26,9 +26,9 @@ struct wire_room {
 
 /* `decoded_bytes`: of those that are decoded here; 0: there is no place for one until it comes, and
  * then it is for any. STATUS_NO_MEMORY. */
-MUST_USE enum status wire_room_init(struct wire_room *room, size_t decoded_bytes,
-                                    size_t body_bytes_max);
-void wire_room_fini(struct wire_room *room);
+MUST_USE enum status wire_scratch_init(struct wire_scratch *scratch, size_t decoded_bytes,
+                                       size_t body_bytes_max);
+void wire_scratch_fini(struct wire_scratch *scratch);
 
 /* A request that is being read, in the routes' room. */
 struct wire_request {
@@ -40,8 +40,8 @@ struct wire_request {
     struct name hunt; /* when the body names it */
     struct json_request json;
     struct actions_request protobuf;
-    struct wire_room *room;
-    bool owns_room;
+    struct wire_scratch *scratch;
+    bool owns_scratch;
 };
 
 /* Each replies with the fault and returns false where there is one. */
@@ -69,7 +69,7 @@ bool routes_wire_actions(const struct call *call, const struct wire_request *wir
                          struct request_actions *ret_actions);
 
 /* Replies with 200 and the results, or 503 without memory. No request is open. */
-void routes_wire_reply(struct wire_room *room, struct http_request *request,
+void routes_wire_reply(struct wire_scratch *scratch, struct http_request *request,
                        const struct result *results, uint32_t count);
 
 #endif

@@ -80,8 +80,8 @@ static enum status put_stream(struct archive_writer *writer, const uint8_t *data
 {
     enum status status = STATUS_OK;
     while (status == STATUS_OK && bytes > 0) {
-        const uint32_t room = ARCHIVE_CHUNK_BYTES - writer->used;
-        const uint32_t part = bytes < room ? bytes : room;
+        const uint32_t capacity = ARCHIVE_CHUNK_BYTES - writer->used;
+        const uint32_t part = bytes < capacity ? bytes : capacity;
         memcpy(writer->chunk + writer->used, data, part);
         writer->used += part;
         data += part;
@@ -246,16 +246,16 @@ static enum status copy(struct archive_reader *reader, uint8_t *data, uint32_t b
 }
 
 /* What a long entry took is given back with the next one that lies in several chunks. */
-static enum status make_room(struct archive_reader *reader, uint32_t bytes)
+static enum status ensure_capacity(struct archive_reader *reader, uint32_t bytes)
 {
-    if (bytes <= reader->joined_room && reader->joined_room <= ARCHIVE_CHUNK_BYTES)
+    if (bytes <= reader->joined_capacity && reader->joined_capacity <= ARCHIVE_CHUNK_BYTES)
         return STATUS_OK;
     free(reader->joined);
-    reader->joined_room = bytes > ARCHIVE_CHUNK_BYTES ? bytes : ARCHIVE_CHUNK_BYTES;
-    reader->joined = malloc(reader->joined_room);
+    reader->joined_capacity = bytes > ARCHIVE_CHUNK_BYTES ? bytes : ARCHIVE_CHUNK_BYTES;
+    reader->joined = malloc(reader->joined_capacity);
     if (reader->joined != NULL)
         return STATUS_OK;
-    reader->joined_room = 0;
+    reader->joined_capacity = 0;
     return STATUS_NO_MEMORY;
 }
 
@@ -272,7 +272,7 @@ static enum status take_data(struct archive_reader *reader, uint32_t bytes,
         reader->left -= bytes;
         return STATUS_OK;
     }
-    status = make_room(reader, bytes);
+    status = ensure_capacity(reader, bytes);
     if (status == STATUS_OK)
         status = copy(reader, reader->joined, bytes);
     if (status == STATUS_OK)

@@ -72,7 +72,7 @@ struct archive_reader {
     const uint8_t *chunk; /* what is left of the present one */
     uint32_t left;
     uint8_t *joined; /* the data of an entry that lies in several chunks */
-    uint32_t joined_room;
+    uint32_t joined_capacity;
     uint64_t next, term; /* the next entry's index; the last one's term */
     const char *fault;   /* what is wrong, after a failure */
 };

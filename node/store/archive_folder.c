@@ -76,13 +76,13 @@ static char *join(const char *directory, const char *name)
 static enum status add(struct archive_list *list, const char *directory, const char *text,
                        const struct archive_name *name)
 {
-    if (list->count == list->room) {
-        const size_t room = list->room == 0 ? 64 : 2 * list->room;
-        struct archive_item *items = realloc(list->items, room * sizeof *items);
+    if (list->count == list->capacity) {
+        const size_t capacity = list->capacity == 0 ? 64 : 2 * list->capacity;
+        struct archive_item *items = realloc(list->items, capacity * sizeof *items);
         if (items == NULL)
             return STATUS_NO_MEMORY;
         list->items = items;
-        list->room = room;
+        list->capacity = capacity;
     }
     char *path = join(directory, text);
     if (path == NULL)

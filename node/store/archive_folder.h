@@ -54,7 +54,7 @@ struct archive_item {
 /* Zeroed at first. */
 struct archive_list {
     struct archive_item *items;
-    size_t count, room;
+    size_t count, capacity;
 };
 
 /* Adds the files that lie in the directory itself, and those in the folders of this cluster's nodes

@@ -117,7 +117,7 @@ static enum status find_archived(const struct writing *writing, struct archived 
 /* --- Where it begins -------------------------------------------------------------------------- */
 
 /* The directory may be on the log's disk. False: errno says so. */
-static bool has_room(const struct writing *writing)
+static bool has_capacity(const struct writing *writing)
 {
     struct statvfs said;
     worker_lock(&writing->archive->worker);
@@ -130,7 +130,7 @@ static bool has_room(const struct writing *writing)
 
 static enum status read_log(struct writing *writing)
 {
-    if (!has_room(writing))
+    if (!has_capacity(writing))
         return fail(writing, STATUS_FULL, "the room that is left is kept for the log");
     struct store_error error = {.text = ""};
     const struct store_span span = {
@@ -210,7 +210,7 @@ static enum status copy_all(const struct writing *writing, int from, int to)
     enum status status = STATUS_OK;
     ssize_t got = 0;
     while (status == STATUS_OK && (got = read(from, buffer, sizeof buffer)) > 0) {
-        if (!has_room(writing))
+        if (!has_capacity(writing))
             return STATUS_FULL;
         for (ssize_t put = 0; put < got;) {
             const ssize_t more = write(to, buffer + put, (size_t)(got - put));

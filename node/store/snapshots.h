@@ -115,7 +115,7 @@ struct snapshot_chunk {
     uint32_t group;
     uint64_t index; /* of the snapshot */
     uint64_t at;
-    size_t room;
+    size_t capacity;
 };
 MUST_USE enum status snapshots_copy(const struct snapshots *snapshots,
                                     const struct snapshot_chunk *chunk, void *data,

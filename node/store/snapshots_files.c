@@ -89,9 +89,9 @@ static enum status copy_all(int fd, const struct snapshot_chunk *chunk, uint8_t 
                             size_t *ret_bytes)
 {
     size_t bytes = 0;
-    while (bytes < chunk->room) {
+    while (bytes < chunk->capacity) {
         const ssize_t got =
-            pread(fd, data + bytes, chunk->room - bytes, (off_t)(chunk->at + bytes));
+            pread(fd, data + bytes, chunk->capacity - bytes, (off_t)(chunk->at + bytes));
         if (got < 0 && errno == EINTR)
             continue;
         if (got < 0)

@@ -92,7 +92,7 @@ static enum status lock_directory(struct store *store, struct store_error *error
 
 /* RocksDB writes some files when it opens, and aborts the process where they find no room. The lock
  * takes as much for a moment. */
-static enum status find_room(const struct store *store, struct store_error *error)
+static enum status find_capacity(const struct store *store, struct store_error *error)
 {
     const int failed = posix_fallocate(store->lock_fd, 0, OPENING_BYTES);
     if (ftruncate(store->lock_fd, 0) != 0)
@@ -293,7 +293,7 @@ enum status store_open(struct store **ret_store, const struct store_settings *se
     if (status == STATUS_OK)
         status = lock_directory(store, error);
     if (status == STATUS_OK)
-        status = find_room(store, error);
+        status = find_capacity(store, error);
     if (status == STATUS_OK)
         status = open_database(store, settings->memtable_bytes, error);
     if (status == STATUS_OK)

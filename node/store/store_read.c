@@ -297,18 +297,18 @@ struct gathering {
     size_t capacity;
     struct store_entry *entries; /* `data` is set at the end, since the data move while they grow */
     size_t count;
-    size_t room;
+    size_t count_max;
 };
 
 static bool gathering_grow(struct gathering *gathering, size_t bytes)
 {
-    if (gathering->count == gathering->room) {
-        const size_t room = gathering->room == 0 ? 64 : 2 * gathering->room;
-        struct store_entry *entries = realloc(gathering->entries, room * sizeof *entries);
+    if (gathering->count == gathering->count_max) {
+        const size_t count_max = gathering->count_max == 0 ? 64 : 2 * gathering->count_max;
+        struct store_entry *entries = realloc(gathering->entries, count_max * sizeof *entries);
         if (entries == NULL)
             return false;
         gathering->entries = entries;
-        gathering->room = room;
+        gathering->count_max = count_max;
     }
     if (bytes > gathering->capacity - gathering->used) {
         const size_t capacity = 2 * gathering->capacity + bytes;

@@ -83,7 +83,7 @@ static void on_tick(void *context)
                   LOG_FIELDS(log_number("requests", expired)));
         turn_deliver(node);
     }
-    node_watch_room(node);
+    node_watch_capacity(node);
     node_log_alarms(node);
     node->tick_due = true;
     node->flush_due = true; /* whatever could not be put into the log when it was tried */
@@ -185,7 +185,7 @@ enum status node_start(struct node **ret_node, const struct node_settings *setti
         node_close(node);
         return status;
     }
-    node_watch_room(node);
+    node_watch_capacity(node);
     turn_put_off(node);
     arm_ticks(node);
     *ret_node = node;

@@ -233,7 +233,7 @@ void node_snapshots_restored(struct node *node, const struct store_group *group)
 void node_snapshots_clean(struct node *node);
 
 /* Whether claims can be taken. */
-void node_watch_room(struct node *node);
+void node_watch_capacity(struct node *node);
 
 /* node_alarms.c */
 

@@ -57,14 +57,14 @@ static void drop_oversized(struct node *node, const struct effect *effect, size_
 void node_peers_send(struct node *node, const struct effect *effect)
 {
     const struct message *message = effect->send.message;
-    const size_t room = peer_message_bytes_max(message);
-    if (room > ENVELOPE_BODY_MAX) {
-        drop_oversized(node, effect, room);
+    const size_t capacity = peer_message_bytes_max(message);
+    if (capacity > ENVELOPE_BODY_MAX) {
+        drop_oversized(node, effect, capacity);
         return;
     }
-    uint8_t *frame = arena_take(&node->outgoing, room);
+    uint8_t *frame = arena_take(&node->outgoing, capacity);
     struct writer writer;
-    writer_init(&writer, frame, room);
+    writer_init(&writer, frame, capacity);
     peer_message_write(message, &writer);
     const char *address = effect->send.address;
     bool sent;
@@ -83,9 +83,9 @@ bool node_send_frame(struct node *node, uint64_t to, const struct peer_frame *fr
 {
     CHECK(frame->kind >= PEER_FRAME_NODE);
     CHECK(frame->bytes <= NODE_FRAME_BYTES);
-    const size_t room = PEER_FRAME_HEAD + frame->bytes;
+    const size_t capacity = PEER_FRAME_HEAD + frame->bytes;
     struct writer writer;
-    writer_init(&writer, arena_take(&node->outgoing, room), room);
+    writer_init(&writer, arena_take(&node->outgoing, capacity), capacity);
     peer_frame_write(frame, &writer);
     const bool sent = peers_send_bulk(node->peers, to, writer.data, writer.used);
     arena_reset(&node->outgoing, ARENA_KEPT);

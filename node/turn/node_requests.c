@@ -169,7 +169,7 @@ static void release(struct requests *requests, struct request *request)
 }
 
 /* Room for the results, and for the names behind them. False: no memory. */
-static bool take_room(struct requests *requests, struct request *request, uint32_t count)
+static bool take_capacity(struct requests *requests, struct request *request, uint32_t count)
 {
     if (count == 1) {
         struct single *single = &requests->singles[request->token & PLACE_MASK];
@@ -193,7 +193,7 @@ uint64_t requests_add_actions(struct requests *requests, uint64_t now_us,
     struct request *request = token != 0 ? find(requests, token) : NULL;
     if (request == NULL)
         return 0;
-    if (!take_room(requests, request, count)) {
+    if (!take_capacity(requests, request, count)) {
         take_out(requests, request);
         release(requests, request);
         return 0;

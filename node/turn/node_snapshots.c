@@ -282,7 +282,7 @@ bool node_backup(const struct node *node, uint32_t group, uint64_t epoch,
 
 /* --- Room ------------------------------------------------------------------------------------- */
 
-void node_watch_room(struct node *node)
+void node_watch_capacity(struct node *node)
 {
     const uint64_t free_bytes = disk_space_left(node->disk_space);
     const uint64_t reserve_bytes = reserve(node);

@@ -4,18 +4,18 @@
 #include "chaos/bench/baseline_protocol.h"
 #include "tests/fuzz/fuzz.h"
 
-#define ROOM ((size_t)1 << 16)
+#define CAPACITY ((size_t)1 << 16)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    static uint8_t room[ROOM];
+    static uint8_t capacity[CAPACITY];
     struct fuzz_input input = {data, size};
     const uint8_t choice = fuzz_u8(&input);
     const struct baseline_protocol *protocol = (choice & 1) != 0 ? &baseline_etcd : &baseline_redis;
     struct baseline_driver speech = {.copies = choice >> 1 & 1};
     struct baseline_reply heard = {.news = BASELINE_NOTHING};
     struct writer out;
-    writer_init(&out, room, sizeof room);
+    writer_init(&out, capacity, sizeof capacity);
     protocol->greet(&speech, &out);
     while (heard.news != BASELINE_PART && heard.news != BASELINE_FAULT) {
         size_t bytes;

@@ -39,11 +39,11 @@ static void check_limits(const struct message *message)
 
 static void check_written(const struct message *message, const struct peer_frame *frame)
 {
-    const size_t room = peer_message_bytes_max(message);
-    uint8_t *data = malloc(room);
+    const size_t capacity = peer_message_bytes_max(message);
+    uint8_t *data = malloc(capacity);
     CHECK(data != NULL);
     struct writer writer;
-    writer_init(&writer, data, room);
+    writer_init(&writer, data, capacity);
     peer_message_write(message, &writer);
     CHECK(writer_ok(&writer));
     CHECK(data[0] == frame->kind);

@@ -134,17 +134,17 @@ static void play_large(struct test *test)
 {
     static const char claim[] = "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"claims\":[{\"player\":\"" PLAYER
                                 "\",\"seq\":5,\"x\":0,\"y\":0,\"time_ms\":1}]";
-    const size_t room = frame_lz4_bytes_max(BODY_BYTES_MAX);
+    const size_t capacity = frame_lz4_bytes_max(BODY_BYTES_MAX);
     char *body = malloc(BODY_BYTES_MAX);
-    char *text = malloc(512 + room);
-    char *frame = malloc(room);
+    char *text = malloc(512 + capacity);
+    char *frame = malloc(capacity);
     assert_non_null(body);
     assert_non_null(text);
     assert_non_null(frame);
     memset(body, ' ', BODY_BYTES_MAX);
     memcpy(body, claim, sizeof claim - 1);
     body[BODY_BYTES_MAX - 1] = '}';
-    const size_t bytes = frame_lz4_encode(frame, room, body, BODY_BYTES_MAX);
+    const size_t bytes = frame_lz4_encode(frame, capacity, body, BODY_BYTES_MAX);
     const int head = snprintf(text, 512,
                               "POST /hunt HTTP/1.1\r\nHost: localhost\r\n"
                               "Content-Type: application/json\r\nContent-Encoding: lz4\r\n"

@@ -155,16 +155,16 @@ static const char *player_id(uint32_t player)
 /* Claims of these players at x, as JSON; the caller frees it. */
 static char *write_claims(uint32_t from, uint32_t count, uint32_t seq, int x)
 {
-    const size_t room = 64 + count * (size_t)CLAIM_BYTES;
-    char *body = malloc(room);
+    const size_t capacity = 64 + count * (size_t)CLAIM_BYTES;
+    char *body = malloc(capacity);
     assert_non_null(body);
-    size_t used = (size_t)snprintf(body, room, "{\"hunt\":\"park\",\"claims\":[");
+    size_t used = (size_t)snprintf(body, capacity, "{\"hunt\":\"park\",\"claims\":[");
     for (uint32_t i = from; i < from + count; i++)
-        used += (size_t)snprintf(body + used, room - used,
+        used += (size_t)snprintf(body + used, capacity - used,
                                  "%s{\"player\":\"%s\",\"seq\":%u,\"x\":%d,\"y\":0,"
                                  "\"time_ms\":1000}",
                                  i > from ? "," : "", player_id(i), seq, x);
-    (void)snprintf(body + used, room - used, "]}");
+    (void)snprintf(body + used, capacity - used, "]}");
     return body;
 }
 

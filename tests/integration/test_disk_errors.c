@@ -64,7 +64,7 @@ static void note(void *context, const struct snapshot_report *report)
 }
 
 /* Waits until the worker has room for this chunk. False: it has given up. */
-static bool wait_for_room(struct storing *outcome, uint32_t chunk)
+static bool wait_for_capacity(struct storing *outcome, uint32_t chunk)
 {
     (void)pthread_mutex_lock(&outcome->mutex);
     while (!outcome->stored && chunk - outcome->written >= SNAPSHOT_CHUNKS_AHEAD)
@@ -84,7 +84,7 @@ static void put_chunks(struct snapshots *snapshots, struct storing *outcome, boo
     rng_init(&rng, 1);
     for (size_t i = 0; i < sizeof content; i++)
         content[i] = (uint8_t)rng_below(&rng, 256);
-    for (uint32_t i = 0; i < chunks && wait_for_room(outcome, i); i++)
+    for (uint32_t i = 0; i < chunks && wait_for_capacity(outcome, i); i++)
         snapshots_chunk(snapshots, content, large ? sizeof content : 12);
 }
 

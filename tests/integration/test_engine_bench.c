@@ -14,7 +14,7 @@
 #include <jansson.h>
 
 /* Runs the program with these words; its exit code, and what it wrote to stdout. */
-static int run(const char *words, char *output, size_t room)
+static int run(const char *words, char *output, size_t capacity)
 {
     char command[1024];
     const char *bin = getenv("CAIRN_BIN");
@@ -22,8 +22,8 @@ static int run(const char *words, char *output, size_t room)
     (void)snprintf(command, sizeof command, "'%s/cairn-bench' %s 2>/dev/null", bin, words);
     FILE *pipe = popen(command, "r"); /* NOLINT(cert-env33-c): our own program */
     assert_non_null(pipe);
-    const size_t used = fread(output, 1, room - 1, pipe);
-    assert_true(used < room - 1);
+    const size_t used = fread(output, 1, capacity - 1, pipe);
+    assert_true(used < capacity - 1);
     output[used] = '\0';
     const int status = pclose(pipe);
     assert_true(WIFEXITED(status));

@@ -111,16 +111,16 @@ static void expect_taken(struct test *test, const char *body, size_t actions)
 /* Claims of so many players, so many of each; the caller frees it. */
 static char *crowd(size_t players, size_t each)
 {
-    const size_t room = players * each * 128 + 128;
-    char *text = malloc(room);
+    const size_t capacity = players * each * 128 + 128;
+    char *text = malloc(capacity);
     assert_non_null(text);
-    size_t used = (size_t)snprintf(text, room, "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"claims\":[");
+    size_t used = (size_t)snprintf(text, capacity, "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"claims\":[");
     for (size_t i = 0; i < players * each; i++)
-        used += (size_t)snprintf(text + used, room - used,
+        used += (size_t)snprintf(text + used, capacity - used,
                                  "%s{\"player\":\"00000000-0000-0000-0000-%012zx\",\"seq\":%zu,"
                                  "\"x\":0,\"y\":0,\"time_ms\":1}",
                                  i > 0 ? "," : "", i / each, i + 1);
-    (void)snprintf(text + used, room - used, "]}");
+    (void)snprintf(text + used, capacity - used, "]}");
     return text;
 }
 

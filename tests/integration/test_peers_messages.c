@@ -210,9 +210,9 @@ static void send_as(struct side *side, const struct envelope *envelope)
         assert_int_not_equal(PEER_CONN_ENDED, peer_conn_state(side->to_us));
         run_a_little(side);
     }
-    uint8_t *room = peer_conn_reserve(side->to_us, envelope_bytes_max(5));
-    assert_non_null(room);
-    peer_conn_send(side->to_us, envelope_close(envelope, &no_keys, "hello", 5, room));
+    uint8_t *capacity = peer_conn_reserve(side->to_us, envelope_bytes_max(5));
+    assert_non_null(capacity);
+    peer_conn_send(side->to_us, envelope_close(envelope, &no_keys, "hello", 5, capacity));
 }
 
 /* Runs the loop until a message was taken. */
@@ -420,7 +420,7 @@ static struct letter *await_letter(struct side *side)
 /* Runs our loop until the other node has the next message that does not only confirm. */
 static struct came take_next(struct side *side)
 {
-    static uint8_t body[ENVELOPE_ROOM];
+    static uint8_t body[ENVELOPE_OVERHEAD_BYTES];
     const struct envelope_keys no_keys = {0};
     const struct envelope_reader reader = {
         .cluster = CLUSTER, .node = THEM, .boot = 2, .ring = &no_keys};

@@ -154,9 +154,9 @@ static void go_on(void *context)
         assert_non_null(caller->conn);
     }
     for (uint32_t i = 0; i < 3 && peer_conn_idle(caller->conn); i++) {
-        uint8_t *room = peer_conn_reserve(caller->conn, MESSAGE_BYTES);
-        assert_non_null(room);
-        memset(room, 1, MESSAGE_BYTES);
+        uint8_t *capacity = peer_conn_reserve(caller->conn, MESSAGE_BYTES);
+        assert_non_null(capacity);
+        memset(capacity, 1, MESSAGE_BYTES);
         peer_conn_send(caller->conn, MESSAGE_BYTES);
     }
 }

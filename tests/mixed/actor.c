@@ -53,11 +53,11 @@ static void wish(struct actor *actor, const struct actor_wish *wish)
 
 static void send_message(struct actor *actor, const struct effect *effect)
 {
-    const size_t room = peer_message_bytes_max(effect->send.message);
-    uint8_t *frame = malloc(room);
+    const size_t capacity = peer_message_bytes_max(effect->send.message);
+    uint8_t *frame = malloc(capacity);
     CHECK(frame != NULL);
     struct writer writer;
-    writer_init(&writer, frame, room);
+    writer_init(&writer, frame, capacity);
     peer_message_write(effect->send.message, &writer);
     wish(actor, &(struct actor_wish){
                     .kind = ACTOR_SEND,

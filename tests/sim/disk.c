@@ -129,7 +129,7 @@ void disk_copy(struct disk *disk, const struct disk *from)
     for (uint32_t i = 0; i < from->group_count; i++) {
         disk->groups[i] = from->groups[i];
         disk->groups[i].entries = copy_log(&from->groups[i]);
-        disk->groups[i].room = from->groups[i].count;
+        disk->groups[i].capacity = from->groups[i].count;
     }
     disk->writes = from->writes;
     disk->unchecked = from->unchecked;
@@ -234,9 +234,9 @@ static void append_group(struct disk_group *group, struct disk_operation *operat
     /* The core must truncate before it writes an index again, and leave no gap. */
     CHECK(operation->from == (uint64_t)group->count + 1);
     const uint32_t count = group->count + operation->count;
-    if (count > group->room) {
-        group->room = 2 * count;
-        group->entries = realloc(group->entries, group->room * sizeof *group->entries);
+    if (count > group->capacity) {
+        group->capacity = 2 * count;
+        group->entries = realloc(group->entries, group->capacity * sizeof *group->entries);
     }
     CHECK(group->entries != NULL);
     memcpy(group->entries + group->count, operation->entries,
@@ -253,8 +253,8 @@ static void begin_behind(struct disk *disk, struct disk_group *group,
     CHECK(group->count == group->compacted);
     CHECK(operation->through == operation->snapshot);
     const uint32_t count = (uint32_t)operation->snapshot;
-    group->room = 2 * count;
-    group->entries = realloc(group->entries, group->room * sizeof *group->entries);
+    group->capacity = 2 * count;
+    group->entries = realloc(group->entries, group->capacity * sizeof *group->entries);
     CHECK(group->entries != NULL);
     memset(group->entries + group->count, 0, (count - group->count) * sizeof *group->entries);
     group->count = count;

@@ -24,7 +24,7 @@ struct disk_group {
     struct hard_state hard_state;
     struct log_entry *entries; /* index 1 is entries[0]; the data are the disk's; those before the
                                 * snapshot of another replica are empty, unless they were here */
-    uint32_t count, room;
+    uint32_t count, capacity;
     uint64_t compacted;      /* the node has no entry up to this one */
     uint64_t snapshot_index; /* of the snapshot that counts; 0: none */
 };

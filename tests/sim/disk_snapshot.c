@@ -73,7 +73,7 @@ void disk_snapshots_copy(struct disk *disk, const struct disk *from)
         *copy = *each;
         copy->chunks = calloc(each->count, sizeof *copy->chunks);
         CHECK(copy->chunks != NULL);
-        copy->room = each->count;
+        copy->capacity = each->count;
         for (uint32_t i = 0; i < each->count; i++) {
             copy->chunks[i].bytes = each->chunks[i].bytes;
             copy->chunks[i].data = malloc(each->chunks[i].bytes);
@@ -141,9 +141,10 @@ static void add_chunk(struct disk_snapshot *snapshot, const struct effect *effec
     CHECK(effect->snapshot.bytes > 0);
     CHECK(effect->snapshot.bytes <= SNAPSHOT_CHUNK_BYTES_MAX);
     CHECK(snapshot->count - snapshot->written < SNAPSHOT_CHUNKS_AHEAD);
-    if (snapshot->count == snapshot->room) {
-        snapshot->room = snapshot->room == 0 ? 8 : 2 * snapshot->room;
-        snapshot->chunks = realloc(snapshot->chunks, snapshot->room * sizeof snapshot->chunks[0]);
+    if (snapshot->count == snapshot->capacity) {
+        snapshot->capacity = snapshot->capacity == 0 ? 8 : 2 * snapshot->capacity;
+        snapshot->chunks =
+            realloc(snapshot->chunks, snapshot->capacity * sizeof snapshot->chunks[0]);
         CHECK(snapshot->chunks != NULL);
     }
     struct disk_chunk *chunk = &snapshot->chunks[snapshot->count++];

@@ -19,7 +19,7 @@ struct disk_snapshot {
     uint32_t group;
     uint64_t index, term;
     struct disk_chunk *chunks;
-    uint32_t count, room;
+    uint32_t count, capacity;
     uint32_t written; /* chunks that were reported */
     bool committed, stored;
     bool full;        /* it will not find room */

@@ -78,10 +78,10 @@ static uint64_t packed(struct board *board, uint64_t *ret_plain)
         .from = 1, .through = 1, .last_hlc = UINT64_C(1) << 60, .sources = &source, .count = 1};
     struct summary *summary = summary_build(&input);
     CHECK(summary != NULL);
-    const size_t room = frame_lz4_bytes_max(summary->size);
-    uint8_t *frame = malloc(room);
+    const size_t capacity = frame_lz4_bytes_max(summary->size);
+    uint8_t *frame = malloc(capacity);
     CHECK(frame != NULL);
-    const size_t bytes = frame_lz4_encode(frame, room, summary->bytes, summary->size);
+    const size_t bytes = frame_lz4_encode(frame, capacity, summary->bytes, summary->size);
     CHECK(bytes > 0);
     *ret_plain = summary->size;
     free(frame);

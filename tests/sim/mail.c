@@ -22,15 +22,15 @@ bool mail_fits(const struct message *message)
 
 void mail_init(struct mail *mail, const struct message *message)
 {
-    const size_t room = peer_message_bytes_max(message);
-    mail->bytes = malloc(room);
+    const size_t capacity = peer_message_bytes_max(message);
+    mail->bytes = malloc(capacity);
     CHECK(mail->bytes != NULL);
     if (spare_count > 0)
         mail->arena = spare[--spare_count];
     else
         arena_init(&mail->arena);
     struct writer writer;
-    writer_init(&writer, mail->bytes, room);
+    writer_init(&writer, mail->bytes, capacity);
     peer_message_write(message, &writer);
 
     struct reader body;

@@ -81,9 +81,9 @@ static void sift_down(struct world_event *events, uint32_t count)
 
 static void add_event(struct members_world *world, struct world_event event)
 {
-    if (world->event_count == world->event_room) {
-        world->event_room = world->event_room == 0 ? 1024 : 2 * world->event_room;
-        world->events = realloc(world->events, world->event_room * sizeof *world->events);
+    if (world->event_count == world->event_capacity) {
+        world->event_capacity = world->event_capacity == 0 ? 1024 : 2 * world->event_capacity;
+        world->events = realloc(world->events, world->event_capacity * sizeof *world->events);
         CHECK(world->events != NULL);
     }
     event.number = world->event_number++;
@@ -229,9 +229,11 @@ static void note_changes(struct members_world *world, uint32_t node)
 {
     for (uint32_t i = 0; i < world->output.change_count; i++) {
         const struct members_change *change = &world->output.changes[i];
-        if (world->change_count == world->change_room) {
-            world->change_room = world->change_room == 0 ? 1024 : 2 * world->change_room;
-            world->changes = realloc(world->changes, world->change_room * sizeof *world->changes);
+        if (world->change_count == world->change_capacity) {
+            world->change_capacity =
+                world->change_capacity == 0 ? 1024 : 2 * world->change_capacity;
+            world->changes =
+                realloc(world->changes, world->change_capacity * sizeof *world->changes);
             CHECK(world->changes != NULL);
         }
         world->changes[world->change_count++] = (struct world_change){

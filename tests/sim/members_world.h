@@ -58,9 +58,9 @@ struct members_world {
     uint8_t *links, *cuts; /* by sender and receiver */
     uint64_t *cut_us;      /* since when */
     struct world_change *changes;
-    uint32_t change_count, change_room;
+    uint32_t change_count, change_capacity;
     struct world_event *events; /* a heap by time */
-    uint32_t event_count, event_room;
+    uint32_t event_count, event_capacity;
     uint64_t event_number;
     struct arena arena;
     struct members_output output;

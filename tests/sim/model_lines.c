@@ -25,7 +25,7 @@ static bool same_content(const struct action *a, const struct action *b)
            strcmp(a->emoji.text, b->emoji.text) == 0;
 }
 
-static bool no_room(const struct trial *trial)
+static bool no_capacity(const struct trial *trial)
 {
     const struct model *model = trial->model;
     if (trial->known || model->players_max == 0)
@@ -58,7 +58,7 @@ static enum outcome line_window(struct trial *trial)
         return OUTCOME_ENDED;
     const bool paused =
         model_paused(trial->model, trial->place->range, trial->action->hunt, trial->epoch);
-    return no_room(trial) && !paused ? OUTCOME_FULL : OUTCOME_NONE;
+    return no_capacity(trial) && !paused ? OUTCOME_FULL : OUTCOME_NONE;
 }
 
 /* Between 1 and 2. The organiser's hand. */

@@ -135,10 +135,10 @@ static void its_place_is_for_another_hunt(void **state)
         assert_int_equal(name_set(&definition->hunt, name, (size_t)length), STATUS_OK);
         play_define(&play, definition);
     }
-    assert_false(system_state_has_room(system_of(0)));
+    assert_false(system_state_has_capacity(system_of(0)));
     rehearse();
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
-    for (uint32_t ms = 0; !system_state_has_room(system_of(0)); ms++) {
+    for (uint32_t ms = 0; !system_state_has_capacity(system_of(0)); ms++) {
         assert_true(ms < (BOARDS_KEPT + 5) * EPOCH_MS);
         rig_run(&play.rig, 1);
     }

@@ -400,7 +400,7 @@ static void an_answer_out_of_nowhere_is_dropped(void **state)
 static void what_is_on_its_way_is_bounded(void **state)
 {
     (void)state;
-    enum { ROOM = 65536, REQUEST = ACTIONS_PER_REQUEST_MAX };
+    enum { CAPACITY = 65536, REQUEST = ACTIONS_PER_REQUEST_MAX };
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
     play.rig.nodes[node].mute = true; /* nothing gets away */
@@ -411,13 +411,13 @@ static void what_is_on_its_way_is_bounded(void **state)
         play.sent_count = 0;
     }
     uint32_t sent = 0;
-    while (sent + REQUEST <= ROOM) {
+    while (sent + REQUEST <= CAPACITY) {
         rig_send(&play.rig, node, ++play.token, actions, REQUEST);
         sent += REQUEST;
     }
     assert_int_equal(0, play.rig.reply_count);
     rig_send(&play.rig, node, ++play.token, actions, REQUEST);
-    assert_int_equal(sent + REQUEST - ROOM, play.rig.reply_count);
+    assert_int_equal(sent + REQUEST - CAPACITY, play.rig.reply_count);
     for (uint32_t i = 0; i < play.rig.reply_count; i++)
         assert_int_equal(OUTCOME_UNAVAILABLE, play.rig.replies[i].result.outcome);
     play_fini(&play);

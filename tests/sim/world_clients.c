@@ -170,11 +170,12 @@ static void drop_answered(struct world *world)
 
 static void remember(struct world *world, const struct action *action, const struct result *result)
 {
-    if (world->acknowledged == world->acknowledged_room) {
-        world->acknowledged_room =
-            world->acknowledged_room == 0 ? 256 : 2 * world->acknowledged_room;
-        world->acknowledgements = realloc(
-            world->acknowledgements, world->acknowledged_room * sizeof *world->acknowledgements);
+    if (world->acknowledged == world->acknowledged_capacity) {
+        world->acknowledged_capacity =
+            world->acknowledged_capacity == 0 ? 256 : 2 * world->acknowledged_capacity;
+        world->acknowledgements =
+            realloc(world->acknowledgements,
+                    world->acknowledged_capacity * sizeof *world->acknowledgements);
         CHECK(world->acknowledgements != NULL);
     }
     world->acknowledgements[world->acknowledged++] =

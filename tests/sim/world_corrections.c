@@ -41,10 +41,10 @@ static struct node *leader_of(struct world *world, const struct player_id *playe
 static struct ordered_correction *note_order(struct world *world)
 {
     struct world_corrections *corrections = &world->corrections;
-    if (corrections->count == corrections->room) {
-        corrections->room = corrections->room == 0 ? 64 : 2 * corrections->room;
+    if (corrections->count == corrections->capacity) {
+        corrections->capacity = corrections->capacity == 0 ? 64 : 2 * corrections->capacity;
         corrections->list =
-            realloc(corrections->list, corrections->room * sizeof *corrections->list);
+            realloc(corrections->list, corrections->capacity * sizeof *corrections->list);
         CHECK(corrections->list != NULL);
     }
     struct ordered_correction *ordered = &corrections->list[corrections->count++];

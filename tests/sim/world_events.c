@@ -124,9 +124,9 @@ static uint32_t find(const struct told_events *told, uint64_t hlc)
 
 static void add(struct told_events *told, const struct told_event *event)
 {
-    if (told->count == told->room) {
-        told->room = told->room == 0 ? 256 : 2 * told->room;
-        told->list = realloc(told->list, told->room * sizeof *told->list);
+    if (told->count == told->capacity) {
+        told->capacity = told->capacity == 0 ? 256 : 2 * told->capacity;
+        told->list = realloc(told->list, told->capacity * sizeof *told->list);
         CHECK(told->list != NULL);
     }
     told->list[told->count++] = *event;

@@ -263,7 +263,7 @@ struct world_corrections {
     struct rng rng;
     uint64_t next_us;
     struct ordered_correction *list;
-    uint32_t count, room;
+    uint32_t count, capacity;
 };
 
 /* Events of one hunt's range that were told, by rising stamp. */
@@ -275,7 +275,7 @@ struct told_events {
         enum hunt_event_type type;
         int32_t points;
     } * list;
-    uint32_t count, room;
+    uint32_t count, capacity;
     uint64_t through; /* nothing up to here may come that is not in the list */
 };
 
@@ -352,11 +352,11 @@ struct world {
     struct rng numbers; /* of misnumbered actions: a stream of its own */
     uint64_t next_token, next_request_us, next_crash_us, next_redefine_us, next_adopt_us;
     struct acknowledgement *acknowledgements;
-    uint32_t acknowledged, acknowledged_room;
+    uint32_t acknowledged, acknowledged_capacity;
 
     /* Each range's log, as the nodes apply it: some will start behind another one's snapshot. */
     struct log_entry *archive[WORLD_RANGES_MAX]; /* index 1 is [0]; the data are its own */
-    uint32_t archive_count[WORLD_RANGES_MAX], archive_room[WORLD_RANGES_MAX];
+    uint32_t archive_count[WORLD_RANGES_MAX], archive_capacity[WORLD_RANGES_MAX];
 
     /* The digest of a range's state at each applied index, by whoever was first. */
     uint64_t *digests[WORLD_RANGES_MAX];
@@ -366,7 +366,7 @@ struct world {
         uint64_t index, digest;
         uint64_t made_state, made_engine; /* digests of what it makes; 0: nobody has tried */
     } * snapshots;                        /* of their bytes, by whoever was first */
-    uint32_t snapshot_count, snapshot_room;
+    uint32_t snapshot_count, snapshot_capacity;
     uint64_t leader_term[WORLD_RANGES_MAX + 1]; /* the newest term with a known leader */
     uint64_t leader_node[WORLD_RANGES_MAX + 1];
 

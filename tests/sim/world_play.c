@@ -88,34 +88,34 @@ struct play {
     struct model *model;
     struct reading readings[WORLD_RANGES_MAX];
     struct occurrence *list;
-    size_t count, room;
+    size_t count, capacity;
     struct pending_claim *claims;
-    size_t claim_count, claim_room;
+    size_t claim_count, claim_capacity;
     struct travelling *travelling;
-    size_t travelling_count, travelling_room;
+    size_t travelling_count, travelling_capacity;
     struct ordered_correction *corrections;
-    size_t correction_count, correction_room;
+    size_t correction_count, correction_capacity;
     struct returned_place *returned;
-    size_t returned_count, returned_room;
+    size_t returned_count, returned_capacity;
     struct erasure *erasures;
-    size_t erasure_count, erasure_room;
+    size_t erasure_count, erasure_capacity;
     struct resolved_version resolved[2048];
     uint32_t resolved_count;
     struct effective *effective;
-    size_t effective_count, effective_room;
+    size_t effective_count, effective_capacity;
     const struct play_change *change; /* NULL: as it was */
     struct postponed *postponed;
-    size_t postponed_count, postponed_room;
+    size_t postponed_count, postponed_capacity;
     uint64_t chosen_next; /* the first epoch whose winners are not chosen */
     uint32_t awarded[WORLD_HUNTS_MAX][TREASURE_NUMBERS_MAX]; /* through the epochs before */
 };
 
-static void *grow(void *list, size_t count, size_t *room, size_t size)
+static void *grow(void *list, size_t count, size_t *capacity, size_t size)
 {
-    if (count < *room)
+    if (count < *capacity)
         return list;
-    *room = *room == 0 ? 256 : 2 * *room;
-    void *grown = realloc(list, *room * size);
+    *capacity = *capacity == 0 ? 256 : 2 * *capacity;
+    void *grown = realloc(list, *capacity * size);
     CHECK(grown != NULL);
     return grown;
 }
@@ -124,7 +124,7 @@ static void *grow(void *list, size_t count, size_t *room, size_t size)
 
 static void note_effective(struct play *play, const struct reading *reading, uint64_t through)
 {
-    play->effective = grow(play->effective, play->effective_count, &play->effective_room,
+    play->effective = grow(play->effective, play->effective_count, &play->effective_capacity,
                            sizeof *play->effective);
     play->effective[play->effective_count++] =
         (struct effective){.range = reading->range, .index = reading->index, .through = through};
@@ -145,7 +145,7 @@ static const struct effective *find_effective(const struct play *play,
 
 static void postpone(struct play *play, const struct reading *reading, const struct record *record)
 {
-    play->postponed = grow(play->postponed, play->postponed_count, &play->postponed_room,
+    play->postponed = grow(play->postponed, play->postponed_count, &play->postponed_capacity,
                            sizeof *play->postponed);
     play->postponed[play->postponed_count] =
         (struct postponed){.range = reading->range, .record = *record};
@@ -301,7 +301,7 @@ static uint32_t supply_in(const struct play *play, uint16_t hunt, uint16_t treas
 static void add_occurrence(struct play *play, const struct action *action,
                            const struct result *expected, bool voided)
 {
-    play->list = grow(play->list, play->count, &play->room, sizeof *play->list);
+    play->list = grow(play->list, play->count, &play->capacity, sizeof *play->list);
     struct occurrence *occurrence = &play->list[play->count++];
     *occurrence = (struct occurrence){
         .player = action->player,
@@ -324,7 +324,7 @@ static void add_unsettled(struct play *play, const struct action *action,
         return;
     if (result->outcome == OUTCOME_PENDING) {
         play->claims =
-            grow(play->claims, play->claim_count, &play->claim_room, sizeof *play->claims);
+            grow(play->claims, play->claim_count, &play->claim_capacity, sizeof *play->claims);
         play->claims[play->claim_count++] = (struct pending_claim){
             .hunt = action->hunt,
             .treasure = result->treasure,
@@ -336,8 +336,8 @@ static void add_unsettled(struct play *play, const struct action *action,
             .supply = supply_in(play, action->hunt, result->treasure, result->epoch),
         };
     } else if (result->outcome == OUTCOME_REACTED) {
-        play->travelling = grow(play->travelling, play->travelling_count, &play->travelling_room,
-                                sizeof *play->travelling);
+        play->travelling = grow(play->travelling, play->travelling_count,
+                                &play->travelling_capacity, sizeof *play->travelling);
         play->travelling[play->travelling_count++] = (struct travelling){
             .hunt = action->hunt, .epoch = result->epoch, .to = action->to, .emoji = action->emoji};
     }
@@ -412,13 +412,13 @@ static void play_correction(struct play *play, struct reading *reading, const st
     struct model_page page;
     if (model_player(play->model, played.correction.hunt, &played.correction.player, &page))
         played.score = page.score;
-    play->corrections = grow(play->corrections, play->correction_count, &play->correction_room,
+    play->corrections = grow(play->corrections, play->correction_count, &play->correction_capacity,
                              sizeof *play->corrections);
     play->corrections[play->correction_count++] = played;
     if (returned == TREASURE_NONE)
         return;
-    play->returned =
-        grow(play->returned, play->returned_count, &play->returned_room, sizeof *play->returned);
+    play->returned = grow(play->returned, play->returned_count, &play->returned_capacity,
+                          sizeof *play->returned);
     play->returned[play->returned_count++] =
         (struct returned_place){played.correction.hunt, returned, model_epoch_of(hlc, epoch_ms)};
     play->world->report->returned++;
@@ -457,7 +457,7 @@ static void erase(struct play *play, const struct reading *reading, const struct
     }
     note_effective(play, reading, 0);
     play->erasures =
-        grow(play->erasures, play->erasure_count, &play->erasure_room, sizeof *play->erasures);
+        grow(play->erasures, play->erasure_count, &play->erasure_capacity, sizeof *play->erasures);
     play->erasures[play->erasure_count++] = (struct erasure){
         command->hunt, command->player, *other, model_last_hlc(play->model, reading->range)};
 }
@@ -639,7 +639,7 @@ static void do_postponed(struct play *play, struct reading *reading)
     struct postponed *list = play->postponed;
     const size_t count = play->postponed_count;
     play->postponed = NULL;
-    play->postponed_count = play->postponed_room = 0;
+    play->postponed_count = play->postponed_capacity = 0;
     for (size_t i = 0; i < count; i++) {
         if (list[i].range != reading->range)
             postpone(play, &play->readings[list[i].range], &list[i].record);

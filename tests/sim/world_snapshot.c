@@ -22,10 +22,11 @@ static struct seen_snapshot *find_seen(struct world *world, uint32_t group, uint
         if (world->snapshots[i].group == group && world->snapshots[i].index == index)
             return &world->snapshots[i];
     }
-    if (world->snapshot_count == world->snapshot_room) {
-        world->snapshot_room = world->snapshot_room == 0 ? 64 : 2 * world->snapshot_room;
+    if (world->snapshot_count == world->snapshot_capacity) {
+        world->snapshot_capacity =
+            world->snapshot_capacity == 0 ? 64 : 2 * world->snapshot_capacity;
         world->snapshots =
-            realloc(world->snapshots, world->snapshot_room * sizeof world->snapshots[0]);
+            realloc(world->snapshots, world->snapshot_capacity * sizeof world->snapshots[0]);
         CHECK(world->snapshots != NULL);
     }
     world->snapshots[world->snapshot_count] =
@@ -57,10 +58,11 @@ void archive_add(struct world *world, const struct node *node, uint32_t range)
         return; /* what is applied may have come in their place */
     while (group != NULL && *count < applied && *count < group->count &&
            group->entries[*count].data != NULL) {
-        if (*count == world->archive_room[range]) {
-            world->archive_room[range] = 2 * *count + 256;
-            world->archive[range] = realloc(
-                world->archive[range], world->archive_room[range] * sizeof *world->archive[range]);
+        if (*count == world->archive_capacity[range]) {
+            world->archive_capacity[range] = 2 * *count + 256;
+            world->archive[range] =
+                realloc(world->archive[range],
+                        world->archive_capacity[range] * sizeof *world->archive[range]);
             CHECK(world->archive[range] != NULL);
         }
         struct log_entry entry = group->entries[*count];

@@ -14,20 +14,20 @@
 #include "proto/actions.h"
 #include "proto/cairn.pb-c.h"
 
-#define HUNT 3
-#define ROOM 65536
+#define HUNT     3
+#define CAPACITY 65536
 
 static struct arena arena;
 
 /* A body under construction. */
 struct body {
-    uint8_t data[ROOM];
+    uint8_t data[CAPACITY];
     size_t used;
 };
 
 static void put(struct body *body, const void *data, size_t bytes)
 {
-    assert_true(body->used + bytes <= ROOM);
+    assert_true(body->used + bytes <= CAPACITY);
     memcpy(body->data + body->used, data, bytes);
     body->used += bytes;
 }
@@ -97,7 +97,7 @@ static enum status read_bytes(const void *data, size_t bytes, enum plane plane,
     if (status == STATUS_OK)
         status = actions_read(actions, &request, HUNT, plane, fault);
     free(copy);
-    arena_reset(&arena, ROOM);
+    arena_reset(&arena, CAPACITY);
     return status;
 }
 
@@ -421,7 +421,7 @@ static void actions_are_counted(void **state)
     assert_refused(&body, 422, "no_actions", "");
     /* Empty messages, of which a body holds half a million, take no memory either. */
     body = (struct body){0};
-    while (body.used < ROOM)
+    while (body.used < CAPACITY)
         put(&body, "\x12\x00", 2);
     assert_refused(&body, 422, "too_many_actions", "claims");
     assert_int_equal(arena.used, 0);
@@ -536,7 +536,7 @@ static void an_answer_has_these_bytes(void **state)
     const struct actions_bytes bytes = actions_reply_write(&arena, &pending, 1);
     assert_int_equal(bytes.bytes, sizeof golden - 1);
     assert_memory_equal(bytes.data, golden, sizeof golden - 1);
-    arena_reset(&arena, ROOM);
+    arena_reset(&arena, CAPACITY);
 }
 
 static void what_does_not_apply_is_absent_and_the_rest_reads_back(void **state)
@@ -562,7 +562,7 @@ static void what_does_not_apply_is_absent_and_the_rest_reads_back(void **state)
     assert_int_equal(read.list[2].outcome, OUTCOME_FULL);
     assert_int_equal(read.list[2].score, 0);
     assert_int_equal(read.list[2].hlc, 0);
-    arena_reset(&arena, ROOM);
+    arena_reset(&arena, CAPACITY);
 }
 
 static void a_seq_that_was_not_taken_tells_how_to_go_on(void **state)
@@ -586,7 +586,7 @@ static void a_seq_that_was_not_taken_tells_how_to_go_on(void **state)
     assert_false(read.list[1].remark.first.final);
     assert_string_equal(read.list[1].treasure_id, "anchor");
     assert_false(read.list[2].remark.known);
-    arena_reset(&arena, ROOM);
+    arena_reset(&arena, CAPACITY);
 }
 
 /* It is written without being measured. */
@@ -627,7 +627,7 @@ static void the_largest_answer_has_room(void **state)
     assert_int_equal(read.count, ACTIONS_PER_REQUEST_MAX);
     assert_string_equal(read.list[0].treasure_id, treasure);
     assert_string_equal(read.list[1].treasure_id, treasure);
-    arena_reset(&arena, ROOM);
+    arena_reset(&arena, CAPACITY);
 }
 
 static void outcomes_have_the_numbers_of_the_schema(void **state)

@@ -123,15 +123,15 @@ static void assert_entries(struct fixture *fixture, const struct archive_head *h
 static void entries_of_every_length_come_back(void **state)
 {
     struct fixture *fixture = *state;
-    const uint32_t room = ARCHIVE_CHUNK_BYTES - ENTRY_HEAD_BYTES;
+    const uint32_t capacity = ARCHIVE_CHUNK_BYTES - ENTRY_HEAD_BYTES;
     const uint32_t lengths[][3] = {
         {0, 0, 0},
         {1, 7, 8},
-        {room - 8, 8, 16}, /* the next head lies in two chunks */
-        {room, 0, 8},      /* the first chunk is full */
-        {room + 1, 3, 0},  /* the data lie in two */
+        {capacity - 8, 8, 16}, /* the next head lies in two chunks */
+        {capacity, 0, 8},      /* the first chunk is full */
+        {capacity + 1, 3, 0},  /* the data lie in two */
         {8, ENTRY_BYTES_MAX, 24},
-        {ENTRY_BYTES_MAX - 1, 4 * room, 5 * room},
+        {ENTRY_BYTES_MAX - 1, 4 * capacity, 5 * capacity},
     };
     for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
         write_file(fixture, &some, lengths[i]);
@@ -160,7 +160,7 @@ static void a_reader_takes_little_memory_behind_a_long_entry(void **state)
     for (unsigned i = 0; i < 3; i++)
         assert_int_equal(archive_reader_next(reader, &index, &entry), STATUS_OK);
     assert_int_equal(entry.bytes, ARCHIVE_CHUNK_BYTES);
-    assert_int_equal(reader->joined_room, ARCHIVE_CHUNK_BYTES);
+    assert_int_equal(reader->joined_capacity, ARCHIVE_CHUNK_BYTES);
     archive_reader_close(reader);
 }
 

@@ -258,11 +258,11 @@ static void a_varint_has_its_shortest_form_and_no_shorter_one_reads(void **state
         assert_true(writer_ok(&writer));
         assert_int_equal(writer.used, varints[i].bytes);
         uint8_t narrow[10];
-        for (size_t room = 0; room < sizeof narrow; room++) {
+        for (size_t capacity = 0; capacity < sizeof narrow; capacity++) {
             struct writer tight;
-            writer_init(&tight, narrow, room);
+            writer_init(&tight, narrow, capacity);
             put_varint(&tight, varints[i].value);
-            assert_true(writer_ok(&tight) == (room >= varints[i].bytes));
+            assert_true(writer_ok(&tight) == (capacity >= varints[i].bytes));
             if (writer_ok(&tight))
                 assert_memory_equal(narrow, data, varints[i].bytes);
         }

@@ -125,9 +125,9 @@ static void assert_buckets_are_right(const struct world *world)
     int64_t last = -1;
     uint32_t count = 1;
     uint32_t left = world->count; /* order[0] to order[left - 1] have not come yet */
-    for (uint32_t room = 1; count > 0; room = room % 7 + 1) {
-        count = board_buckets_after(world->board, last, list, room);
-        assert_true(count <= room);
+    for (uint32_t capacity = 1; count > 0; capacity = capacity % 7 + 1) {
+        count = board_buckets_after(world->board, last, list, capacity);
+        assert_true(count <= capacity);
         for (uint32_t i = 0; i < count; i++) {
             buckets++;
             uint64_t players = 0;
@@ -137,7 +137,7 @@ static void assert_buckets_are_right(const struct world *world)
             assert_int_equal(list[i].players, players);
             last = list[i].score;
         }
-        if (count < room)
+        if (count < capacity)
             assert_int_equal(board_buckets_after(world->board, last, list, 1), 0);
     }
     assert_int_equal(left, 0);

@@ -672,13 +672,13 @@ static void the_last_player_gets_in_and_the_next_is_refused(void **state)
     stage_activate(&stage);
     for (uint8_t player = 0; player < 20; player++) {
         const struct player_id id = stage_player(player);
-        assert_true(engine_has_room(stage.engine, STAGE_HUNT, &id));
+        assert_true(engine_has_capacity(stage.engine, STAGE_HUNT, &id));
         assert_int_equal(stage_click(&stage, player, 1, 0).outcome, OUTCOME_FOUND);
     }
     const struct player_id known = stage_player(3), unknown = stage_player(20);
-    assert_true(engine_has_room(stage.engine, STAGE_HUNT, &known));
-    assert_false(engine_has_room(stage.engine, STAGE_HUNT, &unknown));
-    assert_false(engine_has_room(stage.engine, STAGE_HUNT + 1, &known));
+    assert_true(engine_has_capacity(stage.engine, STAGE_HUNT, &known));
+    assert_false(engine_has_capacity(stage.engine, STAGE_HUNT, &unknown));
+    assert_false(engine_has_capacity(stage.engine, STAGE_HUNT + 1, &known));
 
     const uint64_t before = engine_digest(stage.engine);
     const struct result full = stage_click(&stage, 20, 1, 0);

@@ -9,11 +9,11 @@
 #include "cluster/hunt/engine_events.h"
 #include "tests/unit/stage.h"
 
-#define ROOM 64
+#define CAPACITY 64
 
-static struct engine_event_place places[ROOM];
-static struct hunt_event told[ROOM];
-static struct hunt_event_texts texts[ROOM];
+static struct engine_event_place places[CAPACITY];
+static struct hunt_event told[CAPACITY];
+static struct hunt_event_texts texts[CAPACITY];
 
 /* One limited treasure, t0, and two that everybody finds. */
 static void begin(struct stage *stage, uint32_t rules)
@@ -69,14 +69,14 @@ static void settle(struct stage *stage, uint8_t player, uint32_t seq)
     stage->hlc += 10;
 }
 
-static struct engine_events ask(uint64_t after, uint32_t room)
+static struct engine_events ask(uint64_t after, uint32_t capacity)
 {
     return (struct engine_events){.hunt = STAGE_HUNT,
                                   .types = HUNT_EVENTS_ALL,
                                   .after = after,
                                   .before = UINT64_MAX,
                                   .looks = 1000,
-                                  .room = room,
+                                  .capacity = capacity,
                                   .places = places};
 }
 
@@ -133,7 +133,7 @@ static void all_that_happened_is_told_as_it_was(void **state)
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
-    struct engine_events events = ask(0, ROOM);
+    struct engine_events events = ask(0, CAPACITY);
     assert_string_equal(first_told(&stage, &events), ALL);
     assert_true(events.through == UINT64_MAX);
     assert_int_equal(told[0].seq, 1);
@@ -156,15 +156,15 @@ static void pieces_of_any_size_are_the_whole(void **state)
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
-    for (uint32_t room = 1; room < 12; room++) {
+    for (uint32_t capacity = 1; capacity < 12; capacity++) {
         for (uint32_t looks = 1; looks < 4; looks++) {
             uint32_t count = 0;
             uint64_t after = 0;
             while (after != UINT64_MAX) {
-                struct engine_events events = ask(after, room);
+                struct engine_events events = ask(after, capacity);
                 events.looks = looks;
                 engine_first_events(stage.engine, &events);
-                assert_true(events.count <= room);
+                assert_true(events.count <= capacity);
                 for (uint32_t i = 0; i < events.count; i++)
                     assert_true(places[i].hlc > after && places[i].hlc <= events.through);
                 assert_true(events.through > after);
@@ -183,14 +183,14 @@ static void only_what_is_asked_for_is_told(void **state)
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
-    struct engine_events events = ask(0, ROOM);
+    struct engine_events events = ask(0, CAPACITY);
     events.types = UINT32_C(1) << HUNT_EVENT_WON | UINT32_C(1) << HUNT_EVENT_VOIDED;
     assert_string_equal(first_told(&stage, &events), "won 1 +100, voided 2 -101");
     const uint64_t won = told[0].hlc, voided = told[1].hlc;
-    events = ask(won, ROOM);
+    events = ask(won, CAPACITY);
     events.before = voided;
     assert_string_equal(first_told(&stage, &events), "lost 2 +0");
-    events = ask(0, ROOM);
+    events = ask(0, CAPACITY);
     events.hunt = STAGE_HUNT + 1;
     assert_string_equal(first_told(&stage, &events), "");
     stage_fini(&stage);
@@ -206,7 +206,7 @@ static void the_last_ones_come_in_the_same_order(void **state)
     engine_last_events(stage.engine, &events);
     read_all(&stage, &events);
     assert_string_equal(line_of(&events), "adjusted 1 -20, banned 2 +0, unbanned 2 +0");
-    events = ask(0, ROOM);
+    events = ask(0, CAPACITY);
     engine_last_events(stage.engine, &events);
     read_all(&stage, &events);
     assert_string_equal(line_of(&events), ALL);
@@ -225,7 +225,7 @@ static void old_wins_are_told_with_the_epoch_that_counted_them(void **state)
     stage.us += 5 * STAGE_EPOCH_MS * 1000;
     const uint64_t raised = hlc_from_us(stage_us(&stage));
     assert_true(engine_raise(stage.engine, 3, raised, 200) > raised);
-    struct engine_events events = ask(0, ROOM);
+    struct engine_events events = ask(0, CAPACITY);
     assert_string_equal(first_told(&stage, &events), "pending 1 +0, won 1 +100");
     assert_true(told[1].hlc > raised);
     assert_true(told[1].epoch == counted);
@@ -250,7 +250,7 @@ static void another_hunts_claims_cost_little(void **state)
         assert_int_equal(stage_judge(&stage, &action).outcome, OUTCOME_FOUND);
     }
     stage_click(&stage, 1, 1, 1000);
-    struct engine_events events = ask(0, ROOM);
+    struct engine_events events = ask(0, CAPACITY);
     assert_string_equal(first_told(&stage, &events), "found 1 +101");
     assert_in_range(events.looks, 1000 - 2000 % 512 - 10, 1000);
     stage_fini(&stage);

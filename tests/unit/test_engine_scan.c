@@ -75,7 +75,7 @@ static void small_looks_together_see_everybody(void **state)
     for (uint32_t kind = 0; kind < 2; kind++) {
         for (uint32_t looks = 1; looks < 200; looks += 66) {
             struct engine_scan_entry entries[2];
-            struct engine_scan scan = {.before = UINT64_MAX, .room = 2, .entries = entries};
+            struct engine_scan scan = {.before = UINT64_MAX, .capacity = 2, .entries = entries};
             uint32_t seen = 0;
             while (scan.through != UINT64_MAX) {
                 scan.looks = looks;
@@ -98,7 +98,7 @@ static void the_crowd_of_another_hunt_is_passed_over(void **state)
     for (uint32_t kind = 0; kind < 2; kind++) {
         struct engine_scan_entry entries[OURS + 1];
         struct engine_scan scan = {
-            .before = UINT64_MAX, .looks = enough[kind], .room = OURS + 1, .entries = entries};
+            .before = UINT64_MAX, .looks = enough[kind], .capacity = OURS + 1, .entries = entries};
         rolls[kind](&scan);
         assert_int_equal(scan.count, OURS);
         assert_true(scan.through == UINT64_MAX);
@@ -115,7 +115,7 @@ static void a_list_ends_where_it_is_told_to(void **state)
     for (uint32_t kind = 0; kind < 2; kind++) {
         struct engine_scan_entry entries[OURS];
         struct engine_scan scan = {
-            .before = stamps[3], .looks = 10000, .room = OURS, .entries = entries};
+            .before = stamps[3], .looks = 10000, .capacity = OURS, .entries = entries};
         rolls[kind](&scan);
         assert_int_equal(scan.count, 3);
         assert_true(scan.through == UINT64_MAX);
@@ -128,7 +128,8 @@ static void a_player_is_read_as_he_was(void **state)
     (void)state;
     static struct engine_holder holder;
     struct engine_scan_entry entry;
-    struct engine_scan scan = {.before = UINT64_MAX, .looks = 10000, .room = 1, .entries = &entry};
+    struct engine_scan scan = {
+        .before = UINT64_MAX, .looks = 10000, .capacity = 1, .entries = &entry};
     scan_players(&scan);
     const uint64_t later = find(STAGE_HUNT, EACH - 1, 1).hlc;
     engine_read_holder(stage.engine, entry.at, later, &holder);

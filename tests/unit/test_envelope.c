@@ -15,7 +15,7 @@
 
 static uint8_t message[ENVELOPE_MESSAGE_MAX];
 static uint8_t plain[ENVELOPE_BODY_MAX];
-static uint8_t room[ENVELOPE_ROOM];
+static uint8_t capacity[ENVELOPE_OVERHEAD_BYTES];
 
 static const struct envelope_keys no_keys;
 
@@ -49,7 +49,7 @@ static enum envelope_fault open_as(const struct envelope_reader *reader, size_t 
 {
     struct envelope envelope;
     size_t body_bytes;
-    return envelope_open(&envelope, reader, message, bytes, room, &body_bytes);
+    return envelope_open(&envelope, reader, message, bytes, capacity, &body_bytes);
 }
 
 static void comes_through(const struct envelope_keys *ring, size_t body_bytes)
@@ -59,10 +59,11 @@ static void comes_through(const struct envelope_keys *ring, size_t body_bytes)
     assert_true(bytes <= envelope_bytes_max(body_bytes));
     struct envelope envelope;
     size_t opened;
-    assert_int_equal(ENVELOPE_OK, envelope_open(&envelope, &reader, message, bytes, room, &opened));
+    assert_int_equal(ENVELOPE_OK,
+                     envelope_open(&envelope, &reader, message, bytes, capacity, &opened));
     assert_memory_equal(&envelope, &sent, sizeof sent);
     assert_int_equal(opened, body_bytes);
-    assert_memory_equal(room, plain, body_bytes);
+    assert_memory_equal(capacity, plain, body_bytes);
 }
 
 static void a_body_of_any_length_comes_through(void **state)

@@ -24,7 +24,7 @@ static int begin(void **state)
 
 static void send_batch(uint64_t node, uint32_t group, uint32_t bytes)
 {
-    assert_true(flow_room(&flow, node, now_ms) > 0);
+    assert_true(flow_capacity(&flow, node, now_ms) > 0);
     flow_sent(
         &flow, node,
         &(struct flow_batch){.group = group, .bytes = bytes, .last = ++last, .sent_ms = now_ms});
@@ -34,12 +34,12 @@ static void send_batch(uint64_t node, uint32_t group, uint32_t bytes)
 static uint32_t exchange(uint32_t round_trip_ms, uint32_t bytes_per_ms)
 {
     for (int i = 0; i < 50; i++) {
-        const uint32_t bytes = flow_room(&flow, NODE, now_ms);
+        const uint32_t bytes = flow_capacity(&flow, NODE, now_ms);
         send_batch(NODE, 0, bytes);
         now_ms += round_trip_ms + bytes / bytes_per_ms;
         flow_acked(&flow, NODE, 0, last, now_ms);
     }
-    return flow_room(&flow, NODE, now_ms);
+    return flow_capacity(&flow, NODE, now_ms);
 }
 
 static void groups_share_the_window_of_a_node(void **state)
@@ -47,13 +47,13 @@ static void groups_share_the_window_of_a_node(void **state)
     (void)state;
     send_batch(NODE, 1, FLOW_WINDOW_BYTES_MIN - 1);
     send_batch(NODE, 2, 1000);
-    assert_int_equal(flow_room(&flow, NODE, now_ms), 0);
-    assert_int_equal(flow_room(&flow, NODE + 1, now_ms), FLOW_WINDOW_BYTES_MIN);
+    assert_int_equal(flow_capacity(&flow, NODE, now_ms), 0);
+    assert_int_equal(flow_capacity(&flow, NODE + 1, now_ms), FLOW_WINDOW_BYTES_MIN);
     flow_acked(&flow, NODE, 3, last, now_ms);
     flow_acked(&flow, NODE, 2, last - 1, now_ms);
-    assert_int_equal(flow_room(&flow, NODE, now_ms), 0);
+    assert_int_equal(flow_capacity(&flow, NODE, now_ms), 0);
     flow_lost(&flow, NODE, 1);
-    assert_int_equal(flow_room(&flow, NODE, now_ms), FLOW_WINDOW_BYTES_MIN - 1000);
+    assert_int_equal(flow_capacity(&flow, NODE, now_ms), FLOW_WINDOW_BYTES_MIN - 1000);
 }
 
 static void the_window_follows_the_link_up_to_its_limit(void **state)
@@ -77,10 +77,10 @@ static void batches_are_limited_and_expire(void **state)
     (void)state;
     for (uint32_t group = 0; group < FLOW_BATCHES_MAX; group++, now_ms++)
         send_batch(NODE, group, 8);
-    assert_int_equal(flow_room(&flow, NODE, now_ms), 0);
+    assert_int_equal(flow_capacity(&flow, NODE, now_ms), 0);
     now_ms += FLOW_EXPIRY_MS - FLOW_BATCHES_MAX;
     send_batch(NODE, 0, 8);
-    assert_int_equal(flow_room(&flow, NODE, now_ms), 0);
+    assert_int_equal(flow_capacity(&flow, NODE, now_ms), 0);
 }
 
 static void a_node_too_many_replaces_the_least_recently_used(void **state)
@@ -88,9 +88,9 @@ static void a_node_too_many_replaces_the_least_recently_used(void **state)
     (void)state;
     for (uint64_t node = 1; node <= NODES_MAX + 1; node++, now_ms++)
         send_batch(node, 0, FLOW_WINDOW_BYTES_MIN);
-    assert_int_equal(flow_room(&flow, 1, now_ms), FLOW_WINDOW_BYTES_MIN);
-    assert_int_equal(flow_room(&flow, 2, now_ms), 0);
-    assert_int_equal(flow_room(&flow, NODES_MAX + 1, now_ms), 0);
+    assert_int_equal(flow_capacity(&flow, 1, now_ms), FLOW_WINDOW_BYTES_MIN);
+    assert_int_equal(flow_capacity(&flow, 2, now_ms), 0);
+    assert_int_equal(flow_capacity(&flow, NODES_MAX + 1, now_ms), 0);
 }
 
 int main(void)

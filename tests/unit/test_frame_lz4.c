@@ -13,11 +13,11 @@
 
 #include "proto/frame_lz4.h"
 
-#define CAPACITY   ((size_t)1 << 16)
-#define FRAME_ROOM ((size_t)17 << 20)
+#define CAPACITY       ((size_t)1 << 16)
+#define FRAME_CAPACITY ((size_t)17 << 20)
 
 static uint8_t decoded[CAPACITY];
-static uint8_t frame[FRAME_ROOM];
+static uint8_t frame[FRAME_CAPACITY];
 
 static enum status decode(const void *bytes, size_t count, size_t *ret_bytes)
 {

@@ -359,11 +359,11 @@ static bool client_receive(struct client *client)
         client->data = realloc(client->data, client->capacity);
         assert_non_null(client->data);
     }
-    const size_t room = client->capacity - client->used;
+    const size_t capacity = client->capacity - client->used;
     const ssize_t got =
         client->session != NULL
-            ? http_session_receive(client->session, client->data + client->used, room)
-            : recv(client->fd, client->data + client->used, room, MSG_DONTWAIT);
+            ? http_session_receive(client->session, client->data + client->used, capacity)
+            : recv(client->fd, client->data + client->used, capacity, MSG_DONTWAIT);
     if (got < 0 && errno == EAGAIN)
         return false;
     client->ended = client->ended || got <= 0;

@@ -370,11 +370,11 @@ static struct body copy_of(const void *data, size_t bytes)
 
 static struct body written(const struct message *message)
 {
-    const size_t room = peer_message_bytes_max(message);
-    uint8_t *data = malloc(room);
+    const size_t capacity = peer_message_bytes_max(message);
+    uint8_t *data = malloc(capacity);
     assert_non_null(data);
     struct writer writer;
-    writer_init(&writer, data, room);
+    writer_init(&writer, data, capacity);
     peer_message_write(message, &writer);
     assert_true(writer_ok(&writer));
     const struct body body = copy_of(data, writer.used);

@@ -66,11 +66,11 @@ static const struct query_reply_message *const longest_of[] = {&awards, &around,
 /* The bytes are the caller's. */
 static struct writer write_answer(const struct query_reply_message *told)
 {
-    const size_t room = peer_query_reply_bytes(told);
-    uint8_t *data = malloc(room);
+    const size_t capacity = peer_query_reply_bytes(told);
+    uint8_t *data = malloc(capacity);
     assert_non_null(data);
     struct writer writer;
-    writer_init(&writer, data, room);
+    writer_init(&writer, data, capacity);
     peer_query_reply_write(told, &writer);
     assert_true(writer_ok(&writer));
     return writer;

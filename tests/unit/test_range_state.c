@@ -855,11 +855,11 @@ static void a_range_holds_an_equal_share_of_players_and_a_sixteenth(void **state
     lab_play(&lab, 100); /* 34 in each of three, and two more */
     for (uint32_t i = 0; i < 36; i++) {
         const struct action action = click(i, 1, 0);
-        assert_true(engine_has_room(range_state_engine(lab.state), HUNT, &action.player));
+        assert_true(engine_has_capacity(range_state_engine(lab.state), HUNT, &action.player));
         assert_int_equal(apply_click(&lab, at_us(100 + i), &action).outcome, OUTCOME_FOUND);
     }
     const struct action one_more = click(36, 1, 0);
-    assert_false(engine_has_room(range_state_engine(lab.state), HUNT, &one_more.player));
+    assert_false(engine_has_capacity(range_state_engine(lab.state), HUNT, &one_more.player));
     assert_int_equal(apply_click(&lab, at_us(500), &one_more).outcome, OUTCOME_FULL);
     const struct action known = click(35, 2, 100);
     assert_int_equal(apply_click(&lab, at_us(600), &known).outcome, OUTCOME_FOUND);

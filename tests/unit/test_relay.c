@@ -209,7 +209,7 @@ static uint32_t fill_batch(struct batch *batch, size_t bytes)
     static char text[SSE_BYTES_MAX];
     memset(text, '1', sizeof text);
     batch_clear(batch);
-    while (batch_has_room(batch))
+    while (batch_has_capacity(batch))
         batch_add(batch, &(struct event){
                              .range = batch->count % RANGES_MAX, .text = text, .bytes = bytes});
     assert_int_equal(strlen(batch_array(batch)), 1 + batch->count * (bytes + 1));

@@ -47,8 +47,8 @@ static void hear(struct listener *listener)
     stage_turn(listener->stage);
     if (listener->ended || poll(&poller, 1, 1) <= 0)
         return;
-    const size_t room = sizeof listener->text - 1 - listener->used;
-    const ssize_t got = recv(listener->fd, listener->text + listener->used, room, MSG_DONTWAIT);
+    const size_t capacity = sizeof listener->text - 1 - listener->used;
+    const ssize_t got = recv(listener->fd, listener->text + listener->used, capacity, MSG_DONTWAIT);
     listener->ended = got <= 0;
     listener->used += got > 0 ? (size_t)got : 0;
 }
