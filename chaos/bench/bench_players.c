@@ -76,13 +76,13 @@ static bool has(const struct bench_players *players, uint32_t number, uint16_t t
 }
 
 /* A random treasure of the kind, of those that the player has, or lacks. */
-static uint16_t pick_free(struct bench_players *players, uint32_t number, bool is_his)
+static uint16_t pick_free(struct bench_players *players, uint32_t number, bool belongs_to)
 {
     const uint16_t count = players->hunt->definition->treasure_count;
     const uint16_t start = (uint16_t)rng_below(&players->rng, count);
     for (uint16_t i = 0; i < count; i++) {
         const uint16_t treasure = (uint16_t)((start + i) % count);
-        if (bench_hunt_kind(treasure) == BENCH_FREE && has(players, number, treasure) == is_his)
+        if (bench_hunt_kind(treasure) == BENCH_FREE && has(players, number, treasure) == belongs_to)
             return treasure;
     }
     return NO_TREASURE;

@@ -321,7 +321,7 @@ static void accept_claim(struct engine *engine, struct player *player,
         claims_push(&engine->claims, &claim);
         return;
     }
-    player->his |= player_bit(treasure);
+    player->own |= player_bit(treasure);
     const uint64_t hlc = judgement->moment->hlc;
     const struct gain gain = {.points = verdict->points, .hlc = hlc, .from = hlc};
     if (gain.points > 0)

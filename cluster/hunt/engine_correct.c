@@ -247,7 +247,7 @@ static enum status void_claim(const struct work *work)
         return STATUS_CONFLICT;
     (void)enter(work, &(struct corrected){.of = reference});
     receipts_open(&engine->receipts, reference)->voided = 1;
-    player->his &= ~player_bit(receipt->treasure);
+    player->own &= ~player_bit(receipt->treasure);
     engine_stand(engine, player, work->moment->hlc);
     return STATUS_OK;
 }

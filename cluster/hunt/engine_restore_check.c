@@ -164,7 +164,7 @@ static bool count_receipt(struct audit *audit, uint32_t slot, const struct recei
         audit->pending++;
         return true;
     }
-    sum->his |= bit;
+    sum->own |= bit;
     sum->score += receipt->points;
     return true;
 }
@@ -186,7 +186,7 @@ static bool check_receipts(struct audit *audit, uint32_t slot)
             return false;
         above = receipt->seq;
     }
-    player->his = sum.his;
+    player->own = sum.own;
     player->pending = sum.pending;
     if (player->corrected) {
         const struct total total = engine_add_up(audit->engine, player);

@@ -225,7 +225,7 @@ static void crown(struct engine *engine, const struct engine_settlement *settlem
     struct receipt *receipt = receipts_open(&engine->receipts, reference);
     receipt->outcome = OUTCOME_WON;
     decide(engine, player, receipt, settlement->final_epoch);
-    player->his |= player_bit(receipt->treasure);
+    player->own |= player_bit(receipt->treasure);
     const struct gain gain = {
         .points = receipt->points,
         .hlc = receipt->hlc,

@@ -62,7 +62,7 @@ static uint64_t secret_hash(const struct players *players, uint16_t hunt,
     return hash ^ hunt * UINT64_C(0x9e3779b97f4a7c15);
 }
 
-static bool is_him(const struct player *player, uint16_t hunt, const struct player_id *id)
+static bool is_player(const struct player *player, uint16_t hunt, const struct player_id *id)
 {
     return player->hunt == hunt && player_id_equal(&player->id, id);
 }
@@ -76,7 +76,7 @@ static struct player *find_hashed(const struct players *players, uint16_t hunt,
         if (slot == TABLE_NONE)
             return NULL;
         struct player *player = &players->records[slot];
-        if (is_him(player, hunt, id))
+        if (is_player(player, hunt, id))
             return player;
     }
 }
@@ -117,7 +117,7 @@ void players_seek_window(const struct players *players, const struct players_sea
 struct player *players_sought(const struct players *players, const struct players_search *search,
                               uint16_t hunt, const struct player_id *id)
 {
-    if (search->slot != TABLE_NONE && is_him(&players->records[search->slot], hunt, id))
+    if (search->slot != TABLE_NONE && is_player(&players->records[search->slot], hunt, id))
         return &players->records[search->slot];
     return find_hashed(players, hunt, id, search->hash);
 }
@@ -189,14 +189,14 @@ void holdings_init(struct holdings *holdings, const struct player *player,
 
 static void walk_receipts(struct holdings *holdings)
 {
-    memset(holdings->his, 0, sizeof holdings->his);
+    memset(holdings->own, 0, sizeof holdings->own);
     memset(holdings->pending, 0, sizeof holdings->pending);
     const struct receipt *receipt = receipts_at(holdings->receipts, holdings->player->receipts);
     while (receipt != NULL) {
         CHECK(receipt->treasure < TREASURE_NUMBERS_MAX);
         const uint64_t bit = UINT64_C(1) << receipt->treasure % 64;
         if (receipt_stands(receipt))
-            holdings->his[receipt->treasure / 64] |= bit;
+            holdings->own[receipt->treasure / 64] |= bit;
         else if (receipt->outcome == OUTCOME_PENDING)
             holdings->pending[receipt->treasure / 64] |= bit;
         receipt = receipts_at(holdings->receipts, receipt->next);
@@ -215,9 +215,9 @@ static bool holds(struct holdings *holdings, uint64_t bits, const uint64_t *walk
     return (walked[treasure / 64] >> treasure % 64 & 1) != 0;
 }
 
-bool holdings_his(struct holdings *holdings, uint16_t treasure)
+bool holdings_player(struct holdings *holdings, uint16_t treasure)
 {
-    return holds(holdings, holdings->player->his, holdings->his, treasure);
+    return holds(holdings, holdings->player->own, holdings->own, treasure);
 }
 
 bool holdings_pending(struct holdings *holdings, uint16_t treasure)

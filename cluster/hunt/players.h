@@ -38,7 +38,7 @@ uint64_t player_bit(uint16_t treasure);
 struct player {
     alignas(64) struct player_id id;
     int64_t score;
-    uint64_t his;       /* bits of treasures found or won */
+    uint64_t own;       /* bits of treasures found or won */
     uint64_t pending;   /* bits of treasures that wait for their epoch */
     uint32_t receipts;  /* head of his chain */
     uint32_t taps;      /* reference to his click patterns; 0: he has begun none */
@@ -132,12 +132,12 @@ struct holdings {
     const struct player *player;
     const struct receipts *receipts;
     bool walked;
-    uint64_t his[HOLDINGS_WORDS], pending[HOLDINGS_WORDS]; /* valid when walked */
+    uint64_t own[HOLDINGS_WORDS], pending[HOLDINGS_WORDS]; /* valid when walked */
 };
 
 void holdings_init(struct holdings *holdings, const struct player *player,
                    const struct receipts *receipts);
-bool holdings_his(struct holdings *holdings, uint16_t treasure); /* found or won */
+bool holdings_player(struct holdings *holdings, uint16_t treasure); /* found or won */
 bool holdings_pending(struct holdings *holdings, uint16_t treasure);
 
 #endif

@@ -199,8 +199,8 @@ static bool same_replicas(const json_t *one, const json_t *other)
     static const char *const keys[] = {"leader", "voters", "learners"};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         const json_t *mine = json_object_get(one, keys[i]);
-        const json_t *his = json_object_get(other, keys[i]);
-        if (mine != his && !json_equal(mine, his))
+        const json_t *own = json_object_get(other, keys[i]);
+        if (mine != own && !json_equal(mine, own))
             return false;
     }
     return true;

@@ -103,7 +103,7 @@ static void put_record(struct writer *writer, const struct player *player)
     put_u64(writer, player->bucket.units);
     put_u64(writer, player->bucket.at_us);
     put_u8(writer, player->has_bucket);
-    put_u64(writer, player->his);
+    put_u64(writer, player->own);
     put_u64(writer, player->pending);
     put_u8(writer, (uint8_t)(player->has_place | player->window.again << 1 | player->banned << 2 |
                              player->corrected << 3));

@@ -283,7 +283,7 @@ void generate_change(struct generate_players *players, const struct definition *
 
 /* A random treasure that he has, or lacks. NULL: none was drawn. */
 static const struct treasure *draw_target(const struct generate_players *players,
-                                          const struct player *player, struct rng *rng, bool his)
+                                          const struct player *player, struct rng *rng, bool own)
 {
     const struct definition *definition = players->definition;
     if (definition->treasure_count == 0)
@@ -291,7 +291,7 @@ static const struct treasure *draw_target(const struct generate_players *players
     for (unsigned tries = 0; tries < 16; tries++) {
         const uint64_t at = rng_below(rng, definition->treasure_count);
         const struct treasure *treasure = &definition->treasures[at];
-        if (player->has[treasure->number] == his)
+        if (player->has[treasure->number] == own)
             return treasure;
     }
     return NULL;

@@ -215,7 +215,7 @@ static bool has(const struct record *record, uint16_t treasure, enum outcome a, 
     return false;
 }
 
-static bool is_his(const struct record *record, uint16_t treasure)
+static bool belongs_to(const struct record *record, uint16_t treasure)
 {
     return has(record, treasure, OUTCOME_FOUND, OUTCOME_WON) ||
            has(record, treasure, OUTCOME_PENDING, OUTCOME_PENDING);
@@ -249,7 +249,7 @@ static bool within_radius(struct trial *trial, const struct treasure *treasure,
 
 static enum outcome class_of(const struct trial *trial, const struct treasure *treasure)
 {
-    if (is_his(trial->record, treasure->number))
+    if (belongs_to(trial->record, treasure->number))
         return OUTCOME_ALREADY;
     if (treasure->has_window && (before(trial->t_us, treasure->window_from_ms) ||
                                  !before(trial->t_us, treasure->window_to_ms)))

@@ -58,7 +58,7 @@ void model_renew(struct model *model, const struct model_player_command *command
         record->generation = generation;
 }
 
-static bool is_he(const struct record *record, uint16_t hunt, const struct player_id *player)
+static bool is_player(const struct record *record, uint16_t hunt, const struct player_id *player)
 {
     const struct player_id *then = record->erased_in > 0 ? &record->former : &record->player;
     return record->hunt == hunt && memcmp(then->bytes, player->bytes, sizeof then->bytes) == 0;
@@ -69,7 +69,7 @@ bool model_had_token(const struct model *model, uint16_t hunt, const struct play
 {
     bool had = false;
     for (uint32_t i = 0; i < model->record_count; i++)
-        had = had || (is_he(&model->records[i], hunt, player) &&
+        had = had || (is_player(&model->records[i], hunt, player) &&
                       model->records[i].generation >= generation);
     return had;
 }
@@ -119,8 +119,8 @@ bool model_was_called(const struct model *model, uint16_t hunt, const struct pla
     bool was = name[0] == '\0';
     for (uint32_t at = 0; at < model->record_count && !was; at++) {
         const struct record *record = &model->records[at];
-        const bool he = is_he(record, hunt, player);
-        for (uint32_t i = 0; he && i < record->called_count; i++)
+        const bool subject = is_player(record, hunt, player);
+        for (uint32_t i = 0; subject && i < record->called_count; i++)
             was = was || strcmp(record->called[i].name, name) == 0;
     }
     return was;

@@ -130,7 +130,7 @@ static void the_level_rises_when_the_last_node_has_been_upgraded_for_a_while(voi
 }
 
 /* Players of the first range. */
-enum { HE = 7, FRIEND, SOMEBODY };
+enum { SUBJECT = 7, FRIEND, SOMEBODY };
 
 /* The same action once more. */
 static struct result ask_again(struct play *play, const struct play_sent *sent)
@@ -174,27 +174,28 @@ static void whoever_has_no_seqs_left_plays_on_once_the_level_has_risen(void **st
     play.rig.snapshot_bytes = SNAPSHOT_BYTES;
     upgrade_all(&play);
     assert_int_equal(play_now(&play, 0, FRIEND, PLAY_OWN).outcome, OUTCOME_FOUND);
-    const struct play_sent *find = play_claim(&play, 0, HE, PLAY_OWN);
-    const struct play_sent *fire = play_react(&play, 0, HE, &play.players[0][FRIEND], &PLAY_FIRE);
-    use_all_seqs(&play, HE);
+    const struct play_sent *find = play_claim(&play, 0, SUBJECT, PLAY_OWN);
+    const struct play_sent *fire =
+        play_react(&play, 0, SUBJECT, &play.players[0][FRIEND], &PLAY_FIRE);
+    use_all_seqs(&play, SUBJECT);
     restart_from_snapshots(&play);
-    assert_int_equal(play_now(&play, 0, HE, PLAY_OWN + 1).outcome, OUTCOME_STALE);
+    assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 1).outcome, OUTCOME_STALE);
     assert_int_equal(level_of(&play, 0), 1);
 
     run_until_level(&play, 2);
     play_on(&play);
-    const struct result stale = play_now(&play, 0, HE, PLAY_OWN + 1);
+    const struct result stale = play_now(&play, 0, SUBJECT, PLAY_OWN + 1);
     assert_int_equal(stale.outcome, OUTCOME_STALE);
-    play.seqs[0][HE] = stale.remark.last_seq;
-    assert_int_equal(play_now(&play, 0, HE, PLAY_OWN + 1).outcome, OUTCOME_FOUND);
+    play.seqs[0][SUBJECT] = stale.remark.last_seq;
+    assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 1).outcome, OUTCOME_FOUND);
     for (uint32_t starts = 0; starts < 2; starts++) {
         assert_true(ask_again(&play, find).replayed);
         assert_int_equal(ask_again(&play, fire).outcome, OUTCOME_STALE);
         restart_from_snapshots(&play);
     }
-    assert_int_equal(play_now(&play, 0, HE, PLAY_OWN + 2).outcome, OUTCOME_FOUND);
+    assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 2).outcome, OUTCOME_FOUND);
     play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
-    assert_true(play_page(&play, 0, HE)->score == 3 * PLAY_OWN_POINTS);
+    assert_true(play_page(&play, 0, SUBJECT)->score == 3 * PLAY_OWN_POINTS);
     assert_int_equal(play_page(&play, 0, FRIEND)->reactions, 1);
     play_assert_replicas_agree(&play);
     play_fini(&play);

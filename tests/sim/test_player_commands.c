@@ -269,8 +269,8 @@ static void what_an_erased_player_did_stays_with_somebody_else(void **state)
     const uint64_t erased = rig_epoch(&play.rig);
     for (uint32_t i = 0; i < SUPPLY; i++) {
         const struct engine_award now = award_of(i + 1);
-        const bool is_his = player_id_equal(&before[i].player, player);
-        assert_true(player_id_equal(&now.player, is_his ? &other : &before[i].player));
+        const bool belongs_to = player_id_equal(&before[i].player, player);
+        assert_true(player_id_equal(&now.player, belongs_to ? &other : &before[i].player));
         assert_true(now.hlc == before[i].hlc);
         assert_true(now.log_index == before[i].log_index);
     }

@@ -259,10 +259,10 @@ static uint64_t rank_by(const struct model *model, uint16_t hunt, enum ties ties
         return 0;
     uint64_t rank = 1;
     for (uint32_t i = 0; i < model_records(model); i++) {
-        uint16_t his;
+        uint16_t theirs;
         struct player_id id;
-        model_record_at(model, i, &his, &id);
-        if (his != hunt || !model_player(model, hunt, &id, &other) || other.banned)
+        model_record_at(model, i, &theirs, &id);
+        if (theirs != hunt || !model_player(model, hunt, &id, &other) || other.banned)
             continue;
         const bool before = other.score_hlc == own.score_hlc ? other.range < own.range
                                                              : other.score_hlc < own.score_hlc;
@@ -327,10 +327,10 @@ static void check_changed(struct world *world, const struct play *played, uint16
     }
     struct what_if *what_if = run_replay(&replay, played, text);
     for (uint32_t i = 0; i < model_records(model) && !world->report->failed; i++) {
-        uint16_t his;
+        uint16_t theirs;
         struct player_id player;
-        model_record_at(model, i, &his, &player);
-        if (his == hunt && !replay.ends)
+        model_record_at(model, i, &theirs, &player);
+        if (theirs == hunt && !replay.ends)
             check_receipts(&replay, what_if, model, &player);
     }
     if (!world->report->failed && !replay.ends)

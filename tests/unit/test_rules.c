@@ -459,14 +459,14 @@ static void classes_come_before_distance(void **state)
     scene.action.x = 6;
 
     /* (d) gives way to (c), (c) to (b), (b) to (a). */
-    scene.player.his = 1;
+    scene.player.own = 1;
     far->has_window = true;
     far->window_from_ms = T_MS + 1;
     far->window_to_ms = T_MS + 2;
     assert_int_equal(outcome(&scene), OUTCOME_CLOSED);
     assert_int_equal(treasure_at(&scene, 6), 1);
 
-    scene.player.his = 0;
+    scene.player.own = 0;
     near->has_window = true;
     near->window_from_ms = 0;
     near->window_to_ms = T_MS;
@@ -487,7 +487,7 @@ static void classes_come_before_distance(void **state)
     scene.hunt->awarded[1] = 2;
     assert_int_equal(outcome(&scene), OUTCOME_SOLD_OUT);
     assert_int_equal(treasure_at(&scene, 6), 0);
-    scene.player.his = 3;
+    scene.player.own = 3;
     assert_int_equal(outcome(&scene), OUTCOME_ALREADY);
     assert_int_equal(treasure_at(&scene, 6), 0);
     scene_fini(&scene);
@@ -549,14 +549,14 @@ static void a_locked_treasure_answers_like_an_empty_place(void **state)
     scene.treasures[0].has_window = true; /* would be closed */
     static const uint64_t not_enough[] = {0, 4, 8, 3};
     for (size_t i = 0; i < 4; i++) {
-        scene.player.his = not_enough[i];
+        scene.player.own = not_enough[i];
         assert_int_equal(outcome(&scene), OUTCOME_NOTHING);
         assert_null(judged(&scene).treasure);
     }
     scene.player.pending = 4; /* pending is not won yet */
-    scene.player.his = 8;
+    scene.player.own = 8;
     assert_int_equal(outcome(&scene), OUTCOME_NOTHING);
-    scene.player.his = 12;
+    scene.player.own = 12;
     assert_int_equal(outcome(&scene), OUTCOME_CLOSED);
     scene_fini(&scene);
 }
@@ -832,7 +832,7 @@ static void the_first_line_that_applies_decides(void **state)
     assert_int_equal(outcome(&scene), OUTCOME_TOO_FAST);
     scene.player.place_x = 0;
     assert_int_equal(outcome(&scene), OUTCOME_NOTHING);
-    scene.player.his = 4;
+    scene.player.own = 4;
     assert_int_equal(outcome(&scene), OUTCOME_TAP);
     scene.treasures[0].taps_count = 0;
     assert_int_equal(outcome(&scene), OUTCOME_FOUND);
