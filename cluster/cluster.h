@@ -154,7 +154,7 @@ struct hunt_command {
     size_t text_bytes;
 };
 
-struct event {
+struct cluster_event {
     enum event_kind kind;
     uint64_t write; /* PERSISTED: the store's number of the last durable write; 0: it tells none */
     union {
@@ -248,7 +248,7 @@ void cluster_free(struct cluster *cluster);
 /* STATUS_CORRUPT: what was restored is no log of ours; STATUS_NO_MEMORY. After either, only
  * cluster_free. Everything else that goes wrong is an effect. */
 MUST_USE enum status cluster_step(struct cluster *cluster, const struct now *now,
-                                  const struct event *event, struct effects *effects);
+                                  const struct cluster_event *event, struct effects *effects);
 
 /* Ends the turn: effects' memory is given back, and the next writes get another ticket. */
 void cluster_turn_end(struct cluster *cluster);

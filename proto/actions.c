@@ -182,7 +182,7 @@ static Cairn__V1__Stored *stored_of(struct arena *arena, const struct result *re
 static void fill_result(struct arena *arena, Cairn__V1__Result *message,
                         const struct result *result)
 {
-    const struct told told = result_fields(result);
+    const struct result_fields told = result_fields(result);
     cairn__v1__result__init(message);
     message->player = binary_of(&result->player);
     message->seq = result->seq;

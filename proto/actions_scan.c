@@ -5,7 +5,7 @@
 
 #include "proto/wire.h"
 
-enum form {
+enum actions_form {
     FORM_WHOLE,    /* 64 bits */
     FORM_WHOLE_32, /* 32 bits */
     FORM_BYTES,
@@ -14,26 +14,26 @@ enum form {
     FORM_REACTION,
 };
 
-struct field {
+struct actions_field {
     const char *name;
-    enum form form;
+    enum actions_form form;
 };
 
 /* By their numbers, from 1. */
-static const struct field request_fields[] = {
+static const struct actions_field request_fields[] = {
     {"hunt", FORM_TEXT}, {"claims", FORM_CLAIM}, {"reactions", FORM_REACTION}};
-static const struct field claim_fields[] = {
+static const struct actions_field claim_fields[] = {
     {"player", FORM_BYTES},  {"seq", FORM_WHOLE}, {"x", FORM_WHOLE_32},  {"y", FORM_WHOLE_32},
     {"time_ms", FORM_WHOLE}, {"code", FORM_TEXT}, {"placed", FORM_WHOLE}};
-static const struct field reaction_fields[] = {{"player", FORM_BYTES},
-                                               {"seq", FORM_WHOLE},
-                                               {"to", FORM_BYTES},
-                                               {"emoji", FORM_TEXT},
-                                               {"time_ms", FORM_WHOLE}};
+static const struct actions_field reaction_fields[] = {{"player", FORM_BYTES},
+                                                       {"seq", FORM_WHOLE},
+                                                       {"to", FORM_BYTES},
+                                                       {"emoji", FORM_TEXT},
+                                                       {"time_ms", FORM_WHOLE}};
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-struct message {
-    const struct field *fields;
+struct actions_message {
+    const struct actions_field *fields;
     size_t count;
 };
 
@@ -46,7 +46,7 @@ static bool check_text(const struct request_reading *reading, const char *name,
     return true;
 }
 
-static bool check_chunk(const struct request_reading *reading, const struct field *field,
+static bool check_chunk(const struct request_reading *reading, const struct actions_field *field,
                         const struct wire_field *chunk)
 {
     const bool whole = field->form == FORM_WHOLE || field->form == FORM_WHOLE_32;
@@ -63,15 +63,16 @@ static bool refuse_bytes(const struct request_reading *reading)
 }
 
 /* A look at one request. */
-struct scan {
+struct actions_scan {
     struct request_reading *reading;
     uint32_t unknown; /* fields so far that are not known here */
 };
 
 /* The next field that is known; false: refused. Behind the last one *ret_field is NULL. Others are
  * those of later versions, and what is in them is not looked into. */
-static bool take_field(struct scan *scan, const struct message *message, struct reader *reader,
-                       struct wire_field *chunk, const struct field **ret_field)
+static bool take_field(struct actions_scan *scan, const struct actions_message *message,
+                       struct reader *reader, struct wire_field *chunk,
+                       const struct actions_field **ret_field)
 {
     *ret_field = NULL;
     while (!reader_done(reader)) {
@@ -89,7 +90,7 @@ static bool take_field(struct scan *scan, const struct message *message, struct 
     return true;
 }
 
-static bool check_once(const struct request_reading *reading, const struct field *field,
+static bool check_once(const struct request_reading *reading, const struct actions_field *field,
                        const struct wire_field *chunk, uint32_t *seen)
 {
     const uint32_t bit = UINT32_C(1) << chunk->tag;
@@ -100,17 +101,18 @@ static bool check_once(const struct request_reading *reading, const struct field
     return true;
 }
 
-static bool scan_action(struct scan *scan, const struct wire_field *action, enum form form)
+static bool scan_action(struct actions_scan *scan, const struct wire_field *action,
+                        enum actions_form form)
 {
-    const struct message message = form == FORM_CLAIM
-                                       ? (struct message){claim_fields, COUNT(claim_fields)}
-                                       : (struct message){reaction_fields, COUNT(reaction_fields)};
+    const struct actions_message message =
+        form == FORM_CLAIM ? (struct actions_message){claim_fields, COUNT(claim_fields)}
+                           : (struct actions_message){reaction_fields, COUNT(reaction_fields)};
     uint32_t seen = 0;
     struct reader reader;
     reader_init(&reader, action->data, action->bytes);
     for (;;) {
         struct wire_field chunk;
-        const struct field *field;
+        const struct actions_field *field;
         if (!take_field(scan, &message, &reader, &chunk, &field))
             return false;
         if (field == NULL)
@@ -129,7 +131,7 @@ static bool check_hunt(const struct request_reading *reading, bool names_hunt, b
 }
 
 /* A claim or a reaction; `counts` says how many there are of each. */
-static bool take_action(struct scan *scan, const struct field *field,
+static bool take_action(struct actions_scan *scan, const struct actions_field *field,
                         const struct wire_field *chunk, size_t counts[2])
 {
     struct request_reading *reading = scan->reading;
@@ -142,15 +144,15 @@ static bool take_action(struct scan *scan, const struct field *field,
 
 bool actions_scan(struct request_reading *reading, const void *body, size_t bytes, bool names_hunt)
 {
-    static const struct message message = {request_fields, COUNT(request_fields)};
-    struct scan scan = {.reading = reading};
+    static const struct actions_message message = {request_fields, COUNT(request_fields)};
+    struct actions_scan scan = {.reading = reading};
     size_t counts[2] = {0, 0}; /* claims, reactions */
     uint32_t seen = 0;
     struct reader reader;
     reader_init(&reader, body, bytes);
     for (;;) {
         struct wire_field chunk;
-        const struct field *field;
+        const struct actions_field *field;
         reading->list = NULL;
         if (!take_field(&scan, &message, &reader, &chunk, &field))
             return false;

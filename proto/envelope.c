@@ -53,11 +53,12 @@ size_t envelope_bytes_max(size_t body_bytes)
 }
 
 /* The fields behind the addresses. */
-struct head {
+struct envelope_head {
     uint32_t flags, plain_bytes, key;
 };
 
-static void write_head(const struct envelope *envelope, const struct head *head, uint8_t *message)
+static void write_head(const struct envelope *envelope, const struct envelope_head *head,
+                       uint8_t *message)
 {
     struct writer writer;
     writer_init(&writer, message, HEAD_BYTES);
@@ -123,7 +124,7 @@ size_t envelope_close(const struct envelope *envelope, const struct envelope_key
     CHECK(envelope->node != 0);
     CHECK(envelope->number != 0);
     CHECK(body_bytes <= ENVELOPE_BODY_MAX);
-    struct head head = {.plain_bytes = (uint32_t)body_bytes};
+    struct envelope_head head = {.plain_bytes = (uint32_t)body_bytes};
     uint8_t *out = message + ENVELOPE_BYTES;
     const size_t sent = write_body(body, body_bytes, out, &head.flags);
     if (ring->count == 0) {
@@ -145,7 +146,7 @@ size_t envelope_close(const struct envelope *envelope, const struct envelope_key
     return ENVELOPE_BYTES + (size_t)encrypted;
 }
 
-static enum envelope_fault read_head(struct envelope *envelope, struct head *head,
+static enum envelope_fault read_head(struct envelope *envelope, struct envelope_head *head,
                                      const uint8_t *message, size_t bytes)
 {
     if (bytes < ENVELOPE_BYTES || bytes > ENVELOPE_MESSAGE_MAX ||
@@ -229,7 +230,7 @@ static enum envelope_fault decrypt(struct opening *opening, const struct envelop
 }
 
 /* The body lies in `body` afterwards, wherever it was before. */
-static enum envelope_fault unpack(const struct opening *opening, const struct head *head,
+static enum envelope_fault unpack(const struct opening *opening, const struct envelope_head *head,
                                   uint8_t *body)
 {
     if ((head->flags & FLAG_LZ4) == 0) {
@@ -249,7 +250,7 @@ enum envelope_fault envelope_open(struct envelope *ret_envelope,
                                   size_t bytes, uint8_t *body, size_t *ret_body_bytes)
 {
     struct envelope envelope;
-    struct head head;
+    struct envelope_head head;
     enum envelope_fault fault = read_head(&envelope, &head, message, bytes);
     if (fault == ENVELOPE_OK && !reader->overhears)
         fault = envelope_misses(&envelope, reader);

@@ -23,15 +23,15 @@ static enum status read_head(LZ4F_dctx *context, size_t capacity, const void *fr
     return STATUS_OK;
 }
 
-struct output {
+struct frame_lz4_output {
     uint8_t *data;
     size_t capacity, used;
 };
 
 /* When the buffer is full, a frame that fits has only its end mark left: one byte more is too many.
  */
-static enum status decode_rest(LZ4F_dctx *context, struct output *output, const uint8_t *frame,
-                               size_t bytes)
+static enum status decode_rest(LZ4F_dctx *context, struct frame_lz4_output *output,
+                               const uint8_t *frame, size_t bytes)
 {
     size_t used = 0;
     size_t hint = 1;
@@ -60,7 +60,7 @@ enum status frame_lz4_decode(void *data, size_t capacity, const void *frame, siz
     LZ4F_dctx *context = NULL;
     if (LZ4F_isError(LZ4F_createDecompressionContext(&context, LZ4F_VERSION)) != 0)
         return STATUS_NO_MEMORY;
-    struct output output = {.data = data, .capacity = capacity};
+    struct frame_lz4_output output = {.data = data, .capacity = capacity};
     size_t head = 0;
     enum status status = read_head(context, capacity, frame, bytes, &head);
     if (status == STATUS_OK)

@@ -9,7 +9,7 @@
 /* Of later versions; the unpacker keeps each in a block of its own. */
 #define UNKNOWN_MAX 16
 
-enum form {
+enum gossip_form {
     FORM_WHOLE,
     FORM_WHOLE_32,
     FORM_FIXED_64,
@@ -18,18 +18,18 @@ enum form {
     FORM_MESSAGE,
 };
 
-struct shape;
+struct gossip_shape;
 
-struct field {
-    enum form form;
-    uint32_t bytes_max;        /* BYTES, TEXT */
-    uint32_t times_max;        /* MESSAGE; others may be there once */
-    const struct shape *shape; /* MESSAGE */
+struct gossip_field {
+    enum gossip_form form;
+    uint32_t bytes_max;               /* BYTES, TEXT */
+    uint32_t times_max;               /* MESSAGE; others may be there once */
+    const struct gossip_shape *shape; /* MESSAGE */
 };
 
 /* Fields by their numbers, from 1. */
-struct shape {
-    const struct field *fields;
+struct gossip_shape {
+    const struct gossip_field *fields;
     uint32_t count;
 };
 
@@ -39,49 +39,49 @@ struct shape {
         fields, sizeof(fields) / sizeof((fields)[0])                                               \
     }
 
-static const struct field accusation_fields[] = {{FORM_FIXED_64, 0, 0, NULL},
-                                                 {FORM_WHOLE, 0, 0, NULL}};
-static const struct shape accusation = SHAPE(accusation_fields);
+static const struct gossip_field accusation_fields[] = {{FORM_FIXED_64, 0, 0, NULL},
+                                                        {FORM_WHOLE, 0, 0, NULL}};
+static const struct gossip_shape accusation = SHAPE(accusation_fields);
 
-static const struct field details_fields[] = {{FORM_TEXT, NAME_LENGTH_MAX, 0, NULL},
-                                              {FORM_TEXT, NAME_LENGTH_MAX, 0, NULL},
-                                              {FORM_TEXT, ADDRESS_LENGTH_MAX, 0, NULL},
-                                              {FORM_TEXT, ADDRESS_LENGTH_MAX, 0, NULL}};
-static const struct shape details = SHAPE(details_fields);
+static const struct gossip_field details_fields[] = {{FORM_TEXT, NAME_LENGTH_MAX, 0, NULL},
+                                                     {FORM_TEXT, NAME_LENGTH_MAX, 0, NULL},
+                                                     {FORM_TEXT, ADDRESS_LENGTH_MAX, 0, NULL},
+                                                     {FORM_TEXT, ADDRESS_LENGTH_MAX, 0, NULL}};
+static const struct gossip_shape details = SHAPE(details_fields);
 
-static const struct field hints_fields[] = {
+static const struct gossip_field hints_fields[] = {
     {FORM_WHOLE_32, 0, 0, NULL}, {FORM_WHOLE_32, 0, 0, NULL},          {FORM_WHOLE_32, 0, 0, NULL},
     {FORM_WHOLE_32, 0, 0, NULL}, {FORM_WHOLE_32, 0, 0, NULL},          {FORM_WHOLE, 0, 0, NULL},
     {FORM_WHOLE_32, 0, 0, NULL}, {FORM_BYTES, RANGES_MAX / 8, 0, NULL}};
-static const struct shape hints = SHAPE(hints_fields);
+static const struct gossip_shape hints = SHAPE(hints_fields);
 
-static const struct field rumour_fields[] = {{FORM_FIXED_64, 0, 0, NULL},
-                                             {FORM_WHOLE, 0, 0, NULL},
-                                             {FORM_WHOLE, 0, 0, NULL},
-                                             {FORM_WHOLE, 0, 0, NULL},
-                                             {FORM_MESSAGE, 0, OBSERVERS_MAX, &accusation},
-                                             {FORM_MESSAGE, 0, 1, &details},
-                                             {FORM_MESSAGE, 0, 1, &hints}};
-static const struct shape rumour = SHAPE(rumour_fields);
+static const struct gossip_field rumour_fields[] = {{FORM_FIXED_64, 0, 0, NULL},
+                                                    {FORM_WHOLE, 0, 0, NULL},
+                                                    {FORM_WHOLE, 0, 0, NULL},
+                                                    {FORM_WHOLE, 0, 0, NULL},
+                                                    {FORM_MESSAGE, 0, OBSERVERS_MAX, &accusation},
+                                                    {FORM_MESSAGE, 0, 1, &details},
+                                                    {FORM_MESSAGE, 0, 1, &hints}};
+static const struct gossip_shape rumour = SHAPE(rumour_fields);
 
-static const struct field gossip_fields[] = {
+static const struct gossip_field gossip_fields[] = {
     {FORM_WHOLE, 0, 0, NULL},    {FORM_WHOLE_32, 0, 0, NULL},
     {FORM_FIXED_64, 0, 0, NULL}, {FORM_FIXED_64, 0, 0, NULL},
     {FORM_FIXED_64, 0, 0, NULL}, {FORM_BYTES, GOSSIP_BUCKETS * 8, 0, NULL},
     {FORM_FIXED_64, 0, 0, NULL}, {FORM_MESSAGE, 0, GOSSIP_RUMOURS_MAX, &rumour}};
-static const struct shape gossip = SHAPE(gossip_fields);
+static const struct gossip_shape gossip = SHAPE(gossip_fields);
 
 /* A message under way; they nest as deep as the schema does, and no deeper. */
 #define DEPTH_MAX 3
 
 struct level {
-    const struct shape *shape;
+    const struct gossip_shape *shape;
     struct reader reader;
     uint32_t unknown;
     uint32_t times[FIELDS_MAX];
 };
 
-static bool check_form(const struct field *field, const struct wire_field *chunk)
+static bool check_form(const struct gossip_field *field, const struct wire_field *chunk)
 {
     switch (field->form) {
     case FORM_WHOLE:
@@ -101,7 +101,7 @@ static bool check_form(const struct field *field, const struct wire_field *chunk
     return false;
 }
 
-static void level_init(struct level *level, const struct shape *shape, const void *data,
+static void level_init(struct level *level, const struct gossip_shape *shape, const void *data,
                        size_t bytes)
 {
     *level = (struct level){.shape = shape};
@@ -110,14 +110,14 @@ static void level_init(struct level *level, const struct shape *shape, const voi
 
 /* The field's own message; NULL with true: it has none. */
 static bool scan_field(struct level *level, struct wire_field *chunk,
-                       const struct shape **ret_inner)
+                       const struct gossip_shape **ret_inner)
 {
     *ret_inner = NULL;
     if (!wire_take(&level->reader, chunk))
         return false;
     if (chunk->tag > level->shape->count)
         return ++level->unknown <= UNKNOWN_MAX;
-    const struct field *field = &level->shape->fields[chunk->tag - 1];
+    const struct gossip_field *field = &level->shape->fields[chunk->tag - 1];
     const uint32_t times_max = field->form == FORM_MESSAGE ? field->times_max : 1;
     *ret_inner = field->shape;
     return check_form(field, chunk) && ++level->times[chunk->tag - 1] <= times_max;
@@ -137,7 +137,7 @@ bool gossip_scan(const void *data, size_t bytes)
             continue;
         }
         struct wire_field chunk;
-        const struct shape *inner;
+        const struct gossip_shape *inner;
         if (!scan_field(level, &chunk, &inner))
             return false;
         if (inner == NULL)

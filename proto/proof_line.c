@@ -28,13 +28,13 @@ size_t proof_line_write(char text[PROOF_LINE_BYTES], const struct proof_line *li
     return (size_t)length;
 }
 
-struct field {
+struct proof_line_field {
     const char *text;
     size_t length;
 };
 
 /* Any word; the last one where none has this. */
-static enum proof_word word_of(const struct field *field)
+static enum proof_word word_of(const struct proof_line_field *field)
 {
     enum proof_word word = PROOF_WON;
     while (word < PROOF_LOST && (strlen(words[word]) != field->length ||
@@ -45,7 +45,7 @@ static enum proof_word word_of(const struct field *field)
 
 /* Forms that are too long, with zeros in front or over the limit do not come back as they were:
  * the caller compares. */
-static uint64_t number(const struct field *field)
+static uint64_t number(const struct proof_line_field *field)
 {
     uint64_t value = 0;
     for (size_t i = 0; i < field->length; i++)
@@ -53,13 +53,13 @@ static uint64_t number(const struct field *field)
     return value;
 }
 
-static bool split(struct field fields[FIELDS], const char *text, size_t length)
+static bool split(struct proof_line_field fields[FIELDS], const char *text, size_t length)
 {
     size_t at = 0;
     for (size_t i = 0; i < FIELDS; i++) {
         const char *space = memchr(text + at, ' ', length - at);
         const size_t end = i + 1 == FIELDS || space == NULL ? length : (size_t)(space - text);
-        fields[i] = (struct field){text + at, end - at};
+        fields[i] = (struct proof_line_field){text + at, end - at};
         if (i + 1 < FIELDS && end == length)
             return false;
         at = end + 1;
@@ -70,7 +70,7 @@ static bool split(struct field fields[FIELDS], const char *text, size_t length)
 /* Reads loosely, and takes only what would be written in the same way. */
 enum status proof_line_read(struct proof_line *ret_line, const char *text, size_t length)
 {
-    struct field fields[FIELDS];
+    struct proof_line_field fields[FIELDS];
     if (length >= PROOF_LINE_BYTES || !split(fields, text, length))
         return STATUS_INVALID;
     struct proof_line line = {

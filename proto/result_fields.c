@@ -19,7 +19,7 @@ static bool tells_treasure(enum outcome outcome)
     }
 }
 
-static void tell_remark(const struct result *result, struct told *told)
+static void tell_remark(const struct result *result, struct result_fields *told)
 {
     const bool conflict = result->outcome == OUTCOME_CONFLICT;
     const struct stored *first = &result->remark.first;
@@ -29,14 +29,14 @@ static void tell_remark(const struct result *result, struct told *told)
         told->first && tells_treasure(first->outcome) && result->treasure_id != NULL;
 }
 
-struct told result_fields(const struct result *result)
+struct result_fields result_fields(const struct result *result)
 {
     const enum outcome outcome = result->outcome;
     const bool logged = outcome != OUTCOME_FULL && outcome != OUTCOME_UNAVAILABLE;
     const bool settled = outcome == OUTCOME_WON || outcome == OUTCOME_LOST;
     const bool waits = outcome == OUTCOME_PENDING || (outcome == OUTCOME_REACTED && !result->final);
     const bool origin = logged && result->hlc != 0;
-    struct told told = {
+    struct result_fields told = {
         .final = !waits,
         .treasure = tells_treasure(outcome) && result->treasure_id != NULL,
         .score = logged,

@@ -7,7 +7,7 @@
 
 #include "cluster/values/result.h"
 
-struct told {
+struct result_fields {
     bool final; /* the value of `state` or `final`, which is always told */
     bool treasure;
     bool score;
@@ -20,6 +20,6 @@ struct told {
     bool first_treasure; /* and that */
 };
 
-struct told result_fields(const struct result *result);
+struct result_fields result_fields(const struct result *result);
 
 #endif

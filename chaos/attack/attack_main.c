@@ -22,7 +22,7 @@ static const char about[] =
 
 enum { KEY_CA = 256 };
 
-struct arguments {
+struct attack_arguments {
     struct attack_options attack;
     struct http_url target;
     const char *ca_file;
@@ -40,7 +40,8 @@ static const struct argp_option choices[] = {
     {0},
 };
 
-static void take_target(struct arguments *arguments, const char *text, struct argp_state *state)
+static void take_target(struct attack_arguments *arguments, const char *text,
+                        struct argp_state *state)
 {
     const enum status status = http_url_parse(&arguments->target, text);
     if (status == STATUS_NOT_FOUND)
@@ -52,7 +53,7 @@ static void take_target(struct arguments *arguments, const char *text, struct ar
 
 static error_t parse(int key, char *text, struct argp_state *state)
 {
-    struct arguments *arguments = state->input;
+    struct attack_arguments *arguments = state->input;
     struct attack_options *attack = &arguments->attack;
     switch (key) {
     case 't':
@@ -108,7 +109,7 @@ static void print_report(const struct attack_report *report, bool json)
 
 int main(int argc, char **argv)
 {
-    static struct arguments arguments = {
+    static struct attack_arguments arguments = {
         .attack = {.seconds = 10, .rate = 500, .connections = 16, .slow = 64}};
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
     struct attack_report report;

@@ -11,12 +11,13 @@
 #define POST "POST /hunt HTTP/1.1\r\n" HOST "Content-Type: application/json\r\n"
 #define GET  "GET /v1/hunts HTTP/1.1\r\n" HOST
 
-struct shape {
+struct bad_heads_shape {
     const char *name, *text;
     struct bad_answer answer;
 };
 
-static void add_all(struct bad_requests *requests, const struct shape *shapes, size_t count)
+static void add_all(struct bad_requests *requests, const struct bad_heads_shape *shapes,
+                    size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         struct bad_request *request =
@@ -33,7 +34,7 @@ static void add_all(struct bad_requests *requests, const struct shape *shapes, s
         400, "ambiguous_length", NULL                                                              \
     }
 
-static const struct shape lengths[] = {
+static const struct bad_heads_shape lengths[] = {
     {"two lengths", POST "Content-Length: 2\r\nContent-Length: 3\r\n\r\n{}", LENGTH},
     {"the same length twice", POST "Content-Length: 2\r\nContent-Length: 2\r\n\r\n{}", LENGTH},
     {"a list of lengths", POST "Content-Length: 2, 2\r\n\r\n{}", LENGTH},
@@ -65,7 +66,7 @@ static const struct shape lengths[] = {
         400, "malformed_request", NULL                                                             \
     }
 
-static const struct shape lines[] = {
+static const struct bad_heads_shape lines[] = {
     {"bare LF in the request line", "GET /v1/hunts HTTP/1.1\n" HOST "\r\n", LINES},
     {"bare LF in a header", "GET /v1/hunts HTTP/1.1\r\nHost: localhost\n\r\n", LINES},
     {"bare LF before a smuggled length", POST "X: y\nContent-Length: 40\r\n\r\n", LINES},
@@ -175,7 +176,7 @@ void bad_add_heads(struct bad_requests *requests)
         400, "malformed_chunks", NULL                                                              \
     }
 
-static const struct shape chunks[] = {
+static const struct bad_heads_shape chunks[] = {
     {"a chunk size that is no number", CHUNKED "zz\r\n{}\r\n0\r\n\r\n", CHUNKS},
     {"a chunk size with 0x", CHUNKED "0x2\r\n{}\r\n0\r\n\r\n", CHUNKS},
     {"a chunk size below zero", CHUNKED "-2\r\n{}\r\n0\r\n\r\n", CHUNKS},

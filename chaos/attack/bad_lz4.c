@@ -24,18 +24,18 @@ static void add_frame(struct bad_requests *requests, const char *name,
         (void)bad_add_body(requests, name, answer, &(struct bad_body){heads[i], frame, bytes});
 }
 
-struct frame {
+struct bad_frame {
     uint8_t *bytes;
     size_t count;
 };
 
-static struct frame frame_of(const void *data, size_t bytes, bool declares)
+static struct bad_frame frame_of(const void *data, size_t bytes, bool declares)
 {
     LZ4F_preferences_t wanted = LZ4F_INIT_PREFERENCES;
     wanted.frameInfo.contentChecksumFlag = LZ4F_contentChecksumEnabled;
     wanted.frameInfo.contentSize = declares ? bytes : 0;
     const size_t capacity = LZ4F_compressFrameBound(bytes, &wanted);
-    struct frame frame = {.bytes = malloc(capacity)};
+    struct bad_frame frame = {.bytes = malloc(capacity)};
     CHECK(frame.bytes != NULL);
     frame.count = LZ4F_compressFrame(frame.bytes, capacity, data, bytes, &wanted);
     CHECK(LZ4F_isError(frame.count) == 0);
@@ -47,7 +47,7 @@ static void add_zeros(struct bad_requests *requests, size_t bytes, bool declares
 {
     uint8_t *zeros = calloc(bytes, 1);
     CHECK(zeros != NULL);
-    const struct frame frame = frame_of(zeros, bytes, declares);
+    const struct bad_frame frame = frame_of(zeros, bytes, declares);
     add_frame(requests, "LZ4, zeros", answer, frame.bytes, frame.count);
     free(frame.bytes);
     free(zeros);
@@ -78,7 +78,7 @@ static void add_damaged(struct bad_requests *requests)
 {
     static const struct bad_answer answer = {400, "malformed", NULL};
     static const char text[] = "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"claims\":[],\"reactions\":[]}";
-    const struct frame frame = frame_of(text, sizeof text - 1, true);
+    const struct bad_frame frame = frame_of(text, sizeof text - 1, true);
     uint8_t *longer = malloc(2 * frame.count);
     CHECK(longer != NULL);
     for (size_t count = 1; count < frame.count; count++)
@@ -120,7 +120,7 @@ static void add_wrapped(struct bad_requests *requests)
         {1, "", 0, {400, "missing_field", "hunt"}},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        const struct frame frame = frame_of(cases[i].body, cases[i].bytes, i % 2 == 0);
+        const struct bad_frame frame = frame_of(cases[i].body, cases[i].bytes, i % 2 == 0);
         (void)bad_add_body(requests, "LZ4, wrapped", &cases[i].answer,
                            &(struct bad_body){heads[cases[i].type], frame.bytes, frame.count});
         free(frame.bytes);
@@ -135,7 +135,7 @@ static void add_wide(struct bad_requests *requests, size_t bytes, const struct b
     memcpy(text, start, sizeof start - 1);
     text[bytes - 1] = '}';
     for (unsigned declares = 0; declares < 2; declares++) {
-        const struct frame frame = frame_of(text, bytes, declares == 1);
+        const struct bad_frame frame = frame_of(text, bytes, declares == 1);
         (void)bad_add_body(requests, "LZ4, wide", answer,
                            &(struct bad_body){heads[0], frame.bytes, frame.count});
         free(frame.bytes);

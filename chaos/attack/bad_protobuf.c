@@ -12,7 +12,7 @@
 
 #define CAPACITY 4096
 
-enum wire { VARINT = 0, FIXED_64 = 1, BYTES = 2, GROUP = 3, FIXED_32 = 5 };
+enum bad_protobuf_wire { VARINT = 0, FIXED_64 = 1, BYTES = 2, GROUP = 3, FIXED_32 = 5 };
 
 static void add_bytes(struct bad_requests *requests, const char *name,
                       const struct bad_answer *answer, const void *bytes, size_t count)
@@ -20,7 +20,7 @@ static void add_bytes(struct bad_requests *requests, const char *name,
     (void)bad_add_body(requests, name, answer, &(struct bad_body){HEAD, bytes, count});
 }
 
-static void put_key(struct writer *writer, unsigned tag, enum wire wire)
+static void put_key(struct writer *writer, unsigned tag, enum bad_protobuf_wire wire)
 {
     put_varint(writer, tag << 3 | (unsigned)wire);
 }

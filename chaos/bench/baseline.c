@@ -23,7 +23,7 @@
 #define TAGS      16
 #define TAG_BYTES 8
 
-struct waiting {
+struct baseline_waiting {
     struct load_claim claim;
     uint64_t due_us;
 };
@@ -31,7 +31,7 @@ struct waiting {
 /* Where the claims of some players go: to one primary of Redis, or to all of etcd. */
 struct door {
     struct baseline_lane *idle_first, *idle_last; /* so that all take their turns */
-    struct waiting *waiting;                      /* a ring; open loop only */
+    struct baseline_waiting *waiting;             /* a ring; open loop only */
     uint32_t waiting_first, waiting_count;
     uint32_t tags_count;
     char tags[TAGS][TAG_BYTES];
@@ -99,7 +99,7 @@ static void gather_due(struct baseline *baseline, uint64_t now)
         const uint64_t due_us = due_of(baseline, baseline->begun);
         const uint32_t at = players->list[rng_below(&players->rng, players->count)].range;
         struct door *door = &baseline->doors[at];
-        struct waiting *waiting =
+        struct baseline_waiting *waiting =
             &door->waiting[(door->waiting_first + door->waiting_count) % WAITING_MAX];
         if (due_us > now || !take_claim(baseline, at, due_us, &waiting->claim))
             return;
@@ -121,7 +121,7 @@ static bool next_claim(struct baseline *baseline, uint32_t at, uint64_t now,
     }
     if (door->waiting_count == 0)
         return false;
-    const struct waiting *waiting = &door->waiting[door->waiting_first];
+    const struct baseline_waiting *waiting = &door->waiting[door->waiting_first];
     lane->claim = waiting->claim;
     lane->due_us = waiting->due_us;
     door->waiting_first = (door->waiting_first + 1) % WAITING_MAX;

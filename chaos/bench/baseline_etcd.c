@@ -15,7 +15,7 @@
 #include "chaos/bench/baseline_protocol.h"
 #include "cluster/base/check.h"
 
-enum frame {
+enum http2_frame {
     FRAME_DATA = 0,
     FRAME_HEADERS = 1,
     FRAME_RST_STREAM = 3,
@@ -48,7 +48,7 @@ static uint32_t be32(const uint8_t *bytes)
     return (uint32_t)bytes[0] << 24 | (uint32_t)bytes[1] << 16 | (uint32_t)bytes[2] << 8 | bytes[3];
 }
 
-static void put_frame(struct writer *out, enum frame kind, uint8_t flags, uint32_t stream,
+static void put_frame(struct writer *out, enum http2_frame kind, uint8_t flags, uint32_t stream,
                       size_t bytes)
 {
     put_u8(out, (uint8_t)(bytes >> 16));
@@ -170,18 +170,18 @@ static void write_txn(struct part *ret_txn, const struct baseline_claim *claim)
 }
 
 /* A field of a message: a number, or bytes. */
-struct field {
+struct baseline_etcd_field {
     uint64_t number;
     struct reader bytes;
 };
 
 /* The first one with this name; false: there is none, or the message is broken. */
-static bool find_field(struct reader message, unsigned name, struct field *ret_field)
+static bool find_field(struct reader message, unsigned name, struct baseline_etcd_field *ret_field)
 {
     static const size_t fixed[] = {[1] = 8, [5] = 4};
     while (reader_left(&message) > 0) {
         const uint64_t tag = take_varint(&message);
-        struct field field = {0};
+        struct baseline_etcd_field field = {0};
         const unsigned kind = tag & 7;
         if (kind == 0) {
             field.number = take_varint(&message);
@@ -205,14 +205,14 @@ static bool find_field(struct reader message, unsigned name, struct field *ret_f
 
 static bool has_succeeded(struct reader txn)
 {
-    struct field field;
+    struct baseline_etcd_field field;
     return find_field(txn, TXN_SUCCEEDED, &field) && field.number == 1;
 }
 
 /* OUTCOME_NONE: this seq had an answer before, or it is none at all. */
 static enum outcome read_txn(struct reader txn)
 {
-    struct field response, inner;
+    struct baseline_etcd_field response, inner;
     if (!has_succeeded(txn) || !find_field(txn, TXN_RESPONSES, &response))
         return OUTCOME_NONE;
     if (!find_field(response.bytes, OP_TXN, &inner))
@@ -270,7 +270,7 @@ static struct baseline_reply fault(struct baseline_driver *speech, const char *t
 }
 
 struct frame_head {
-    enum frame kind;
+    enum http2_frame kind;
     uint8_t flags;
     uint32_t stream;
     uint32_t bytes;

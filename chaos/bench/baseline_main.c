@@ -19,7 +19,7 @@ static const char about[] =
     "Open and closed loops are those of cairn-load, and so is the report.\n\n"
     "Exit code: 0 the run took place, 1 it could not, 2 wrong usage.";
 
-struct arguments {
+struct baseline_arguments {
     struct baseline_options baseline;
     struct http_url targets[BASELINE_TARGETS_MAX];
 };
@@ -37,8 +37,9 @@ static const struct argp_option choices[] = {
     {0},
 };
 
-static void take_targets(struct arguments *arguments, const struct baseline_protocol *protocol,
-                         char *text, struct argp_state *state)
+static void take_targets(struct baseline_arguments *arguments,
+                         const struct baseline_protocol *protocol, char *text,
+                         struct argp_state *state)
 {
     struct baseline_options *baseline = &arguments->baseline;
     char *rest = NULL;
@@ -65,7 +66,7 @@ static void check_whole(const struct baseline_options *baseline, struct argp_sta
 
 static error_t parse(int key, char *text, struct argp_state *state)
 {
-    struct arguments *arguments = state->input;
+    struct baseline_arguments *arguments = state->input;
     struct baseline_options *baseline = &arguments->baseline;
     switch (key) {
     case 'R':
@@ -108,7 +109,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
 
 int main(int argc, char **argv)
 {
-    static struct arguments arguments = {
+    static struct baseline_arguments arguments = {
         .baseline = {.players = 20000, .seconds = 10, .connections = 48, .streams = 1}};
     static struct load_report report;
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};

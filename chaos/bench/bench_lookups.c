@@ -87,7 +87,7 @@ struct scorer {
     uint32_t range;
 };
 
-struct boards {
+struct bench_boards {
     struct board *list[BENCH_RANGES];
     struct scorer *scorers;
     uint32_t count;
@@ -95,16 +95,16 @@ struct boards {
     struct rng rng;
 };
 
-static void boards_fini(struct boards *boards)
+static void boards_fini(struct bench_boards *boards)
 {
     for (uint32_t i = 0; i < BENCH_RANGES; i++)
         board_free(boards->list[i]);
     free(boards->scorers);
 }
 
-static enum status boards_init(struct boards *boards, uint32_t players)
+static enum status boards_init(struct bench_boards *boards, uint32_t players)
 {
-    *boards = (struct boards){.count = players, .hlc = 1};
+    *boards = (struct bench_boards){.count = players, .hlc = 1};
     rng_init(&boards->rng, SEED);
     boards->scorers = calloc(players, sizeof boards->scorers[0]);
     bool made = boards->scorers != NULL;
@@ -126,7 +126,7 @@ static enum status boards_init(struct boards *boards, uint32_t players)
     return STATUS_OK;
 }
 
-static void make_change(struct boards *boards, const struct bench_hunt *hunt, uint32_t number,
+static void make_change(struct bench_boards *boards, const struct bench_hunt *hunt, uint32_t number,
                         struct board_change *change)
 {
     const struct definition *definition = hunt->definition;
@@ -140,7 +140,7 @@ static void make_change(struct boards *boards, const struct bench_hunt *hunt, ui
     scorer->score = change->after;
 }
 
-static void warm_up(struct boards *boards, const struct bench_hunt *hunt)
+static void warm_up(struct bench_boards *boards, const struct bench_hunt *hunt)
 {
     for (uint32_t i = 0; i < 2 * boards->count; i++) {
         const uint32_t number = i % boards->count;
@@ -155,7 +155,7 @@ enum status bench_lookups_update(const struct bench_hunt *hunt, uint32_t players
 {
     static struct board_change changes[LOT];
     static struct board *of[LOT];
-    struct boards boards;
+    struct bench_boards boards;
     const enum status status = boards_init(&boards, players);
     if (status != STATUS_OK)
         return status;

@@ -20,7 +20,7 @@ static const char about[] =
     "share of the index, rss_bytes_per_player what the process grew by when the players came.\n\n"
     "Exit code: 0 measured, 1 out of memory, 2 wrong usage.";
 
-struct arguments {
+struct bench_arguments {
     struct bench_options bench;
     bool json;
 };
@@ -35,7 +35,7 @@ static const struct argp_option choices[] = {
 
 static error_t parse(int key, char *text, struct argp_state *state)
 {
-    struct arguments *arguments = state->input;
+    struct bench_arguments *arguments = state->input;
     struct bench_options *bench = &arguments->bench;
     switch (key) {
     case 'p':
@@ -60,7 +60,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
 
 int main(int argc, char **argv)
 {
-    struct arguments arguments = {
+    struct bench_arguments arguments = {
         .bench = {.players = 100000, .claims = 10000000, .treasures = 64}};
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
     option_parse(&argp, argc, argv, &arguments);

@@ -21,7 +21,7 @@
 #define ID_BYTES       1024
 #define READ_BYTES     65536
 
-struct follower {
+struct follow_client {
     struct following *all;
     uint32_t number;
     uint32_t target;
@@ -43,7 +43,7 @@ struct following {
     const struct follow_options *options;
     struct follow_report *report;
     struct event_base *base;
-    struct follower *followers;
+    struct follow_client *followers;
     struct event *interrupt, *terminate;
     FILE *record;
     void (*reading)(void);
@@ -60,7 +60,7 @@ static uint64_t wall_us(void)
 /* --- What a stream says ------------------------------------------------------------------------
  */
 
-static void take_data(struct follower *follower, const char *data, size_t bytes)
+static void take_data(struct follow_client *follower, const char *data, size_t bytes)
 {
     static const char state[] = "{\"type\":\"state\"";
     struct following *all = follower->all;
@@ -73,7 +73,7 @@ static void take_data(struct follower *follower, const char *data, size_t bytes)
 }
 
 /* A message counts with the empty line behind it. */
-static void take_line(struct follower *follower, const char *line, size_t bytes)
+static void take_line(struct follow_client *follower, const char *line, size_t bytes)
 {
     if (bytes == 0 && follower->next_id[0] != '\0') {
         memcpy(follower->id, follower->next_id, sizeof follower->id);
@@ -87,7 +87,7 @@ static void take_line(struct follower *follower, const char *line, size_t bytes)
 }
 
 /* False: a line is longer than any of ours, or there is no memory. */
-static bool keep_line(struct follower *follower, const char *data, size_t bytes)
+static bool keep_line(struct follow_client *follower, const char *data, size_t bytes)
 {
     char *line = bytes <= LINE_BYTES_MAX - follower->line_bytes
                      ? realloc(follower->line, follower->line_bytes + bytes)
@@ -100,14 +100,14 @@ static bool keep_line(struct follower *follower, const char *data, size_t bytes)
     return true;
 }
 
-static void drop_line(struct follower *follower)
+static void drop_line(struct follow_client *follower)
 {
     free(follower->line);
     follower->line = NULL;
     follower->line_bytes = 0;
 }
 
-static bool take_body(struct follower *follower, const char *data, size_t bytes)
+static bool take_body(struct follow_client *follower, const char *data, size_t bytes)
 {
     follower->all->report->bytes += bytes;
     while (bytes > 0) {
@@ -130,7 +130,7 @@ static bool take_body(struct follower *follower, const char *data, size_t bytes)
 }
 
 /* True: the answer is one that goes on. */
-static bool take_head(struct follower *follower)
+static bool take_head(struct follow_client *follower)
 {
     struct following *all = follower->all;
     if (strncmp(follower->head, "HTTP/1.1 200 ", 13) != 0 ||
@@ -148,7 +148,7 @@ static bool take_head(struct follower *follower)
 }
 
 /* False: the stream is over. */
-static bool take_input(struct follower *follower, struct http_span input)
+static bool take_input(struct follow_client *follower, struct http_span input)
 {
     while (input.bytes > 0 && !follower->in_body) {
         if (follower->head_bytes == sizeof follower->head - 1)
@@ -176,7 +176,7 @@ static bool take_input(struct follower *follower, struct http_span input)
 
 static void on_ready(evutil_socket_t fd, short what, void *context);
 
-static void hang_up(struct follower *follower)
+static void hang_up(struct follow_client *follower)
 {
     if (follower->ready != NULL)
         event_free(follower->ready);
@@ -190,7 +190,7 @@ static void hang_up(struct follower *follower)
     follower->next_id[0] = '\0';
 }
 
-static void arm(struct follower *follower, short what, const struct timeval *after)
+static void arm(struct follow_client *follower, short what, const struct timeval *after)
 {
     if (follower->ready != NULL)
         event_free(follower->ready);
@@ -201,7 +201,7 @@ static void arm(struct follower *follower, short what, const struct timeval *aft
 }
 
 /* Comes back at the next target. */
-static void leave(struct follower *follower)
+static void leave(struct follow_client *follower)
 {
     const struct timeval pause = {.tv_usec = FOLLOW_RETRY_MS * 1000};
     struct follow_report *report = follower->all->report;
@@ -214,7 +214,7 @@ static void leave(struct follower *follower)
     arm(follower, 0, &pause);
 }
 
-static void call(struct follower *follower)
+static void call(struct follow_client *follower)
 {
     const struct follow_options *options = follower->all->options;
     const struct http_url *url = &options->targets[follower->target];
@@ -248,7 +248,7 @@ static void call(struct follower *follower)
 }
 
 /* False: the connection broke. */
-static bool say(struct follower *follower)
+static bool say(struct follow_client *follower)
 {
     const char *left = follower->request + follower->sent_bytes;
     const size_t bytes = follower->request_bytes - follower->sent_bytes;
@@ -267,7 +267,7 @@ static bool say(struct follower *follower)
 }
 
 /* The same. */
-static bool hear(struct follower *follower)
+static bool hear(struct follow_client *follower)
 {
     char *capacity = follower->all->capacity;
     for (;;) {
@@ -291,7 +291,7 @@ static bool hear(struct follower *follower)
 
 static void on_ready(evutil_socket_t fd, short what, void *context)
 {
-    struct follower *follower = context;
+    struct follow_client *follower = context;
     (void)what;
     if (fd < 0)
         call(follower);
@@ -338,8 +338,8 @@ static enum status close_record(struct following *all)
 static void play(struct following *all)
 {
     for (uint32_t i = 0; i < all->options->readers; i++) {
-        struct follower *follower = &all->followers[i];
-        *follower = (struct follower){
+        struct follow_client *follower = &all->followers[i];
+        *follower = (struct follow_client){
             .all = all, .number = i, .target = i % all->options->targets_count, .fd = -1};
         call(follower);
     }

@@ -25,7 +25,7 @@ static const char about[] =
 
 enum { KEY_CA = 256 };
 
-struct arguments {
+struct follow_arguments {
     struct follow_options follow;
     const char *token_file, *ca_file;
     struct http_url targets[TARGETS_MAX];
@@ -44,7 +44,7 @@ static const struct argp_option choices[] = {
     {0},
 };
 
-static void take_targets(struct arguments *arguments, char *text, struct argp_state *state)
+static void take_targets(struct follow_arguments *arguments, char *text, struct argp_state *state)
 {
     char *rest = NULL;
     for (const char *url = strtok_r(text, ",", &rest); url != NULL;
@@ -59,7 +59,7 @@ static void take_targets(struct arguments *arguments, char *text, struct argp_st
 
 static error_t parse(int key, char *text, struct argp_state *state)
 {
-    struct arguments *arguments = state->input;
+    struct follow_arguments *arguments = state->input;
     struct follow_options *follow = &arguments->follow;
     switch (key) {
     case 't':
@@ -92,7 +92,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
     }
 }
 
-static bool read_token(struct arguments *arguments)
+static bool read_token(struct follow_arguments *arguments)
 {
     if (arguments->token_file == NULL)
         return true;
@@ -133,7 +133,7 @@ static void print(const struct follow_report *report)
 
 int main(int argc, char **argv)
 {
-    static struct arguments arguments = {.follow = {.readers = 100, .noted = 10}};
+    static struct follow_arguments arguments = {.follow = {.readers = 100, .noted = 10}};
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
     struct follow_report report;
     struct http_trust *trust;

@@ -28,7 +28,7 @@ struct watch {
     uint64_t acknowledged; /* at the last line of progress */
 };
 
-struct run {
+struct load_run {
     struct load load;
     struct watch watch;
 };
@@ -48,7 +48,7 @@ static void on_due(evutil_socket_t fd, short what, void *context)
 
 static void on_end(evutil_socket_t fd, short what, void *context)
 {
-    struct run *run = context;
+    struct load_run *run = context;
     (void)fd;
     (void)what;
     load_give_up(&run->load);
@@ -57,7 +57,7 @@ static void on_end(evutil_socket_t fd, short what, void *context)
 /* Begins nothing new; what is under way still has its time. */
 static void on_signal(evutil_socket_t fd, short what, void *context)
 {
-    struct run *run = context;
+    struct load_run *run = context;
     struct load *load = &run->load;
     (void)fd;
     (void)what;
@@ -71,7 +71,7 @@ static void on_signal(evutil_socket_t fd, short what, void *context)
 
 static void on_second(evutil_socket_t fd, short what, void *context)
 {
-    struct run *run = context;
+    struct load_run *run = context;
     const struct load_report *report = run->load.report;
     (void)fd;
     (void)what;
@@ -86,7 +86,7 @@ static void on_second(evutil_socket_t fd, short what, void *context)
 /* Each tick counts from its own time, as claims do: one long halt is seen as long as it was. */
 static void on_tick(evutil_socket_t fd, short what, void *context)
 {
-    struct run *run = context;
+    struct load_run *run = context;
     struct watch *watch = &run->watch;
     const uint64_t now = clock_monotonic_us();
     (void)fd;
@@ -96,7 +96,7 @@ static void on_tick(evutil_socket_t fd, short what, void *context)
     load_arm(watch->tick, watch->tick_us - now);
 }
 
-static enum status watch_init(struct run *run)
+static enum status watch_init(struct load_run *run)
 {
     struct load *load = &run->load;
     struct watch *watch = &run->watch;
@@ -113,7 +113,7 @@ static enum status watch_init(struct run *run)
     return ok ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-static void watch_fini(struct run *run)
+static void watch_fini(struct load_run *run)
 {
     struct event *events[] = {run->load.due_timer, run->watch.end,       run->watch.second,
                               run->watch.tick,     run->watch.interrupt, run->watch.terminate};
@@ -186,7 +186,7 @@ static enum status close_record(struct load *load)
     return STATUS_IO;
 }
 
-static enum status prepare(struct run *run)
+static enum status prepare(struct load_run *run)
 {
     struct load *load = &run->load;
     const struct load_options *options = load->options;
@@ -213,7 +213,7 @@ static enum status prepare(struct run *run)
     return status == STATUS_OK ? watch_init(run) : status;
 }
 
-static void play(struct run *run)
+static void play(struct load_run *run)
 {
     static const struct timeval second = {.tv_sec = 1};
     struct load *load = &run->load;
@@ -252,7 +252,7 @@ enum status load_run(const struct load_options *options, struct load_report *ret
     CHECK(options->targets_count > 0 && options->connections > 0 && options->batch > 0);
     CHECK((uint64_t)options->players * ACTIONS_PER_PLAYER_MAX >= options->batch);
     *ret_report = (struct load_report){0};
-    struct run *run = calloc(1, sizeof *run);
+    struct load_run *run = calloc(1, sizeof *run);
     if (run == NULL)
         return STATUS_NO_MEMORY;
     run->load.options = options;

@@ -38,9 +38,9 @@ struct load_request {
     struct load_request *next; /* in one of the two lists below */
 };
 
-struct lane {
+struct load_lane {
     struct load *load;
-    struct upstream *upstream;
+    struct load_upstream *upstream;
     const struct http_url *url;
     struct http_client *client;
     struct load_request *request; /* NULL: none is under way */
@@ -49,7 +49,7 @@ struct lane {
 };
 
 /* Where a request can go: to all targets by turns, or with `routes` to one of them. */
-struct upstream {
+struct load_upstream {
     uint32_t lanes;
     uint32_t resting; /* of these, after a failure */
     uint32_t *idle;   /* a ring of lanes without a request, so that all take their turns */
@@ -65,8 +65,8 @@ struct load {
     struct load_players players;
     FILE *record; /* NULL: none */
 
-    struct lane *lanes;
-    struct upstream *upstreams;
+    struct load_lane *lanes;
+    struct load_upstream *upstreams;
     uint32_t upstreams_count;
     struct load_route route; /* only with `routes` */
 
@@ -104,22 +104,22 @@ void load_upstreams_fini(struct load *load);
 
 /* The one of the target that leads the range. After a failed try, or when none of its lanes works,
  * the next one: each node passes on what it does not lead. */
-struct upstream *load_upstream_of(const struct load *load, uint32_t range, uint32_t tries);
+struct load_upstream *load_upstream_of(const struct load *load, uint32_t range, uint32_t tries);
 /* Some lane has nothing to do. */
 bool load_upstreams_idle(const struct load *load);
 
 /* The request waits for a lane, behind others or before them. */
 void load_upstreams_push(struct load *load, struct load_request *request, bool first);
 /* The next one that waits, and takes a lane; NULL: none waits, or no lane is idle. */
-struct load_request *load_upstream_pop(struct load *load, struct upstream *upstream,
-                                       struct lane **ret_lane);
+struct load_request *load_upstream_pop(struct load *load, struct load_upstream *upstream,
+                                       struct load_lane **ret_lane);
 /* Other targets lead now, or answer: what waits is sorted anew. */
 void load_upstreams_sort(struct load *load);
 
-void load_lane_idle(struct lane *lane);
-void load_lane_rest(struct lane *lane, uint64_t rest_us);
+void load_lane_idle(struct load_lane *lane);
+void load_lane_rest(struct load_lane *lane, uint64_t rest_us);
 /* It is idle again. */
-void load_lane_rested(struct lane *lane);
+void load_lane_rested(struct load_lane *lane);
 
 /* Lanes and requests, all idle and unused. STATUS_NO_MEMORY: what was made is freed by the fini. */
 MUST_USE enum status load_requests_init(struct load *load);

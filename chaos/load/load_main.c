@@ -40,7 +40,7 @@ static const char about[] =
 
 enum { KEY_CA = 256 };
 
-struct arguments {
+struct load_arguments {
     struct load_options load;
     const char *token_file, *ca_file;
     bool json;
@@ -69,7 +69,7 @@ static const struct argp_option choices[] = {
     {0},
 };
 
-static void take_targets(struct arguments *arguments, char *text, struct argp_state *state)
+static void take_targets(struct load_arguments *arguments, char *text, struct argp_state *state)
 {
     char *rest = NULL;
     arguments->load.targets_count = 0;
@@ -86,7 +86,8 @@ static void take_targets(struct arguments *arguments, char *text, struct argp_st
     }
 }
 
-static void take_format(struct arguments *arguments, const char *text, struct argp_state *state)
+static void take_format(struct load_arguments *arguments, const char *text,
+                        struct argp_state *state)
 {
     if (strcmp(text, "json") == 0)
         arguments->load.format = LOAD_FORMAT_JSON;
@@ -98,7 +99,7 @@ static void take_format(struct arguments *arguments, const char *text, struct ar
         argp_error(state, "'%s' is none of protobuf, protobuf+lz4 and json", text);
 }
 
-static void take_hunt(struct arguments *arguments, const char *text, struct argp_state *state)
+static void take_hunt(struct load_arguments *arguments, const char *text, struct argp_state *state)
 {
     struct name name;
     if (name_set(&name, text, strlen(text)) != STATUS_OK)
@@ -106,7 +107,7 @@ static void take_hunt(struct arguments *arguments, const char *text, struct argp
     arguments->load.hunt = text;
 }
 
-static void check_whole(const struct arguments *arguments, struct argp_state *state)
+static void check_whole(const struct load_arguments *arguments, struct argp_state *state)
 {
     const struct load_options *load = &arguments->load;
     if (load->targets_count == 0)
@@ -120,7 +121,7 @@ static void check_whole(const struct arguments *arguments, struct argp_state *st
 
 static error_t parse(int key, char *text, struct argp_state *state)
 {
-    struct arguments *arguments = state->input;
+    struct load_arguments *arguments = state->input;
     struct load_options *load = &arguments->load;
     switch (key) {
     case 't':
@@ -180,7 +181,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
     }
 }
 
-static bool read_token(struct arguments *arguments)
+static bool read_token(struct load_arguments *arguments)
 {
     if (arguments->token_file == NULL)
         return true;
@@ -210,7 +211,7 @@ static bool allow_descriptors(uint32_t connections)
 
 int main(int argc, char **argv)
 {
-    static struct arguments arguments = {
+    static struct load_arguments arguments = {
         .load = {.players = 100, .rate = 1000, .seconds = 10, .batch = 1, .connections = 64}};
     static struct load_report report;
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};

@@ -157,19 +157,19 @@ static int32_t find_held(struct load_players *players, uint32_t player)
     return at;
 }
 
-enum wish {
+enum load_intent {
     WISH_NOTHING,
     WISH_ALREADY,
     WISH_FOUND,
 };
 
-static enum wish draw_wish(struct rng *rng)
+static enum load_intent draw_wish(struct rng *rng)
 {
     const uint64_t percent = rng_below(rng, 100);
     return percent < 60 ? WISH_NOTHING : percent < 90 ? WISH_ALREADY : WISH_FOUND;
 }
 
-static int32_t find_treasure(struct load_players *players, uint32_t player, enum wish wish,
+static int32_t find_treasure(struct load_players *players, uint32_t player, enum load_intent wish,
                              int64_t time_ms)
 {
     switch (wish) {
@@ -233,7 +233,7 @@ enum status load_players_begin(struct load_players *players, uint32_t ranges)
 static void choose(struct load_players *players, struct load_pool *pool, struct load_claim *claim,
                    int64_t time_ms)
 {
-    const enum wish wish = draw_wish(&players->rng);
+    const enum load_intent wish = draw_wish(&players->rng);
     const bool from_holders = wish == WISH_ALREADY && pool->holders > 0;
     const uint32_t choice = from_holders ? pool->holders : pool->count;
     const uint32_t tries = wish == WISH_FOUND ? TRIES : 1;

@@ -228,7 +228,7 @@ static bool is_passing(int status)
 
 static void on_rest_over(evutil_socket_t fd, short what, void *context)
 {
-    struct lane *lane = context;
+    struct load_lane *lane = context;
     (void)fd;
     (void)what;
     load_lane_rested(lane);
@@ -237,7 +237,7 @@ static void on_rest_over(evutil_socket_t fd, short what, void *context)
 
 static void on_answer(void *context, const struct http_response *response)
 {
-    struct lane *lane = context;
+    struct load_lane *lane = context;
     struct load *load = lane->load;
     struct load_request *request = lane->request;
     lane->request = NULL;
@@ -264,7 +264,7 @@ static void on_answer(void *context, const struct http_response *response)
 
 /* Sending. */
 
-static void send_request(struct lane *lane, struct load_request *request, uint64_t now)
+static void send_request(struct load_lane *lane, struct load_request *request, uint64_t now)
 {
     struct load *load = lane->load;
     uint32_t count = 0;
@@ -288,9 +288,9 @@ static void send_request(struct lane *lane, struct load_request *request, uint64
     http_client_call(lane->client, &call, on_answer, lane);
 }
 
-static void send_ready(struct load *load, struct upstream *upstream, uint64_t now)
+static void send_ready(struct load *load, struct load_upstream *upstream, uint64_t now)
 {
-    struct lane *lane;
+    struct load_lane *lane;
     struct load_request *request;
     while (!load->over && (request = load_upstream_pop(load, upstream, &lane)) != NULL)
         send_request(lane, request, now);
@@ -334,7 +334,7 @@ void load_give_up(struct load *load)
 static enum status lane_init(struct load *load, uint32_t at)
 {
     const struct load_options *options = load->options;
-    struct lane *lane = &load->lanes[at];
+    struct load_lane *lane = &load->lanes[at];
     lane->load = load;
     lane->upstream = &load->upstreams[at % load->upstreams_count];
     lane->url = &options->targets[at % options->targets_count];

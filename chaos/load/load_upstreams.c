@@ -12,7 +12,7 @@ enum status load_upstreams_init(struct load *load)
         return STATUS_NO_MEMORY;
     load->upstreams_count = count;
     for (uint32_t i = 0; i < count; i++) {
-        struct upstream *upstream = &load->upstreams[i];
+        struct load_upstream *upstream = &load->upstreams[i];
         upstream->lanes = (options->connections + count - 1 - i) / count;
         upstream->idle = calloc(upstream->lanes, sizeof *upstream->idle);
         if (upstream->idle == NULL)
@@ -28,7 +28,7 @@ void load_upstreams_fini(struct load *load)
     free(load->upstreams);
 }
 
-struct upstream *load_upstream_of(const struct load *load, uint32_t range, uint32_t tries)
+struct load_upstream *load_upstream_of(const struct load *load, uint32_t range, uint32_t tries)
 {
     const uint32_t count = load->upstreams_count;
     if (count == 1)
@@ -38,7 +38,7 @@ struct upstream *load_upstream_of(const struct load *load, uint32_t range, uint3
         target = range % count;
     target = (target + tries) % count;
     for (uint32_t i = 0; i < count; i++) {
-        struct upstream *upstream = &load->upstreams[(target + i) % count];
+        struct load_upstream *upstream = &load->upstreams[(target + i) % count];
         if (upstream->resting < upstream->lanes)
             return upstream;
     }
@@ -56,7 +56,7 @@ bool load_upstreams_idle(const struct load *load)
 
 void load_upstreams_push(struct load *load, struct load_request *request, bool first)
 {
-    struct upstream *upstream = load_upstream_of(load, request->range, request->tries);
+    struct load_upstream *upstream = load_upstream_of(load, request->range, request->tries);
     if (upstream->ready_first == NULL) {
         request->next = NULL;
         upstream->ready_first = upstream->ready_last = request;
@@ -70,8 +70,8 @@ void load_upstreams_push(struct load *load, struct load_request *request, bool f
     }
 }
 
-struct load_request *load_upstream_pop(struct load *load, struct upstream *upstream,
-                                       struct lane **ret_lane)
+struct load_request *load_upstream_pop(struct load *load, struct load_upstream *upstream,
+                                       struct load_lane **ret_lane)
 {
     struct load_request *request = upstream->ready_first;
     if (request == NULL || upstream->idle_count == 0)
@@ -88,7 +88,7 @@ void load_upstreams_sort(struct load *load)
     struct load_request *first = NULL;
     struct load_request **end = &first;
     for (uint32_t i = 0; i < load->upstreams_count; i++) {
-        struct upstream *upstream = &load->upstreams[i];
+        struct load_upstream *upstream = &load->upstreams[i];
         if (upstream->ready_first == NULL)
             continue;
         *end = upstream->ready_first;
@@ -102,22 +102,22 @@ void load_upstreams_sort(struct load *load)
     }
 }
 
-void load_lane_idle(struct lane *lane)
+void load_lane_idle(struct load_lane *lane)
 {
-    struct upstream *upstream = lane->upstream;
+    struct load_upstream *upstream = lane->upstream;
     CHECK(upstream->idle_count < upstream->lanes);
     const uint32_t at = (upstream->idle_first + upstream->idle_count++) % upstream->lanes;
     upstream->idle[at] = (uint32_t)(lane - lane->load->lanes);
 }
 
-void load_lane_rest(struct lane *lane, uint64_t rest_us)
+void load_lane_rest(struct load_lane *lane, uint64_t rest_us)
 {
     load_arm(lane->rest, rest_us);
     if (++lane->upstream->resting == lane->upstream->lanes)
         load_upstreams_sort(lane->load);
 }
 
-void load_lane_rested(struct lane *lane)
+void load_lane_rested(struct load_lane *lane)
 {
     CHECK(lane->upstream->resting > 0);
     lane->upstream->resting--;

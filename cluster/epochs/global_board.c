@@ -200,15 +200,15 @@ static bool merge_histograms(const struct global_input *input, struct global_hun
 }
 
 /* One range's top list on its way into the merged one. */
-struct lane {
+struct global_board_lane {
     struct summary_cursor cursor;
     struct board_entry entry;
 };
 
 /* Restores the heap (the best first) below `at`. */
-static void sift_down(struct lane *heap, uint32_t at, uint32_t count)
+static void sift_down(struct global_board_lane *heap, uint32_t at, uint32_t count)
 {
-    const struct lane moving = heap[at];
+    const struct global_board_lane moving = heap[at];
     for (;;) {
         uint32_t child = 2 * at + 1;
         if (child >= count)
@@ -224,7 +224,8 @@ static void sift_down(struct lane *heap, uint32_t at, uint32_t count)
     heap[at] = moving;
 }
 
-static uint32_t open_lanes(const struct global_input *input, uint16_t number, struct lane *lanes)
+static uint32_t open_lanes(const struct global_input *input, uint16_t number,
+                           struct global_board_lane *lanes)
 {
     uint32_t count = 0;
     for (uint32_t range = 0; range < input->ranges; range++) {
@@ -287,7 +288,7 @@ static bool add_name(struct global_hunt *hunt, const struct summary_cursor *curs
 static bool merge_entries(const struct global_input *input, struct global_hunt *hunt,
                           size_t capacity)
 {
-    struct lane *lanes = malloc(input->ranges * sizeof *lanes);
+    struct global_board_lane *lanes = malloc(input->ranges * sizeof *lanes);
     hunt->entries = calloc(capacity + 1, sizeof *hunt->entries);
     if (lanes == NULL || hunt->entries == NULL) {
         free(lanes);

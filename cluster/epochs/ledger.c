@@ -140,7 +140,7 @@ void ledger_encode(const struct ledger *ledger, struct writer *writer)
 
 /* The bytes are gone through twice by the same rules: first only to look and to count, then with
  * places to fill. */
-struct walk {
+struct ledger_walk {
     struct reader reader;
     struct ledger_outline seen;
     bool has_returns;
@@ -163,7 +163,7 @@ static bool read_claim(struct reader *reader, struct ledger_claim *claim)
     return reader_ok(reader) && claim->seq >= SEQ_MIN;
 }
 
-static bool read_claims(struct walk *walk, uint32_t count)
+static bool read_claims(struct ledger_walk *walk, uint32_t count)
 {
     struct ledger_claim last = {.seq = 0};
     for (uint32_t i = 0; i < count; i++) {
@@ -191,7 +191,7 @@ static bool read_count(struct reader *reader, size_t bytes_least, uint32_t limit
     return true;
 }
 
-static bool read_treasure(struct walk *walk, struct ledger_treasure *treasure)
+static bool read_treasure(struct ledger_walk *walk, struct ledger_treasure *treasure)
 {
     struct reader *reader = &walk->reader;
     treasure->number = take_u16(reader);
@@ -207,7 +207,7 @@ static bool read_treasure(struct walk *walk, struct ledger_treasure *treasure)
     return read_claims(walk, treasure->claim_count);
 }
 
-static bool read_treasures(struct walk *walk, struct ledger_hunt *hunt)
+static bool read_treasures(struct ledger_walk *walk, struct ledger_hunt *hunt)
 {
     if (!read_count(&walk->reader, TREASURE_BYTES_LEAST, TREASURES_MAX, &hunt->treasure_count))
         return false;
@@ -244,7 +244,7 @@ static bool read_reaction(struct reader *reader, struct ledger_reaction *reactio
     return reader_ok(reader) && count > 0 && count <= UINT32_MAX;
 }
 
-static bool read_reactions(struct walk *walk, struct ledger_hunt *hunt)
+static bool read_reactions(struct ledger_walk *walk, struct ledger_hunt *hunt)
 {
     if (!read_count(&walk->reader, REACTION_BYTES_LEAST, UINT32_MAX, &hunt->reaction_count))
         return false;
@@ -264,7 +264,7 @@ static bool read_reactions(struct walk *walk, struct ledger_hunt *hunt)
     return true;
 }
 
-static bool read_returns(struct walk *walk, struct ledger_hunt *hunt)
+static bool read_returns(struct ledger_walk *walk, struct ledger_hunt *hunt)
 {
     struct reader *reader = &walk->reader;
     if (!walk->has_returns)
@@ -289,7 +289,7 @@ static bool read_returns(struct walk *walk, struct ledger_hunt *hunt)
     return true;
 }
 
-static bool read_hunts(struct walk *walk, uint32_t count)
+static bool read_hunts(struct ledger_walk *walk, uint32_t count)
 {
     uint16_t last = 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -309,7 +309,7 @@ static bool read_hunts(struct walk *walk, uint32_t count)
     return true;
 }
 
-static bool read_ledger(struct walk *walk)
+static bool read_ledger(struct ledger_walk *walk)
 {
     struct reader *reader = &walk->reader;
     const uint8_t version = take_u8(reader);
@@ -335,7 +335,7 @@ enum status ledger_check(struct ledger_outline *ret_outline, const void *data, s
     /* So that no sum of counts passes 32 bits. */
     if (size > UINT32_MAX)
         return STATUS_INVALID;
-    struct walk walk = {.hunts = NULL};
+    struct ledger_walk walk = {.hunts = NULL};
     reader_init(&walk.reader, data, size);
     if (!read_ledger(&walk))
         return STATUS_INVALID;
@@ -372,7 +372,7 @@ enum status ledger_decode(struct ledger **ret_ledger, const void *data, size_t s
     struct ledger *ledger = malloc(ledger_memory(&outline));
     if (ledger == NULL)
         return STATUS_NO_MEMORY;
-    struct walk walk = {.hunts = (void *)(ledger + 1)};
+    struct ledger_walk walk = {.hunts = (void *)(ledger + 1)};
     walk.claims = (void *)(walk.hunts + outline.hunts);
     walk.treasures = (void *)(walk.claims + outline.claims);
     /* Behind the reactions, which are as aligned as they are. */

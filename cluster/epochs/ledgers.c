@@ -10,8 +10,8 @@
 #define VOICES_KEPT 64
 
 /* Epochs that are known: the ledger is the first one's, the others are empty. */
-struct run {
-    struct run *previous, *next;
+struct ledgers_run {
+    struct ledgers_run *previous, *next;
     uint64_t from, through;
     struct ledger *ledger; /* NULL: the first one is empty too */
     uint64_t digest;       /* of the ledger's canonical bytes */
@@ -20,8 +20,8 @@ struct run {
 
 /* What is known of one range: runs that rise and do not overlap. One that has no ledger never
  * follows another without a gap: it is part of it. */
-struct shelf {
-    struct run *first, *last;
+struct ledgers_shelf {
+    struct ledgers_run *first, *last;
     bool any, settled_any; /* as the newest summary says */
     uint64_t newest, settled_through;
 };
@@ -39,7 +39,7 @@ struct ledgers {
     struct voice voices[VOICES_KEPT]; /* by rising epoch */
     uint32_t voice_count;
     struct ledgers_settled differing; /* only what is said of two that differ */
-    struct shelf shelves[];
+    struct ledgers_shelf shelves[];
 };
 
 struct ledgers *ledgers_new(uint32_t ranges, uint64_t first_epoch, size_t budget_bytes)
@@ -55,7 +55,8 @@ struct ledgers *ledgers_new(uint32_t ranges, uint64_t first_epoch, size_t budget
     return ledgers;
 }
 
-static void shelf_remove(struct ledgers *ledgers, struct shelf *shelf, struct run *run)
+static void shelf_remove(struct ledgers *ledgers, struct ledgers_shelf *shelf,
+                         struct ledgers_run *run)
 {
     *(run->previous != NULL ? &run->previous->next : &shelf->first) = run->next;
     *(run->next != NULL ? &run->next->previous : &shelf->last) = run->previous;
@@ -65,13 +66,13 @@ static void shelf_remove(struct ledgers *ledgers, struct shelf *shelf, struct ru
     free(run);
 }
 
-static void shelf_remove_first(struct ledgers *ledgers, struct shelf *shelf)
+static void shelf_remove_first(struct ledgers *ledgers, struct ledgers_shelf *shelf)
 {
     CHECK(shelf->first->previous == NULL);
     shelf_remove(ledgers, shelf, shelf->first);
 }
 
-static void shelf_remove_last(struct ledgers *ledgers, struct shelf *shelf)
+static void shelf_remove_last(struct ledgers *ledgers, struct ledgers_shelf *shelf)
 {
     CHECK(shelf->last->next == NULL);
     shelf_remove(ledgers, shelf, shelf->last);
@@ -91,9 +92,9 @@ void ledgers_free(struct ledgers *ledgers)
 
 /* The last run that begins at the epoch or before; NULL: none does. What comes in is nearly always
  * the newest. */
-static struct run *shelf_at(const struct shelf *shelf, uint64_t epoch)
+static struct ledgers_run *shelf_at(const struct ledgers_shelf *shelf, uint64_t epoch)
 {
-    struct run *run = shelf->last;
+    struct ledgers_run *run = shelf->last;
     while (run != NULL && run->from > epoch)
         run = run->previous;
     return run;
@@ -112,7 +113,7 @@ static struct addition addition_of(const struct ledgers *ledgers, const struct s
     struct addition addition = {
         .from = summary->from > ledgers->floor ? summary->from : ledgers->floor,
         .through = summary->through,
-        .bytes = sizeof(struct run),
+        .bytes = sizeof(struct ledgers_run),
     };
     addition.ledger = summary->ledger_hunts > 0 && addition.from == summary->from;
     if (addition.ledger) {
@@ -124,7 +125,7 @@ static struct addition addition_of(const struct ledgers *ledgers, const struct s
 
 /* Whether a run that begins at the addition's beginning or before says all of it, in the same way.
  */
-static bool run_says(const struct run *run, const struct addition *addition)
+static bool run_says(const struct ledgers_run *run, const struct addition *addition)
 {
     if (run->through < addition->through)
         return false;
@@ -134,11 +135,11 @@ static bool run_says(const struct run *run, const struct addition *addition)
 }
 
 /* The shelf whose last run begins latest; NULL: none begins after the epoch. */
-static struct shelf *newest_after(struct ledgers *ledgers, uint64_t epoch)
+static struct ledgers_shelf *newest_after(struct ledgers *ledgers, uint64_t epoch)
 {
-    struct shelf *newest = NULL;
+    struct ledgers_shelf *newest = NULL;
     for (uint32_t range = 0; range < ledgers->ranges; range++) {
-        struct shelf *shelf = &ledgers->shelves[range];
+        struct ledgers_shelf *shelf = &ledgers->shelves[range];
         if (shelf->last != NULL && shelf->last->from > epoch) {
             newest = shelf;
             epoch = shelf->last->from;
@@ -155,13 +156,13 @@ static bool ensure_capacity(struct ledgers *ledgers, size_t bytes, uint64_t epoc
         return true;
     size_t newer = 0;
     for (uint32_t range = 0; range < ledgers->ranges; range++) {
-        const struct run *run = ledgers->shelves[range].last;
+        const struct ledgers_run *run = ledgers->shelves[range].last;
         for (; run != NULL && run->from > epoch; run = run->previous)
             newer += run->bytes;
     }
     if (ledgers->bytes - newer + bytes > ledgers->budget && epoch > ledgers->floor)
         return false;
-    struct shelf *newest;
+    struct ledgers_shelf *newest;
     while (ledgers->bytes + bytes > ledgers->budget &&
            (newest = newest_after(ledgers, epoch)) != NULL)
         shelf_remove_last(ledgers, newest);
@@ -169,9 +170,9 @@ static bool ensure_capacity(struct ledgers *ledgers, size_t bytes, uint64_t epoc
 }
 
 /* A run without a ledger that follows `run` without a gap becomes part of it. */
-static void join_next(struct ledgers *ledgers, struct shelf *shelf, struct run *run)
+static void join_next(struct ledgers *ledgers, struct ledgers_shelf *shelf, struct ledgers_run *run)
 {
-    struct run *next = run->next;
+    struct ledgers_run *next = run->next;
     if (next == NULL || next->ledger != NULL || next->from != run->through + 1)
         return;
     run->through = next->through;
@@ -181,10 +182,10 @@ static void join_next(struct ledgers *ledgers, struct shelf *shelf, struct run *
 static enum status shelf_insert(struct ledgers *ledgers, const struct summary *summary,
                                 const struct addition *addition)
 {
-    struct run *run = malloc(sizeof *run);
+    struct ledgers_run *run = malloc(sizeof *run);
     if (run == NULL)
         return STATUS_NO_MEMORY;
-    *run = (struct run){
+    *run = (struct ledgers_run){
         .from = addition->from,
         .through = addition->through,
         .digest = addition->digest,
@@ -195,7 +196,7 @@ static enum status shelf_insert(struct ledgers *ledgers, const struct summary *s
         free(run);
         return status;
     }
-    struct shelf *shelf = &ledgers->shelves[summary->range];
+    struct ledgers_shelf *shelf = &ledgers->shelves[summary->range];
     run->previous = shelf_at(shelf, run->from);
     run->next = run->previous != NULL ? run->previous->next : shelf->first;
     *(run->previous != NULL ? &run->previous->next : &shelf->first) = run;
@@ -210,8 +211,8 @@ static enum status shelf_insert(struct ledgers *ledgers, const struct summary *s
 static enum status shelf_put(struct ledgers *ledgers, const struct summary *summary,
                              const struct addition *addition)
 {
-    struct shelf *shelf = &ledgers->shelves[summary->range];
-    struct run *before = shelf_at(shelf, addition->from);
+    struct ledgers_shelf *shelf = &ledgers->shelves[summary->range];
+    struct ledgers_run *before = shelf_at(shelf, addition->from);
     if (!addition->ledger && before != NULL && before->through + 1 == addition->from) {
         before->through = addition->through;
         join_next(ledgers, shelf, before);
@@ -225,29 +226,29 @@ static enum status shelf_put(struct ledgers *ledgers, const struct summary *summ
 static enum status shelf_add(struct ledgers *ledgers, const struct summary *summary)
 {
     const struct addition addition = addition_of(ledgers, summary);
-    struct shelf *shelf = &ledgers->shelves[summary->range];
-    const struct run *before = shelf_at(shelf, addition.from);
+    struct ledgers_shelf *shelf = &ledgers->shelves[summary->range];
+    const struct ledgers_run *before = shelf_at(shelf, addition.from);
     if (before != NULL && before->through >= addition.from)
         return run_says(before, &addition) ? STATUS_OK : STATUS_CONFLICT;
-    const struct run *after = before != NULL ? before->next : shelf->first;
+    const struct ledgers_run *after = before != NULL ? before->next : shelf->first;
     if (after != NULL && after->from <= addition.through)
         return STATUS_CONFLICT;
     return shelf_put(ledgers, summary, &addition);
 }
 
 /* Where what is known from this epoch on begins; UINT64_MAX: nothing is. */
-static uint64_t known_from(const struct shelf *shelf, uint64_t epoch)
+static uint64_t known_from(const struct ledgers_shelf *shelf, uint64_t epoch)
 {
-    const struct run *run = shelf->first;
+    const struct ledgers_run *run = shelf->first;
     while (run != NULL && run->through < epoch)
         run = run->next;
     return run != NULL ? run->from : UINT64_MAX;
 }
 
 /* Whether what is known of these epochs, of which the first may have this ledger, says the same. */
-static bool shelf_agrees(const struct shelf *shelf, const struct addition *addition)
+static bool shelf_agrees(const struct ledgers_shelf *shelf, const struct addition *addition)
 {
-    for (const struct run *run = shelf->first; run != NULL; run = run->next) {
+    for (const struct ledgers_run *run = shelf->first; run != NULL; run = run->next) {
         if (run->through < addition->from || run->from > addition->through)
             continue;
         const bool same_first = run->from == addition->from;
@@ -262,7 +263,7 @@ static bool shelf_agrees(const struct shelf *shelf, const struct addition *addit
 
 static enum status shelf_fill(struct ledgers *ledgers, const struct summary *summary)
 {
-    struct shelf *shelf = &ledgers->shelves[summary->range];
+    struct ledgers_shelf *shelf = &ledgers->shelves[summary->range];
     struct addition addition = addition_of(ledgers, summary);
     if (!shelf_agrees(shelf, &addition))
         return STATUS_CONFLICT;
@@ -277,7 +278,7 @@ static enum status shelf_fill(struct ledgers *ledgers, const struct summary *sum
         addition.from = ledgers_unknown(ledgers, summary->range, addition.from);
         addition.ledger = false;
         addition.digest = 0;
-        addition.bytes = sizeof(struct run);
+        addition.bytes = sizeof(struct ledgers_run);
     }
     return status;
 }
@@ -322,7 +323,7 @@ static void hear(struct ledgers *ledgers, const struct summary *summary)
 {
     if (summary->settled_any)
         hear_voice(ledgers, summary);
-    struct shelf *shelf = &ledgers->shelves[summary->range];
+    struct ledgers_shelf *shelf = &ledgers->shelves[summary->range];
     if (shelf->any && summary->through <= shelf->newest)
         return;
     shelf->any = true;
@@ -344,9 +345,9 @@ enum status ledgers_add(struct ledgers *ledgers, const struct summary *summary)
 }
 
 /* Upwards, from the oldest: settling asks for those. */
-static const struct run *shelf_covering(const struct shelf *shelf, uint64_t epoch)
+static const struct ledgers_run *shelf_covering(const struct ledgers_shelf *shelf, uint64_t epoch)
 {
-    const struct run *run = shelf->first;
+    const struct ledgers_run *run = shelf->first;
     while (run != NULL && run->through < epoch)
         run = run->next;
     return run != NULL && run->from <= epoch ? run : NULL;
@@ -355,7 +356,7 @@ static const struct run *shelf_covering(const struct shelf *shelf, uint64_t epoc
 uint64_t ledgers_unknown(const struct ledgers *ledgers, uint32_t range, uint64_t from)
 {
     CHECK(range < ledgers->ranges);
-    const struct run *run = shelf_covering(&ledgers->shelves[range], from);
+    const struct ledgers_run *run = shelf_covering(&ledgers->shelves[range], from);
     while (run != NULL && run->from <= from) {
         from = run->through + 1;
         run = run->next;
@@ -391,7 +392,7 @@ static uint32_t list_ledgers(const struct ledgers *ledgers, uint64_t from, uint6
 {
     uint32_t count = 0;
     for (uint32_t range = 0; range < ledgers->ranges; range++) {
-        const struct run *run = ledgers->shelves[range].first;
+        const struct ledgers_run *run = ledgers->shelves[range].first;
         for (; run != NULL && run->from <= through; run = run->next) {
             if (run->from < from || run->ledger == NULL)
                 continue;
@@ -424,7 +425,7 @@ enum status ledgers_gather(const struct ledgers *ledgers, uint64_t from, uint64_
 }
 
 /* The part of the run from the epoch on, which is empty. */
-static void run_cut(struct ledgers *ledgers, struct run *run, uint64_t epoch)
+static void run_cut(struct ledgers *ledgers, struct ledgers_run *run, uint64_t epoch)
 {
     CHECK(run->from < epoch);
     CHECK(run->through >= epoch);
@@ -442,7 +443,7 @@ void ledgers_drop_before(struct ledgers *ledgers, uint64_t epoch)
         return;
     ledgers->floor = epoch;
     for (uint32_t range = 0; range < ledgers->ranges; range++) {
-        struct shelf *shelf = &ledgers->shelves[range];
+        struct ledgers_shelf *shelf = &ledgers->shelves[range];
         while (shelf->first != NULL && shelf->first->through < epoch)
             shelf_remove_first(ledgers, shelf);
         if (shelf->first != NULL && shelf->first->from < epoch)
@@ -454,7 +455,7 @@ void ledgers_settled(const struct ledgers *ledgers, struct ledgers_settled *ret_
 {
     uint64_t next = UINT64_MAX;
     for (uint32_t range = 0; range < ledgers->ranges; range++) {
-        const struct shelf *shelf = &ledgers->shelves[range];
+        const struct ledgers_shelf *shelf = &ledgers->shelves[range];
         const uint64_t own = shelf->settled_any ? shelf->settled_through + 1 : 0;
         next = own < next ? own : next;
     }

@@ -7,7 +7,7 @@
 
 /* What is kept of one range. Epochs below `open_from` were dropped or never expected: what comes of
  * them comes too late. */
-struct shelf {
+struct merge_shelf {
     uint64_t open_from;
     uint32_t count;
     struct summary *summaries[BOARDS_KEPT]; /* by rising epoch; no two overlap */
@@ -21,7 +21,7 @@ struct merge {
     struct global_board *boards[BOARDS_KEPT]; /* complete ones; the one made first goes first */
     struct global_board *partial;             /* the one made last; NULL: none */
     struct summary **gathered;                /* by range, while a board is made */
-    struct shelf shelves[];
+    struct merge_shelf shelves[];
 };
 
 struct merge *merge_new(uint32_t ranges, uint64_t first_epoch)
@@ -47,7 +47,7 @@ void merge_free(struct merge *merge)
     if (merge == NULL)
         return;
     for (uint32_t range = 0; range < merge->ranges; range++) {
-        struct shelf *shelf = &merge->shelves[range];
+        struct merge_shelf *shelf = &merge->shelves[range];
         for (uint32_t i = 0; i < shelf->count; i++)
             summary_release(shelf->summaries[i]);
     }
@@ -59,7 +59,7 @@ void merge_free(struct merge *merge)
 }
 
 /* The place of the first summary that ends at the epoch or later; the shelf's count: none does. */
-static uint32_t shelf_find(const struct shelf *shelf, uint64_t epoch)
+static uint32_t shelf_find(const struct merge_shelf *shelf, uint64_t epoch)
 {
     uint32_t at = shelf->count;
     while (at > 0 && shelf->summaries[at - 1]->through >= epoch)
@@ -67,7 +67,7 @@ static uint32_t shelf_find(const struct shelf *shelf, uint64_t epoch)
     return at;
 }
 
-static bool shelf_covers(const struct shelf *shelf, uint32_t at, uint64_t epoch)
+static bool shelf_covers(const struct merge_shelf *shelf, uint32_t at, uint64_t epoch)
 {
     return at < shelf->count && shelf->summaries[at]->from <= epoch;
 }
@@ -75,7 +75,7 @@ static bool shelf_covers(const struct shelf *shelf, uint32_t at, uint64_t epoch)
 struct summary *merge_summary(const struct merge *merge, uint64_t epoch, uint32_t range)
 {
     CHECK(range < merge->ranges);
-    const struct shelf *shelf = &merge->shelves[range];
+    const struct merge_shelf *shelf = &merge->shelves[range];
     const uint32_t at = shelf_find(shelf, epoch);
     return shelf_covers(shelf, at, epoch) ? shelf->summaries[at] : NULL;
 }
@@ -86,7 +86,7 @@ static bool same_content(const struct summary *a, const struct summary *b)
 }
 
 /* With no room left the oldest goes, which may be the new one itself. */
-static void shelf_insert(struct shelf *shelf, uint32_t at, struct summary *summary)
+static void shelf_insert(struct merge_shelf *shelf, uint32_t at, struct summary *summary)
 {
     CHECK(at <= shelf->count);
     if (shelf->count == BOARDS_KEPT) {
@@ -107,7 +107,7 @@ static void shelf_insert(struct shelf *shelf, uint32_t at, struct summary *summa
 }
 
 /* Lowers *epoch to the newest one, not above it, that the shelf covers. False: there is none. */
-static bool shelf_lower(const struct shelf *shelf, uint64_t *epoch)
+static bool shelf_lower(const struct merge_shelf *shelf, uint64_t *epoch)
 {
     const uint32_t at = shelf_find(shelf, *epoch);
     if (shelf_covers(shelf, at, *epoch))
@@ -178,7 +178,7 @@ enum status merge_add(struct merge *merge, struct summary *summary)
 {
     if (!acceptable(merge, summary))
         return STATUS_INVALID;
-    struct shelf *shelf = &merge->shelves[summary->range];
+    struct merge_shelf *shelf = &merge->shelves[summary->range];
     if (summary->through < shelf->open_from)
         return STATUS_OK;
     const uint32_t at = shelf_find(shelf, summary->from);
@@ -201,7 +201,7 @@ bool merge_newest(const struct merge *merge, uint64_t *ret_epoch)
     bool any = false;
     uint64_t newest = 0;
     for (uint32_t range = 0; range < merge->ranges; range++) {
-        const struct shelf *shelf = &merge->shelves[range];
+        const struct merge_shelf *shelf = &merge->shelves[range];
         if (shelf->count == 0)
             continue;
         const uint64_t through = shelf->summaries[shelf->count - 1]->through;
@@ -328,7 +328,7 @@ uint64_t merge_bytes(const struct merge *merge)
 {
     uint64_t bytes = sizeof *merge + merge->ranges * sizeof merge->shelves[0];
     for (uint32_t range = 0; range < merge->ranges; range++) {
-        const struct shelf *shelf = &merge->shelves[range];
+        const struct merge_shelf *shelf = &merge->shelves[range];
         for (uint32_t i = 0; i < shelf->count; i++)
             bytes += sizeof *shelf->summaries[i] + shelf->summaries[i]->size;
     }

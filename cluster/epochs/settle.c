@@ -7,7 +7,7 @@
 #include "cluster/base/hash.h"
 
 /* A claim that may win; once it has, with its place. */
-struct candidate {
+struct settle_candidate {
     uint64_t epoch;
     const struct ledger_claim *claim;
     uint32_t range, supply, place;
@@ -28,7 +28,7 @@ struct back {
 };
 
 struct scratch {
-    struct candidate *candidates;
+    struct settle_candidate *candidates;
     struct tally *tallies;
     struct back *backs;
     struct engine_awarded *totals; /* after the run */
@@ -40,7 +40,7 @@ static int order_u64(uint64_t a, uint64_t b)
     return (a > b) - (a < b);
 }
 
-static uint32_t treasure_key(const struct candidate *candidate)
+static uint32_t treasure_key(const struct settle_candidate *candidate)
 {
     return (uint32_t)candidate->hunt << 16 | candidate->treasure;
 }
@@ -49,7 +49,7 @@ static uint32_t treasure_key(const struct candidate *candidate)
  */
 static int order_of_giving(const void *left, const void *right)
 {
-    const struct candidate *a = left, *b = right;
+    const struct settle_candidate *a = left, *b = right;
     int order = order_u64(treasure_key(a), treasure_key(b));
     if (order == 0)
         order = order_u64(a->epoch, b->epoch);
@@ -70,7 +70,7 @@ static int order_of_backs(const void *left, const void *right)
 /* The order of the award list that the digest goes over. */
 static int order_of_awards(const void *left, const void *right)
 {
-    const struct candidate *a = left, *b = right;
+    const struct settle_candidate *a = left, *b = right;
     int order = order_u64(a->epoch, b->epoch);
     if (order == 0)
         order = order_u64(treasure_key(a), treasure_key(b));
@@ -146,7 +146,7 @@ static enum status scratch_init(struct scratch *scratch, const struct settle_inp
     if (candidates + backs > UINT32_MAX || tallies > UINT32_MAX)
         return STATUS_NO_MEMORY;
     /* One more than needed, as malloc(0) may answer NULL. */
-    scratch->candidates = malloc((size_t)(candidates + 1) * sizeof(struct candidate));
+    scratch->candidates = malloc((size_t)(candidates + 1) * sizeof(struct settle_candidate));
     scratch->tallies = malloc((size_t)(tallies + 1) * sizeof(struct tally));
     scratch->backs = malloc((size_t)(backs + 1) * sizeof(struct back));
     scratch->totals = malloc((size_t)(candidates + backs + 1) * sizeof(struct engine_awarded));
@@ -170,7 +170,7 @@ static void gather_claims(struct scratch *scratch, const struct settle_ledger *f
     for (uint32_t i = 0; i < hunt->treasure_count; i++) {
         const struct ledger_treasure *treasure = &hunt->treasures[i];
         for (uint32_t j = 0; j < treasure->claim_count; j++) {
-            scratch->candidates[scratch->candidate_count++] = (struct candidate){
+            scratch->candidates[scratch->candidate_count++] = (struct settle_candidate){
                 .epoch = from->epoch,
                 .claim = &treasure->claims[j],
                 .range = from->range,
@@ -252,14 +252,14 @@ static uint32_t returned_before(const struct scratch *scratch, uint32_t key, uin
 /* Leaves the winners in the scratch, by (hunt, treasure, place). False: supplies disagree. */
 static bool give_away(struct scratch *scratch, const struct settle_input *input)
 {
-    struct candidate *list = scratch->candidates;
+    struct settle_candidate *list = scratch->candidates;
     if (scratch->candidate_count > 0)
         qsort(list, scratch->candidate_count, sizeof *list, order_of_giving);
-    struct candidate last = {.claim = NULL};
+    struct settle_candidate last = {.claim = NULL};
     struct engine_awarded given = {0};
     uint32_t won = 0, before_at = 0, back_at = 0;
     for (uint32_t i = 0; i < scratch->candidate_count; i++) {
-        const struct candidate next = list[i];
+        const struct settle_candidate next = list[i];
         const bool same_treasure = last.claim != NULL && treasure_key(&last) == treasure_key(&next);
         if (!same_treasure)
             given = awarded_before(input, treasure_key(&next), &before_at);
@@ -280,8 +280,8 @@ static bool give_away(struct scratch *scratch, const struct settle_input *input)
  * returned. The winners stand by (hunt, treasure, place). */
 static void list_totals(struct scratch *scratch, const struct settle_input *input)
 {
-    const struct candidate *won = scratch->candidates;
-    const struct candidate *won_end = won + scratch->candidate_count;
+    const struct settle_candidate *won = scratch->candidates;
+    const struct settle_candidate *won_end = won + scratch->candidate_count;
     const struct back *back = scratch->backs, *back_end = back + scratch->back_count;
     uint32_t before_at = 0;
     while (won < won_end || back < back_end) {
@@ -339,7 +339,7 @@ static uint64_t digest_inputs(const struct settle_input *input)
     return digest;
 }
 
-static uint64_t chain_award(uint64_t digest, const struct candidate *winner)
+static uint64_t chain_award(uint64_t digest, const struct settle_candidate *winner)
 {
     uint8_t bytes[64];
     struct writer writer;
@@ -361,7 +361,7 @@ static uint64_t chain_award(uint64_t digest, const struct candidate *winner)
 /* Brings the winners into the order of the award list. */
 static uint64_t digest_awards(struct scratch *scratch, uint64_t digest)
 {
-    struct candidate *list = scratch->candidates;
+    struct settle_candidate *list = scratch->candidates;
     if (scratch->candidate_count > 0)
         qsort(list, scratch->candidate_count, sizeof *list, order_of_awards);
     for (uint32_t i = 0; i < scratch->candidate_count; i++)
@@ -399,7 +399,7 @@ _Static_assert(_Alignof(struct settle_reaction) % _Alignof(uint32_t) == 0, "rang
 static void fill_winners(struct settlement *settlement, const struct scratch *scratch)
 {
     for (uint32_t i = 0; i < scratch->candidate_count; i++) {
-        const struct candidate *winner = &scratch->candidates[i];
+        const struct settle_candidate *winner = &scratch->candidates[i];
         settlement->winners[settlement->winner_count++] = (struct settle_winner){
             .hunt = winner->hunt,
             .treasure = winner->treasure,

@@ -13,7 +13,7 @@
 #define REACTION_BYTES_LEAST (REACTION_BYTES + 1)
 
 /* Which stretch of a settlement's list one part carries. Not all of the stretch is this range's. */
-struct stretch {
+struct settle_part_stretch {
     uint32_t from, to;
     uint32_t count; /* of this range */
 };
@@ -23,10 +23,11 @@ struct packer {
     uint32_t wanted;
     uint32_t part; /* that is being filled */
     size_t used;   /* bytes of it */
-    struct stretch awarded, winners, reactions;
+    struct settle_part_stretch awarded, winners, reactions;
 };
 
-static void pack(struct packer *packer, struct stretch *stretch, uint32_t item, size_t bytes)
+static void pack(struct packer *packer, struct settle_part_stretch *stretch, uint32_t item,
+                 size_t bytes)
 {
     if (packer->used + bytes > SETTLE_PART_BYTES_MAX) {
         packer->part++;

@@ -47,7 +47,7 @@ struct pool {
 _Static_assert(INDEX_PLACES >= 2 * CANDIDATES_MAX, "the map must stay half empty");
 
 /* A board_entry of this range, packed. */
-struct candidate {
+struct board_candidate {
     uint64_t hlc;
     uint32_t score;
     uint32_t slot;
@@ -55,7 +55,7 @@ struct candidate {
 };
 
 _Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "a candidate's score fits 32 bits");
-_Static_assert(sizeof(struct candidate) == 32, "two candidates share a cache line");
+_Static_assert(sizeof(struct board_candidate) == 32, "two candidates share a cache line");
 
 struct board {
     uint32_t range;
@@ -69,7 +69,7 @@ struct board {
     uint32_t candidate_count;
     uint16_t order[CANDIDATES_MAX]; /* positions, the best first; when sorted */
     uint16_t index[INDEX_PLACES];   /* position + 1; 0: free */
-    struct candidate candidates[CANDIDATES_MAX];
+    struct board_candidate candidates[CANDIDATES_MAX];
 };
 
 int board_entry_compare(const struct board_entry *a, const struct board_entry *b)
@@ -183,12 +183,12 @@ static void grow_to_fit(struct board *board, uint64_t score)
 }
 
 /* A node and how many inner levels it has, itself included; 0: a leaf. */
-struct spot {
+struct board_spot {
     uint32_t number;
     unsigned level;
 };
 
-static void count_in(struct board *board, struct spot spot, uint64_t score)
+static void count_in(struct board *board, struct board_spot spot, uint64_t score)
 {
     uint32_t number = spot.number;
     for (unsigned level = spot.level; level > 0; level--) {
@@ -204,7 +204,7 @@ static void count_in(struct board *board, struct spot spot, uint64_t score)
 }
 
 /* Gives back each node below the spot that counted only this player, after its last use. */
-static void count_out(struct board *board, struct spot spot, uint64_t score)
+static void count_out(struct board *board, struct board_spot spot, uint64_t score)
 {
     uint32_t number = spot.number;
     bool emptied = false;
@@ -230,9 +230,9 @@ static void count_out(struct board *board, struct spot spot, uint64_t score)
 }
 
 /* The lowest node above both scores: no counter above it changes. */
-static struct spot find_fork(const struct board *board, uint64_t before, uint64_t after)
+static struct board_spot find_fork(const struct board *board, uint64_t before, uint64_t after)
 {
-    struct spot spot = {.number = board->root, .level = board->levels};
+    struct board_spot spot = {.number = board->root, .level = board->levels};
     while (spot.level > 0 && (before ^ after) >> span_bits(spot.level - 1) == 0) {
         const struct inner *inner = &node_at(&board->pool, spot.number)->inner;
         spot.number = inner->child[slot_at(before, spot.level)];
@@ -245,7 +245,7 @@ static struct spot find_fork(const struct board *board, uint64_t before, uint64_
 void board_join(struct board *board)
 {
     CHECK(board->players < UINT32_MAX);
-    count_in(board, (struct spot){.number = board->root, .level = board->levels}, 0);
+    count_in(board, (struct board_spot){.number = board->root, .level = board->levels}, 0);
     board->players++;
 }
 
@@ -262,7 +262,7 @@ static uint16_t *index_place(struct board *board, uint32_t slot)
 }
 
 /* Below zero: a stands before b. Both are of this range. */
-static int compare_candidates(const struct candidate *a, const struct candidate *b)
+static int compare_candidates(const struct board_candidate *a, const struct board_candidate *b)
 {
     if (a->score != b->score)
         return a->score > b->score ? -1 : 1;
@@ -272,7 +272,7 @@ static int compare_candidates(const struct candidate *a, const struct candidate 
 }
 
 /* Restores the heap of positions (the worst first) below `at`. */
-static void sift_down(const struct candidate *candidates, uint16_t *heap, uint32_t at,
+static void sift_down(const struct board_candidate *candidates, uint16_t *heap, uint32_t at,
                       uint32_t count)
 {
     const uint16_t moving = heap[at];
@@ -291,7 +291,7 @@ static void sift_down(const struct candidate *candidates, uint16_t *heap, uint32
     heap[at] = moving;
 }
 
-static void sort_by_heap(const struct candidate *candidates, uint16_t *heap, uint32_t count)
+static void sort_by_heap(const struct board_candidate *candidates, uint16_t *heap, uint32_t count)
 {
     for (uint32_t i = count / 2; i-- > 0;)
         sift_down(candidates, heap, i, count);
@@ -303,7 +303,8 @@ static void sort_by_heap(const struct candidate *candidates, uint16_t *heap, uin
     }
 }
 
-static void sort_by_insertion(const struct candidate *candidates, uint16_t *order, uint32_t count)
+static void sort_by_insertion(const struct board_candidate *candidates, uint16_t *order,
+                              uint32_t count)
 {
     for (uint32_t i = 1; i < count; i++) {
         const uint16_t moving = order[i];
@@ -322,7 +323,7 @@ static void sort_by_insertion(const struct candidate *candidates, uint16_t *orde
 
 static void sort_equals(struct board *board)
 {
-    const struct candidate *candidates = board->candidates;
+    const struct board_candidate *candidates = board->candidates;
     uint32_t first = 0;
     while (first < board->candidate_count) {
         const uint32_t score = candidates[board->order[first]].score;
@@ -395,7 +396,8 @@ static void sort_candidates(struct board *board)
     board->sorted = true;
 }
 
-static struct board_entry entry_of(const struct board *board, const struct candidate *candidate)
+static struct board_entry entry_of(const struct board *board,
+                                   const struct board_candidate *candidate)
 {
     return (struct board_entry){
         .score = candidate->score,
@@ -420,7 +422,7 @@ static void cut_candidates(struct board *board)
 {
     CHECK(board->candidate_count > BOARD_TOP);
     sort_candidates(board);
-    struct candidate best[BOARD_TOP];
+    struct board_candidate best[BOARD_TOP];
     for (uint32_t i = 0; i < BOARD_TOP; i++) {
         best[i] = board->candidates[board->order[i]];
         board->order[i] = (uint16_t)i;
@@ -432,7 +434,7 @@ static void cut_candidates(struct board *board)
     index_candidates(board);
 }
 
-static bool has_a_chance(const struct board *board, const struct candidate *candidate)
+static bool has_a_chance(const struct board *board, const struct board_candidate *candidate)
 {
     if (!board->was_cut)
         return true;
@@ -442,7 +444,7 @@ static bool has_a_chance(const struct board *board, const struct candidate *cand
 
 /* No candidate stands after the threshold, so whoever does is none and need not be looked up: the
  * common case. */
-static void enter_candidate(struct board *board, const struct candidate *candidate)
+static void enter_candidate(struct board *board, const struct board_candidate *candidate)
 {
     if (!has_a_chance(board, candidate))
         return;
@@ -460,9 +462,9 @@ static void enter_candidate(struct board *board, const struct candidate *candida
     board->sorted = false;
 }
 
-static struct candidate candidate_of(const struct board_change *change)
+static struct board_candidate candidate_of(const struct board_change *change)
 {
-    return (struct candidate){
+    return (struct board_candidate){
         .hlc = change->hlc,
         .score = (uint32_t)change->after,
         .slot = change->slot,
@@ -478,12 +480,12 @@ void board_score(struct board *board, const struct board_change *change)
     CHECK(board->players > 0);
     const uint64_t before = (uint64_t)change->before, after = (uint64_t)change->after;
     grow_to_fit(board, after);
-    const struct spot fork = find_fork(board, before, after);
+    const struct board_spot fork = find_fork(board, before, after);
     count_out(board, fork, before);
     count_in(board, fork, after);
     if (board->was_cut && change->after < board->threshold.score)
         return;
-    const struct candidate candidate = candidate_of(change);
+    const struct board_candidate candidate = candidate_of(change);
     enter_candidate(board, &candidate);
 }
 
@@ -507,11 +509,11 @@ void board_correct(struct board *board, const struct board_change *change)
     const uint64_t before = (uint64_t)change->before, after = (uint64_t)change->after;
     if (after != before) {
         grow_to_fit(board, after);
-        const struct spot fork = find_fork(board, before, after);
+        const struct board_spot fork = find_fork(board, before, after);
         count_out(board, fork, before);
         count_in(board, fork, after);
     }
-    const struct candidate candidate = candidate_of(change);
+    const struct board_candidate candidate = candidate_of(change);
     if (after > 0 && has_a_chance(board, &candidate))
         enter_candidate(board, &candidate);
     else
@@ -522,7 +524,7 @@ void board_leave(struct board *board, const struct board_change *change)
 {
     CHECK(board->players > 0);
     CHECK(change->before >= 0);
-    const struct spot root = {.number = board->root, .level = board->levels};
+    const struct board_spot root = {.number = board->root, .level = board->levels};
     count_out(board, root, (uint64_t)change->before);
     board->players--;
     drop_candidate(board, change->slot);
@@ -544,7 +546,7 @@ void board_empty_top(struct board *board)
 void board_offer(struct board *board, const struct board_change *change)
 {
     CHECK(change->after > 0);
-    const struct candidate candidate = candidate_of(change);
+    const struct board_candidate candidate = candidate_of(change);
     enter_candidate(board, &candidate);
 }
 

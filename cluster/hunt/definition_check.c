@@ -91,19 +91,19 @@ static void check_name(const struct name *name, const char *field, struct defini
 }
 
 /* What is being looked at: treasures report below their own field. */
-struct place {
+struct definition_position {
     struct definition_faults *faults;
     const char *prefix; /* "treasures[3]." or "" */
 };
 
-static void fault_at(const struct place *place, const char *field, const char *detail)
+static void fault_at(const struct definition_position *place, const char *field, const char *detail)
 {
     char path[sizeof((struct definition_fault *)0)->field];
     (void)snprintf(path, sizeof path, "%s%s", place->prefix, field);
     definition_fault(place->faults, path, "%s", detail);
 }
 
-static void check_range(const struct place *place, const char *field, int64_t value,
+static void check_range(const struct definition_position *place, const char *field, int64_t value,
                         const int64_t limits[2])
 {
     if (value >= limits[0] && value <= limits[1])
@@ -114,7 +114,8 @@ static void check_range(const struct place *place, const char *field, int64_t va
     fault_at(place, field, detail);
 }
 
-static void check_moment(const struct place *place, const char *field, int64_t moment_ms)
+static void check_moment(const struct definition_position *place, const char *field,
+                         int64_t moment_ms)
 {
     if (moment_ms < 0 || moment_ms > MOMENT_MS_MAX)
         fault_at(place, field, "must lie in the years 1970 to 9999");
@@ -153,7 +154,7 @@ static void check_emoji(const struct definition *definition, struct definition_f
     }
 }
 
-static void check_join(const struct place *place, const struct entrance *join)
+static void check_join(const struct definition_position *place, const struct entrance *join)
 {
     struct code same;
     const char *text = join->code.text;
@@ -169,7 +170,7 @@ static void check_join(const struct place *place, const struct entrance *join)
 
 static void check_head(const struct definition *definition, struct definition_faults *faults)
 {
-    const struct place place = {.faults = faults, .prefix = ""};
+    const struct definition_position place = {.faults = faults, .prefix = ""};
     check_name(&definition->hunt, "hunt", faults);
     check_text(definition->title, TITLE_BYTES_MAX, "title", faults);
     if (definition->plane != PLANE_FLAT && definition->plane != PLANE_GEO)
@@ -208,7 +209,7 @@ static void check_head(const struct definition *definition, struct definition_fa
     check_emoji(definition, faults);
 }
 
-static void check_place(const struct place *place, const struct treasure *treasure,
+static void check_place(const struct definition_position *place, const struct treasure *treasure,
                         enum plane plane)
 {
     if (plane == PLANE_FLAT) {
@@ -224,7 +225,7 @@ static void check_place(const struct place *place, const struct treasure *treasu
 
 _Static_assert(CODE_LENGTH_MAX == 24, "as the fault says");
 
-static void check_code(const struct place *place, const struct treasure *treasure)
+static void check_code(const struct definition_position *place, const struct treasure *treasure)
 {
     struct code same;
     const char *text = treasure->code.text;
@@ -240,7 +241,8 @@ static void check_code(const struct place *place, const struct treasure *treasur
 }
 
 /* Where it is and how far it reaches, or that it is found by its code alone. */
-static void check_site(const struct place *place, const struct treasure *treasure, enum plane plane)
+static void check_site(const struct definition_position *place, const struct treasure *treasure,
+                       enum plane plane)
 {
     check_code(place, treasure);
     if (!treasure->placeless) {
@@ -254,7 +256,7 @@ static void check_site(const struct place *place, const struct treasure *treasur
         fault_at(place, "shown", "needs a place: give `at` and `radius`");
 }
 
-static void check_window(const struct place *place, const struct treasure *treasure)
+static void check_window(const struct definition_position *place, const struct treasure *treasure)
 {
     if (!treasure->has_window)
         return;
@@ -264,7 +266,7 @@ static void check_window(const struct place *place, const struct treasure *treas
         fault_at(place, "window.to", "must be after from");
 }
 
-static void check_taps(const struct place *place, const struct treasure *treasure)
+static void check_taps(const struct definition_position *place, const struct treasure *treasure)
 {
     if (treasure->taps_count == 0 && treasure->taps_within_ms == 0)
         return;
@@ -273,7 +275,7 @@ static void check_taps(const struct place *place, const struct treasure *treasur
                 (const int64_t[]){1, TAPS_WITHIN_MS_MAX});
 }
 
-static void check_decay(const struct place *place, const struct treasure *treasure)
+static void check_decay(const struct definition_position *place, const struct treasure *treasure)
 {
     if (treasure->decay_per_ms == 0 && treasure->decay_points == 0 && treasure->decay_floor == 0 &&
         treasure->decay_delay_ms == 0)
@@ -287,8 +289,8 @@ static void check_decay(const struct place *place, const struct treasure *treasu
                 (const int64_t[]){0, MOMENT_MS_MAX});
 }
 
-static void check_requires(const struct place *place, const struct definition *definition,
-                           uint16_t at)
+static void check_requires(const struct definition_position *place,
+                           const struct definition *definition, uint16_t at)
 {
     const struct treasure *treasure = &definition->treasures[at];
     uint16_t count = treasure->requires_count;
@@ -318,7 +320,7 @@ static void check_treasure(const struct definition *definition, uint16_t at,
     const struct treasure *treasure = &definition->treasures[at];
     char prefix[24], field[48];
     (void)snprintf(prefix, sizeof prefix, "treasures[%u].", (unsigned)at);
-    const struct place place = {.faults = faults, .prefix = prefix};
+    const struct definition_position place = {.faults = faults, .prefix = prefix};
 
     (void)snprintf(field, sizeof field, "%sid", prefix);
     check_name(&treasure->id, field, faults);
@@ -408,7 +410,7 @@ enum colour {
     COLOUR_DONE,
 };
 
-struct walk {
+struct definition_check_walk {
     const struct definition *definition;
     struct definition_faults *faults;
     uint8_t colour[TREASURES_MAX];
@@ -417,7 +419,7 @@ struct walk {
     uint16_t depth;
 };
 
-static void walk_enter(struct walk *walk, uint16_t at)
+static void walk_enter(struct definition_check_walk *walk, uint16_t at)
 {
     CHECK(walk->depth < TREASURES_MAX);
     walk->colour[at] = COLOUR_OPEN;
@@ -426,7 +428,7 @@ static void walk_enter(struct walk *walk, uint16_t at)
 
 /* Follows one requirement of the treasure at the end of the way, or leaves it when there is none
  * left. A requirement that leads back onto the way closes a circle. */
-static void walk_step(struct walk *walk)
+static void walk_step(struct definition_check_walk *walk)
 {
     CHECK(walk->depth > 0);
     const uint16_t at = walk->way[walk->depth - 1];
@@ -455,7 +457,7 @@ static void walk_step(struct walk *walk)
 static void check_circles(const struct definition *definition, struct definition_faults *faults)
 {
     CHECK(definition->treasure_count <= TREASURES_MAX);
-    struct walk walk = {.definition = definition, .faults = faults};
+    struct definition_check_walk walk = {.definition = definition, .faults = faults};
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         if (walk.colour[i] != COLOUR_NEW)
             continue;

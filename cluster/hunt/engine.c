@@ -148,7 +148,7 @@ static void replay_entry(const struct engine *engine, const struct hunt_state *h
 }
 
 /* What is kept of a seq: the receipt where it was accepted, else its place in the window. */
-struct kept {
+struct engine_kept {
     const struct receipt *receipt;
     const struct window_entry *entry;
 };
@@ -159,9 +159,10 @@ static bool is_above_all(const struct player *player, uint32_t seq)
     return seq > player->window.highest && !player->window.again;
 }
 
-static struct kept find_kept(const struct engine *engine, const struct player *player, uint32_t seq)
+static struct engine_kept find_kept(const struct engine *engine, const struct player *player,
+                                    uint32_t seq)
 {
-    struct kept kept = {0};
+    struct engine_kept kept = {0};
     if (is_above_all(player, seq))
         return kept;
     kept.entry = window_find(&player->window, seq);
@@ -173,7 +174,7 @@ static struct kept find_kept(const struct engine *engine, const struct player *p
 }
 
 static void fill_replay(const struct engine *engine, const struct player *player,
-                        const struct kept *kept, struct result *result)
+                        const struct engine_kept *kept, struct result *result)
 {
     const struct hunt_state *hunt = engine_hunt(engine, player->hunt);
     CHECK(hunt != NULL);
@@ -197,7 +198,7 @@ static void refuse_seq(const struct player *player, enum outcome outcome, uint32
 
 /* The seq was used for something else: that is told, but not as this action's result. */
 static void refuse_content(const struct engine *engine, const struct player *player,
-                           const struct kept *kept, uint32_t rules, struct result *result)
+                           const struct engine_kept *kept, uint32_t rules, struct result *result)
 {
     struct result stored = {0};
     fill_replay(engine, player, kept, &stored);
@@ -218,7 +219,7 @@ static bool answer_known_seq(const struct engine *engine, const struct player *p
     const struct window *window = &player->window;
     if (is_above_all(player, action->seq))
         return false;
-    const struct kept kept = find_kept(engine, player, action->seq);
+    const struct engine_kept kept = find_kept(engine, player, action->seq);
     if (kept.receipt == NULL && kept.entry == NULL) {
         if (!window_forgot(window, action->seq) || window_begins_again(window, rules, action->seq))
             return false;
@@ -493,8 +494,8 @@ bool engine_needs_settling(const struct engine *engine, const struct action *act
     if (hunt == NULL || hunt->definition == NULL)
         return false;
     const struct player *player = players_find(&engine->players, action->hunt, &action->player);
-    const struct kept kept =
-        player != NULL ? find_kept(engine, player, action->seq) : (struct kept){0};
+    const struct engine_kept kept =
+        player != NULL ? find_kept(engine, player, action->seq) : (struct engine_kept){0};
     if (kept.entry != NULL || kept.receipt != NULL)
         return false;
     return action->kind == ACTION_REACTION || rules_at_limited(hunt, action);
@@ -570,7 +571,7 @@ enum status engine_receipt(const struct engine *engine, uint16_t hunt,
     const struct player *known = players_find(&engine->players, hunt, player);
     if (known == NULL || seq < SEQ_MIN)
         return STATUS_NOT_FOUND;
-    const struct kept kept = find_kept(engine, known, seq);
+    const struct engine_kept kept = find_kept(engine, known, seq);
     if (kept.receipt == NULL && kept.entry == NULL)
         return window_forgot(&known->window, seq) ? STATUS_TRUNCATED : STATUS_NOT_FOUND;
     *ret_result = (struct result){

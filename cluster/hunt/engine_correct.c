@@ -11,7 +11,8 @@
 
 /* --- Scores ----------------------------------------------------------------------------------- */
 
-static void add_claims(const struct engine *engine, const struct player *player, struct total *sum)
+static void add_claims(const struct engine *engine, const struct player *player,
+                       struct engine_total *sum)
 {
     const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
     for (; receipt != NULL; receipt = receipts_at(&engine->receipts, receipt->next)) {
@@ -23,9 +24,9 @@ static void add_claims(const struct engine *engine, const struct player *player,
     }
 }
 
-struct total engine_add_up(const struct engine *engine, const struct player *player)
+struct engine_total engine_add_up(const struct engine *engine, const struct player *player)
 {
-    struct total sum = {0};
+    struct engine_total sum = {0};
     add_claims(engine, player, &sum);
     uint64_t earliest = 0;
     struct corrections_walk walk =
@@ -39,7 +40,7 @@ struct total engine_add_up(const struct engine *engine, const struct player *pla
             earliest = corrected->hlc;
     }
     if (sum.score <= 0)
-        return (struct total){0};
+        return (struct engine_total){0};
     if (sum.hlc == 0)
         sum.hlc = earliest;
     if (sum.score > BOARD_SCORE_MAX)
@@ -72,7 +73,7 @@ static void note_change(struct engine *engine, struct player *player, uint64_t f
 
 void engine_stand(struct engine *engine, struct player *player, uint64_t from)
 {
-    const struct total now = engine_add_up(engine, player);
+    const struct engine_total now = engine_add_up(engine, player);
     struct board_change change = change_of(engine, player);
     const bool moves = now.score != player->score || now.hlc != player->score_hlc;
     players_touch(&engine->players, player);
@@ -101,7 +102,7 @@ void engine_fill_board(struct engine *engine, uint16_t hunt)
 /* --- Corrections ------------------------------------------------------------------------------ */
 
 /* What is to be done, and to whom. */
-struct work {
+struct engine_correct_work {
     struct engine *engine;
     const struct correction *asked;
     const struct moment *moment;
@@ -109,7 +110,7 @@ struct work {
 };
 
 /* Returns the reference to it. */
-static uint32_t enter(const struct work *work, const struct corrected *corrected)
+static uint32_t enter(const struct engine_correct_work *work, const struct corrected *corrected)
 {
     struct engine *engine = work->engine;
     struct corrected entered = *corrected;
@@ -142,7 +143,7 @@ static uint64_t banned_since(const struct engine *engine, const struct player *p
     return since;
 }
 
-static enum status ban(const struct work *work)
+static enum status ban(const struct engine_correct_work *work)
 {
     struct player *player = work->player;
     const struct board_change change = change_of(work->engine, player);
@@ -155,7 +156,7 @@ static enum status ban(const struct work *work)
     return STATUS_OK;
 }
 
-static enum status unban(const struct work *work)
+static enum status unban(const struct engine_correct_work *work)
 {
     struct player *player = work->player;
     struct board *board = engine_hunt(work->engine, player->hunt)->board;
@@ -173,7 +174,7 @@ static enum status unban(const struct work *work)
 }
 
 /* The adjustment under this key that stands; 0: there is none. *ret_count: how many he has. */
-static uint32_t find_adjustment(const struct work *work, uint32_t *ret_count)
+static uint32_t find_adjustment(const struct engine_correct_work *work, uint32_t *ret_count)
 {
     const struct corrections *corrections = &work->engine->corrections;
     struct corrections_walk walk =
@@ -194,7 +195,7 @@ static uint32_t find_adjustment(const struct work *work, uint32_t *ret_count)
     return found;
 }
 
-static enum status adjust(const struct work *work)
+static enum status adjust(const struct engine_correct_work *work)
 {
     uint32_t count;
     const uint32_t known = find_adjustment(work, &count);
@@ -210,14 +211,14 @@ static enum status adjust(const struct work *work)
     return STATUS_OK;
 }
 
-static bool has_all_adjustments(const struct work *work)
+static bool has_all_adjustments(const struct engine_correct_work *work)
 {
     uint32_t count;
     (void)find_adjustment(work, &count);
     return work->asked->kind == CORRECTION_ADJUST && count == ADJUSTMENTS_MAX;
 }
 
-static enum status withdraw(const struct work *work)
+static enum status withdraw(const struct engine_correct_work *work)
 {
     uint32_t count;
     const uint32_t known = find_adjustment(work, &count);
@@ -229,7 +230,7 @@ static enum status withdraw(const struct work *work)
     return STATUS_OK;
 }
 
-static enum status void_claim(const struct work *work)
+static enum status void_claim(const struct engine_correct_work *work)
 {
     struct engine *engine = work->engine;
     struct player *player = work->player;
@@ -252,7 +253,7 @@ static enum status void_claim(const struct work *work)
     return STATUS_OK;
 }
 
-static enum status carry_out(const struct work *work)
+static enum status carry_out(const struct engine_correct_work *work)
 {
     if (!corrections_fit(&work->engine->corrections, work->asked))
         return STATUS_FULL;
@@ -277,7 +278,7 @@ void engine_correct(struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected)
 {
     CHECK(engine->rules >= 3);
-    const struct work work = {
+    const struct engine_correct_work work = {
         .engine = engine,
         .asked = correction,
         .moment = moment,

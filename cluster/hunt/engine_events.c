@@ -6,21 +6,22 @@
 
 /* Both lists at once: the first records that have not been looked at, or, on the way back, those
  * behind the last. */
-struct walk {
+struct engine_events_walk {
     const struct engine *engine;
     struct engine_events *events;
     struct receipts_marks marks; /* of all treasures of the hunt */
     uint32_t receipt, decision;
 };
 
-static struct walk begin(const struct engine *engine, struct engine_events *events, uint64_t from)
+static struct engine_events_walk begin(const struct engine *engine, struct engine_events *events,
+                                       uint64_t from)
 {
     CHECK(events->looks > 0);
     CHECK(events->capacity > 0);
     const struct receipts *receipts = &engine->receipts;
     const struct decisions *decisions = &engine->decisions;
     const struct hunt_state *hunt = engine_hunt(engine, events->hunt);
-    struct walk walk = {
+    struct engine_events_walk walk = {
         .engine = engine,
         .events = events,
         .receipt =
@@ -75,7 +76,7 @@ static enum hunt_event_type decided_type(const struct engine *engine,
     return correction_type(corrected);
 }
 
-static void enter(struct walk *walk, enum hunt_event_type type, uint32_t player,
+static void enter(struct engine_events_walk *walk, enum hunt_event_type type, uint32_t player,
                   const struct engine_event_place *place)
 {
     struct engine_events *events = walk->events;
@@ -84,14 +85,14 @@ static void enter(struct walk *walk, enum hunt_event_type type, uint32_t player,
         events->places[events->count++] = *place;
 }
 
-static void look_at_receipt(struct walk *walk, uint32_t at)
+static void look_at_receipt(struct engine_events_walk *walk, uint32_t at)
 {
     const struct receipt *receipt = &walk->engine->receipts.list[at];
     enter(walk, judged_type(receipt), receipt->player,
           &(struct engine_event_place){.hlc = receipt->hlc, .at = at});
 }
 
-static void look_at_decision(struct walk *walk, uint32_t at)
+static void look_at_decision(struct engine_events_walk *walk, uint32_t at)
 {
     const struct decision *decision = &walk->engine->decisions.list[at];
     uint32_t player;
@@ -102,25 +103,25 @@ static void look_at_decision(struct walk *walk, uint32_t at)
 
 /* --- Forwards --------------------------------------------------------------------------------- */
 
-static uint64_t next_receipt(const struct walk *walk)
+static uint64_t next_receipt(const struct engine_events_walk *walk)
 {
     const struct receipts *receipts = &walk->engine->receipts;
     return walk->receipt < receipts->count ? receipts->list[walk->receipt].hlc : UINT64_MAX;
 }
 
-static uint64_t next_decision(const struct walk *walk)
+static uint64_t next_decision(const struct engine_events_walk *walk)
 {
     const struct decisions *decisions = &walk->engine->decisions;
     return walk->decision < decisions->count ? decisions->list[walk->decision].hlc : UINT64_MAX;
 }
 
-static uint64_t next_stamp(const struct walk *walk)
+static uint64_t next_stamp(const struct engine_events_walk *walk)
 {
     const uint64_t receipt = next_receipt(walk), decision = next_decision(walk);
     return receipt < decision ? receipt : decision;
 }
 
-static void step(struct walk *walk)
+static void step(struct engine_events_walk *walk)
 {
     const struct receipts *receipts = &walk->engine->receipts;
     if (next_decision(walk) < next_receipt(walk))
@@ -133,7 +134,7 @@ static void step(struct walk *walk)
 
 void engine_first_events(const struct engine *engine, struct engine_events *events)
 {
-    struct walk walk = begin(engine, events, hlc_add(events->after, 1));
+    struct engine_events_walk walk = begin(engine, events, hlc_add(events->after, 1));
     for (; events->looks > 0 && events->count < events->capacity &&
            next_stamp(&walk) < events->before;
          events->looks--)
@@ -144,17 +145,17 @@ void engine_first_events(const struct engine *engine, struct engine_events *even
 
 /* --- Backwards -------------------------------------------------------------------------------- */
 
-static uint64_t last_receipt(const struct walk *walk)
+static uint64_t last_receipt(const struct engine_events_walk *walk)
 {
     return walk->receipt > 0 ? walk->engine->receipts.list[walk->receipt - 1].hlc : 0;
 }
 
-static uint64_t last_decision(const struct walk *walk)
+static uint64_t last_decision(const struct engine_events_walk *walk)
 {
     return walk->decision > 0 ? walk->engine->decisions.list[walk->decision - 1].hlc : 0;
 }
 
-static void step_back(struct walk *walk)
+static void step_back(struct engine_events_walk *walk)
 {
     const struct receipts *receipts = &walk->engine->receipts;
     if (last_decision(walk) > last_receipt(walk))
@@ -167,7 +168,7 @@ static void step_back(struct walk *walk)
 
 void engine_last_events(const struct engine *engine, struct engine_events *events)
 {
-    struct walk walk = begin(engine, events, events->before);
+    struct engine_events_walk walk = begin(engine, events, events->before);
     for (; events->looks > 0 && events->count < events->capacity &&
            (last_receipt(&walk) > events->after || last_decision(&walk) > events->after);
          events->looks--)

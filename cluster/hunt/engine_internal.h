@@ -76,11 +76,11 @@ void engine_stand(struct engine *engine, struct player *player, uint64_t from);
 void engine_fill_board(struct engine *engine, uint16_t hunt);
 
 /* Of what stands: his score, and the stamp beside it. */
-struct total {
+struct engine_total {
     int64_t score;
     uint64_t hlc;
 };
-struct total engine_add_up(const struct engine *engine, const struct player *player);
+struct engine_total engine_add_up(const struct engine *engine, const struct player *player);
 
 /* False: the player of this slot has no tag. */
 bool engine_tag(const struct engine *engine, uint32_t slot, struct player_id *ret_tag);

@@ -189,7 +189,7 @@ static bool check_receipts(struct audit *audit, uint32_t slot)
     player->own = sum.own;
     player->pending = sum.pending;
     if (player->corrected) {
-        const struct total total = engine_add_up(audit->engine, player);
+        const struct engine_total total = engine_add_up(audit->engine, player);
         return player->score == total.score && player->score_hlc == total.hlc;
     }
     return player->score == sum.score && (player->score > 0) == (player->score_hlc > 0);

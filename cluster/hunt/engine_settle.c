@@ -25,13 +25,13 @@ static uint32_t pending_through(const struct engine *engine, uint64_t epoch)
 }
 
 /* A stretch of the pending claims. */
-struct stretch {
+struct engine_settle_stretch {
     uint32_t first, end;
 };
 
-static struct stretch pending_in(const struct engine *engine, uint64_t epoch)
+static struct engine_settle_stretch pending_in(const struct engine *engine, uint64_t epoch)
 {
-    return (struct stretch){
+    return (struct engine_settle_stretch){
         .first = epoch > 0 ? pending_through(engine, epoch - 1) : 0,
         .end = pending_through(engine, epoch),
     };
@@ -71,7 +71,7 @@ static bool take_place(const struct engine *engine, const struct pending_view *v
     return true;
 }
 
-static uint32_t count_candidates(const struct engine *engine, struct stretch stretch)
+static uint32_t count_candidates(const struct engine *engine, struct engine_settle_stretch stretch)
 {
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
         struct hunt_state *hunt = engine->hunts[i];
@@ -105,7 +105,7 @@ static void lay_out_candidates(const struct engine *engine)
 uint32_t engine_candidates(const struct engine *engine, uint64_t epoch, struct engine_claim *claims,
                            uint32_t capacity)
 {
-    const struct stretch stretch = pending_in(engine, epoch);
+    const struct engine_settle_stretch stretch = pending_in(engine, epoch);
     const uint32_t count = count_candidates(engine, stretch);
     if (count > capacity)
         return count;
@@ -172,12 +172,12 @@ static void take_awarded(struct engine *engine, const struct engine_awarded *awa
 }
 
 /* Where the next claim that is decided stands in the log. */
-struct place {
+struct settle_position {
     uint64_t hlc, log_index;
 };
 
-static void enter_decision(struct engine *engine, struct place *place, enum decision_kind kind,
-                           uint32_t of)
+static void enter_decision(struct engine *engine, struct settle_position *place,
+                           enum decision_kind kind, uint32_t of)
 {
     if (engine->rules < 3)
         return;
@@ -214,7 +214,7 @@ static uint32_t find_named(const struct engine *engine, const struct engine_winn
 }
 
 static void crown(struct engine *engine, const struct engine_settlement *settlement,
-                  const struct engine_winner *winner, struct place *place)
+                  const struct engine_winner *winner, struct settle_position *place)
 {
     const uint32_t reference = find_named(engine, winner, settlement->through);
     if (reference == 0) {
@@ -248,7 +248,7 @@ static void crown(struct engine *engine, const struct engine_settlement *settlem
 
 /* Whoever is pending still when the winners are crowned has lost. */
 static void drop_losers(struct engine *engine, const struct engine_settlement *settlement,
-                        struct place *place)
+                        struct settle_position *place)
 {
     const uint32_t count = pending_through(engine, settlement->through);
     for (uint32_t n = 0; n < count; n++) {
@@ -291,7 +291,7 @@ enum status engine_settle(struct engine *engine, const struct engine_settlement 
         return STATUS_INVALID;
     for (uint32_t i = 0; i < settlement->awarded_count; i++)
         take_awarded(engine, &settlement->awarded[i]);
-    struct place place = {settlement->hlc, settlement->log_index};
+    struct settle_position place = {settlement->hlc, settlement->log_index};
     for (uint32_t i = 0; i < settlement->winner_count; i++)
         crown(engine, settlement, &settlement->winners[i], &place);
     drop_losers(engine, settlement, &place);
@@ -310,7 +310,7 @@ uint32_t engine_undecided(const struct engine *engine, uint64_t through)
 /* Winners in the order in which they were crowned, then losers in that of their claims. */
 static void enter_settled(struct engine *engine, uint64_t last_hlc, uint64_t log_index)
 {
-    struct place place = {hlc_add(last_hlc, 1), log_index};
+    struct settle_position place = {hlc_add(last_hlc, 1), log_index};
     for (uint32_t award = 1; award <= engine->awards.count; award++)
         enter_decision(engine, &place, DECISION_WON, award);
     for (uint32_t receipt = 1; receipt <= engine->receipts.count; receipt++) {

@@ -4,7 +4,7 @@
 
 #include "cluster/base/check.h"
 
-struct site {
+struct places_site {
     struct spot spot;
     uint32_t reach;
     uint16_t place;
@@ -22,12 +22,12 @@ struct places {
     int64_t *firsts;              /* the sites' first coordinates, close together for the search */
     uint32_t coded;               /* so many more sites: of treasures with codes ... */
     uint64_t *codes;              /* ... of which these are the hashes */
-    struct site sites[];
+    struct places_site sites[];
 };
 
 static int compare_sites(const void *a, const void *b)
 {
-    const struct site *one = a, *other = b;
+    const struct places_site *one = a, *other = b;
     if (one->spot.first != other->spot.first)
         return one->spot.first < other->spot.first ? -1 : 1;
     return (int)one->place - (int)other->place;
@@ -66,7 +66,7 @@ static void fill_sites(struct places *places, const struct definition *definitio
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
         const bool has_code = code_given(&treasure->code);
-        struct site *site = &places->sites[has_code ? places->count + coded : open];
+        struct places_site *site = &places->sites[has_code ? places->count + coded : open];
         site->spot = geo_spot(definition->plane, treasure->x, treasure->y);
         site->reach = geo_reach(definition->plane, treasure->radius);
         site->place = (uint16_t)i;
@@ -146,7 +146,7 @@ bool places_next(struct places_scan *scan, struct places_hit *ret_hit)
 {
     const struct places *places = scan->places;
     while (scan->at < places->count && places->firsts[scan->at] <= scan->last) {
-        const struct site *site = &places->sites[scan->at++];
+        const struct places_site *site = &places->sites[scan->at++];
         if (geo_within(&scan->spot, &site->spot, site->reach, &ret_hit->square)) {
             ret_hit->place = site->place;
             return true;
@@ -165,7 +165,7 @@ bool places_coded(const struct places *places, const struct code *code, const st
         at = places->codes[i] == hash ? i : at;
     if (at == places->coded)
         return false;
-    const struct site *site = &places->sites[places->count + at];
+    const struct places_site *site = &places->sites[places->count + at];
     *ret_hit = (struct places_hit){.place = site->place};
     return site->reach == 0 ||
            (spot != NULL && geo_within(spot, &site->spot, site->reach, &ret_hit->square));

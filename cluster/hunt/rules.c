@@ -172,13 +172,13 @@ static enum candidate_class classify(const struct trial *trial, const struct tre
     return CLASS_FREE;
 }
 
-struct candidate {
+struct rules_candidate {
     enum candidate_class class;
     uint64_t square;
     uint16_t place;
 };
 
-static bool is_better(const struct candidate *a, const struct candidate *b)
+static bool is_better(const struct rules_candidate *a, const struct rules_candidate *b)
 {
     if (a->class != b->class)
         return a->class < b->class;
@@ -187,14 +187,14 @@ static bool is_better(const struct candidate *a, const struct candidate *b)
     return a->place < b->place;
 }
 
-static struct candidate candidate_of(const struct trial *trial, const struct places_hit *hit,
-                                     struct holdings *holdings)
+static struct rules_candidate candidate_of(const struct trial *trial, const struct places_hit *hit,
+                                           struct holdings *holdings)
 {
     const struct definition *definition = trial->hunt->definition;
     const struct treasure *treasure = &definition->treasures[hit->place];
     if (!rules_unlocked(treasure, trial->player) || !rules_reached(definition, treasure, holdings))
-        return (struct candidate){.class = CLASS_NONE};
-    return (struct candidate){
+        return (struct rules_candidate){.class = CLASS_NONE};
+    return (struct rules_candidate){
         .class = classify(trial, treasure, holdings),
         .square = hit->square,
         .place = hit->place,
@@ -202,11 +202,11 @@ static struct candidate candidate_of(const struct trial *trial, const struct pla
 }
 
 /* `spot` is NULL for a claim without a place. */
-static struct candidate best_candidate(const struct trial *trial, const struct spot *spot)
+static struct rules_candidate best_candidate(const struct trial *trial, const struct spot *spot)
 {
     const struct places *places = trial->hunt->places;
     const struct code *code = &trial->action->code;
-    struct candidate best = {.class = CLASS_NONE};
+    struct rules_candidate best = {.class = CLASS_NONE};
     struct holdings holdings;
     holdings_init(&holdings, trial->player, trial->receipts);
     struct places_hit hit;
@@ -214,7 +214,7 @@ static struct candidate best_candidate(const struct trial *trial, const struct s
         return places_coded(places, code, spot, &hit) ? candidate_of(trial, &hit, &holdings) : best;
     struct places_scan scan = places_around(places, spot);
     while (places_next(&scan, &hit)) {
-        const struct candidate candidate = candidate_of(trial, &hit, &holdings);
+        const struct rules_candidate candidate = candidate_of(trial, &hit, &holdings);
         if (is_better(&candidate, &best))
             best = candidate;
     }
@@ -298,7 +298,7 @@ static void judge_claim(const struct trial *trial, struct verdict *verdict)
         verdict->outcome = OUTCOME_TOO_FAST;
         return;
     }
-    const struct candidate best = best_candidate(trial, here);
+    const struct rules_candidate best = best_candidate(trial, here);
     if (best.class == CLASS_NONE) {
         verdict->outcome = OUTCOME_NOTHING;
         return;

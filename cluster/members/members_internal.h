@@ -137,7 +137,7 @@ uint64_t roster_next(struct members *members);
 
 /* members_news.c: telling. */
 
-struct bundle {
+struct members_bundle {
     const struct rumour *rumours;
     uint32_t count;
 };
@@ -150,7 +150,7 @@ void news_arm_few(struct members *members, uint32_t place);
 void news_arm_hints(struct members *members, uint32_t place);
 
 /* What should ride on a message to this node. */
-struct bundle news_for(struct members *members, uint64_t to, struct members_output *output);
+struct members_bundle news_for(struct members *members, uint64_t to, struct members_output *output);
 
 /* Everything we know of one member; false: no room. */
 bool news_record(const struct members *members, uint32_t place, struct members_output *output);

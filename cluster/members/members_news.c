@@ -152,7 +152,7 @@ static void add_picks(struct members *members, const struct picks *picks, uint32
     drop_told(members);
 }
 
-struct bundle news_for(struct members *members, uint64_t to, struct members_output *output)
+struct members_bundle news_for(struct members *members, uint64_t to, struct members_output *output)
 {
     const uint32_t first = output->rumour_count;
     /* The accused hears it with every message, so that it can refute it. */
@@ -169,7 +169,7 @@ struct bundle news_for(struct members *members, uint64_t to, struct members_outp
     pick(members, &picks);
     add_picks(members, &picks, 1, without, output);
     CHECK(output->rumour_count - first <= GOSSIP_RUMOURS_MAX);
-    return (struct bundle){&output->rumours[first], output->rumour_count - first};
+    return (struct members_bundle){&output->rumours[first], output->rumour_count - first};
 }
 
 _Static_assert(PINGS_MAX + HELPERS + 1 + TOUCHES + FANOUT + MESSAGE_NEWS_MAX <= MEMBERS_SENDS_MAX,

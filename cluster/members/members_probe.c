@@ -43,7 +43,7 @@ static struct ping *new_ping(struct members *members, const struct now *now,
 static void send_ping(struct members *members, const struct ping *ping,
                       struct members_output *output)
 {
-    const struct bundle news = news_for(members, ping->target, output);
+    const struct members_bundle news = news_for(members, ping->target, output);
     const struct gossip message = {
         .kind = GOSSIP_PING,
         .probe = ping->number,
@@ -87,7 +87,7 @@ static uint32_t ask_helpers(struct members *members, uint64_t target, uint32_t n
     uint64_t helpers[HELPERS];
     const uint32_t count = roster_pick(members, HELPERS, target, helpers);
     for (uint32_t i = 0; i < count; i++) {
-        const struct bundle news = news_for(members, helpers[i], output);
+        const struct members_bundle news = news_for(members, helpers[i], output);
         const struct gossip message = {
             .kind = GOSSIP_PING_REQ,
             .probe = number,
@@ -189,7 +189,7 @@ void probe_tick(struct members *members, const struct now *now, struct members_o
 void probe_ping(struct members *members, const struct now *now, uint64_t from,
                 const struct gossip *message, struct members_output *output)
 {
-    const struct bundle news = news_for(members, from, output);
+    const struct members_bundle news = news_for(members, from, output);
     const struct gossip ack = {
         .kind = GOSSIP_ACK,
         .probe = message->probe,

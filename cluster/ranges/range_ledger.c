@@ -3,7 +3,7 @@
 #include "cluster/base/check.h"
 
 /* The engine's lists and how far they have been read. */
-struct lists {
+struct range_ledger_lists {
     const struct engine_claim *claims;
     uint32_t claim_count, claim_at;
     const struct engine_reaction *reactions;
@@ -13,9 +13,9 @@ struct lists {
 };
 
 static void read_engine(const struct engine *engine, uint64_t epoch, struct arena *arena,
-                        struct lists *lists)
+                        struct range_ledger_lists *lists)
 {
-    *lists = (struct lists){0};
+    *lists = (struct range_ledger_lists){0};
     lists->claim_count = engine_candidates(engine, epoch, NULL, 0);
     if (lists->claim_count > 0) {
         struct engine_claim *claims = arena_take(arena, lists->claim_count * sizeof *claims);
@@ -37,7 +37,7 @@ static void read_engine(const struct engine *engine, uint64_t epoch, struct aren
 }
 
 /* The claims of one treasure, which stand next to each other. */
-static struct ledger_treasure take_treasure(struct lists *lists, struct arena *arena)
+static struct ledger_treasure take_treasure(struct range_ledger_lists *lists, struct arena *arena)
 {
     const struct engine_claim *first = &lists->claims[lists->claim_at];
     uint32_t count = 0;
@@ -59,7 +59,8 @@ static struct ledger_treasure take_treasure(struct lists *lists, struct arena *a
         .number = first->treasure, .supply = first->supply, .claim_count = count, .claims = claims};
 }
 
-static void take_treasures(struct lists *lists, struct arena *arena, struct ledger_hunt *hunt)
+static void take_treasures(struct range_ledger_lists *lists, struct arena *arena,
+                           struct ledger_hunt *hunt)
 {
     const uint32_t most = lists->claim_count - lists->claim_at;
     struct ledger_treasure *treasures =
@@ -70,7 +71,8 @@ static void take_treasures(struct lists *lists, struct arena *arena, struct ledg
     hunt->treasures = treasures;
 }
 
-static void take_reactions(struct lists *lists, struct arena *arena, struct ledger_hunt *hunt)
+static void take_reactions(struct range_ledger_lists *lists, struct arena *arena,
+                           struct ledger_hunt *hunt)
 {
     const uint32_t most = lists->reaction_count - lists->reaction_at;
     struct ledger_reaction *reactions =
@@ -84,7 +86,8 @@ static void take_reactions(struct lists *lists, struct arena *arena, struct ledg
     hunt->reactions = reactions;
 }
 
-static void take_returns(struct lists *lists, struct arena *arena, struct ledger_hunt *hunt)
+static void take_returns(struct range_ledger_lists *lists, struct arena *arena,
+                         struct ledger_hunt *hunt)
 {
     const uint32_t most = lists->returned_count - lists->returned_at;
     struct ledger_return *returns = most > 0 ? arena_take(arena, most * sizeof *returns) : NULL;
@@ -98,7 +101,7 @@ static void take_returns(struct lists *lists, struct arena *arena, struct ledger
 }
 
 /* The lowest hunt that is not read yet; HUNTS_MAX: none is left. */
-static uint16_t next_hunt(const struct lists *lists)
+static uint16_t next_hunt(const struct range_ledger_lists *lists)
 {
     uint16_t hunt = HUNTS_MAX;
     if (lists->claim_at < lists->claim_count)
@@ -115,7 +118,7 @@ static uint16_t next_hunt(const struct lists *lists)
 void range_ledger(const struct engine *engine, uint64_t epoch, struct arena *arena,
                   struct ledger *ret_ledger)
 {
-    struct lists lists;
+    struct range_ledger_lists lists;
     read_engine(engine, epoch, arena, &lists);
     struct ledger_hunt *hunts = arena_take(arena, HUNTS_MAX * sizeof *hunts);
     uint32_t count = 0;

@@ -12,7 +12,7 @@
 #include "cluster/ranges/range_summary.h"
 
 /* Where the record that is applied stands, and memory until the end of the turn. */
-struct place {
+struct range_position {
     uint64_t index, term;
     struct arena *arena;
 };
@@ -259,7 +259,7 @@ static void void_results(struct range_applied *applied, const struct action *act
 
 /* When and where n things that a record decides stand in the log. False: nowhere, and the record is
  * void. */
-static bool find_moment(const struct range_state *state, const struct place *place,
+static bool find_moment(const struct range_state *state, const struct range_position *place,
                         const struct record *record, uint32_t n, struct moment *ret_moment)
 {
     const uint64_t hlc = range_state_stamp(state, record->stamp, n);
@@ -287,7 +287,7 @@ static enum status open_epoch_of(struct range_state *state, const struct moment 
                : STATUS_OK;
 }
 
-static enum status apply_actions(struct range_state *state, const struct place *place,
+static enum status apply_actions(struct range_state *state, const struct range_position *place,
                                  const struct record *record, struct range_applied *applied)
 {
     if (record->count == 0 || record->count > ENTRY_ACTIONS_MAX) {
@@ -314,7 +314,8 @@ static enum status apply_actions(struct range_state *state, const struct place *
 }
 
 /* It takes one stamp, as an action does, and counts from the board of its epoch on. */
-static enum status apply_player_command(struct range_state *state, const struct place *place,
+static enum status apply_player_command(struct range_state *state,
+                                        const struct range_position *place,
                                         const struct record *record, struct range_applied *applied)
 {
     struct moment moment;
@@ -332,7 +333,7 @@ static enum status apply_player_command(struct range_state *state, const struct 
     return STATUS_OK;
 }
 
-static enum status apply_correction(struct range_state *state, const struct place *place,
+static enum status apply_correction(struct range_state *state, const struct range_position *place,
                                     const struct record *record, struct range_applied *applied)
 {
     struct correction correction;
@@ -354,7 +355,7 @@ static enum status apply_correction(struct range_state *state, const struct plac
     return STATUS_OK;
 }
 
-static enum status apply_close(struct range_state *state, const struct place *place,
+static enum status apply_close(struct range_state *state, const struct range_position *place,
                                const struct record *record, struct range_applied *applied)
 {
     const uint64_t promise = range_state_promise(state);
@@ -510,7 +511,7 @@ uint32_t range_state_stamps(const struct range_state *state, const struct record
 }
 
 /* Takes effect with the last part of a run. Epochs that are still open here cannot be settled. */
-static enum status apply_settle(struct range_state *state, const struct place *place,
+static enum status apply_settle(struct range_state *state, const struct range_position *place,
                                 const struct record *record, struct range_applied *applied)
 {
     struct settle_part *part;
@@ -544,7 +545,7 @@ static enum status apply_settle(struct range_state *state, const struct place *p
     return status;
 }
 
-static enum status apply_record(struct range_state *state, const struct place *place,
+static enum status apply_record(struct range_state *state, const struct range_position *place,
                                 const struct record *record, struct range_applied *applied)
 {
     switch (record->kind) {
@@ -599,7 +600,7 @@ enum status range_state_apply(struct range_state *state, uint64_t index,
         state->rules = record.rules;
         state->last_hlc = engine_raise(state->engine, state->rules, state->last_hlc, index);
     }
-    const struct place place = {.index = index, .term = entry->term, .arena = arena};
+    const struct range_position place = {.index = index, .term = entry->term, .arena = arena};
     const enum status status = apply_record(state, &place, &record, ret_applied);
     if (status == STATUS_OK && !ret_applied->ignored && moves_clock_here(record.kind))
         move_hlc(state, record.stamp);

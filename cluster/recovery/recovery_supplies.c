@@ -221,7 +221,7 @@ enum status supplies_list(struct supplies *supplies, bool final)
 /* --- Giving it -------------------------------------------------------------------------------- */
 
 /* Places of one treasure that somebody holds. */
-struct taken {
+struct recovery_supplies_taken {
     uint16_t treasure;
     uint32_t count;
     bool *places; /* from 1 */
@@ -229,7 +229,7 @@ struct taken {
 
 static bool mark_taken(void *context, const struct engine_award *award)
 {
-    struct taken *taken = context;
+    struct recovery_supplies_taken *taken = context;
     if (award->treasure != taken->treasure)
         return false;
     if (award->place <= taken->count)
@@ -243,7 +243,7 @@ static enum status give_places(const struct supplies *supplies, struct settle_wi
                                uint32_t count)
 {
     const uint16_t hunt = winners->hunt;
-    struct taken taken = {
+    struct recovery_supplies_taken taken = {
         .treasure = winners->treasure,
         .count = supplies->list[key_of(hunt, winners->treasure)].awarded,
     };

@@ -8,7 +8,7 @@
 /* Of the memory for one entry, what is kept for the next. */
 #define ARENA_KEPT ((size_t)4 << 20)
 
-static void lane_fini(struct lane *lane)
+static void lane_fini(struct what_if_lane *lane)
 {
     range_state_free(lane->played);
     range_state_free(lane->changed);
@@ -41,7 +41,8 @@ struct what_if *what_if_new(const struct what_if_config *config, const struct wh
 {
     const struct settings *settings = config->settings;
     CHECK(config->hunt < HUNTS_MAX);
-    struct what_if *what_if = calloc(1, sizeof *what_if + settings->ranges * sizeof(struct lane));
+    struct what_if *what_if =
+        calloc(1, sizeof *what_if + settings->ranges * sizeof(struct what_if_lane));
     if (what_if == NULL) {
         for (uint32_t i = 0; i < settings->ranges; i++) {
             range_state_free(ranges[i].played);
@@ -56,11 +57,11 @@ struct what_if *what_if_new(const struct what_if_config *config, const struct wh
     what_if->context = config->context;
     arena_init(&what_if->arena);
     for (uint32_t i = 0; i < settings->ranges; i++) {
-        struct lane *lane = &what_if->lanes[i];
-        *lane = (struct lane){.range = i,
-                              .played = ranges[i].played,
-                              .changed = ranges[i].changed,
-                              .entries = ranges[i].entries};
+        struct what_if_lane *lane = &what_if->lanes[i];
+        *lane = (struct what_if_lane){.range = i,
+                                      .played = ranges[i].played,
+                                      .changed = ranges[i].changed,
+                                      .entries = ranges[i].entries};
         settling_init(&lane->settling);
     }
     what_if->text = definition_copy(config->text);
@@ -90,7 +91,7 @@ static uint64_t settles_next(const struct record *record)
 
 /* False: the log has ended, or cannot be read. Changes of the group and its barriers are for
  * others. */
-static bool read_next(struct what_if *what_if, struct lane *lane)
+static bool read_next(struct what_if *what_if, struct what_if_lane *lane)
 {
     enum status status = STATUS_OK;
     while (!lane->read && status == STATUS_OK) {
@@ -112,12 +113,12 @@ static bool read_next(struct what_if *what_if, struct lane *lane)
 
 /* Whether all ranges have closed what the next entry settles. One that its own range has not closed
  * is void. */
-static bool may_apply(const struct what_if *what_if, const struct lane *lane)
+static bool may_apply(const struct what_if *what_if, const struct what_if_lane *lane)
 {
     if (lane->settles_next > range_state_open_epoch(lane->played))
         return true;
     for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
-        const struct lane *other = &what_if->lanes[i];
+        const struct what_if_lane *other = &what_if->lanes[i];
         if (!other->done && other != lane &&
             range_state_open_epoch(other->changed) < lane->settles_next)
             return false;
@@ -126,7 +127,7 @@ static bool may_apply(const struct what_if *what_if, const struct lane *lane)
 }
 
 /* Until the end, or until other ranges must go on first. */
-static bool go_on(struct what_if *what_if, struct lane *lane, bool *ret_any)
+static bool go_on(struct what_if *what_if, struct what_if_lane *lane, bool *ret_any)
 {
     while (!lane->ended && !lane->done) {
         if (!lane->read && !read_next(what_if, lane))

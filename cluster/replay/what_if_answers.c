@@ -68,7 +68,8 @@ static bool same_answer(const struct result *played, const struct result *change
            same_treasure(played->treasure_id, changed->treasure_id);
 }
 
-static bool wait_for(struct what_if *what_if, struct lane *lane, const struct action *action)
+static bool wait_for(struct what_if *what_if, struct what_if_lane *lane,
+                     const struct action *action)
 {
     if (lane->claim_count == lane->claim_capacity) {
         const uint32_t capacity = lane->claim_capacity == 0 ? 64 : 2 * lane->claim_capacity;
@@ -83,7 +84,7 @@ static bool wait_for(struct what_if *what_if, struct lane *lane, const struct ac
     return true;
 }
 
-static bool note(struct what_if *what_if, struct lane *lane, const struct action *action,
+static bool note(struct what_if *what_if, struct what_if_lane *lane, const struct action *action,
                  const struct result *played, const struct result *changed)
 {
     if (played->replayed && changed->replayed)
@@ -99,8 +100,8 @@ static bool note(struct what_if *what_if, struct lane *lane, const struct action
     return played->outcome != OUTCOME_PENDING || wait_for(what_if, lane, action);
 }
 
-bool answers_note(struct what_if *what_if, struct lane *lane, const struct range_applied *played,
-                  const struct range_applied *changed)
+bool answers_note(struct what_if *what_if, struct what_if_lane *lane,
+                  const struct range_applied *played, const struct range_applied *changed)
 {
     CHECK(played->count == changed->count);
     struct reader reader;
@@ -138,7 +139,7 @@ static bool is_decided(const struct what_if *what_if, struct range_state *state,
     return ret_receipt->outcome != OUTCOME_PENDING;
 }
 
-bool answers_settled(struct what_if *what_if, struct lane *lane)
+bool answers_settled(struct what_if *what_if, struct what_if_lane *lane)
 {
     uint32_t left = 0;
     for (uint32_t i = 0; i < lane->claim_count; i++) {

@@ -7,7 +7,7 @@
 #include "cluster/ranges/range_recover.h"
 #include "cluster/replay/what_if_internal.h"
 
-static bool is_ours(const struct what_if *what_if, const struct lane *lane,
+static bool is_ours(const struct what_if *what_if, const struct what_if_lane *lane,
                     struct range_version *ret_version)
 {
     return range_recover_version(lane->played, what_if->hunt, ret_version) &&
@@ -15,7 +15,7 @@ static bool is_ours(const struct what_if *what_if, const struct lane *lane,
 }
 
 /* A version that is on its way is known to the state, and not what it says. */
-static bool is_undecided(const struct what_if *what_if, const struct lane *lane)
+static bool is_undecided(const struct what_if *what_if, const struct what_if_lane *lane)
 {
     struct range_learned learned;
     for (uint32_t at = 0; range_state_unresolved(lane->played, at, &learned); at++) {
@@ -78,7 +78,7 @@ static bool refuse(struct what_if *what_if, enum what_if_end end)
 }
 
 /* Whether the range may begin as it is. */
-static bool look(struct what_if *what_if, struct lane *lane)
+static bool look(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_version version;
     if (is_undecided(what_if, lane))
@@ -103,7 +103,7 @@ static bool look(struct what_if *what_if, struct lane *lane)
     return true;
 }
 
-static bool tell(struct what_if *what_if, struct lane *lane)
+static bool tell(struct what_if *what_if, struct what_if_lane *lane)
 {
     lane->record = (struct record){
         .kind = RECORD_LEARN,

@@ -7,7 +7,7 @@
 #include "cluster/replay/what_if_internal.h"
 #include "cluster/values/correction.h"
 
-static bool keep(struct what_if *what_if, struct lane *lane, const struct record *record)
+static bool keep(struct what_if *what_if, struct what_if_lane *lane, const struct record *record)
 {
     struct waiting_record *grown =
         realloc(lane->records, (lane->record_count + 1) * sizeof *lane->records);
@@ -26,7 +26,7 @@ static bool keep(struct what_if *what_if, struct lane *lane, const struct record
 }
 
 /* A claim that is to be voided is pending. */
-static bool must_wait(const struct what_if *what_if, const struct lane *lane,
+static bool must_wait(const struct what_if *what_if, const struct what_if_lane *lane,
                       const struct record *record)
 {
     struct correction correction;
@@ -37,7 +37,8 @@ static bool must_wait(const struct what_if *what_if, const struct lane *lane,
            receipt.outcome == OUTCOME_PENDING;
 }
 
-static bool do_changed(struct what_if *what_if, struct lane *lane, const struct record *record)
+static bool do_changed(struct what_if *what_if, struct what_if_lane *lane,
+                       const struct record *record)
 {
     struct range_applied applied;
     if (!lane_apply_record(what_if, lane, true, record, &applied))
@@ -48,7 +49,7 @@ static bool do_changed(struct what_if *what_if, struct lane *lane, const struct 
 }
 
 /* Who was erased is in both states, or in none: they would take him for two people. */
-bool hand_erase(struct what_if *what_if, struct lane *lane)
+bool hand_erase(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied applied;
     if (!lane_apply_record(what_if, lane, false, &lane->record, &applied))
@@ -61,7 +62,7 @@ bool hand_erase(struct what_if *what_if, struct lane *lane)
     return do_changed(what_if, lane, &record);
 }
 
-bool hand_void(struct what_if *what_if, struct lane *lane)
+bool hand_void(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied played, changed;
     if (!lane_apply_record(what_if, lane, false, &lane->record, &played))
@@ -72,7 +73,7 @@ bool hand_void(struct what_if *what_if, struct lane *lane)
     return do_changed(what_if, lane, &lane->record);
 }
 
-bool hand_settled(struct what_if *what_if, struct lane *lane)
+bool hand_settled(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct waiting_record *records = lane->records;
     const uint32_t count = lane->record_count;

@@ -31,7 +31,7 @@ struct waiting_record {
 };
 
 /* One range. */
-struct lane {
+struct what_if_lane {
     uint32_t range;
     struct range_state *played, *changed;
     struct log_reader entries;
@@ -84,16 +84,16 @@ struct what_if {
     struct player_id *moved_list;
     uint32_t moved_capacity;
 
-    struct lane lanes[];
+    struct what_if_lane lanes[];
 };
 
 /* what_if_lane.c. Each returns false when what_if->end says why not. */
-bool lane_apply(struct what_if *what_if, struct lane *lane);
+bool lane_apply(struct what_if *what_if, struct what_if_lane *lane);
 /* To one of the states, as the lane's next entry stands in the log. */
-bool lane_apply_record(struct what_if *what_if, struct lane *lane, bool changed,
+bool lane_apply_record(struct what_if *what_if, struct what_if_lane *lane, bool changed,
                        const struct record *record, struct range_applied *ret_applied);
 /* In place of a record: the clock goes on by it, and nothing else does. */
-bool lane_pass(struct what_if *what_if, struct lane *lane, bool changed);
+bool lane_pass(struct what_if *what_if, struct what_if_lane *lane, bool changed);
 
 /* what_if_begin.c */
 bool begin_all(struct what_if *what_if, uint32_t *ret_range);
@@ -103,24 +103,25 @@ bool begin_all(struct what_if *what_if, uint32_t *ret_range);
 bool text_is_ours(const struct what_if *what_if, uint32_t version,
                   const struct definition *definition);
 /* The changed state learns a text as the version that the lane's record is. */
-bool text_tell(struct what_if *what_if, struct lane *lane, const struct definition *version);
-bool text_learn(struct what_if *what_if, struct lane *lane);
-bool text_resolve(struct what_if *what_if, struct lane *lane);
+bool text_tell(struct what_if *what_if, struct what_if_lane *lane,
+               const struct definition *version);
+bool text_learn(struct what_if *what_if, struct what_if_lane *lane);
+bool text_resolve(struct what_if *what_if, struct what_if_lane *lane);
 /* The hunt is over with this entry, where it was deleted. */
-bool text_end(struct what_if *what_if, struct lane *lane);
+bool text_end(struct what_if *what_if, struct what_if_lane *lane);
 
 /* what_if_settle.c */
-bool settle_again(struct what_if *what_if, struct lane *lane);
+bool settle_again(struct what_if *what_if, struct what_if_lane *lane);
 
 /* what_if_hand.c */
-bool hand_erase(struct what_if *what_if, struct lane *lane);
-bool hand_void(struct what_if *what_if, struct lane *lane);
+bool hand_erase(struct what_if *what_if, struct what_if_lane *lane);
+bool hand_void(struct what_if *what_if, struct what_if_lane *lane);
 /* Claims of the range were decided. */
-bool hand_settled(struct what_if *what_if, struct lane *lane);
+bool hand_settled(struct what_if *what_if, struct what_if_lane *lane);
 
 /* what_if_answers.c */
-bool answers_note(struct what_if *what_if, struct lane *lane, const struct range_applied *played,
-                  const struct range_applied *changed);
-bool answers_settled(struct what_if *what_if, struct lane *lane);
+bool answers_note(struct what_if *what_if, struct what_if_lane *lane,
+                  const struct range_applied *played, const struct range_applied *changed);
+bool answers_settled(struct what_if *what_if, struct what_if_lane *lane);
 
 #endif

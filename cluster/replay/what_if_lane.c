@@ -8,7 +8,7 @@ static bool fail(struct what_if *what_if, enum status status)
     return false;
 }
 
-static bool apply_entry(struct what_if *what_if, struct lane *lane, bool changed,
+static bool apply_entry(struct what_if *what_if, struct what_if_lane *lane, bool changed,
                         const struct log_entry *entry, struct range_applied *ret_applied)
 {
     struct range_state *state = changed ? lane->changed : lane->played;
@@ -23,7 +23,7 @@ static bool apply_entry(struct what_if *what_if, struct lane *lane, bool changed
     return status == STATUS_OK || fail(what_if, status);
 }
 
-bool lane_apply_record(struct what_if *what_if, struct lane *lane, bool changed,
+bool lane_apply_record(struct what_if *what_if, struct what_if_lane *lane, bool changed,
                        const struct record *record, struct range_applied *ret_applied)
 {
     const size_t bytes = record_bytes(record);
@@ -35,7 +35,7 @@ bool lane_apply_record(struct what_if *what_if, struct lane *lane, bool changed,
     return apply_entry(what_if, lane, changed, &entry, ret_applied);
 }
 
-bool lane_pass(struct what_if *what_if, struct lane *lane, bool changed)
+bool lane_pass(struct what_if *what_if, struct what_if_lane *lane, bool changed)
 {
     const struct record record = {
         .kind = RECORD_BARRIER, .rules = lane->record.rules, .stamp = lane->record.stamp};
@@ -43,7 +43,7 @@ bool lane_pass(struct what_if *what_if, struct lane *lane, bool changed)
     return lane_apply_record(what_if, lane, changed, &record, &applied);
 }
 
-static bool apply_both(struct what_if *what_if, struct lane *lane)
+static bool apply_both(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied played, changed;
     return apply_entry(what_if, lane, false, &lane->entry, &played) &&
@@ -53,7 +53,7 @@ static bool apply_both(struct what_if *what_if, struct lane *lane)
 
 /* What decides claims opens the epoch that it is stamped in. Where the changed state has none to
  * decide it stays behind, and would take what is settled next for too early. */
-static bool catch_up(struct what_if *what_if, struct lane *lane)
+static bool catch_up(struct what_if *what_if, struct what_if_lane *lane)
 {
     const uint64_t open = range_state_open_epoch(lane->played);
     if (range_state_open_epoch(lane->changed) >= open)
@@ -66,7 +66,7 @@ static bool catch_up(struct what_if *what_if, struct lane *lane)
     return lane_apply_record(what_if, lane, true, &record, &applied);
 }
 
-static bool apply(struct what_if *what_if, struct lane *lane)
+static bool apply(struct what_if *what_if, struct what_if_lane *lane)
 {
     const struct record *record = &lane->record;
     if (!text_end(what_if, lane))
@@ -89,7 +89,7 @@ static bool apply(struct what_if *what_if, struct lane *lane)
     }
 }
 
-bool lane_apply(struct what_if *what_if, struct lane *lane)
+bool lane_apply(struct what_if *what_if, struct what_if_lane *lane)
 {
     return apply(what_if, lane) && catch_up(what_if, lane);
 }

@@ -74,14 +74,14 @@ static struct what_if_place place_of(const struct what_if *what_if, uint32_t ran
     };
 }
 
-struct places {
+struct what_if_ranks {
     const struct global_board *played, *changed;
     struct what_if_player *list;
     uint32_t count, capacity;
 };
 
 static bool add_player(const struct what_if *what_if, uint32_t range, uint32_t at,
-                       struct places *places)
+                       struct what_if_ranks *places)
 {
     struct engine_holder holder;
     engine_read_holder(engine_of(what_if, range, false), at, 0, &holder);
@@ -105,7 +105,7 @@ static bool add_player(const struct what_if *what_if, uint32_t range, uint32_t a
 }
 
 /* False: no memory. */
-static bool add_players(const struct what_if *what_if, uint32_t range, struct places *places)
+static bool add_players(const struct what_if *what_if, uint32_t range, struct what_if_ranks *places)
 {
     const struct engine *engine = engine_of(what_if, range, false);
     const uint32_t players = engine_players(engine);
@@ -144,7 +144,7 @@ enum status what_if_players(const struct what_if *what_if, struct what_if_player
                             uint32_t *ret_count)
 {
     struct global_board *played = board_now(what_if, false), *changed = board_now(what_if, true);
-    struct places places = {.played = played, .changed = changed};
+    struct what_if_ranks places = {.played = played, .changed = changed};
     bool made = played != NULL && changed != NULL;
     for (uint32_t i = 0; i < what_if->settings.ranges && made; i++)
         made = add_players(what_if, i, &places);
@@ -165,12 +165,12 @@ enum status what_if_players(const struct what_if *what_if, struct what_if_player
 
 /* --- Winners ---------------------------------------------------------------------------------- */
 
-struct winners {
+struct what_if_report_winners {
     struct what_if_winner *list;
     uint32_t count, capacity;
 };
 
-static bool add_winner(struct winners *winners, const struct what_if_winner *winner)
+static bool add_winner(struct what_if_report_winners *winners, const struct what_if_winner *winner)
 {
     if (winners->count == winners->capacity) {
         const uint32_t capacity = winners->capacity == 0 ? 64 : 2 * winners->capacity;
@@ -187,7 +187,7 @@ static bool add_winner(struct winners *winners, const struct what_if_winner *win
 #define AWARDS_READ 64
 
 static bool add_awards(const struct what_if *what_if, const struct engine *engine,
-                       struct winners *winners)
+                       struct what_if_report_winners *winners)
 {
     struct engine_award list[AWARDS_READ];
     struct engine_award_position after = {0};
@@ -219,7 +219,7 @@ static int order_of_winners(const void *left, const void *right)
 enum status what_if_winners(const struct what_if *what_if, bool changed,
                             struct what_if_winner **ret_list, uint32_t *ret_count)
 {
-    struct winners winners = {0};
+    struct what_if_report_winners winners = {0};
     for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
         if (add_awards(what_if, engine_of(what_if, i, changed), &winners))
             continue;

@@ -65,7 +65,7 @@ static bool all_know(struct what_if *what_if)
 }
 
 /* Most ranges settle the same epochs: it is computed once. */
-static bool compute(struct what_if *what_if, const struct lane *lane, uint64_t through)
+static bool compute(struct what_if *what_if, const struct what_if_lane *lane, uint64_t through)
 {
     const uint64_t from = range_state_settle_next(lane->changed);
     if (what_if->settlement != NULL && what_if->settlement->from == from &&
@@ -98,7 +98,7 @@ static bool compute(struct what_if *what_if, const struct lane *lane, uint64_t t
 
 /* Puts a share together of what the log says of hunts below this one, what was computed, and what
  * the log says of those above, which is the order of all lists. */
-struct share {
+struct what_if_settle_share {
     struct settlement settlement;
     const struct engine_settlement *logged;
     const struct settlement *computed;
@@ -106,7 +106,7 @@ struct share {
     uint32_t range;
 };
 
-static void add_awarded(struct share *share, bool below)
+static void add_awarded(struct what_if_settle_share *share, bool below)
 {
     for (uint32_t i = 0; i < share->logged->awarded_count; i++) {
         const struct engine_awarded *awarded = &share->logged->awarded[i];
@@ -115,7 +115,7 @@ static void add_awarded(struct share *share, bool below)
     }
 }
 
-static void add_winners(struct share *share, bool below)
+static void add_winners(struct what_if_settle_share *share, bool below)
 {
     for (uint32_t i = 0; i < share->logged->winner_count; i++) {
         const struct engine_winner *winner = &share->logged->winners[i];
@@ -133,7 +133,7 @@ static void add_winners(struct share *share, bool below)
     }
 }
 
-static void add_reactions(struct share *share, bool below)
+static void add_reactions(struct what_if_settle_share *share, bool below)
 {
     for (uint32_t i = 0; i < share->logged->reaction_count; i++) {
         const struct engine_reaction *given = &share->logged->reactions[i];
@@ -146,7 +146,7 @@ static void add_reactions(struct share *share, bool below)
     }
 }
 
-static void add_computed(struct share *share)
+static void add_computed(struct what_if_settle_share *share)
 {
     const struct settlement *computed = share->computed;
     struct settlement *settlement = &share->settlement;
@@ -162,15 +162,16 @@ static void add_computed(struct share *share)
 
 /* The digests are the log's: nobody compares them here. Of an earlier hunt with the number stands
  * what the log says. */
-static void make_share(struct what_if *what_if, const struct lane *lane,
-                       const struct engine_settlement *logged, struct share *ret_share)
+static void make_share(struct what_if *what_if, const struct what_if_lane *lane,
+                       const struct engine_settlement *logged,
+                       struct what_if_settle_share *ret_share)
 {
     const struct settlement *computed = what_if->settlement;
     const size_t awarded = (size_t)logged->awarded_count + computed->awarded_count + 1;
     const size_t winners = (size_t)logged->winner_count + computed->winner_count + 1;
     const size_t reactions = (size_t)logged->reaction_count + computed->reaction_count + 1;
     struct arena *arena = &what_if->arena;
-    *ret_share = (struct share){
+    *ret_share = (struct what_if_settle_share){
         .settlement =
             {
                 .from = computed->from,
@@ -199,8 +200,8 @@ static void make_share(struct what_if *what_if, const struct lane *lane,
 
 /* Its parts, all at once. False in *ret_settled: its stamps would have opened an epoch too early,
  * and it is void. */
-static bool tell(struct what_if *what_if, struct lane *lane, const struct settle_share *share,
-                 uint64_t stamp, bool *ret_settled)
+static bool tell(struct what_if *what_if, struct what_if_lane *lane,
+                 const struct settle_share *share, uint64_t stamp, bool *ret_settled)
 {
     const uint32_t parts = settle_parts(share);
     for (uint32_t part = 1; part <= parts; part++) {
@@ -226,7 +227,7 @@ static bool tell(struct what_if *what_if, struct lane *lane, const struct settle
 
 /* The range's leader would have waited until that epoch may open. Here the stamps follow the last
  * one. */
-static bool tell_in_time(struct what_if *what_if, struct lane *lane,
+static bool tell_in_time(struct what_if *what_if, struct what_if_lane *lane,
                          const struct settle_share *share)
 {
     bool settled;
@@ -242,7 +243,7 @@ static void forget_ledgers(struct what_if *what_if)
 {
     uint64_t next = UINT64_MAX;
     for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
-        const struct lane *lane = &what_if->lanes[i];
+        const struct what_if_lane *lane = &what_if->lanes[i];
         const uint64_t own = lane->done ? UINT64_MAX : range_state_settle_next(lane->changed);
         next = own < next ? own : next;
     }
@@ -251,11 +252,11 @@ static void forget_ledgers(struct what_if *what_if)
 
 /* The log has these epochs settled with this entry. `logged` is NULL where the run began before the
  * log did. */
-static bool settle_through(struct what_if *what_if, struct lane *lane,
+static bool settle_through(struct what_if *what_if, struct what_if_lane *lane,
                            const struct engine_settlement *logged, uint64_t all_settled_next)
 {
     static const struct engine_settlement nothing;
-    struct share share;
+    struct what_if_settle_share share;
     if (!compute(what_if, lane, range_state_settle_next(lane->played) - 1))
         return false;
     make_share(what_if, lane, logged != NULL ? logged : &nothing, &share);
@@ -269,7 +270,7 @@ static bool settle_through(struct what_if *what_if, struct lane *lane,
     return true;
 }
 
-bool settle_again(struct what_if *what_if, struct lane *lane)
+bool settle_again(struct what_if *what_if, struct what_if_lane *lane)
 {
     const uint64_t next = range_state_settle_next(lane->played);
     struct range_applied applied;

@@ -35,14 +35,15 @@ static bool give_numbers(struct what_if *what_if, const struct definition *first
     return true;
 }
 
-static uint32_t rules_of(const struct lane *lane)
+static uint32_t rules_of(const struct what_if_lane *lane)
 {
     const uint32_t before = range_state_rules(lane->changed);
     return lane->record.rules > before ? lane->record.rules : before;
 }
 
 /* The version as it would have been; NULL: no memory. */
-static struct definition *make_version(const struct what_if *what_if, const struct lane *lane,
+static struct definition *make_version(const struct what_if *what_if,
+                                       const struct what_if_lane *lane,
                                        const struct definition *logged)
 {
     struct definition *version = definition_copy(lane->text != NULL ? lane->text : what_if->text);
@@ -53,7 +54,7 @@ static struct definition *make_version(const struct what_if *what_if, const stru
     return version;
 }
 
-bool text_tell(struct what_if *what_if, struct lane *lane, const struct definition *version)
+bool text_tell(struct what_if *what_if, struct what_if_lane *lane, const struct definition *version)
 {
     struct record record = lane->record;
     record.version += lane->versions_more;
@@ -69,7 +70,7 @@ bool text_tell(struct what_if *what_if, struct lane *lane, const struct definiti
            (!applied.ignored || refuse(what_if, WHAT_IF_CORRUPT));
 }
 
-static bool take_version(struct what_if *what_if, struct lane *lane,
+static bool take_version(struct what_if *what_if, struct what_if_lane *lane,
                          const struct definition *logged)
 {
     if (logged->plane != what_if->text->plane)
@@ -92,20 +93,20 @@ static bool take_version(struct what_if *what_if, struct lane *lane,
 }
 
 /* What deletes the hunt is not told to the states, for they would forget what there is to say. */
-static bool pass_both(struct what_if *what_if, struct lane *lane)
+static bool pass_both(struct what_if *what_if, struct what_if_lane *lane)
 {
     return lane_pass(what_if, lane, false) && lane_pass(what_if, lane, true);
 }
 
 /* An earlier hunt's. */
-static bool leave_as_it_is(struct what_if *what_if, struct lane *lane)
+static bool leave_as_it_is(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied applied;
     return lane_apply_record(what_if, lane, false, &lane->record, &applied) &&
            lane_apply_record(what_if, lane, true, &lane->record, &applied);
 }
 
-bool text_learn(struct what_if *what_if, struct lane *lane)
+bool text_learn(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct definition *logged;
     const enum status status =
@@ -127,7 +128,7 @@ bool text_learn(struct what_if *what_if, struct lane *lane)
 }
 
 /* From now on the text has the times that this version has: later ones are made of it. */
-static bool keep_times(struct what_if *what_if, struct lane *lane)
+static bool keep_times(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_version version;
     if (!range_recover_version(lane->changed, what_if->hunt, &version))
@@ -144,7 +145,7 @@ static bool keep_times(struct what_if *what_if, struct lane *lane)
     return true;
 }
 
-bool text_resolve(struct what_if *what_if, struct lane *lane)
+bool text_resolve(struct what_if *what_if, struct what_if_lane *lane)
 {
     const struct record *record = &lane->record;
     if (!lane->ours)
@@ -162,7 +163,7 @@ bool text_resolve(struct what_if *what_if, struct lane *lane)
 
 /* A pause without an end: nothing of the hunt is judged any more, and what is pending is settled.
  */
-bool text_end(struct what_if *what_if, struct lane *lane)
+bool text_end(struct what_if *what_if, struct what_if_lane *lane)
 {
     if (lane->over_from == 0 || lane->over ||
         range_backup_epoch(lane->played, &lane->entry) < lane->over_from)

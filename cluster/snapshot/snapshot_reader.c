@@ -17,7 +17,7 @@ void snapshot_reader_fini(struct snapshot_reader *reader)
     snapshot_reader_init(reader);
 }
 
-struct header {
+struct snapshot_item_header {
     uint8_t section;
     bool ends;
 };
@@ -31,7 +31,7 @@ static bool section_ok(uint8_t section)
 
 /* Whether this is the chunk that comes next, as it was written. */
 static bool header_ok(struct snapshot_reader *reader, const uint8_t *chunk, size_t bytes,
-                      struct header *ret_header)
+                      struct snapshot_item_header *ret_header)
 {
     if (reader->ended || bytes <= SNAPSHOT_HEADER_BYTES || bytes > SNAPSHOT_CHUNK_BYTES_MAX)
         return false;
@@ -53,7 +53,7 @@ static bool header_ok(struct snapshot_reader *reader, const uint8_t *chunk, size
         return false;
     reader->digest = digest;
     reader->rules = version;
-    *ret_header = (struct header){.section = section, .ends = ends == 1};
+    *ret_header = (struct snapshot_item_header){.section = section, .ends = ends == 1};
     return true;
 }
 
@@ -87,7 +87,7 @@ enum status snapshot_take(struct snapshot_reader *reader, const void *chunk, siz
                           struct snapshot_item *ret_item)
 {
     *ret_item = (struct snapshot_item){0};
-    struct header header;
+    struct snapshot_item_header header;
     if (!header_ok(reader, chunk, bytes, &header))
         return STATUS_CORRUPT;
     if (reader->joining ? header.section != reader->section : header.section < reader->section)

@@ -157,8 +157,8 @@ static bool refuse(struct cluster *cluster, const struct range_replica *local,
     return outcome != OUTCOME_NONE;
 }
 
-enum taken actions_take_one(struct cluster *cluster, const struct action *action,
-                            struct origin origin, struct result *ret_refusal)
+enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
+                                    struct origin origin, struct result *ret_refusal)
 {
     if (cluster_settings(cluster) == NULL)
         return TAKEN_ELSEWHERE;
@@ -196,7 +196,7 @@ enum taken actions_take_one(struct cluster *cluster, const struct action *action
 static void take(struct cluster *cluster, const struct action *action, struct origin origin)
 {
     struct result refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
-    const enum taken taken = actions_take_one(cluster, action, origin, &refusal);
+    const enum taken_actions taken = actions_take_one(cluster, action, origin, &refusal);
     if (taken == TAKEN)
         return;
     /* A node that stops takes nothing new. */
@@ -206,7 +206,7 @@ static void take(struct cluster *cluster, const struct action *action, struct or
         actions_reply(cluster, origin, &refusal);
 }
 
-void actions_take(struct cluster *cluster, const struct event *event)
+void actions_take(struct cluster *cluster, const struct cluster_event *event)
 {
     CHECK(event->actions.count <= ACTIONS_PER_REQUEST_MAX);
     for (uint32_t i = 0; i < event->actions.count; i++) {

@@ -11,7 +11,7 @@
 #include "cluster/values/result.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 struct range_replica;
 
 /* Who waits for an action: a request of this node, or another node that forwarded it. */
@@ -56,16 +56,16 @@ void actions_free(struct range_actions *actions);
 bool actions_finished(const struct range_actions *actions);
 
 /* Those of a request of this node. */
-void actions_take(struct cluster *cluster, const struct event *event);
+void actions_take(struct cluster *cluster, const struct cluster_event *event);
 
 /* What became of putting an action into its range's batch. */
-enum taken {
+enum taken_actions {
     TAKEN,
     TAKEN_REFUSED,   /* for good, with a result */
     TAKEN_ELSEWHERE, /* this node does not lead the range now */
 };
-MUST_USE enum taken actions_take_one(struct cluster *cluster, const struct action *action,
-                                     struct origin origin, struct result *ret_refusal);
+MUST_USE enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
+                                             struct origin origin, struct result *ret_refusal);
 
 /* An entry that decides so many things must not be stamped now: the epoch it falls in may not open
  * yet. */

@@ -25,7 +25,7 @@ static bool is_over(const struct cluster *cluster, uint64_t epoch, uint32_t epoc
 }
 
 /* One of the future would hide all backups that are taken until then. */
-void backup_taken(struct cluster *cluster, const struct event *event)
+void backup_taken(struct cluster *cluster, const struct cluster_event *event)
 {
     const uint64_t token = event->backed_up.token;
     const struct settings *settings = cluster_settings(cluster);

@@ -8,9 +8,9 @@
 #include <stdint.h>
 
 struct cluster;
-struct event;
+struct cluster_event;
 
-struct backup {
+struct backup_hold {
     uint64_t until_us; /* monotonic; 0: there is none */
 };
 
@@ -19,7 +19,7 @@ void backup_hold(struct cluster *cluster);
 
 /* EVENT_BACKED_UP: it stands in the system group's log, so every node tells the same of it, also
  * when those that gave the backup are gone. */
-void backup_taken(struct cluster *cluster, const struct event *event);
+void backup_taken(struct cluster *cluster, const struct cluster_event *event);
 
 /* A group takes no snapshot although one is due: with `bytes` of log behind its last one, where
  * `least` make it due. */

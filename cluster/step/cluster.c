@@ -93,7 +93,7 @@ void cluster_free(struct cluster *cluster)
 }
 
 /* What may change a state, or asks for one. */
-static enum status receive_work(struct cluster *cluster, const struct event *event)
+static enum status receive_work(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct message *message = event->received.message;
     switch (message->kind) {
@@ -171,7 +171,7 @@ static enum status receive_work(struct cluster *cluster, const struct event *eve
 
 /* Levels, witnesses and gossip are taken whatever the clocks say: it is by gossip that a node
  * learns that its own is off. Nothing of them touches the HLC. */
-static enum status receive(struct cluster *cluster, const struct event *event)
+static enum status receive(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct message *message = event->received.message;
     if (message->kind == MESSAGE_LEVEL) {
@@ -202,7 +202,7 @@ static enum status receive(struct cluster *cluster, const struct event *event)
 }
 
 /* What somebody asks, or wants done. */
-static void take_order(struct cluster *cluster, const struct event *event)
+static void take_order(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
     case EVENT_QUERY:
@@ -231,7 +231,7 @@ static void take_order(struct cluster *cluster, const struct event *event)
     }
 }
 
-static enum status dispatch(struct cluster *cluster, const struct event *event)
+static enum status dispatch(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
     case EVENT_TICK:
@@ -308,8 +308,8 @@ static enum status dispatch(struct cluster *cluster, const struct event *event)
     UNREACHABLE();
 }
 
-enum status cluster_step(struct cluster *cluster, const struct now *now, const struct event *event,
-                         struct effects *effects)
+enum status cluster_step(struct cluster *cluster, const struct now *now,
+                         const struct cluster_event *event, struct effects *effects)
 {
     cluster->now = *now;
     cluster->effects = effects;

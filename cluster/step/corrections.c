@@ -53,7 +53,7 @@ static struct range_replica *slot_of(const struct cluster *cluster, const struct
                                                                                       : NULL;
 }
 
-void corrections_take(struct cluster *cluster, const struct event *event)
+void corrections_take(struct cluster *cluster, const struct cluster_event *event)
 {
     struct range_replica *local = slot_of(cluster, &event->correct.correction->player);
     if (cluster_level(cluster) < CORRECTIONS_LEVEL || local == NULL) {

@@ -9,7 +9,7 @@
 #include "cluster/values/correction.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 struct range_replica;
 
 /* Of one range at a time; one more gets STATUS_FULL. */
@@ -23,7 +23,7 @@ struct waiting_correction {
     struct correction correction;
 };
 
-void corrections_take(struct cluster *cluster, const struct event *event);
+void corrections_take(struct cluster *cluster, const struct cluster_event *event);
 
 /* Logs what could not be before. */
 void corrections_tick_range(struct cluster *cluster, struct range_replica *local);

@@ -13,7 +13,7 @@
 struct cluster;
 struct range_replica;
 
-struct boards {
+struct epoch_boards {
     struct merge *merge; /* NULL until the settings are known */
     uint64_t published_epoch;
     bool published_any;

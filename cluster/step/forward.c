@@ -212,7 +212,8 @@ static void add_outgoing(struct cluster *cluster, struct outgoing *outgoing,
 static void take_here(struct cluster *cluster, struct forward *forward)
 {
     struct result refusal;
-    const enum taken taken = actions_take_one(cluster, &forward->action, forward->origin, &refusal);
+    const enum taken_actions taken =
+        actions_take_one(cluster, &forward->action, forward->origin, &refusal);
     if (taken == TAKEN_ELSEWHERE)
         return;
     list_remove(&cluster->forwards.waiting, forward);
@@ -342,7 +343,7 @@ static bool refuse_one(struct cluster *cluster, uint64_t node,
     const struct origin origin = {.node = node, .token = forwarded->number};
     const struct action *action = &forwarded->action;
     struct result refusal;
-    const enum taken taken = actions_take_one(cluster, action, origin, &refusal);
+    const enum taken_actions taken = actions_take_one(cluster, action, origin, &refusal);
     if (taken == TAKEN)
         return false;
     *answer = (struct forwarded_result){.number = forwarded->number};

@@ -165,13 +165,13 @@ enum status groups_add(struct cluster *cluster, uint32_t number, uint64_t replic
     return STATUS_OK;
 }
 
-static uint32_t founding_level(const struct event *event)
+static uint32_t founding_level(const struct cluster_event *event)
 {
     return event->found.level != 0 ? event->found.level : RULES_NEWEST;
 }
 
 /* The founding record, the second entry of the system group's log. */
-static uint8_t *found_record(struct cluster *cluster, const struct event *event,
+static uint8_t *found_record(struct cluster *cluster, const struct cluster_event *event,
                              uint32_t *ret_bytes)
 {
     uint8_t *body = arena_take(&cluster->arena, FOUND_BYTES_MAX);
@@ -196,7 +196,7 @@ static uint8_t *found_record(struct cluster *cluster, const struct event *event,
 }
 
 /* Replica numbers at the founding: 1 up, members of a group next to each other. */
-static uint32_t founding_replicas(const struct event *event, uint64_t place,
+static uint32_t founding_replicas(const struct cluster_event *event, uint64_t place,
                                   struct replica replicas[REPLICAS_MAX])
 {
     const uint32_t count = event->found.count;
@@ -210,8 +210,8 @@ static uint32_t founding_replicas(const struct event *event, uint64_t place,
     return count;
 }
 
-static enum status found_group(struct cluster *cluster, const struct event *event, uint32_t number,
-                               const struct log_entry *first_command)
+static enum status found_group(struct cluster *cluster, const struct cluster_event *event,
+                               uint32_t number, const struct log_entry *first_command)
 {
     struct replica replicas[REPLICAS_MAX];
     const uint32_t ranges = event->found.settings->ranges;
@@ -231,7 +231,7 @@ static enum status found_group(struct cluster *cluster, const struct event *even
     return STATUS_OK;
 }
 
-enum status groups_found(struct cluster *cluster, const struct event *event)
+enum status groups_found(struct cluster *cluster, const struct cluster_event *event)
 {
     CHECK(cluster_settings(cluster) == NULL);
     CHECK(cluster->system_replica == NULL);
@@ -268,7 +268,7 @@ void groups_receive(struct cluster *cluster, const struct group_message *message
     group_receive(group, &turn, message);
 }
 
-void groups_log_read(struct cluster *cluster, const struct event *event)
+void groups_log_read(struct cluster *cluster, const struct cluster_event *event)
 {
     struct group *group = groups_find(cluster, event->log_read.group);
     if (group == NULL)

@@ -18,7 +18,7 @@
 #include "cluster/values/record.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 
 /* A group's replica on this node: a range's, or the system group's. */
 struct local_replica {
@@ -78,7 +78,7 @@ void groups_free(struct cluster *cluster);
 void groups_free_range(struct range_replica *local);
 void groups_free_system(struct local_replica *replica);
 MUST_USE enum status groups_add(struct cluster *cluster, uint32_t number, uint64_t replica);
-MUST_USE enum status groups_found(struct cluster *cluster, const struct event *event);
+MUST_USE enum status groups_found(struct cluster *cluster, const struct cluster_event *event);
 /* Starts a restored group. */
 MUST_USE enum status groups_start_one(struct cluster *cluster, const struct local_replica *replica);
 
@@ -87,7 +87,7 @@ MUST_USE enum status groups_work(struct cluster *cluster);
 /* A node is dead, the others say: what it led needs another leader. */
 void groups_node_gone(struct cluster *cluster, uint64_t node);
 void groups_receive(struct cluster *cluster, const struct group_message *message);
-void groups_log_read(struct cluster *cluster, const struct event *event);
+void groups_log_read(struct cluster *cluster, const struct cluster_event *event);
 
 /* Puts a record into a group's log, with the present level and stamp where it names none. */
 MUST_USE enum status groups_propose(struct cluster *cluster, struct group *group,

@@ -71,13 +71,13 @@ bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *
     return true;
 }
 
-static const char *address_of_contact(const struct event *event, uint32_t at)
+static const char *address_of_contact(const struct cluster_event *event, uint32_t at)
 {
     return event->join.addresses != NULL ? event->join.addresses[at] : "another node";
 }
 
 /* The number of a contact that is gone may have been given to another address. */
-static bool is_contact_kept(const struct inquiry_asked *asked, const struct event *event)
+static bool is_contact_kept(const struct inquiry_asked *asked, const struct cluster_event *event)
 {
     for (uint32_t i = 0; i < event->join.count; i++) {
         if (event->join.contacts[i] == asked->to)
@@ -86,7 +86,7 @@ static bool is_contact_kept(const struct inquiry_asked *asked, const struct even
     return false;
 }
 
-void inquiry_set_contacts(struct cluster *cluster, const struct event *event)
+void inquiry_set_contacts(struct cluster *cluster, const struct cluster_event *event)
 {
     struct inquiry *inquiry = &cluster->inquiry;
     for (uint32_t i = 0; i < inquiry->count; i++) {
@@ -226,7 +226,7 @@ bool inquiry_answered(struct cluster *cluster, const struct watermark_message *a
     return true;
 }
 
-void inquiry_link(struct cluster *cluster, const struct event *event)
+void inquiry_link(struct cluster *cluster, const struct cluster_event *event)
 {
     struct inquiry *inquiry = &cluster->inquiry;
     for (uint32_t i = 0; i < inquiry->count; i++) {

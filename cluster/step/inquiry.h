@@ -14,7 +14,7 @@
 #include "cluster/values/message.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 
 /* A rival that neither asks nor answers for so long is no longer waited for. */
 #define INQUIRY_COMPETITOR_MS 10000
@@ -45,13 +45,13 @@ struct inquiry {
 void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *address);
 bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *address);
 /* Asks the contacts of EVENT_JOIN, and no others. Those that stay keep their answers. */
-void inquiry_set_contacts(struct cluster *cluster, const struct event *event);
+void inquiry_set_contacts(struct cluster *cluster, const struct cluster_event *event);
 /* Repeats the question to those that have not answered, and notes who never will. */
 void inquiry_tick(struct cluster *cluster);
 
 /* False: the answer is to no question that is still open. */
 bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer);
-void inquiry_link(struct cluster *cluster, const struct event *event);
+void inquiry_link(struct cluster *cluster, const struct cluster_event *event);
 /* The node speaks to an earlier start of this one. */
 void inquiry_overheard(struct cluster *cluster, uint64_t node);
 

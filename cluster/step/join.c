@@ -145,7 +145,7 @@ static void announce(struct cluster *cluster)
         send_member(cluster, node, self);
 }
 
-void join_introduce(struct cluster *cluster, const struct event *event)
+void join_introduce(struct cluster *cluster, const struct cluster_event *event)
 {
     if (cluster->started && event->link.what == MEMBERS_LINK_UP && cluster_has_capacity(cluster) &&
         cluster_settings(cluster) != NULL)
@@ -201,7 +201,7 @@ void join_ask_soon(struct cluster *cluster)
     cluster->joining.ask_ms = 0;
 }
 
-enum status join_begin(struct cluster *cluster, const struct event *event)
+enum status join_begin(struct cluster *cluster, const struct cluster_event *event)
 {
     CHECK(event->join.count <= CONTACTS_MAX);
     struct joining *joining = &cluster->joining;

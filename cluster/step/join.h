@@ -11,7 +11,7 @@
 #include "cluster/values/settings.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 
 /* A joining node asks so often, and a member without the system group for news. */
 #define JOIN_ASK_MS 200
@@ -36,7 +36,7 @@ struct joining {
     bool dial_due;         /* the members' list has changed */
 };
 
-MUST_USE enum status join_begin(struct cluster *cluster, const struct event *event);
+MUST_USE enum status join_begin(struct cluster *cluster, const struct cluster_event *event);
 void join_tick(struct cluster *cluster);
 
 /* A member that can be asked to enter us; before any EVENT_JOIN. */
@@ -52,7 +52,7 @@ void join_ask_soon(struct cluster *cluster);
 void join_heard(struct cluster *cluster, uint64_t node, const struct message *message);
 
 /* A link to a node was made: it is told where we are, which it may know of old only. */
-void join_introduce(struct cluster *cluster, const struct event *event);
+void join_introduce(struct cluster *cluster, const struct cluster_event *event);
 
 /* A member wants to be entered, or changed; `from` is itself or the member that passes it on. */
 void join_member(struct cluster *cluster, uint64_t from, const struct member *member);

@@ -168,7 +168,7 @@ static void tell_soon(struct cluster *cluster, struct level_peer *peer)
     tell(cluster, peer->node);
 }
 
-void level_link(struct cluster *cluster, const struct event *event)
+void level_link(struct cluster *cluster, const struct cluster_event *event)
 {
     if (known_here(cluster) > RULES_FIRST && event->link.what == MEMBERS_LINK_UP &&
         cluster_has_capacity(cluster))
@@ -227,7 +227,7 @@ static void hear_command(struct cluster *cluster, const struct level_command *co
     cluster->levels.tell_ms = 0;
 }
 
-void level_received(struct cluster *cluster, const struct event *event)
+void level_received(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct level_message *level = &event->received.message->level;
     const uint64_t from = event->received.node;
@@ -282,7 +282,7 @@ static bool is_heard(const struct cluster *cluster, uint64_t node)
            !system_state_left_out(cluster->system, node);
 }
 
-bool level_takes(struct cluster *cluster, const struct event *event)
+bool level_takes(struct cluster *cluster, const struct cluster_event *event)
 {
     const enum message_kind kind = event->received.message->kind;
     struct level_peer *peer = note_active(cluster, event->received.node, event->received.boot);

@@ -11,7 +11,7 @@
 #include "cluster/values/settings.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 
 /* What a node has said in its present start of the levels that it knows. */
 struct level_peer {
@@ -44,8 +44,8 @@ struct levels {
 
 void level_begin(struct cluster *cluster);
 void level_tick(struct cluster *cluster);
-void level_link(struct cluster *cluster, const struct event *event);
-void level_received(struct cluster *cluster, const struct event *event);
+void level_link(struct cluster *cluster, const struct cluster_event *event);
+void level_received(struct cluster *cluster, const struct cluster_event *event);
 void level_take_command(struct cluster *cluster, const struct level_command *command);
 
 /* This start of a node was heard of; what is known of its newest. */
@@ -53,7 +53,7 @@ struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t 
 /* The highest level that both this program and the node's present start are known to support. */
 uint32_t level_shared(const struct cluster *cluster, uint64_t node);
 /* Whether a message is listened to. */
-bool level_takes(struct cluster *cluster, const struct event *event);
+bool level_takes(struct cluster *cluster, const struct cluster_event *event);
 /* Takes out of this step's effects what would change the state of nodes that are not heard. */
 void level_hold_back(struct cluster *cluster);
 

@@ -132,7 +132,7 @@ static struct record write_command(uint64_t node, enum member_state member_state
     return (struct record){.kind = RECORD_MEMBER_STATE, .body = body, .body_bytes = writer.used};
 }
 
-void member_states_command(struct cluster *cluster, const struct event *event)
+void member_states_command(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct member_command *command = &event->member_state;
     enum member_state member_state = MEMBER_STATE_FULL;

@@ -10,7 +10,7 @@
 #include "cluster/values/settings.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 
 /* The newest order for each member that this node has proposed as the system group's leader. An
  * order is checked against those that are not applied yet: two drains may each be possible, but not
@@ -24,7 +24,7 @@ struct member_commands {
 };
 
 /* The system group's leader logs it, and answers with DEFINED. */
-void member_states_command(struct cluster *cluster, const struct event *event);
+void member_states_command(struct cluster *cluster, const struct cluster_event *event);
 
 /* Ranges have no majority without this member: what it holds may be all there is. */
 bool member_states_waited_for(const struct cluster *cluster, uint64_t node);

@@ -349,7 +349,7 @@ uint64_t membership_next_us(const struct cluster *cluster)
     return next_us > cluster->membership.tick_us ? next_us : cluster->membership.tick_us;
 }
 
-void membership_received(struct cluster *cluster, const struct event *event)
+void membership_received(struct cluster *cluster, const struct cluster_event *event)
 {
     struct membership *membership = &cluster->membership;
     if (!cluster->started)
@@ -361,7 +361,7 @@ void membership_received(struct cluster *cluster, const struct event *event)
     carry_out(cluster);
 }
 
-void membership_link(struct cluster *cluster, const struct event *event)
+void membership_link(struct cluster *cluster, const struct cluster_event *event)
 {
     struct membership *membership = &cluster->membership;
     if (!cluster->started)

@@ -10,7 +10,7 @@
 #include "cluster/members/members.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 
 /* Where a link was asked for: the address of that life. */
 struct dialled {
@@ -39,8 +39,8 @@ void membership_free(struct cluster *cluster);
 void membership_tick(struct cluster *cluster);
 /* When it has something to do at a tick again. */
 uint64_t membership_next_us(const struct cluster *cluster);
-void membership_received(struct cluster *cluster, const struct event *event);
-void membership_link(struct cluster *cluster, const struct event *event);
+void membership_received(struct cluster *cluster, const struct cluster_event *event);
+void membership_link(struct cluster *cluster, const struct cluster_event *event);
 
 /* The members' list has changed: links to all of it, and its members are watched. */
 void membership_list(struct cluster *cluster);

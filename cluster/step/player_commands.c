@@ -311,7 +311,7 @@ static struct waiting_player_command *add(struct cluster *cluster,
     return waiting;
 }
 
-void player_commands_take(struct cluster *cluster, const struct event *event)
+void player_commands_take(struct cluster *cluster, const struct cluster_event *event)
 {
     const uint64_t token = event->command.token;
     CHECK(is_player_command(event->command.what->kind));

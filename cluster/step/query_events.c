@@ -180,8 +180,8 @@ void query_events_read(struct cluster *cluster, const struct query_message *ask,
 /* --- What all say ----------------------------------------------------------------------------- */
 
 /* What one node said. */
-struct said {
-    struct said *next;
+struct events_report {
+    struct events_report *next;
     uint32_t count;
     struct hunt_event list[]; /* and behind them the texts of those that have some */
 };
@@ -190,7 +190,7 @@ struct events {
     uint32_t limit, ranges;
     bool newest, more;
     struct event_positions from, reached;
-    struct said *said;
+    struct events_report *said;
 };
 
 struct events *events_new(const struct query *query)
@@ -209,7 +209,7 @@ struct events *events_new(const struct query *query)
 void events_free(struct events *events)
 {
     while (events != NULL && events->said != NULL) {
-        struct said *said = events->said;
+        struct events_report *said = events->said;
         events->said = said->next;
         free(said);
     }
@@ -233,7 +233,7 @@ static uint32_t count_texts(const struct query_reply_message *told)
 static bool keep(struct events *events, const struct query_reply_message *told)
 {
     const size_t list_bytes = told->event_count * sizeof told->events[0];
-    struct said *said =
+    struct events_report *said =
         malloc(sizeof *said + list_bytes + count_texts(told) * sizeof(struct hunt_event_texts));
     if (said == NULL)
         return false;
@@ -267,7 +267,7 @@ void events_take(struct events *events, const struct query_reply_message *told)
 static void list_said(struct arena *arena, const struct events *events, struct marks *marks)
 {
     struct mark *capacity = arena_take(arena, events->limit * sizeof *capacity);
-    for (const struct said *said = events->said; said != NULL; said = said->next) {
+    for (const struct events_report *said = events->said; said != NULL; said = said->next) {
         const uint32_t count = said->count < events->limit ? said->count : events->limit;
         for (uint32_t i = 0; i < count; i++) {
             const struct hunt_event *event = &said->list[i];

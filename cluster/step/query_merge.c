@@ -5,7 +5,7 @@ static bool stands_before(const struct engine_award *a, const struct engine_awar
     return a->treasure != b->treasure ? a->treasure < b->treasure : a->place < b->place;
 }
 
-void winners_merge(struct winners *winners, const struct award_winner *more, uint32_t count)
+void winners_merge(struct merged_winners *winners, const struct award_winner *more, uint32_t count)
 {
     struct award_winner *merged = winners->spare;
     uint32_t at = 0, next = 0, made = 0;

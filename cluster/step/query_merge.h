@@ -9,11 +9,11 @@
 #include "cluster/query_message.h"
 
 /* By rising (treasure, place). */
-struct winners {
+struct merged_winners {
     uint32_t capacity, count;
     struct award_winner *list, *spare; /* `room` each */
 };
-void winners_merge(struct winners *winners, const struct award_winner *more, uint32_t count);
+void winners_merge(struct merged_winners *winners, const struct award_winner *more, uint32_t count);
 
 /* The nearest first: of those above the place the last in the board's order. */
 struct neighbours {

@@ -25,31 +25,31 @@ bool query_reads(const struct cluster *cluster, uint32_t range)
 }
 
 /* What is being read, and of which ranges. */
-struct reading {
+struct query_reading {
     struct cluster *cluster;
     const struct query_message *ask;
     const struct range_set *ranges;
 };
 
-static const struct engine *engine_of(const struct reading *reading, uint32_t range)
+static const struct engine *engine_of(const struct query_reading *reading, uint32_t range)
 {
     return range_state_engine(reading->cluster->range_replicas[range]->state);
 }
 
 /* The next of the ranges from `range` on; false: there is none. */
-static bool next_range(const struct reading *reading, uint32_t *range)
+static bool next_range(const struct query_reading *reading, uint32_t *range)
 {
     while (*range < reading->cluster->range_end && !range_set_has(reading->ranges, *range))
         ++*range;
     return *range < reading->cluster->range_end;
 }
 
-static uint64_t settle_next(const struct reading *reading, uint32_t range)
+static uint64_t settle_next(const struct query_reading *reading, uint32_t range)
 {
     return range_state_settle_next(reading->cluster->range_replicas[range]->state);
 }
 
-static void read_settled(const struct reading *reading, struct query_reply_message *told)
+static void read_settled(const struct query_reading *reading, struct query_reply_message *told)
 {
     told->settled_next = UINT64_MAX;
     for (uint32_t range = 0; next_range(reading, &range); range++) {
@@ -74,8 +74,9 @@ static uint32_t keep_settled(const struct query_message *ask, uint32_t range,
 }
 
 /* One read gives all that can be of use, unless much of it is left out. */
-static void read_winners_of(const struct reading *reading, uint32_t range, struct winners *winners,
-                            struct engine_award *own, struct award_winner *kept)
+static void read_winners_of(const struct query_reading *reading, uint32_t range,
+                            struct merged_winners *winners, struct engine_award *own,
+                            struct award_winner *kept)
 {
     const struct query_message *ask = reading->ask;
     struct engine_award_position after = ask->after;
@@ -91,11 +92,11 @@ static void read_winners_of(const struct reading *reading, uint32_t range, struc
     }
 }
 
-static struct winners read_winners(const struct reading *reading)
+static struct merged_winners read_winners(const struct query_reading *reading)
 {
     struct arena *arena = &reading->cluster->arena;
     const uint32_t capacity = reading->ask->limit;
-    struct winners winners = {.capacity = capacity};
+    struct merged_winners winners = {.capacity = capacity};
     winners.list = arena_take(arena, capacity * sizeof *winners.list);
     winners.spare = arena_take(arena, capacity * sizeof *winners.spare);
     struct engine_award *own = arena_take(arena, capacity * sizeof *own);
@@ -106,7 +107,7 @@ static struct winners read_winners(const struct reading *reading)
 }
 
 /* A range that has settled exactly so far; NULL: all have gone on. */
-static const struct engine *find_level(const struct reading *reading)
+static const struct engine *find_level(const struct query_reading *reading)
 {
     for (uint32_t range = 0; next_range(reading, &range); range++) {
         if (settle_next(reading, range) == reading->ask->settled_next)
@@ -117,7 +118,7 @@ static const struct engine *find_level(const struct reading *reading)
 
 /* What the cluster had awarded by then: a range that stands there knows it; else the highest place
  * that was given here, and whoever asks takes the highest of all. */
-static uint32_t awarded_by_then(const struct reading *reading, const struct engine *level,
+static uint32_t awarded_by_then(const struct query_reading *reading, const struct engine *level,
                                 uint16_t treasure)
 {
     const struct query_message *ask = reading->ask;
@@ -135,7 +136,7 @@ static uint32_t awarded_by_then(const struct reading *reading, const struct engi
 }
 
 /* A page ends at its last winner, and so before the last of a full list of ours. */
-static void read_treasures(const struct reading *reading, struct query_reply_message *told)
+static void read_treasures(const struct query_reading *reading, struct query_reply_message *told)
 {
     const struct query_message *ask = reading->ask;
     uint32_t first = 0;
@@ -158,9 +159,9 @@ static void read_treasures(const struct reading *reading, struct query_reply_mes
     told->treasures = list;
 }
 
-static void read_awards(const struct reading *reading, struct query_reply_message *told)
+static void read_awards(const struct query_reading *reading, struct query_reply_message *told)
 {
-    const struct winners winners = read_winners(reading);
+    const struct merged_winners winners = read_winners(reading);
     for (uint32_t i = 0; i < winners.count; i++) {
         struct award_winner *winner = &winners.list[i];
         (void)engine_name(engine_of(reading, winner->range), reading->ask->hunt,
@@ -174,7 +175,7 @@ static void read_awards(const struct reading *reading, struct query_reply_messag
 /* --- Neighbours ------------------------------------------------------------------------------- */
 
 /* What the board says of a player of these ranges. */
-static void look_up_score(const struct reading *reading, struct neighbour *neighbour)
+static void look_up_score(const struct query_reading *reading, struct neighbour *neighbour)
 {
     const struct query_message *ask = reading->ask;
     const struct engine *engine = engine_of(reading, neighbour->entry.range);
@@ -183,7 +184,7 @@ static void look_up_score(const struct reading *reading, struct neighbour *neigh
     neighbour->score = engine_score_before(engine, ask->hunt, player, ask->before);
 }
 
-static void read_place(const struct reading *reading, struct query_reply_message *told)
+static void read_place(const struct query_reading *reading, struct query_reply_message *told)
 {
     for (uint32_t range = 0; next_range(reading, &range) && !told->known; range++)
         told->known = engine_place(engine_of(reading, range), reading->ask->hunt,
@@ -209,7 +210,7 @@ static void add_side(struct neighbours *side, const struct board_entry *entries,
     neighbours_merge(side, capacity, count);
 }
 
-static void tell_side(const struct reading *reading, struct neighbours *side,
+static void tell_side(const struct query_reading *reading, struct neighbours *side,
                       const struct neighbour **ret_list, uint32_t *ret_count)
 {
     for (uint32_t i = 0; i < side->count; i++)
@@ -218,7 +219,7 @@ static void tell_side(const struct reading *reading, struct neighbours *side,
     *ret_count = side->count;
 }
 
-static void read_around(const struct reading *reading, struct query_reply_message *told)
+static void read_around(const struct query_reading *reading, struct query_reply_message *told)
 {
     struct arena *arena = &reading->cluster->arena;
     const uint32_t limit = reading->ask->limit;
@@ -287,7 +288,8 @@ void query_read(struct cluster *cluster, const struct query_message *ask,
     CHECK(ask->limit >= 1);
     CHECK(ask->limit <= ASK_LIMIT_MAX);
     *ret_told = (struct query_reply_message){.number = ask->number, .kind = ask->kind};
-    const struct reading reading = {.cluster = cluster, .ask = ask, .ranges = &ret_told->ranges};
+    const struct query_reading reading = {
+        .cluster = cluster, .ask = ask, .ranges = &ret_told->ranges};
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(&ask->ranges, range) || !speaks_for(cluster, ask, range))
             continue;

@@ -42,7 +42,7 @@ static bool is_sign_of_life(const struct message *message)
 
 /* Neither a tick nor a sign of life asks for anything by itself: what matters is what came of it.
  */
-static bool is_quiet(const struct cluster *cluster, const struct event *event)
+static bool is_quiet(const struct cluster *cluster, const struct cluster_event *event)
 {
     if (event->kind != EVENT_TICK &&
         !(event->kind == EVENT_MESSAGE && is_sign_of_life(event->received.message)))
@@ -54,7 +54,7 @@ static bool is_quiet(const struct cluster *cluster, const struct event *event)
     return !cluster->effects->more;
 }
 
-bool quiesce_keeps(const struct cluster *cluster, const struct event *event)
+bool quiesce_keeps(const struct cluster *cluster, const struct cluster_event *event)
 {
     if (!cluster->quiesce.quiescent || event->kind != EVENT_MESSAGE || !is_quiet(cluster, event))
         return false;
@@ -65,7 +65,7 @@ bool quiesce_keeps(const struct cluster *cluster, const struct event *event)
     return local != NULL && !group_has_committed(local->replica.group);
 }
 
-void quiesce_stepped(struct cluster *cluster, const struct event *event)
+void quiesce_stepped(struct cluster *cluster, const struct cluster_event *event)
 {
     if (!is_quiet(cluster, event))
         quiesce_wake(cluster);

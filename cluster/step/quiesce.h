@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 struct cluster;
-struct event;
+struct cluster_event;
 
 struct quiesce {
     uint64_t woken_us; /* when something happened last */
@@ -23,10 +23,10 @@ struct quiesce {
 void quiesce_wake(struct cluster *cluster);
 
 /* True: the event was a sign of life in calm, and asks for nothing but what is in the effects. */
-bool quiesce_keeps(const struct cluster *cluster, const struct event *event);
+bool quiesce_keeps(const struct cluster *cluster, const struct cluster_event *event);
 
 /* At the end of a step: what it was, and what came of it. */
-void quiesce_stepped(struct cluster *cluster, const struct event *event);
+void quiesce_stepped(struct cluster *cluster, const struct cluster_event *event);
 
 /* At the end of a tick: sets the time of the next one. */
 void quiesce_ticked(struct cluster *cluster);

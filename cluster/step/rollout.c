@@ -112,7 +112,7 @@ static uint64_t propose_definition(struct cluster *cluster, uint64_t token,
     return rollout_propose(cluster, token, &record);
 }
 
-void rollout_define(struct cluster *cluster, const struct event *event)
+void rollout_define(struct cluster *cluster, const struct cluster_event *event)
 {
     (void)propose_definition(cluster, event->define.token, event->define.definition);
 }

@@ -11,7 +11,7 @@
 #include "cluster/values/message.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 struct range_replica;
 
 /* A DEFINE, or another record of the system group, that somebody waits for. */
@@ -58,7 +58,7 @@ struct range_rollout {
 
 void rollout_free(struct cluster *cluster);
 
-void rollout_define(struct cluster *cluster, const struct event *event);
+void rollout_define(struct cluster *cluster, const struct cluster_event *event);
 /* The answer is that of the deletion, or of the version if that fails. */
 void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
                                 const struct definition *definition);

@@ -61,7 +61,7 @@ struct scatter {
     uint64_t settled_next;
     bool known;
     struct neighbour self;
-    struct winners winners;
+    struct merged_winners winners;
     struct neighbours above, below;
     struct lines lines;
     struct events *events;
@@ -212,7 +212,8 @@ static bool ensure_capacity(struct scatter *scatter)
     struct award_winner *list = scatter->buffer;
     struct neighbour *side = scatter->buffer;
     if (scatter->query.kind == QUERY_AWARDS) {
-        scatter->winners = (struct winners){.capacity = limit, .list = list, .spare = list + limit};
+        scatter->winners =
+            (struct merged_winners){.capacity = limit, .list = list, .spare = list + limit};
         return true;
     }
     scatter->above =

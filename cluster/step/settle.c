@@ -74,7 +74,7 @@ static bool note_due(const struct cluster *cluster, uint64_t *due_ms)
 bool settle_admits(struct cluster *cluster, const struct range_replica *local,
                    const struct action *action)
 {
-    struct settling *settling = &cluster->settling;
+    struct settle_progress *settling = &cluster->settling;
     const bool reaction = action->kind == ACTION_REACTION;
     /* Reactions are shed first, so that a flood of them keeps nobody from a prize. */
     const size_t limit = (reaction ? 1 : 2) * settling->backlog_bytes_max;

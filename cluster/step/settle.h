@@ -13,7 +13,7 @@
 struct cluster;
 struct range_replica;
 
-struct settling {
+struct settle_progress {
     struct ledgers *ledgers;                   /* NULL until the settings are known */
     uint8_t *body;                             /* where a part is written, SETTLE_PART_BYTES_MAX */
     struct settlement *last;                   /* the last one computed */

@@ -109,13 +109,13 @@ void snapshot_file_stop(struct cluster *cluster)
 }
 
 /* What comes of one that is over already is of no interest. */
-static bool is_current(const struct snapshot_file *file, const struct event *event)
+static bool is_current(const struct snapshot_file *file, const struct cluster_event *event)
 {
     return file->phase != SNAPSHOT_IDLE && event->snapshot.group == file->group &&
            event->snapshot.index == file->base.index;
 }
 
-void snapshot_file_written(struct cluster *cluster, const struct event *event)
+void snapshot_file_written(struct cluster *cluster, const struct cluster_event *event)
 {
     struct snapshot_file *file = &cluster->snapshot_file;
     if (!is_current(file, event) || event->snapshot.chunks <= file->written ||
@@ -126,7 +126,7 @@ void snapshot_file_written(struct cluster *cluster, const struct event *event)
         snapshot_recv_written(cluster);
 }
 
-enum status snapshot_file_stored(struct cluster *cluster, const struct event *event)
+enum status snapshot_file_stored(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     enum status status = STATUS_OK;

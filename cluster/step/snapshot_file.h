@@ -17,7 +17,7 @@
 #include "cluster/raft/group_base.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 
 enum snapshot_phase {
     SNAPSHOT_IDLE,
@@ -58,7 +58,8 @@ void snapshot_file_give_up(struct cluster *cluster, const char *why);
 void snapshot_file_rest(struct cluster *cluster);
 void snapshot_file_stop(struct cluster *cluster);
 
-void snapshot_file_written(struct cluster *cluster, const struct event *event);
-MUST_USE enum status snapshot_file_stored(struct cluster *cluster, const struct event *event);
+void snapshot_file_written(struct cluster *cluster, const struct cluster_event *event);
+MUST_USE enum status snapshot_file_stored(struct cluster *cluster,
+                                          const struct cluster_event *event);
 
 #endif

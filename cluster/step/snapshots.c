@@ -68,7 +68,7 @@ static bool is_due(struct cluster *cluster, const struct local_replica *replica)
 
 static void begin(struct cluster *cluster, const struct local_replica *replica)
 {
-    struct snapshots *snapshots = &cluster->snapshots;
+    struct snapshot_schedule *snapshots = &cluster->snapshots;
     struct group_base base;
     const enum status status = state_writer_begin(cluster, replica, &base, &snapshots->writer);
     if (status != STATUS_OK) {
@@ -87,7 +87,7 @@ static void begin(struct cluster *cluster, const struct local_replica *replica)
 /* The groups in turn: the system group stands behind the last range. */
 void snapshots_tick(struct cluster *cluster)
 {
-    struct snapshots *snapshots = &cluster->snapshots;
+    struct snapshot_schedule *snapshots = &cluster->snapshots;
     if (!snapshot_file_free(cluster) || cluster->config.snapshot_bytes == 0 || cluster->stopping ||
         !effects_capacity(cluster->effects, 4))
         return;
@@ -116,7 +116,7 @@ bool snapshots_store(const struct cluster *cluster, uint32_t group)
 /* Nothing is copied for it any more. */
 static void end_cut(struct cluster *cluster)
 {
-    struct snapshots *snapshots = &cluster->snapshots;
+    struct snapshot_schedule *snapshots = &cluster->snapshots;
     if (snapshots->writer != NULL)
         state_writer_end(cluster, cluster->snapshot_file.group, snapshots->writer);
     snapshots->writer = NULL;
@@ -125,7 +125,7 @@ static void end_cut(struct cluster *cluster)
 /* One more chunk, when there is room for it on all sides. */
 static void write_chunk(struct cluster *cluster)
 {
-    struct snapshots *snapshots = &cluster->snapshots;
+    struct snapshot_schedule *snapshots = &cluster->snapshots;
     if (!snapshot_file_has_capacity(cluster) || snapshots->turn_chunks >= TURN_CHUNKS_MAX)
         return;
     uint8_t *chunk = arena_take(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);

@@ -20,7 +20,7 @@ struct snapshot_mark {
 };
 
 /* The one that is being taken: its file is the snapshot_file. */
-struct snapshots {
+struct snapshot_schedule {
     struct snapshot_writer *writer; /* NULL: none is, or all chunks are out */
     uint64_t log_mark;              /* group_applied_bytes at its index */
     uint64_t epoch;                 /* that the range has open there */

@@ -81,16 +81,16 @@ static bool answers(const struct start_peer *peer)
 }
 
 /* What the members say together. */
-struct said {
+struct start_report {
     uint64_t heard;    /* the highest write of ours */
     uint32_t answered; /* so many count */
     uint32_t running; /* the place of one that hears another process with our id; the count: none */
     bool votes;       /* somebody else votes */
 };
 
-static struct said listen(const struct start_view *view)
+static struct start_report listen(const struct start_view *view)
 {
-    struct said said = {.running = view->count};
+    struct start_report said = {.running = view->count};
     for (uint32_t i = 0; i < view->count; i++) {
         const struct start_peer *peer = &view->peers[i];
         said.answered += answers(peer);
@@ -105,7 +105,7 @@ static struct said listen(const struct start_view *view)
 
 static struct start_decision decide_used(const struct start_view *view)
 {
-    const struct said said = listen(view);
+    const struct start_report said = listen(view);
     const bool runs = said.running < view->count;
     const bool old = view->old || said.heard > view->write;
     /* An old directory may say that it is the only one, and have been right when it was copied. */

@@ -312,7 +312,7 @@ static void tell_checked(struct cluster *cluster, uint64_t heard)
 }
 
 /* Those who want to know of a link are told once the node acts. */
-static void pass_link(struct cluster *cluster, const struct event *event)
+static void pass_link(struct cluster *cluster, const struct cluster_event *event)
 {
     membership_link(cluster, event);
     level_link(cluster, event);
@@ -323,7 +323,7 @@ static void pass_links(struct cluster *cluster)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
     for (uint32_t i = 0; i < inquiry->count && cluster_has_capacity(cluster); i++) {
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_LINK,
             .link = {.node = inquiry->asked[i].to, .what = MEMBERS_LINK_UP},
         };
@@ -507,7 +507,7 @@ enum status starts_answered(struct cluster *cluster, const struct watermark_mess
     return work(cluster);
 }
 
-void starts_former(struct cluster *cluster, const struct event *event)
+void starts_former(struct cluster *cluster, const struct cluster_event *event)
 {
     struct starting *starting = &cluster->starting;
     const struct settings *settings = cluster_settings(cluster);
@@ -531,14 +531,14 @@ void starts_former(struct cluster *cluster, const struct event *event)
     watermark_send_to(cluster, event->former.address, &message)->send.former = true;
 }
 
-void starts_link(struct cluster *cluster, const struct event *event)
+void starts_link(struct cluster *cluster, const struct cluster_event *event)
 {
     if (cluster->started)
         pass_link(cluster, event);
     inquiry_link(cluster, event);
 }
 
-enum status starts_overheard(struct cluster *cluster, const struct event *event)
+enum status starts_overheard(struct cluster *cluster, const struct cluster_event *event)
 {
     struct starting *starting = &cluster->starting;
     inquiry_overheard(cluster, event->overheard.node);
@@ -595,7 +595,7 @@ enum status starts_restored(struct cluster *cluster)
     return cluster_settings(cluster) != NULL ? system_settings_known(cluster) : STATUS_OK;
 }
 
-enum status starts_empty(struct cluster *cluster, const struct event *event)
+enum status starts_empty(struct cluster *cluster, const struct cluster_event *event)
 {
     struct starting *starting = &cluster->starting;
     begin(cluster);

@@ -11,7 +11,7 @@
 #include "cluster/values/message.h"
 
 struct cluster;
-struct event;
+struct cluster_event;
 
 /* A start, and what it has decided. What the others said is in struct inquiry. */
 struct starting {
@@ -38,7 +38,7 @@ void starts_founded(struct cluster *cluster);
 /* All is restored: starts the groups that may, or begins to ask. */
 MUST_USE enum status starts_restored(struct cluster *cluster);
 /* EVENT_JOIN: the addresses to ask, in place of any earlier ones. */
-MUST_USE enum status starts_empty(struct cluster *cluster, const struct event *event);
+MUST_USE enum status starts_empty(struct cluster *cluster, const struct cluster_event *event);
 MUST_USE enum status starts_tick(struct cluster *cluster);
 /* Another starting node asks. False: it must not be answered now. */
 bool starts_asked(struct cluster *cluster, const struct watermark_message *scatter);
@@ -47,8 +47,8 @@ MUST_USE enum status starts_answered(struct cluster *cluster,
 /* This node votes in a group. */
 bool starts_votes(const struct cluster *cluster);
 /* A node of the cluster that ours was recovered from speaks: it is told. */
-void starts_former(struct cluster *cluster, const struct event *event);
-void starts_link(struct cluster *cluster, const struct event *event);
-MUST_USE enum status starts_overheard(struct cluster *cluster, const struct event *event);
+void starts_former(struct cluster *cluster, const struct cluster_event *event);
+void starts_link(struct cluster *cluster, const struct cluster_event *event);
+MUST_USE enum status starts_overheard(struct cluster *cluster, const struct cluster_event *event);
 
 #endif

@@ -78,11 +78,11 @@ struct cluster {
     struct player_commands player_commands;
 
     /* Epochs. */
-    struct boards boards;
+    struct epoch_boards boards;
     struct exchange exchange;
     struct summary_parts summary_parts;
     struct frozen frozen;
-    struct settling settling;
+    struct settle_progress settling;
     struct rollout rollout;
     struct pausing pausing;
 
@@ -105,10 +105,10 @@ struct cluster {
     /* Snapshots. */
     struct restoring restoring;
     struct snapshot_file snapshot_file;
-    struct snapshots snapshots;
+    struct snapshot_schedule snapshots;
     struct snapshot_recv snapshot_recv;
     struct snapshot_send snapshot_send;
-    struct backup backup;
+    struct backup_hold backup;
 };
 
 uint64_t cluster_now_ms(const struct cluster *cluster);

@@ -294,7 +294,7 @@ static void answer(struct cluster *cluster, const struct watermark_message *aske
     watermark_send_to(cluster, asked->address, &message);
 }
 
-enum status watermark_received(struct cluster *cluster, const struct event *event)
+enum status watermark_received(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct watermark_message *message = &event->received.message->watermark;
     if (message->kind == WATERMARK_REQUEST) {

@@ -11,7 +11,7 @@
 
 struct cluster;
 struct effect;
-struct event;
+struct cluster_event;
 
 /* How far the disks are, ours and the others'. */
 struct watermarks {
@@ -39,7 +39,7 @@ void watermark_checked(struct cluster *cluster);
 void watermark_forget(struct cluster *cluster, uint64_t node);
 /* Any message has come. */
 void watermark_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
-MUST_USE enum status watermark_received(struct cluster *cluster, const struct event *event);
+MUST_USE enum status watermark_received(struct cluster *cluster, const struct cluster_event *event);
 /* Tells our own to every node that gets a vote or an acknowledgement in this step, and from time to
  * time to all. */
 void watermark_report(struct cluster *cluster);

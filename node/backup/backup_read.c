@@ -9,7 +9,7 @@
 #include "cluster/raft/group.h"
 #include "node/turn/identity.h"
 
-struct reading {
+struct backup_reading {
     struct backup_reader file;
     struct recovery *recovery;
     struct backup_info *told;
@@ -24,13 +24,13 @@ static uint32_t group_at(uint32_t place)
     return place == RECOVERY_SYSTEM ? GROUP_SYSTEM : place;
 }
 
-static enum status refuse(struct reading *reading, const char *why)
+static enum status refuse(struct backup_reading *reading, const char *why)
 {
     reading->why = why;
     return STATUS_CORRUPT;
 }
 
-static enum status judge(struct reading *reading, enum status status)
+static enum status judge(struct backup_reading *reading, enum status status)
 {
     if (status == STATUS_NOT_FOUND)
         return refuse(reading, "nothing in it tells the cluster's settings");
@@ -44,13 +44,13 @@ static enum status judge(struct reading *reading, enum status status)
 static enum status take_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
                               uint32_t bytes)
 {
-    struct reading *reading = context;
+    struct backup_reading *reading = context;
     (void)chunk;
     (void)last;
     return judge(reading, recovery_chunk(reading->recovery, reading->place, data, bytes));
 }
 
-static enum status take_snapshot(struct reading *reading, const struct backup_part *part)
+static enum status take_snapshot(struct backup_reading *reading, const struct backup_part *part)
 {
     if (reading->next_index != 1)
         return refuse(reading, "a snapshot stands behind the log");
@@ -65,13 +65,13 @@ static enum status take_snapshot(struct reading *reading, const struct backup_pa
 
 static enum status take_entry(void *context, const struct log_entry *entry)
 {
-    struct reading *reading = context;
+    struct backup_reading *reading = context;
     return judge(reading,
                  recovery_entry(reading->recovery, reading->place, reading->next_index++, entry));
 }
 
 /* The group is whole. */
-static enum status end_group(struct reading *reading, const struct backup_part *part)
+static enum status end_group(struct backup_reading *reading, const struct backup_part *part)
 {
     const bool is_range = reading->place != RECOVERY_SYSTEM;
     if (part->index == 0 || part->index != reading->next_index - 1)
@@ -90,7 +90,7 @@ static enum status end_group(struct reading *reading, const struct backup_part *
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
 
-static enum status take_part(struct reading *reading, const struct backup_part *part)
+static enum status take_part(struct backup_reading *reading, const struct backup_part *part)
 {
     if (part->group != group_at(reading->place) || reading->groups > reading->file.head.ranges)
         return refuse(reading, "its groups are not in order");
@@ -109,7 +109,7 @@ static enum status take_part(struct reading *reading, const struct backup_part *
     return refuse(reading, "a range is missing");
 }
 
-static enum status read_parts(struct reading *reading)
+static enum status read_parts(struct backup_reading *reading)
 {
     struct backup_part part = {0};
     enum status status = STATUS_OK;
@@ -127,7 +127,7 @@ static enum status read_parts(struct reading *reading)
 
 /* --- The whole -------------------------------------------------------------------------------- */
 
-static enum status make_states(struct reading *reading, const struct recovery_config *given,
+static enum status make_states(struct backup_reading *reading, const struct recovery_config *given,
                                uint64_t now_us)
 {
     static const struct recovery_log above[RECOVERY_PLACES]; /* the logs say it themselves */
@@ -152,7 +152,7 @@ static enum status make_states(struct reading *reading, const struct recovery_co
 }
 
 /* Where the group can be named it is: that is where to look in the cluster. */
-static void explain(const struct reading *reading, enum status status)
+static void explain(const struct backup_reading *reading, enum status status)
 {
     struct backup_info *told = reading->told;
     const char *why = reading->why != NULL          ? reading->why
@@ -172,7 +172,7 @@ enum status backup_read(int fd, const struct recovery_config *config, uint64_t n
                         struct recovery **ret_recovery, struct backup_info *ret_told)
 {
     *ret_told = (struct backup_info){.why = ""};
-    struct reading reading = {.told = ret_told, .place = RECOVERY_SYSTEM, .next_index = 1};
+    struct backup_reading reading = {.told = ret_told, .place = RECOVERY_SYSTEM, .next_index = 1};
     enum status status = backup_reader_init(&reading.file, fd);
     ret_told->head = reading.file.head;
     if (status == STATUS_OK)

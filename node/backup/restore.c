@@ -20,7 +20,7 @@
 
 #define PATH_BYTES 4096
 
-struct restoring {
+struct backup_restore {
     const struct config *config;
     const char *file;
     int fd;
@@ -30,7 +30,7 @@ struct restoring {
     struct backup_info told;
 };
 
-static int fail(const struct restoring *restoring, enum status status, const char *what,
+static int fail(const struct backup_restore *restoring, enum status status, const char *what,
                 const char *why)
 {
     log_write(LOG_LEVEL_ERROR, what,
@@ -66,7 +66,7 @@ static enum status open_store(struct survivor *directory, struct store_error *er
     return store_open(&directory->store, &settings, error);
 }
 
-static enum status open_snapshots(struct restoring *restoring, struct snapshots_error *error)
+static enum status open_snapshots(struct backup_restore *restoring, struct snapshots_error *error)
 {
     char path[PATH_BYTES + 16];
     struct survivor *directory = &restoring->directory;
@@ -82,7 +82,7 @@ static bool is_of_other_user(const char *data)
 }
 
 /* 0: it is open, and this node has an identity there, but no cluster. */
-static int open_directory(struct restoring *restoring)
+static int open_directory(struct backup_restore *restoring)
 {
     static const char what[] = "cannot restore to this data directory";
     struct survivor *directory = &restoring->directory;
@@ -118,7 +118,7 @@ static int open_directory(struct restoring *restoring)
 
 /* --- The cluster ------------------------------------------------------------------------------ */
 
-static enum status read_file(struct restoring *restoring, uint64_t cluster)
+static enum status read_file(struct backup_restore *restoring, uint64_t cluster)
 {
     const struct config *config = restoring->config;
     const struct identity *identity = &restoring->directory.identity;
@@ -140,7 +140,7 @@ static enum status read_file(struct restoring *restoring, uint64_t cluster)
                                : status;
 }
 
-static int write_cluster(struct restoring *restoring, uint64_t cluster)
+static int write_cluster(struct backup_restore *restoring, uint64_t cluster)
 {
     char time[BACKUP_TIME_BYTES];
     const enum status status =
@@ -158,7 +158,7 @@ static int write_cluster(struct restoring *restoring, uint64_t cluster)
     return EXIT_SUCCESS;
 }
 
-static int restore(struct restoring *restoring)
+static int restore(struct backup_restore *restoring)
 {
     uint64_t cluster;
     /* The directory comes first, so that it is marked whatever is wrong with the file. */
@@ -180,7 +180,7 @@ static int restore(struct restoring *restoring)
 
 int restore_run(const struct config *config, const char *file)
 {
-    struct restoring restoring = {.config = config, .file = file, .fd = -1};
+    struct backup_restore restoring = {.config = config, .file = file, .fd = -1};
     worker_init(&restoring.news.worker);
     const int code = restore(&restoring);
     recovery_free(restoring.recovery);

@@ -36,7 +36,7 @@
 #define TRIES 3
 
 /* Where a group is read from. */
-struct source {
+struct backup_source {
     const char *node; /* its name; NULL: nobody has all of it yet */
     uint64_t id;
     bool leads, asked;
@@ -45,7 +45,7 @@ struct source {
     uint64_t boards;
 };
 
-struct backup {
+struct backup_download {
     struct ctl *ctl;
     const struct ctl_arguments *arguments;
     json_t *cluster;         /* as the node tells it that is spoken to */
@@ -54,7 +54,7 @@ struct backup {
     uint64_t held_us;        /* when the nodes were asked last: what they have stays ... */
     uint64_t stays_us;       /* ... so long after that */
     struct backup_head head;
-    struct source sources[RANGES_MAX + 1]; /* the system group's behind the ranges' */
+    struct backup_source sources[RANGES_MAX + 1]; /* the system group's behind the ranges' */
     struct backup_writer file;
     uint64_t began_us;
     bool shows;                /* progress, on a terminal */
@@ -75,14 +75,14 @@ static void rest(void)
 }
 
 /* Keeps the last answer that was a refusal. */
-static bool fail(struct backup *backup, struct ctl_answer answer)
+static bool fail(struct backup_download *backup, struct ctl_answer answer)
 {
     json_decref(backup->failure.json);
     backup->failure = answer;
     return false;
 }
 
-static bool give_up(struct backup *backup, const char *why)
+static bool give_up(struct backup_download *backup, const char *why)
 {
     return fail(backup, ctl_problem(why));
 }
@@ -101,7 +101,8 @@ static uint64_t number_of(const json_t *object, const char *key, int base)
  * state in place of it, and so have it neither here nor in their archives. Else followers have less
  * to do, and the node that is asked need not pass the question on. But the system group has no
  * epochs: who is behind the others there does not know it. */
-static bool is_better(const struct source *source, const struct source *than, bool is_system)
+static bool is_better(const struct backup_source *source, const struct backup_source *than,
+                      bool is_system)
 {
     if (than->node == NULL)
         return true;
@@ -114,12 +115,12 @@ static bool is_better(const struct source *source, const struct source *than, bo
     return source->asked && !than->asked;
 }
 
-static void take_group(struct backup *backup, const json_t *told, const json_t *group)
+static void take_group(struct backup_download *backup, const json_t *told, const json_t *group)
 {
     const char *name = print_text(group, "group");
     const json_t *snapshot = json_object_get(group, "snapshot");
     const uint64_t place = strcmp(name, "system") == 0 ? RANGES_MAX : strtoull(name, NULL, 10);
-    const struct source source = {
+    const struct backup_source source = {
         .node = print_text(told, "node"),
         .id = number_of(told, "id", 16),
         .leads = json_is_true(json_object_get(group, "leads")),
@@ -136,7 +137,7 @@ static void take_group(struct backup *backup, const json_t *told, const json_t *
 }
 
 /* The newest epoch that any has begun is the backup's: what is stored now is not of a later one. */
-static bool take_head(struct backup *backup, const json_t *told)
+static bool take_head(struct backup_download *backup, const json_t *told)
 {
     const uint64_t epoch = number_of(told, "epoch", 10);
     struct backup_head *head = &backup->head;
@@ -156,7 +157,7 @@ static bool is_silent(const struct ctl_answer *answer)
 }
 
 /* A node that is only busy is asked again: it may be the only one. */
-static struct ctl_answer ask_node(struct backup *backup, const char *target)
+static struct ctl_answer ask_node(struct backup_download *backup, const char *target)
 {
     for (uint32_t asked = 1;; asked++, rest()) {
         const struct ctl_answer answer = ctl_get(backup->ctl, target);
@@ -169,7 +170,7 @@ static struct ctl_answer ask_node(struct backup *backup, const char *target)
 /* Asks all nodes that are there; of an epoch, what they have of it once it is over. A node that
  * does not answer is left out, and stays out, for it may have newer snapshots by the time when it
  * does: others may have what it has. */
-static void ask_all(struct backup *backup, uint64_t epoch)
+static void ask_all(struct backup_download *backup, uint64_t epoch)
 {
     char target[CTL_TARGET_BYTES];
     char number[24];
@@ -208,7 +209,7 @@ static void ask_all(struct backup *backup, uint64_t epoch)
 }
 
 /* The first group that nobody has; their number: all are there. */
-static uint32_t first_missing(const struct backup *backup)
+static uint32_t first_missing(const struct backup_download *backup)
 {
     if (backup->sources[RANGES_MAX].node == NULL)
         return 0;
@@ -219,7 +220,7 @@ static uint32_t first_missing(const struct backup *backup)
 }
 
 /* Nobody has the group as it was at the end of the epoch. */
-static bool lacks(struct backup *backup, uint32_t range)
+static bool lacks(struct backup_download *backup, uint32_t range)
 {
     if (backup->sources[RANGES_MAX].node == NULL)
         return give_up(backup, "no node answers that holds the system group");
@@ -230,7 +231,7 @@ static bool lacks(struct backup *backup, uint32_t range)
     return give_up(backup, backup->why);
 }
 
-static bool look_around(struct backup *backup)
+static bool look_around(struct backup_download *backup)
 {
     struct ctl_answer answer = ctl_get(backup->ctl, "/v1/cluster");
     if (!answer.ok)
@@ -246,7 +247,7 @@ static bool look_around(struct backup *backup)
 }
 
 /* Copying may last longer than what there is stays by itself. */
-static void hold_on(struct backup *backup)
+static void hold_on(struct backup_download *backup)
 {
     char target[CTL_TARGET_BYTES];
     const uint64_t now_us = clock_us(CLOCK_MONOTONIC);
@@ -266,7 +267,7 @@ static void hold_on(struct backup *backup)
 
 /* Those that follow are a moment behind those that lead, so it looks once more when all is there.
  */
-static bool await_epoch(struct backup *backup)
+static bool await_epoch(struct backup_download *backup)
 {
     const uint64_t wait_us =
         2 * UINT64_C(1000) * backup->head.epoch_ms + PATIENCE_S * UINT64_C(1000000);
@@ -288,7 +289,7 @@ static bool await_epoch(struct backup *backup)
 
 /* --- Copying ---------------------------------------------------------------------------------- */
 
-static bool written(struct backup *backup, enum status status)
+static bool written(struct backup_download *backup, enum status status)
 {
     if (status == STATUS_OK)
         return true;
@@ -297,7 +298,7 @@ static bool written(struct backup *backup, enum status status)
     return give_up(backup, backup->why);
 }
 
-static void show(const struct backup *backup, const char *group)
+static void show(const struct backup_download *backup, const char *group)
 {
     if (backup->shows)
         (void)fprintf(stderr, "\rgroup %s of %u ranges, %.1f MB          ", group,
@@ -305,7 +306,7 @@ static void show(const struct backup *backup, const char *group)
 }
 
 /* Sleeps where it has been faster than it may. */
-static void hold_back(const struct backup *backup)
+static void hold_back(const struct backup_download *backup)
 {
     const uint64_t rate = backup->arguments->rate > 0 ? backup->arguments->rate : RATE_MB;
     const uint64_t due_us = backup->began_us + backup->file.bytes / rate;
@@ -317,7 +318,7 @@ static void hold_back(const struct backup *backup)
 }
 
 /* Asks again as long as the node is only busy, and a few times when it is silent. */
-static bool get_chunk(struct backup *backup, const char *target, const char **ret_data,
+static bool get_chunk(struct backup_download *backup, const char *target, const char **ret_data,
                       size_t *ret_bytes)
 {
     const uint64_t start_us = clock_us(CLOCK_MONOTONIC);
@@ -338,8 +339,8 @@ static bool get_chunk(struct backup *backup, const char *target, const char **re
     }
 }
 
-static bool copy_snapshot(struct backup *backup, uint32_t group, const char *name,
-                          const struct source *source)
+static bool copy_snapshot(struct backup_download *backup, uint32_t group, const char *name,
+                          const struct backup_source *source)
 {
     char target[CTL_TARGET_BYTES];
     const struct backup_part part = {
@@ -378,8 +379,8 @@ static enum status count_entry(void *context, const struct log_entry *entry)
     return STATUS_OK;
 }
 
-static bool copy_log(struct backup *backup, uint32_t group, const char *name,
-                     const struct source *source)
+static bool copy_log(struct backup_download *backup, uint32_t group, const char *name,
+                     const struct backup_source *source)
 {
     char target[CTL_TARGET_BYTES];
     uint64_t next = source->snapshot + 1;
@@ -408,9 +409,9 @@ static bool copy_log(struct backup *backup, uint32_t group, const char *name,
     return true;
 }
 
-static bool copy_group(struct backup *backup, uint32_t place)
+static bool copy_group(struct backup_download *backup, uint32_t place)
 {
-    const struct source *source = &backup->sources[place];
+    const struct backup_source *source = &backup->sources[place];
     const uint32_t group = place == RANGES_MAX ? GROUP_SYSTEM : place;
     char name[16] = "system";
     if (group != GROUP_SYSTEM)
@@ -422,7 +423,7 @@ static bool copy_group(struct backup *backup, uint32_t place)
            written(backup, backup_writer_part(&backup->file, &end));
 }
 
-static bool copy_all(struct backup *backup)
+static bool copy_all(struct backup_download *backup)
 {
     const struct backup_part end = {.kind = BACKUP_END};
     backup->began_us = clock_us(CLOCK_MONOTONIC);
@@ -467,7 +468,7 @@ static void show_verified(const json_t *read)
 
 /* A range that moves, a node that was far behind, or one that dies takes away what was to be
  * copied: then all of it begins anew, with what the others have. */
-static bool copy_again(struct backup *backup)
+static bool copy_again(struct backup_download *backup)
 {
     bool made = false;
     for (int left = TRIES; left > 0 && !made; left--) {
@@ -482,7 +483,7 @@ static bool copy_again(struct backup *backup)
 
 /* The cluster is to know how old its newest backup is, for whoever is on call. Nodes of earlier
  * releases, and those that still work with such, cannot; any other reason is said. */
-static void note_whole(struct backup *backup)
+static void note_whole(struct backup_download *backup)
 {
     char target[CTL_TARGET_BYTES];
     struct ctl_answer answer;
@@ -503,7 +504,7 @@ static void note_whole(struct backup *backup)
     json_decref(answer.json);
 }
 
-static bool refuse_file(struct backup *backup)
+static bool refuse_file(struct backup_download *backup)
 {
     (void)snprintf(backup->why, sizeof backup->why, "%s: %s", backup->arguments->words[0],
                    errno == EEXIST ? "there is a file already, and it stays" : strerror(errno));
@@ -511,7 +512,7 @@ static bool refuse_file(struct backup *backup)
 }
 
 /* The file is opened first, so that a bad path fails before the cluster is asked. */
-static int make(struct backup *backup)
+static int make(struct backup_download *backup)
 {
     const char *path = backup->arguments->words[0];
     struct unfinished file;
@@ -562,7 +563,7 @@ int ctl_backup(struct ctl *ctl, const struct ctl_arguments *arguments)
         struct ctl_answer answer = verify(arguments->words[0]);
         return ctl_finish(ctl, &answer, show_verified);
     }
-    struct backup *backup = calloc(1, sizeof *backup);
+    struct backup_download *backup = calloc(1, sizeof *backup);
     if (backup == NULL)
         return EXIT_FAILURE;
     backup->ctl = ctl;

@@ -115,12 +115,13 @@ static void write_grouped(FILE *file, const char *code)
 }
 
 /* What is the same on all cards. */
-struct sheet {
+struct code_sheet {
     FILE *file;
     const char *hunt, *title, *base;
 };
 
-static enum status write_card(const struct sheet *sheet, const char *treasure, const char *code)
+static enum status write_card(const struct code_sheet *sheet, const char *treasure,
+                              const char *code)
 {
     char *link = code_link(sheet->base, sheet->hunt, code);
     if (link == NULL)
@@ -172,7 +173,7 @@ enum status code_sheet_write(FILE *file, const json_t *hunt, const char *base)
 {
     const char *title = text_of(hunt, "title");
     const json_t *treasures = json_object_get(hunt, "treasures");
-    struct sheet sheet = {.file = file, .hunt = text_of(hunt, "hunt"), .base = base};
+    struct code_sheet sheet = {.file = file, .hunt = text_of(hunt, "hunt"), .base = base};
     sheet.title = title[0] != '\0' ? title : sheet.hunt;
     enum status status = STATUS_OK;
     unsigned cards = 0;

@@ -15,7 +15,7 @@
 #include "node/ctl/stamp_text.h"
 #include "node/base/unfinished.h"
 
-enum table { PLAYERS, FINDS, AWARDS, TABLES };
+enum export_table { PLAYERS, FINDS, AWARDS, TABLES };
 
 #define PATH_BYTES 1024
 
@@ -174,7 +174,7 @@ static bool make_files(struct tables *tables, const struct ctl_arguments *argume
         (void)snprintf(ret_why, why_bytes, "%.400s: %s", folder, strerror(errno));
         return false;
     }
-    for (enum table table = PLAYERS; table < TABLES; table++) {
+    for (enum export_table table = PLAYERS; table < TABLES; table++) {
         char *path = tables->paths[table];
         const int used = snprintf(path, PATH_BYTES, "%s/%s", folder, names[table]);
         errno = ENAMETOOLONG;
@@ -195,19 +195,19 @@ static bool make_files(struct tables *tables, const struct ctl_arguments *argume
 /* Those that were made are kept, or removed. False: one could not be written to its end. */
 static bool end_files(struct tables *tables, bool keeps)
 {
-    for (enum table table = PLAYERS; table < TABLES; table++) {
+    for (enum export_table table = PLAYERS; table < TABLES; table++) {
         FILE *stream = tables->streams[table];
         if (stream == NULL)
             continue;
         const bool failed = ferror(stream) != 0;
         keeps = fclose(stream) == 0 && !failed && keeps;
     }
-    enum table published = PLAYERS;
+    enum export_table published = PLAYERS;
     while (keeps && published < TABLES) {
         keeps = unfinished_publish(&tables->files[published]);
         published += keeps;
     }
-    for (enum table table = PLAYERS; table < TABLES; table++) {
+    for (enum export_table table = PLAYERS; table < TABLES; table++) {
         if (!keeps && table < published)
             (void)unlink(tables->paths[table]);
         unfinished_close(&tables->files[table]);

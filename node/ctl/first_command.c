@@ -16,7 +16,7 @@
  * lie at most twice that apart from the truth. */
 #define CLOCKS_APART_US UINT64_C(500000)
 
-struct pair {
+struct first_pair {
     const char *wanted[2]; /* players; NULL: the first two */
     json_t *claims[2];     /* the earliest of each */
     json_t *uncertain[2];  /* how far the clock may have been off; NULL: that is not kept */
@@ -28,7 +28,7 @@ static uint64_t number_of(const json_t *object, const char *key)
 }
 
 /* Whose claim it is, of the two; 2: nobody's. */
-static size_t place_of(const struct pair *pair, const json_t *claim)
+static size_t place_of(const struct first_pair *pair, const json_t *claim)
 {
     const char *player = print_text(claim, "player");
     for (size_t i = 0; i < 2; i++) {
@@ -42,7 +42,7 @@ static size_t place_of(const struct pair *pair, const json_t *claim)
 
 static bool take_finders(void *context, const json_t *page)
 {
-    struct pair *pair = context;
+    struct first_pair *pair = context;
     const json_t *finders = json_object_get(page, "finders");
     for (size_t i = 0; i < json_array_size(finders); i++) {
         json_t *claim = json_array_get(finders, i);
@@ -62,7 +62,7 @@ static bool is_same(const json_t *winner, const json_t *claim)
 /* What is known of the clocks is kept with the awards. */
 static bool take_awards(void *context, const json_t *page)
 {
-    struct pair *pair = context;
+    struct first_pair *pair = context;
     const json_t *awards = json_object_get(page, "awards");
     for (size_t i = 0; i < json_array_size(awards); i++) {
         const json_t *winners = json_object_get(json_array_get(awards, i), "winners");
@@ -177,7 +177,7 @@ static void show_first(const json_t *about)
 /* --- Asking ----------------------------------------------------------------------------------- */
 
 /* In the published order, which is that of the list; of two wanted ones that is to be found out. */
-static void put_in_order(struct pair *pair)
+static void put_in_order(struct first_pair *pair)
 {
     const uint64_t a = number_of(pair->claims[0], "hlc"), b = number_of(pair->claims[1], "hlc");
     const json_int_t range_a = json_integer_value(json_object_get(pair->claims[0], "range"));
@@ -191,7 +191,7 @@ static void put_in_order(struct pair *pair)
     pair->uncertain[1] = uncertain;
 }
 
-static struct ctl_answer describe(struct pair *pair, const char *const *words)
+static struct ctl_answer describe(struct first_pair *pair, const char *const *words)
 {
     struct ctl_answer answer = {.ok = true};
     static const char *const keys[2] = {"first", "second"};
@@ -208,7 +208,8 @@ static struct ctl_answer describe(struct pair *pair, const char *const *words)
     return answer;
 }
 
-static struct ctl_answer read_pair(struct ctl *ctl, struct pair *pair, const char *const *words)
+static struct ctl_answer read_pair(struct ctl *ctl, struct first_pair *pair,
+                                   const char *const *words)
 {
     struct ctl_answer answer =
         ctl_read_pages(ctl, "/v1/hunts/{}/treasures/{}/finders",
@@ -236,7 +237,7 @@ static struct ctl_answer read_pair(struct ctl *ctl, struct pair *pair, const cha
 int ctl_first(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     const char *const *words = arguments->words;
-    struct pair pair = {.wanted = {words[2], words[2] != NULL ? words[3] : NULL}};
+    struct first_pair pair = {.wanted = {words[2], words[2] != NULL ? words[3] : NULL}};
     struct ctl_answer answer = {0};
     if ((words[2] == NULL) != (words[3] == NULL))
         answer = ctl_problem("name both players, or none for the first two");

@@ -79,12 +79,12 @@ static void tell_faults(const struct hunt_faults *faults, const char *file)
 }
 
 /* Only of all of them together can be seen that one is somewhere else. */
-static void note_exchanged(struct places *places, const struct definition *definition)
+static void note_exchanged(struct import_places *places, const struct definition *definition)
 {
     bool exchanged[TREASURES_MAX];
     hunt_find_exchanged(definition, exchanged);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct place *place = &places->list[i];
+        const struct import_place *place = &places->list[i];
         char field[QUOTED_BYTES + 2];
         char shown[QUOTED_BYTES];
         (void)snprintf(field, sizeof field, "\"%s\"",
@@ -94,7 +94,8 @@ static void note_exchanged(struct places *places, const struct definition *defin
     }
 }
 
-static void tell(struct places *places, const struct definition *definition, const char *file)
+static void tell(struct import_places *places, const struct definition *definition,
+                 const char *file)
 {
     (void)fprintf(stderr, "%s: %u place%s (%s)", file, (unsigned)places->count,
                   places->count == 1 ? "" : "s", places->form);
@@ -134,7 +135,7 @@ static void show(const struct ctl *ctl, const struct definition *definition, con
 
 /* Whoever will put the file has it checked in the same way: nothing is written that would be
  * refused then. */
-static int write_hunt(const struct ctl *ctl, struct places *places, const struct name *hunt,
+static int write_hunt(const struct ctl *ctl, struct import_places *places, const struct name *hunt,
                       const char *file)
 {
     char source[512];
@@ -160,7 +161,7 @@ static int write_hunt(const struct ctl *ctl, struct places *places, const struct
     return code;
 }
 
-static int import(const struct ctl *ctl, struct places *places, const struct name *hunt,
+static int import(const struct ctl *ctl, struct import_places *places, const struct name *hunt,
                   const char *file)
 {
     char detail[120];
@@ -177,7 +178,7 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     const char *path = arguments->words[0];
     const char *file = input_name(path);
-    struct places places = {.radius = arguments->radius, .points = arguments->points};
+    struct import_places places = {.radius = arguments->radius, .points = arguments->points};
     struct name hunt = arguments->hunt != NULL ? *arguments->hunt : name_hunt(path);
     char *bytes;
     size_t size;

@@ -14,7 +14,7 @@
 #include "node/ctl/print.h"
 #include "proto/proof_check.h"
 
-struct kept {
+struct verify_kept {
     const char *file;
     struct proof_document document;
     bool is_signed;
@@ -24,16 +24,17 @@ struct kept {
 struct verify {
     struct proof_key key;
     char *texts[CTL_WORDS_MAX];
-    struct kept *kept;
+    struct verify_kept *kept;
     size_t count, capacity;
-    const struct kept *list; /* that all is held against; NULL: none */
-    bool own;                /* something is of that name */
+    const struct verify_kept *list; /* that all is held against; NULL: none */
+    bool own;                       /* something is of that name */
     json_t *sentences;
     bool sound;
 };
 
 PRINTF_LIKE(4, 5)
-static void say(struct verify *verify, const struct kept *kept, bool sound, const char *format, ...)
+static void say(struct verify *verify, const struct verify_kept *kept, bool sound,
+                const char *format, ...)
 {
     char text[600];
     va_list arguments;
@@ -63,13 +64,13 @@ static bool keep(struct verify *verify, const char *file, const struct proof_doc
 {
     if (verify->count == verify->capacity) {
         const size_t capacity = 2 * verify->capacity + 16;
-        struct kept *more = reallocarray(verify->kept, capacity, sizeof *more);
+        struct verify_kept *more = reallocarray(verify->kept, capacity, sizeof *more);
         if (more == NULL)
             return false;
         verify->kept = more;
         verify->capacity = capacity;
     }
-    verify->kept[verify->count++] = (struct kept){.file = file, .document = *document};
+    verify->kept[verify->count++] = (struct verify_kept){.file = file, .document = *document};
     return true;
 }
 
@@ -118,7 +119,7 @@ static bool read_file(struct verify *verify, size_t number, const char *path, ch
 
 /* --- Lists ------------------------------------------------------------------------------------ */
 
-static void say_list(struct verify *verify, const struct kept *kept, enum proof_fault fault,
+static void say_list(struct verify *verify, const struct verify_kept *kept, enum proof_fault fault,
                      uint64_t at)
 {
     switch (fault) {
@@ -151,21 +152,21 @@ static void say_list(struct verify *verify, const struct kept *kept, enum proof_
     }
 }
 
-static bool is_whole(const struct kept *kept)
+static bool is_whole(const struct verify_kept *kept)
 {
     return !kept->document.receipt && (kept->document.lines.bytes > 0 || kept->document.count == 0);
 }
 
 /* It is of the key's own hunt. */
-static bool is_own(const struct verify *verify, const struct kept *kept)
+static bool is_own(const struct verify *verify, const struct verify_kept *kept)
 {
     return strcmp(kept->document.name.text, verify->key.name.text) == 0;
 }
 
 /* The longest one of the key's own name; if there is none, of the same hunt in another cluster. */
-static bool is_better(const struct verify *verify, const struct kept *kept)
+static bool is_better(const struct verify *verify, const struct verify_kept *kept)
 {
-    const struct kept *list = verify->list;
+    const struct verify_kept *list = verify->list;
     if (!proof_name_same_hunt(&kept->document.name, &verify->key.name))
         return false;
     if (list == NULL || is_own(verify, kept) != is_own(verify, list))
@@ -174,7 +175,7 @@ static bool is_better(const struct verify *verify, const struct kept *kept)
 }
 
 /* A list that is sound is there to hold others against. */
-static void check_list(struct verify *verify, struct kept *kept)
+static void check_list(struct verify *verify, struct verify_kept *kept)
 {
     /* A line has 60 bytes and more: a checkpoint that tells of more than the text can have is
      * wrong without any memory for them. */
@@ -205,14 +206,15 @@ static void check_list(struct verify *verify, struct kept *kept)
  * rewritten a list can sign it with another id, too, and say that he had to restore: so what is of
  * the cluster before counts as well, and where it disagrees nobody can tell which it was. */
 
-static bool is_of_lists_cluster(const struct verify *verify, const struct kept *kept)
+static bool is_of_lists_cluster(const struct verify *verify, const struct verify_kept *kept)
 {
     return strcmp(kept->document.name.text, verify->list->document.name.text) == 0;
 }
 
 /* Says that the list cannot be true beside it. */
 PRINTF_LIKE(3, 4)
-static void contradict(struct verify *verify, const struct kept *kept, const char *format, ...)
+static void contradict(struct verify *verify, const struct verify_kept *kept, const char *format,
+                       ...)
 {
     char text[400];
     va_list arguments;
@@ -228,9 +230,9 @@ static void contradict(struct verify *verify, const struct kept *kept, const cha
 }
 
 /* Of two clusters. */
-static void compare_lists(struct verify *verify, const struct kept *kept)
+static void compare_lists(struct verify *verify, const struct verify_kept *kept)
 {
-    const struct kept *list = verify->list;
+    const struct verify_kept *list = verify->list;
     const uint64_t same =
         proof_agree(list->lines, list->document.count, kept->lines, kept->document.count);
     const uint64_t others = kept->document.count - same;
@@ -241,9 +243,9 @@ static void compare_lists(struct verify *verify, const struct kept *kept)
         others == 0 ? "" : ": restored from an earlier backup, or rewritten");
 }
 
-static void compare_checkpoint(struct verify *verify, const struct kept *kept)
+static void compare_checkpoint(struct verify *verify, const struct verify_kept *kept)
 {
-    const struct kept *list = verify->list;
+    const struct verify_kept *list = verify->list;
     if (list == NULL)
         say(verify, kept, true,
             "a checkpoint, well signed; without a list there is nothing to hold it against");
@@ -262,9 +264,9 @@ static void compare_checkpoint(struct verify *verify, const struct kept *kept)
             kept->document.count);
 }
 
-static void compare_receipt(struct verify *verify, const struct kept *kept)
+static void compare_receipt(struct verify *verify, const struct verify_kept *kept)
 {
-    const struct kept *list = verify->list;
+    const struct verify_kept *list = verify->list;
     const struct proof_line *line = &kept->document.line;
     uint64_t at = 0;
     if (list == NULL) {
@@ -308,7 +310,7 @@ static void compare_receipt(struct verify *verify, const struct kept *kept)
     }
 }
 
-static void compare(struct verify *verify, const struct kept *kept)
+static void compare(struct verify *verify, const struct verify_kept *kept)
 {
     const char *name = kept->document.name.text;
     if (!verify->own || !proof_name_same_hunt(&kept->document.name, &verify->key.name))
@@ -346,7 +348,7 @@ static void show(const json_t *answer)
 static void check_all(struct verify *verify)
 {
     for (size_t i = 0; i < verify->count; i++) {
-        struct kept *kept = &verify->kept[i];
+        struct verify_kept *kept = &verify->kept[i];
         kept->is_signed = proof_is_signed(&kept->document, verify->key.public);
         if (!kept->is_signed)
             say(verify, kept, false, "the %s was not signed with this key, or was changed since",

@@ -94,7 +94,7 @@ void feed_write_state(struct feed *feed, enum event_view view)
 
 void feed_end_channel(struct channel *channel)
 {
-    struct follower *follower;
+    struct feed_follower *follower;
     TAILQ_FOREACH(follower, &channel->followers, entry)
     {
         readers_end(channel->feed->feeds->readers, follower->reader);
@@ -189,7 +189,7 @@ static void rouse(const struct feed *feed)
     const struct channel *channel;
     TAILQ_FOREACH(channel, &feed->channels, entry)
     {
-        struct follower *follower;
+        struct feed_follower *follower;
         TAILQ_FOREACH(follower, &channel->followers, entry)
         {
             if (!follower->idle)
@@ -229,7 +229,7 @@ static void on_told(void *context, const struct query_reply *reply)
         !feed_can_tell(&hunt, &reply->events))
         return;
     const struct events_answer *answer = &reply->events;
-    struct place *told = place_new(answer->told, feed->ranges);
+    struct feed_position *told = place_new(answer->told, feed->ranges);
     if (told == NULL)
         return; /* the same is told with the next answer */
     place_release(feed->told);

@@ -13,7 +13,8 @@
 #define PAGES_MAX   32
 
 /* He lacks nothing that those were told who are live. */
-static bool is_level(const struct feed *feed, const struct place *place, enum event_view view)
+static bool is_level(const struct feed *feed, const struct feed_position *place,
+                     enum event_view view)
 {
     return feed->told == NULL ||
            place_covers(place, feed->told, view == EVENT_VIEW_WHOLE ? 0 : feed->before);
@@ -21,7 +22,7 @@ static bool is_level(const struct feed *feed, const struct place *place, enum ev
 
 /* --- Pages ------------------------------------------------------------------------------------ */
 
-static void free_page(struct page *page)
+static void free_page(struct feed_page *page)
 {
     struct feed *feed = page->feed;
     TAILQ_REMOVE(&feed->pages, page, entry);
@@ -35,15 +36,15 @@ static void free_page(struct page *page)
 
 void feed_pages_drop(struct feed *feed)
 {
-    struct page *page = TAILQ_FIRST(&feed->pages);
+    struct feed_page *page = TAILQ_FIRST(&feed->pages);
     while (page != NULL) {
-        struct page *next = TAILQ_NEXT(page, entry);
+        struct feed_page *next = TAILQ_NEXT(page, entry);
         free_page(page);
         page = next;
     }
 }
 
-static bool is_page_of(const struct page *page, const struct follower *follower)
+static bool is_page_of(const struct feed_page *page, const struct feed_follower *follower)
 {
     if (page->view != follower->channel->view || page->types != follower->channel->types ||
         page->newest != follower->newest || (page->from == NULL) != (follower->place == NULL))
@@ -52,17 +53,17 @@ static bool is_page_of(const struct page *page, const struct follower *follower)
 }
 
 /* It ended where everything had been told, and the feed has gone on since. */
-static bool is_stale(const struct page *page)
+static bool is_stale(const struct feed_page *page)
 {
     return !page->asked && !page->more &&
            (page->feed->told == NULL || !is_level(page->feed, page->to, page->view));
 }
 
 /* NULL: it is to be asked for. */
-static struct page *find_page(const struct follower *follower)
+static struct feed_page *find_page(const struct feed_follower *follower)
 {
     struct feed *feed = follower->channel->feed;
-    struct page *page;
+    struct feed_page *page;
     TAILQ_FOREACH(page, &feed->pages, entry)
     {
         if (is_page_of(page, follower))
@@ -82,7 +83,7 @@ static struct page *find_page(const struct follower *follower)
 /* Makes room for one more. False: all are still to be answered. */
 static bool ensure_capacity(struct feed *feed)
 {
-    struct page *page;
+    struct feed_page *page;
     if (feed->page_count < PAGES_MAX)
         return true;
     TAILQ_FOREACH_REVERSE(page, &feed->pages, page_list, entry)
@@ -96,11 +97,11 @@ static bool ensure_capacity(struct feed *feed)
     return true;
 }
 
-static struct page *new_page(const struct follower *follower)
+static struct feed_page *new_page(const struct feed_follower *follower)
 {
     const struct channel *channel = follower->channel;
     struct feed *feed = channel->feed;
-    struct page *page = ensure_capacity(feed) ? calloc(1, sizeof *page) : NULL;
+    struct feed_page *page = ensure_capacity(feed) ? calloc(1, sizeof *page) : NULL;
     if (page == NULL)
         return NULL;
     page->feed = feed;
@@ -118,7 +119,7 @@ static struct page *new_page(const struct follower *follower)
 /* --- Readers ---------------------------------------------------------------------------------- */
 
 /* He has been told of the hunt as it was when he came. */
-static void send_state(struct follower *follower)
+static void send_state(struct feed_follower *follower)
 {
     struct channel *channel = follower->channel;
     struct feed *feed = channel->feed;
@@ -131,7 +132,7 @@ static void send_state(struct follower *follower)
     bundle_release(bundle);
 }
 
-static void go_live(struct follower *follower)
+static void go_live(struct feed_follower *follower)
 {
     struct channel *channel = follower->channel;
     struct feed *feed = channel->feed;
@@ -150,7 +151,7 @@ static void go_live(struct follower *follower)
 }
 
 /* True: he is live now. */
-static bool try_to_go_live(struct follower *follower)
+static bool try_to_go_live(struct feed_follower *follower)
 {
     const struct channel *channel = follower->channel;
     if (follower->place == NULL || !is_level(channel->feed, follower->place, channel->view))
@@ -160,7 +161,7 @@ static bool try_to_go_live(struct follower *follower)
 }
 
 /* Nothing was found for him. */
-static void tell_silence(struct follower *follower, uint64_t now_us)
+static void tell_silence(struct feed_follower *follower, uint64_t now_us)
 {
     struct feeds *feeds = follower->channel->feed->feeds;
     if (now_us - follower->told_us < (uint64_t)feeds->settings.silence_ms * 1000)
@@ -173,7 +174,7 @@ static void tell_silence(struct follower *follower, uint64_t now_us)
     follower->told_us = now_us;
 }
 
-static void take_page(struct follower *follower, const struct page *page)
+static void take_page(struct feed_follower *follower, const struct feed_page *page)
 {
     struct feeds *feeds = page->feed->feeds;
     const uint64_t now_us = clock_monotonic_us();
@@ -197,7 +198,7 @@ static void take_page(struct follower *follower, const struct page *page)
 /* --- Asking ----------------------------------------------------------------------------------- */
 
 /* False: no memory. */
-static bool write_page(struct page *page, const struct feed_hunt *hunt,
+static bool write_page(struct feed_page *page, const struct feed_hunt *hunt,
                        const struct events_answer *answer)
 {
     struct feed *feed = page->feed;
@@ -217,12 +218,12 @@ static bool write_page(struct page *page, const struct feed_hunt *hunt,
 }
 
 /* Those who wait for the page take it; where there is none they ask again by and by. */
-static void hand_out(struct page *page, bool good)
+static void hand_out(struct feed_page *page, bool good)
 {
     struct channel *channel;
     TAILQ_FOREACH(channel, &page->feed->channels, entry)
     {
-        struct follower *follower;
+        struct feed_follower *follower;
         TAILQ_FOREACH(follower, &channel->followers, entry)
         {
             if (follower->awaits != page)
@@ -238,7 +239,7 @@ static void hand_out(struct page *page, bool good)
 
 static void on_page(void *context, const struct query_reply *reply)
 {
-    struct page *page = context;
+    struct feed_page *page = context;
     struct feed *feed = page->feed;
     const struct feeds_settings *settings = &feed->feeds->settings;
     struct feed_hunt hunt;
@@ -254,7 +255,7 @@ static void on_page(void *context, const struct query_reply *reply)
         free_page(page);
 }
 
-static void ask(struct page *page, uint64_t before)
+static void ask(struct feed_page *page, uint64_t before)
 {
     const struct feed *feed = page->feed;
     const struct feeds_settings *settings = &feed->feeds->settings;
@@ -268,13 +269,13 @@ static void ask(struct page *page, uint64_t before)
     settings->ask(settings->context, &query, on_page, page);
 }
 
-void feed_pages_step(struct follower *follower)
+void feed_pages_step(struct feed_follower *follower)
 {
     struct feed *feed = follower->channel->feed;
     if (follower->live || !follower->ready || follower->awaits != NULL || follower->idle ||
         (feed->told != NULL && try_to_go_live(follower)))
         return;
-    struct page *page = find_page(follower);
+    struct feed_page *page = find_page(follower);
     if (page != NULL && !page->asked) {
         take_page(follower, page);
         return;

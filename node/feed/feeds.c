@@ -17,7 +17,7 @@
 /* --- Work that is put off: answers of the core may not ask it ----------------------------------
  */
 
-void feeds_follower_due(struct follower *follower)
+void feeds_follower_due(struct feed_follower *follower)
 {
     struct feeds *feeds = follower->channel->feed->feeds;
     if (follower->is_due)
@@ -36,7 +36,7 @@ void feeds_wake(struct feed_waiter *waiter)
     loop_timer_now(feeds->work);
 }
 
-static void not_due(struct follower *follower)
+static void not_due(struct feed_follower *follower)
 {
     if (!follower->is_due)
         return;
@@ -61,7 +61,7 @@ static bool call_next(struct feeds *feeds)
 /* The same. */
 static bool step_next(struct feeds *feeds)
 {
-    struct follower *follower = TAILQ_FIRST(&feeds->due);
+    struct feed_follower *follower = TAILQ_FIRST(&feeds->due);
     if (follower == NULL)
         return false;
     not_due(follower);
@@ -169,7 +169,7 @@ static void free_channel(struct channel *channel)
 
 /* --- Followers -------------------------------------------------------------------------------- */
 
-static void free_follower(struct follower *follower)
+static void free_follower(struct feed_follower *follower)
 {
     struct channel *channel = follower->channel;
     not_due(follower);
@@ -185,7 +185,7 @@ static void free_follower(struct follower *follower)
 static void on_reader(void *context, void *owner, enum reader_news news)
 {
     struct feeds *feeds = context;
-    struct follower *follower = owner;
+    struct feed_follower *follower = owner;
     if (news == READER_READY) {
         follower->ready = true;
         feeds_follower_due(follower);
@@ -196,7 +196,7 @@ static void on_reader(void *context, void *owner, enum reader_news news)
 }
 
 /* What the hunt is like, before anything that happened in it. */
-static struct bundle *greet(struct follower *follower)
+static struct bundle *greet(struct feed_follower *follower)
 {
     const struct channel *channel = follower->channel;
     struct feed *feed = channel->feed;
@@ -208,9 +208,9 @@ static struct bundle *greet(struct follower *follower)
 }
 
 /* NULL: no memory. */
-static struct follower *new_follower(struct channel *channel, const struct feed_wish *wish)
+static struct feed_follower *new_follower(struct channel *channel, const struct feed_wish *wish)
 {
-    struct follower *follower = calloc(1, sizeof *follower);
+    struct feed_follower *follower = calloc(1, sizeof *follower);
     if (follower != NULL && wish->newest == 0)
         follower->place = place_new(wish->told, channel->feed->ranges);
     if (follower == NULL || (wish->newest == 0 && follower->place == NULL)) {
@@ -231,7 +231,7 @@ void feeds_follow(struct feeds *feeds, const struct feed_wish *wish, struct http
     CHECK(wish->newest <= QUERY_LIMIT_MAX);
     struct feed *feed = find_feed(feeds, wish->hunt);
     struct channel *channel = feed != NULL ? find_channel(feed, wish) : NULL;
-    struct follower *follower = channel != NULL ? new_follower(channel, wish) : NULL;
+    struct feed_follower *follower = channel != NULL ? new_follower(channel, wish) : NULL;
     if (follower == NULL) {
         if (channel != NULL && TAILQ_EMPTY(&channel->followers))
             free_channel(channel);
@@ -254,7 +254,7 @@ void feeds_follow(struct feeds *feeds, const struct feed_wish *wish, struct http
 /* False: there may be more than he knows, or no memory to tell. */
 static bool is_up_to_date(struct feed *feed, const struct feed_wish *wish)
 {
-    struct place *place = place_new(wish->told, feed->ranges);
+    struct feed_position *place = place_new(wish->told, feed->ranges);
     if (place == NULL)
         return false;
     const bool covers =
@@ -355,10 +355,10 @@ struct feeds *feeds_new(const struct feeds_settings *settings)
 }
 
 /* The last one of a channel takes that with him. */
-static void free_followers(struct follower *follower)
+static void free_followers(struct feed_follower *follower)
 {
     while (follower != NULL) {
-        struct follower *next = TAILQ_NEXT(follower, entry);
+        struct feed_follower *next = TAILQ_NEXT(follower, entry);
         free_follower(follower);
         follower = next;
     }

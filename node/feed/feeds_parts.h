@@ -17,22 +17,22 @@
 #define EVENT_VIEWS (EVENT_VIEW_FINDS + 1)
 
 /* Somebody who reads a stream. */
-struct follower {
-    TAILQ_ENTRY(follower) entry; /* in his channel */
-    TAILQ_ENTRY(follower) due;   /* in the feeds' list, if `is_due` */
+struct feed_follower {
+    TAILQ_ENTRY(feed_follower) entry; /* in his channel */
+    TAILQ_ENTRY(feed_follower) due;   /* in the feeds' list, if `is_due` */
     struct channel *channel;
     struct feed_reader *reader;
-    struct place *place; /* NULL: he begins with the newest, or is live */
+    struct feed_position *place; /* NULL: he begins with the newest, or is live */
     uint32_t newest;
-    struct page *awaits; /* NULL: none */
-    uint64_t state;      /* digest of the last message about the hunt */
-    uint64_t told_us;    /* when he was sent something */
+    struct feed_page *awaits; /* NULL: none */
+    uint64_t state;           /* digest of the last message about the hunt */
+    uint64_t told_us;         /* when he was sent something */
     bool is_due;
     bool ready; /* he has taken what he was sent */
     bool idle;  /* there is nothing more for now */
     bool live;
 };
-TAILQ_HEAD(follower_list, follower);
+TAILQ_HEAD(follower_list, feed_follower);
 
 /* Readers who are told the same. */
 struct channel {
@@ -49,19 +49,19 @@ struct channel {
 TAILQ_HEAD(channel_list, channel);
 
 /* What follows a place, for readers who go the same way. */
-struct page {
-    TAILQ_ENTRY(page) entry; /* in its feed; the last used first */
+struct feed_page {
+    TAILQ_ENTRY(feed_page) entry; /* in its feed; the last used first */
     struct feed *feed;
-    struct place *from; /* NULL: it has the newest ... */
-    uint32_t newest;    /* ... so many */
+    struct feed_position *from; /* NULL: it has the newest ... */
+    uint32_t newest;            /* ... so many */
     enum event_view view;
     uint32_t types;
     bool asked;            /* and not answered */
     struct bundle *bundle; /* NULL: there is nothing to tell */
-    struct place *to;
+    struct feed_position *to;
     bool more;
 };
-TAILQ_HEAD(page_list, page);
+TAILQ_HEAD(page_list, feed_page);
 
 struct feed_waiter {
     TAILQ_ENTRY(feed_waiter) entry; /* in its feed ... */
@@ -83,7 +83,7 @@ struct feed {
     struct waiter_list waiters;
     struct page_list pages;
     uint32_t page_count, pages_asked;
-    struct place *told; /* to who is live, or waits; NULL: there is nobody yet */
+    struct feed_position *told; /* to who is live, or waits; NULL: there is nobody yet */
     bool asking;
     bool more;         /* there was, the last time */
     uint64_t asked_us; /* the last time, and how it was here then */
@@ -115,7 +115,7 @@ struct feeds {
 };
 
 /* feeds.c */
-void feeds_follower_due(struct follower *follower);
+void feeds_follower_due(struct feed_follower *follower);
 /* Calls him, soon. */
 void feeds_wake(struct feed_waiter *waiter);
 
@@ -148,7 +148,7 @@ void feed_write_id(struct feeds *feeds, const struct feed_hunt *hunt, enum event
 
 /* feed_pages.c */
 /* Goes on with a reader who is not live. */
-void feed_pages_step(struct follower *follower);
+void feed_pages_step(struct feed_follower *follower);
 /* He is not there any more. */
 void feed_pages_drop(struct feed *feed);
 

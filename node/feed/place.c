@@ -6,9 +6,9 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-struct place *place_new(const struct event_positions *told, uint32_t ranges)
+struct feed_position *place_new(const struct event_positions *told, uint32_t ranges)
 {
-    struct place *place = calloc(1, sizeof *place);
+    struct feed_position *place = calloc(1, sizeof *place);
     CHECK(ranges > 0);
     CHECK(ranges <= RANGES_MAX);
     if (place == NULL)
@@ -27,13 +27,13 @@ struct place *place_new(const struct event_positions *told, uint32_t ranges)
     return place;
 }
 
-struct place *place_share(struct place *place)
+struct feed_position *place_share(struct feed_position *place)
 {
     place->holders++;
     return place;
 }
 
-void place_release(struct place *place)
+void place_release(struct feed_position *place)
 {
     if (place == NULL)
         return;
@@ -42,14 +42,15 @@ void place_release(struct place *place)
         free(place);
 }
 
-bool place_equal(const struct place *a, const struct place *b)
+bool place_equal(const struct feed_position *a, const struct feed_position *b)
 {
     return a == b ||
            (a->digest == b->digest && a->ranges == b->ranges &&
             memcmp(a->told.through, b->told.through, a->ranges * sizeof a->told.through[0]) == 0);
 }
 
-bool place_covers(const struct place *place, const struct place *other, uint64_t before)
+bool place_covers(const struct feed_position *place, const struct feed_position *other,
+                  uint64_t before)
 {
     const uint64_t last = before - 1; /* 0: the highest there is */
     CHECK(place->ranges == other->ranges);

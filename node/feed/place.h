@@ -8,7 +8,7 @@
 
 #include "cluster/query.h"
 
-struct place {
+struct feed_position {
     unsigned holders;
     uint32_t ranges;
     uint64_t complete; /* the lowest: up to it nothing is missing in any range */
@@ -17,15 +17,16 @@ struct place {
 };
 
 /* Copies; NULL: the beginning. Returns NULL without memory. */
-struct place *place_new(const struct event_positions *told, uint32_t ranges);
-struct place *place_share(struct place *place);
+struct feed_position *place_new(const struct event_positions *told, uint32_t ranges);
+struct feed_position *place_share(struct feed_position *place);
 /* Accepts NULL. */
-void place_release(struct place *place);
+void place_release(struct feed_position *place);
 
-bool place_equal(const struct place *a, const struct place *b);
+bool place_equal(const struct feed_position *a, const struct feed_position *b);
 
 /* Who is at `place` lacks nothing that one at `other` was told, of what came before a stamp; 0: of
  * everything. */
-bool place_covers(const struct place *place, const struct place *other, uint64_t before);
+bool place_covers(const struct feed_position *place, const struct feed_position *other,
+                  uint64_t before);
 
 #endif

@@ -39,14 +39,14 @@ static void finish(struct feed_reader *reader, enum reader_news news)
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-enum taken {
+enum reader_taken {
     TAKEN,   /* *ret_bytes of it, 1 or more */
     BLOCKED, /* nothing, for now */
     BROKEN,
 };
 
-static enum taken write_plain(const struct feed_reader *reader, const char *data, size_t bytes,
-                              size_t *ret_bytes)
+static enum reader_taken write_plain(const struct feed_reader *reader, const char *data,
+                                     size_t bytes, size_t *ret_bytes)
 {
     const ssize_t sent = send(reader->stream.fd, data, bytes, MSG_NOSIGNAL | MSG_DONTWAIT);
     if (sent > 0) {
@@ -57,8 +57,8 @@ static enum taken write_plain(const struct feed_reader *reader, const char *data
 }
 
 /* What is not taken must come again as it was, and does: it lies where it lay. */
-static enum taken write_secure(const struct feed_reader *reader, const char *data, size_t bytes,
-                               size_t *ret_bytes)
+static enum reader_taken write_secure(const struct feed_reader *reader, const char *data,
+                                      size_t bytes, size_t *ret_bytes)
 {
     SSL *ssl = reader->stream.ssl;
     ERR_clear_error();
@@ -73,9 +73,9 @@ static enum taken write_secure(const struct feed_reader *reader, const char *dat
 }
 
 /* As much as the socket takes; BLOCKED: that was not all. */
-static enum taken write_all(const struct feed_reader *reader, struct bundle_span *left)
+static enum reader_taken write_all(const struct feed_reader *reader, struct bundle_span *left)
 {
-    enum taken taken = TAKEN;
+    enum reader_taken taken = TAKEN;
     while (left->bytes > 0 && taken == TAKEN) {
         size_t bytes = 0;
         taken = reader->stream.ssl != NULL ? write_secure(reader, left->data, left->bytes, &bytes)
@@ -104,7 +104,7 @@ static void on_writable(evutil_socket_t fd, short what, void *context)
 {
     struct feed_reader *reader = context;
     struct evbuffer_iovec vector;
-    enum taken taken = TAKEN;
+    enum reader_taken taken = TAKEN;
     (void)fd;
     (void)what;
     while (taken == TAKEN && evbuffer_peek(reader->waiting, -1, NULL, &vector, 1) > 0) {
@@ -152,7 +152,7 @@ void reader_send(struct feed_reader *reader, struct bundle *bundle)
         finish(reader, READER_CUT);
         return;
     }
-    const enum taken taken = waiting > 0 ? BLOCKED : write_all(reader, &left);
+    const enum reader_taken taken = waiting > 0 ? BLOCKED : write_all(reader, &left);
     if (taken == BROKEN)
         finish(reader, READER_LEFT);
     else if (left.bytes > 0 && !keep(reader, &left, bundle))

@@ -35,13 +35,13 @@ enum client_state {
 };
 
 /* Always followed by a zero. */
-struct growing {
+struct http_client_buffer {
     char *data;
     size_t used;
     size_t capacity;
 };
 
-enum header {
+enum http_client_header {
     HEADER_OTHER,
     HEADER_CONTENT_TYPE,
     HEADER_CONTENT_CODING,
@@ -67,7 +67,7 @@ struct http_client {
     struct event timer; /* armed by a call when it isn't, and looks at the deadline when it fires */
     uint64_t deadline_us;
 
-    struct growing output;
+    struct http_client_buffer output;
     size_t output_sent;
 
     http_parser parser;
@@ -80,12 +80,12 @@ struct http_client {
     bool in_value;
     char header_name[HEADER_NAME_BYTES]; /* cut: no header that we know is longer */
     size_t header_name_bytes;
-    enum header header;
+    enum http_client_header header;
     char content_type[HTTP_CONTENT_TYPE_BYTES];
     char content_coding[HTTP_CONTENT_CODING_BYTES];
     char etag[HTTP_FIELD_BYTES], cache_control[HTTP_FIELD_BYTES], vary[HTTP_FIELD_BYTES];
     uint32_t retry_after_s;
-    struct growing body;
+    struct http_client_buffer body;
 
     http_response_fn *fn;
     void *context;
@@ -160,7 +160,7 @@ const char *http_failure_text(enum http_failure failure)
 
 /* Buffers. */
 
-static bool append(struct growing *buffer, const void *bytes, size_t count)
+static bool append(struct http_client_buffer *buffer, const void *bytes, size_t count)
 {
     if (buffer->capacity - buffer->used <= count) {
         size_t capacity = buffer->capacity > 0 ? buffer->capacity : 1024;
@@ -179,12 +179,12 @@ static bool append(struct growing *buffer, const void *bytes, size_t count)
     return true;
 }
 
-static bool append_text(struct growing *buffer, const char *text)
+static bool append_text(struct http_client_buffer *buffer, const char *text)
 {
     return append(buffer, text, strlen(text));
 }
 
-static bool append_number(struct growing *buffer, size_t number)
+static bool append_number(struct http_client_buffer *buffer, size_t number)
 {
     char digits[20];
     size_t at = sizeof digits;
@@ -197,7 +197,7 @@ static bool append_number(struct growing *buffer, size_t number)
 
 static bool write_request(struct http_client *client, const struct http_call *call)
 {
-    struct growing *output = &client->output;
+    struct http_client_buffer *output = &client->output;
     output->used = 0;
     client->output_sent = 0;
     bool ok = append_text(output, call->method) && append_text(output, " ") &&
@@ -406,11 +406,11 @@ static int on_header_name(http_parser *parser, const char *text, size_t bytes)
     return 0;
 }
 
-static enum header header_of(const struct http_client *client)
+static enum http_client_header header_of(const struct http_client *client)
 {
     static const struct {
         const char *name;
-        enum header header;
+        enum http_client_header header;
     } known[] = {
         {"content-type", HEADER_CONTENT_TYPE},
         {"content-encoding", HEADER_CONTENT_CODING},
@@ -706,14 +706,14 @@ void http_client_call(struct http_client *client, const struct http_call *call,
         fail_soon(client, HTTP_FAILURE_CONNECT);
 }
 
-struct waiting {
+struct http_client_waiting {
     bool done;
     struct http_response *response;
 };
 
 static void take_waited(void *context, const struct http_response *response)
 {
-    struct waiting *waiting = context;
+    struct http_client_waiting *waiting = context;
     waiting->done = true;
     *waiting->response = *response;
 }
@@ -721,7 +721,7 @@ static void take_waited(void *context, const struct http_response *response)
 void http_client_wait(struct http_client *client, const struct http_call *call,
                       struct http_response *ret_response)
 {
-    struct waiting waiting = {.response = ret_response};
+    struct http_client_waiting waiting = {.response = ret_response};
     http_client_call(client, call, take_waited, &waiting);
     while (!waiting.done)
         CHECK(event_base_loop(client->settings.base, EVLOOP_ONCE) == 0);

@@ -56,13 +56,13 @@ static const char *reason(int status)
 }
 
 /* A head being written; the room was computed before. */
-struct head {
+struct http_reply_head {
     char *data;
     size_t capacity;
     size_t used;
 };
 
-static inline void put(struct head *head, const char *text, size_t bytes)
+static inline void put(struct http_reply_head *head, const char *text, size_t bytes)
 {
     CHECK(head->used + bytes <= head->capacity);
     memcpy(head->data + head->used, text, bytes);
@@ -72,12 +72,12 @@ static inline void put(struct head *head, const char *text, size_t bytes)
 /* For constants, whose length is known before the program runs. */
 #define PUT(head, text) put((head), (text), sizeof(text) - 1)
 
-static void put_text(struct head *head, const char *text)
+static void put_text(struct http_reply_head *head, const char *text)
 {
     put(head, text, strlen(text));
 }
 
-static void put_number(struct head *head, uint64_t number)
+static void put_number(struct http_reply_head *head, uint64_t number)
 {
     char digits[20];
     size_t at = sizeof digits;
@@ -88,7 +88,7 @@ static void put_number(struct head *head, uint64_t number)
     put(head, digits + at, sizeof digits - at);
 }
 
-static void put_header(struct head *head, const char *name, const char *value)
+static void put_header(struct http_reply_head *head, const char *name, const char *value)
 {
     put_text(head, name);
     PUT(head, ": ");
@@ -134,7 +134,7 @@ static bool has_body(int status)
 }
 
 /* How the client knows where the body ends. */
-static void put_framing(struct head *head, const struct http_connection *connection,
+static void put_framing(struct http_reply_head *head, const struct http_connection *connection,
                         const struct http_answer *answer)
 {
     if (!has_body(answer->status))
@@ -148,7 +148,7 @@ static void put_framing(struct head *head, const struct http_connection *connect
     }
 }
 
-static void write_head(struct head *head, struct http_connection *connection,
+static void write_head(struct http_reply_head *head, struct http_connection *connection,
                        const struct http_answer *answer, const struct cors *cors)
 {
     PUT(head, "HTTP/1.1 ");
@@ -191,8 +191,8 @@ void http_reply(struct http_request *request, const struct http_answer *answer)
         answer = &bare;
         cors.count = 0;
     }
-    struct head head = {.data = allocated != NULL ? allocated : local,
-                        .capacity = allocated != NULL ? bytes : sizeof local};
+    struct http_reply_head head = {.data = allocated != NULL ? allocated : local,
+                                   .capacity = allocated != NULL ? bytes : sizeof local};
     write_head(&head, connection, answer, &cors);
 
     const bool bodiless = request->head.verb == HTTP_VERB_HEAD || !has_body(answer->status);
@@ -224,7 +224,7 @@ bool http_reply_stream(struct http_request *request, const struct http_answer *a
     }
     connection->closing = true;
     connection->endless = true;
-    struct head head = {.data = first + unsent, .capacity = bytes};
+    struct http_reply_head head = {.data = first + unsent, .capacity = bytes};
     write_head(&head, connection, answer, &cors);
     *ret_stream = (struct http_stream){
         .chunked = !request->head.version_1_0, .first = first, .first_bytes = unsent + head.used};

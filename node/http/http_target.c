@@ -35,13 +35,13 @@ static int decode_one(const char **at)
     return value;
 }
 
-struct output {
+struct http_target_output {
     char *data;
     size_t capacity;
     size_t used;
 };
 
-static enum status output_put(struct output *output, int value)
+static enum status output_put(struct http_target_output *output, int value)
 {
     if (output->used == output->capacity)
         return STATUS_TOO_LARGE;
@@ -50,7 +50,8 @@ static enum status output_put(struct output *output, int value)
 }
 
 /* Decodes up to one of `stops` or the end of the text, and puts a zero behind. */
-static enum status decode(struct output *output, const char **at, const char *stops, bool form)
+static enum status decode(struct http_target_output *output, const char **at, const char *stops,
+                          bool form)
 {
     const char *text = *at;
     const char *end = text + strcspn(text, stops);
@@ -80,7 +81,8 @@ enum status http_path_segments(struct http_path *ret_path, const char *path)
     CHECK(path != NULL);
     if (path[0] != '/')
         return STATUS_INVALID;
-    struct output output = {.data = ret_path->text, .capacity = sizeof ret_path->text, .used = 0};
+    struct http_target_output output = {
+        .data = ret_path->text, .capacity = sizeof ret_path->text, .used = 0};
     size_t count = 0;
     ret_path->count = 0;
     if (path[1] == '\0')
@@ -111,8 +113,8 @@ enum status http_query_next(struct http_parameter *ret_parameter, const char **a
     if (*text == '\0')
         return STATUS_NOT_FOUND;
 
-    struct output name = {ret_parameter->name, sizeof ret_parameter->name, 0};
-    struct output value = {ret_parameter->value, sizeof ret_parameter->value, 0};
+    struct http_target_output name = {ret_parameter->name, sizeof ret_parameter->name, 0};
+    struct http_target_output value = {ret_parameter->value, sizeof ret_parameter->value, 0};
     enum status status = decode(&name, &text, "=&", true);
     if (status != STATUS_OK)
         return status;

@@ -26,14 +26,14 @@ struct proxy_exchange {
 };
 
 struct connection {
-    struct upstream *upstream;
+    struct proxy_upstream *upstream;
     struct http_client *client;
     struct proxy_exchange *exchange; /* NULL: it is free */
 };
 
 /* Another node. */
-struct upstream {
-    struct upstream *next;
+struct proxy_upstream {
+    struct proxy_upstream *next;
     struct proxy *proxy;
     uint64_t used_ms;
     struct http_url url;
@@ -44,7 +44,7 @@ struct upstream {
 
 struct proxy {
     struct event_base *base;
-    struct upstream *upstreams;
+    struct proxy_upstream *upstreams;
     uint64_t now_ms; /* of the last tick */
 };
 
@@ -57,9 +57,9 @@ struct proxy *proxy_new(struct event_base *base)
 }
 
 /* Takes it out of the list at `link`. */
-static void free_upstream(struct upstream **link)
+static void free_upstream(struct proxy_upstream **link)
 {
-    struct upstream *upstream = *link;
+    struct proxy_upstream *upstream = *link;
     *link = upstream->next;
     for (uint32_t at = 0; at < CONNECTIONS_MAX; at++) {
         http_client_free(upstream->connections[at].client);
@@ -82,7 +82,7 @@ void proxy_free(struct proxy *proxy)
     free(proxy);
 }
 
-static bool is_busy(const struct upstream *upstream)
+static bool is_busy(const struct proxy_upstream *upstream)
 {
     for (uint32_t i = 0; i < CONNECTIONS_MAX; i++) {
         if (upstream->connections[i].exchange != NULL)
@@ -94,7 +94,7 @@ static bool is_busy(const struct upstream *upstream)
 void proxy_tick(struct proxy *proxy, uint64_t now_ms)
 {
     proxy->now_ms = now_ms;
-    for (struct upstream **link = &proxy->upstreams; *link != NULL;) {
+    for (struct proxy_upstream **link = &proxy->upstreams; *link != NULL;) {
         if (now_ms - (*link)->used_ms >= PROXY_IDLE_MS && !is_busy(*link))
             free_upstream(link);
         else
@@ -163,7 +163,7 @@ static void begin(struct connection *connection, struct proxy_exchange *exchange
 static void answered(void *context, const struct http_response *response)
 {
     struct connection *connection = context;
-    struct upstream *upstream = connection->upstream;
+    struct proxy_upstream *upstream = connection->upstream;
     struct proxy_exchange *exchange = connection->exchange;
     struct http_request *request = exchange->request;
     connection->exchange = NULL;
@@ -241,9 +241,9 @@ static void begin(struct connection *connection, struct proxy_exchange *exchange
     http_client_call(connection->client, &call, answered, connection);
 }
 
-static struct upstream *make_upstream(struct proxy *proxy, const char *address)
+static struct proxy_upstream *make_upstream(struct proxy *proxy, const char *address)
 {
-    struct upstream *upstream = calloc(1, sizeof *upstream);
+    struct proxy_upstream *upstream = calloc(1, sizeof *upstream);
     if (upstream == NULL)
         return NULL;
     upstream->proxy = proxy;
@@ -257,9 +257,9 @@ static struct upstream *make_upstream(struct proxy *proxy, const char *address)
     return upstream;
 }
 
-static struct upstream *find_upstream(struct proxy *proxy, const char *address)
+static struct proxy_upstream *find_upstream(struct proxy *proxy, const char *address)
 {
-    for (struct upstream *upstream = proxy->upstreams; upstream != NULL;
+    for (struct proxy_upstream *upstream = proxy->upstreams; upstream != NULL;
          upstream = upstream->next) {
         if (strcmp(upstream->url.authority, address) == 0)
             return upstream;
@@ -268,7 +268,7 @@ static struct upstream *find_upstream(struct proxy *proxy, const char *address)
 }
 
 /* NULL: all are busy, or there is no memory. */
-static struct connection *free_connection(struct upstream *upstream)
+static struct connection *free_connection(struct proxy_upstream *upstream)
 {
     for (uint32_t i = 0; i < CONNECTIONS_MAX; i++) {
         struct connection *connection = &upstream->connections[i];
@@ -291,7 +291,7 @@ static struct connection *free_connection(struct upstream *upstream)
 
 void proxy_forward(struct proxy *proxy, struct http_request *request, const char *address)
 {
-    struct upstream *upstream = find_upstream(proxy, address);
+    struct proxy_upstream *upstream = find_upstream(proxy, address);
     struct proxy_exchange *exchange = calloc(1, sizeof *exchange);
     if (upstream == NULL || exchange == NULL) {
         free(exchange);

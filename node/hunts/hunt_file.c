@@ -26,10 +26,10 @@ static void read_rate(const struct section *top)
     if (!section_enter(top, "rate", &section))
         return;
     section_keys(&section, known);
-    (void)section_get_pair(
-        &section,
-        (const struct pair[]){{"claims", {1, RATE_CLAIMS_MAX}, &section.definition->rate_claims},
-                              {"per_ms", {1, RATE_PER_MS_MAX}, &section.definition->rate_per_ms}});
+    (void)section_get_pair(&section,
+                           (const struct hunt_file_section_pair[]){
+                               {"claims", {1, RATE_CLAIMS_MAX}, &section.definition->rate_claims},
+                               {"per_ms", {1, RATE_PER_MS_MAX}, &section.definition->rate_per_ms}});
 }
 
 /* An emoji that is of no use keeps its place, empty: the check after us counts them as the file
@@ -199,10 +199,10 @@ static void read_taps(const struct section *outer, struct treasure *treasure)
     if (!section_enter(outer, "taps", &section))
         return;
     section_keys(&section, known);
-    (void)section_get_pair(
-        &section,
-        (const struct pair[]){{"count", {TAPS_MIN, TAPS_MAX}, &treasure->taps_count},
-                              {"within_ms", {1, TAPS_WITHIN_MS_MAX}, &treasure->taps_within_ms}});
+    (void)section_get_pair(&section,
+                           (const struct hunt_file_section_pair[]){
+                               {"count", {TAPS_MIN, TAPS_MAX}, &treasure->taps_count},
+                               {"within_ms", {1, TAPS_WITHIN_MS_MAX}, &treasure->taps_within_ms}});
 }
 
 static void read_unlock(const struct section *outer, struct treasure *treasure)
@@ -225,9 +225,10 @@ static void read_decay(const struct section *outer, struct treasure *treasure, b
     if (!section_enter(outer, "decay", &section))
         return;
     section_keys(&section, known);
-    const bool whole = section_get_pair(
-        &section, (const struct pair[]){{"per_ms", {1, DECAY_PER_MS_MAX}, &treasure->decay_per_ms},
-                                        {"points", {1, POINTS_MAX}, &treasure->decay_points}});
+    const bool whole =
+        section_get_pair(&section, (const struct hunt_file_section_pair[]){
+                                       {"per_ms", {1, DECAY_PER_MS_MAX}, &treasure->decay_per_ms},
+                                       {"points", {1, POINTS_MAX}, &treasure->decay_points}});
     (void)section_get_number(&section, "floor", (struct limits){0, POINTS_MAX},
                              &treasure->decay_floor);
     (void)section_get_span(&section, "delay_ms", (struct limits){0, MOMENT_MS_MAX},

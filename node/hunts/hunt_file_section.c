@@ -307,7 +307,7 @@ const struct tree_node *section_get_list(const struct section *section, const ch
     return NULL;
 }
 
-bool section_get_pair(const struct section *section, const struct pair pair[2])
+bool section_get_pair(const struct section *section, const struct hunt_file_section_pair pair[2])
 {
     bool whole = true;
     for (unsigned i = 0; i < 2; i++) {

@@ -85,12 +85,12 @@ enum got section_get_code(const struct section *section, const char *key, struct
 
 /* Two required numbers that only make sense together. Faulty or missing: both become 0, so that no
  * check stumbles over one of them. True: both are there. */
-struct pair {
+struct hunt_file_section_pair {
     const char *key;
     struct limits limits;
     uint32_t *value;
 };
-bool section_get_pair(const struct section *section, const struct pair pair[2]);
+bool section_get_pair(const struct section *section, const struct hunt_file_section_pair pair[2]);
 
 /* A text for people, copied into the definition; an empty one is none. STATUS_NO_MEMORY. */
 MUST_USE enum status section_get_prose(const struct section *section, const char *key,

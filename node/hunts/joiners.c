@@ -74,7 +74,7 @@ static int32_t next_of(const char **text)
     return character;
 }
 
-void joined_pass(struct joined *joined, int32_t character)
+void joined_pass(struct joined_player *joined, int32_t character)
 {
     joined->virama = utf8proc_get_property(character)->combining_class == VIRAMA;
     if (!extends(character))
@@ -86,7 +86,7 @@ bool joiner_is(int32_t character)
     return character == NON_JOINER || character == JOINER;
 }
 
-bool joiner_shows(const struct joined *joined, int32_t joiner, const char *rest)
+bool joiner_shows(const struct joined_player *joined, int32_t joiner, const char *rest)
 {
     int32_t next = next_of(&rest);
     if (joined->virama)

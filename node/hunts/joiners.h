@@ -9,16 +9,16 @@
 #include <stdint.h>
 
 /* What stands before the next character; zeroed at the beginning of a text. */
-struct joined {
+struct joined_player {
     int32_t base; /* the last character that only marks have followed */
     bool virama;  /* the last one silences a vowel */
 };
 
-void joined_pass(struct joined *joined, int32_t character);
+void joined_pass(struct joined_player *joined, int32_t character);
 
 bool joiner_is(int32_t character);
 
 /* Whether the joiner changes what is seen; `rest` is the text after it, UTF-8 that was checked. */
-bool joiner_shows(const struct joined *joined, int32_t joiner, const char *rest);
+bool joiner_shows(const struct joined_player *joined, int32_t joiner, const char *rest);
 
 #endif

@@ -39,7 +39,7 @@ static bool can_be_seen(utf8proc_int32_t character)
 
 static bool check(const utf8proc_uint8_t *text, struct name_fault *ret_fault)
 {
-    struct joined joined = {0};
+    struct joined_player joined = {0};
     unsigned count = 0;
     bool seen = false;
     while (*text != 0) {

@@ -85,7 +85,7 @@ static enum status open_table(struct csv_rows *rows, const char *text, size_t si
     return status == STATUS_OK ? find_columns(rows, ret_columns) : status;
 }
 
-static void tell_left_out(struct places *places, const struct csv_rows *rows,
+static void tell_left_out(struct import_places *places, const struct csv_rows *rows,
                           const struct columns *columns)
 {
     char names[120];
@@ -115,7 +115,7 @@ static unsigned filled(const struct csv_rows *rows)
     return count;
 }
 
-static enum status take_row(struct places *places, const struct csv_rows *rows,
+static enum status take_row(struct import_places *places, const struct csv_rows *rows,
                             const struct columns *columns, struct place_field *told)
 {
     const unsigned count = filled(rows);
@@ -142,7 +142,7 @@ static enum status take_row(struct places *places, const struct csv_rows *rows,
     return places_take(places, told);
 }
 
-static enum status read_rows(struct places *places, struct csv_rows *rows,
+static enum status read_rows(struct import_places *places, struct csv_rows *rows,
                              const struct columns *columns)
 {
     struct place_field told;
@@ -155,7 +155,7 @@ static enum status read_rows(struct places *places, struct csv_rows *rows,
     return status == STATUS_NOT_FOUND ? STATUS_OK : status;
 }
 
-enum status csv_read(struct places *places, const char *text, size_t size)
+enum status csv_read(struct import_places *places, const char *text, size_t size)
 {
     const struct separator *separator = NULL;
     struct columns columns;

@@ -5,8 +5,8 @@
 #include "node/base/tree.h"
 #include "node/import/readers.h"
 
-struct reading {
-    struct places *places;
+struct geojson_reading {
+    struct import_places *places;
     struct place_field told;
     unsigned shapes; /* lines, areas, and features without a place */
 };
@@ -50,14 +50,15 @@ static void tell_properties(struct place_field *told, const struct tree_node *pr
     }
 }
 
-static void set_number(struct place_field *told, enum told kind, const struct tree_node *number)
+static void set_number(struct place_field *told, enum heading_fields kind,
+                       const struct tree_node *number)
 {
     const bool told_it = number != NULL && number->kind == TREE_SCALAR;
     place_set(told, kind, told_it ? number->text : "", told_it ? strlen(number->text) : 0);
 }
 
 /* A feature, or a geometry by itself. */
-static enum status read_one(struct reading *reading, const struct tree_node *node)
+static enum status read_one(struct geojson_reading *reading, const struct tree_node *node)
 {
     const bool is_feature = has_type(node, "Feature");
     const struct tree_node *point = find_point(is_feature ? tree_member(node, "geometry") : node);
@@ -73,7 +74,7 @@ static enum status read_one(struct reading *reading, const struct tree_node *nod
     return places_take(reading->places, &reading->told);
 }
 
-static enum status read_root(struct reading *reading, const struct tree_node *root)
+static enum status read_root(struct geojson_reading *reading, const struct tree_node *root)
 {
     static const char *const lists[][2] = {{"FeatureCollection", "features"},
                                            {"GeometryCollection", "geometries"}};
@@ -93,10 +94,10 @@ static enum status read_root(struct reading *reading, const struct tree_node *ro
     return STATUS_OK;
 }
 
-enum status geojson_read(struct places *places, const char *text, size_t size)
+enum status geojson_read(struct import_places *places, const char *text, size_t size)
 {
     struct tree_fault fault;
-    struct reading reading = {.places = places};
+    struct geojson_reading reading = {.places = places};
     struct tree *tree = tree_new();
     if (tree == NULL)
         return STATUS_NO_MEMORY;

@@ -10,7 +10,7 @@
  * where there is no "Name". */
 static const struct {
     const char *word;
-    enum told told;
+    enum heading_fields told;
 } headings[] = {
     {"name", PLACE_FIELD_NAME},
     {"bezeichnung", PLACE_FIELD_NAME},
@@ -134,7 +134,7 @@ unsigned heading_rank(const char *heading)
     return find(words.text);
 }
 
-enum told heading_field(unsigned rank)
+enum heading_fields heading_field(unsigned rank)
 {
     CHECK(rank > 0);
     CHECK(rank <= sizeof headings / sizeof headings[0]);

@@ -4,7 +4,7 @@
 #define CAIRN_NODE_IMPORT_HEADING_H
 
 /* What a file can say of a place. */
-enum told {
+enum heading_fields {
     PLACE_FIELD_NAME,
     PLACE_FIELD_LATITUDE,
     PLACE_FIELD_LONGITUDE,
@@ -23,6 +23,6 @@ enum told {
 unsigned heading_rank(const char *heading);
 
 /* What a rank above 0 is about. */
-enum told heading_field(unsigned rank);
+enum heading_fields heading_field(unsigned rank);
 
 #endif

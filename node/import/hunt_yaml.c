@@ -83,7 +83,7 @@ static void write_id(FILE *file, const struct name *id)
     (void)fprintf(file, null ? "\"%s\"" : "%s", id->text);
 }
 
-static void write_site(FILE *file, const struct place *place)
+static void write_site(FILE *file, const struct import_place *place)
 {
     (void)fputs(", at: { lat: ", file);
     write_degrees(file, place->latitude);
@@ -92,7 +92,7 @@ static void write_site(FILE *file, const struct place *place)
     (void)fprintf(file, " }, radius: %" PRIu32, place->radius);
 }
 
-static void write_place(FILE *file, const struct place *place)
+static void write_place(FILE *file, const struct import_place *place)
 {
     if (strcmp(place->name, place->id.text) != 0)
         write_remark(file, "  ", place->name);
@@ -113,8 +113,8 @@ static void write_place(FILE *file, const struct place *place)
     (void)fputs(" }\n", file);
 }
 
-char *hunt_yaml_write(const struct places *places, const struct name *hunt, const char *source,
-                      size_t *ret_size)
+char *hunt_yaml_write(const struct import_places *places, const struct name *hunt,
+                      const char *source, size_t *ret_size)
 {
     char *text = NULL;
     CHECK(places->count > 0);

@@ -8,7 +8,7 @@
 
 /* The text is the caller's to free, and zero terminated. The places have ids, and there is at least
  * one; `source` says where they are from. NULL: no memory. */
-char *hunt_yaml_write(const struct places *places, const struct name *hunt, const char *source,
-                      size_t *ret_size);
+char *hunt_yaml_write(const struct import_places *places, const struct name *hunt,
+                      const char *source, size_t *ret_size);
 
 #endif

@@ -44,7 +44,7 @@ static void blank_declaration(char *text)
         *text = *text == '\n' ? '\n' : ' ';
 }
 
-static enum status read_text(struct places *places, struct decoded *decoded)
+static enum status read_text(struct import_places *places, struct decoded *decoded)
 {
     char *first = decoded->text + strspn(decoded->text, " \t\n");
     if (*first == '<') {
@@ -59,14 +59,14 @@ static enum status read_text(struct places *places, struct decoded *decoded)
     return STATUS_OK;
 }
 
-static void add_form(struct places *places, const char *what)
+static void add_form(struct import_places *places, const char *what)
 {
     const size_t used = strlen(places->form);
     (void)snprintf(places->form + used, sizeof places->form - used, "%s%s", used > 0 ? ", " : "",
                    what);
 }
 
-enum status import_read(struct places *places, const char *bytes, size_t size)
+enum status import_read(struct import_places *places, const char *bytes, size_t size)
 {
     struct decoded decoded;
     const char *other =

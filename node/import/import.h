@@ -15,6 +15,6 @@
 
 /* Reads a file into `places`, which gives the radius and points of those that tell none, and gives
  * them ids. What cannot be read is a fault, with its line. STATUS_NO_MEMORY. */
-MUST_USE enum status import_read(struct places *places, const char *bytes, size_t size);
+MUST_USE enum status import_read(struct import_places *places, const char *bytes, size_t size);
 
 #endif

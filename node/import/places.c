@@ -49,7 +49,7 @@ static void put_text(char out[PLACE_FIELD_BYTES], const char *text, size_t lengt
 
 void place_tell(struct place_field *told, unsigned rank, const char *text, size_t length)
 {
-    const enum told kind = heading_field(rank);
+    const enum heading_fields kind = heading_field(rank);
     for (size_t bytes; (bytes = space_at(text, length)) > 0; length -= bytes)
         text += bytes;
     for (size_t bytes; (bytes = space_before(text, length)) > 0;)
@@ -60,7 +60,7 @@ void place_tell(struct place_field *told, unsigned rank, const char *text, size_
     told->ranks[kind] = rank;
 }
 
-void place_set(struct place_field *told, enum told kind, const char *text, size_t length)
+void place_set(struct place_field *told, enum heading_fields kind, const char *text, size_t length)
 {
     put_text(told->texts[kind], text, length);
     told->ranks[kind] = 0;
@@ -69,15 +69,15 @@ void place_set(struct place_field *told, enum told kind, const char *text, size_
 /* --- What it means ---------------------------------------------------------------------------- */
 
 /* A place that is being read. */
-struct reading {
-    struct places *places;
+struct places_reading {
+    struct import_places *places;
     const struct place_field *told;
-    struct place place;
+    struct import_place place;
     bool failed;
 };
 
 /* The place's name in quotes, or "". */
-static const char *name_of(const struct reading *reading, char field[QUOTED_BYTES + 2])
+static const char *name_of(const struct places_reading *reading, char field[QUOTED_BYTES + 2])
 {
     char shown[QUOTED_BYTES];
     field[0] = '\0';
@@ -87,7 +87,7 @@ static const char *name_of(const struct reading *reading, char field[QUOTED_BYTE
 }
 
 PRINTF_LIKE(2, 3)
-static void refuse(struct reading *reading, const char *detail, ...)
+static void refuse(struct places_reading *reading, const char *detail, ...)
 {
     char text[sizeof((struct hunt_fault *)0)->detail];
     char field[QUOTED_BYTES + 2];
@@ -100,7 +100,7 @@ static void refuse(struct reading *reading, const char *detail, ...)
 }
 
 /* Says why an angle is none. */
-static void refuse_angle(struct reading *reading, enum status status, const char *what,
+static void refuse_angle(struct places_reading *reading, enum status status, const char *what,
                          const char *text)
 {
     char shown[QUOTED_BYTES];
@@ -118,7 +118,8 @@ static void refuse_angle(struct reading *reading, enum status status, const char
         refuse(reading, "the %s '%s' is not understood", what, shown);
 }
 
-static bool read_angle(struct reading *reading, enum told kind, struct angle *ret_angle)
+static bool read_angle(struct places_reading *reading, enum heading_fields kind,
+                       struct angle *ret_angle)
 {
     const char *text = reading->told->texts[kind];
     const char *what = kind == PLACE_FIELD_LATITUDE ? "latitude" : "longitude";
@@ -133,7 +134,7 @@ static bool read_angle(struct reading *reading, enum told kind, struct angle *re
 }
 
 /* Latitude and longitude, in this order or as their letters say. */
-static bool read_angles(struct reading *reading, struct angle angles[2])
+static bool read_angles(struct places_reading *reading, struct angle angles[2])
 {
     const char *latitude = reading->told->texts[PLACE_FIELD_LATITUDE];
     const char *longitude = reading->told->texts[PLACE_FIELD_LONGITUDE];
@@ -150,7 +151,7 @@ static bool read_angles(struct reading *reading, struct angle angles[2])
     return read_angle(reading, PLACE_FIELD_LONGITUDE, &angles[1]) && north;
 }
 
-static void read_position(struct reading *reading)
+static void read_position(struct places_reading *reading)
 {
     struct angle angles[2] = {0};
     char field[QUOTED_BYTES + 2];
@@ -174,8 +175,8 @@ static void read_position(struct reading *reading)
 }
 
 /* "30", "30 m", "30,0". An empty one leaves the value as it is. */
-static void read_number(struct reading *reading, enum told kind, struct limits limits,
-                        uint32_t *ret_value)
+static void read_number(struct places_reading *reading, enum heading_fields kind,
+                        struct limits limits, uint32_t *ret_value)
 {
     static const char *const names[PLACE_FIELD_COUNT] = {[PLACE_FIELD_RADIUS] = "radius",
                                                          [PLACE_FIELD_POINTS] = "points",
@@ -218,7 +219,7 @@ static void copy_clean(char *out, size_t size, const char *text, const char *kep
     out[used] = '\0';
 }
 
-static void read_code(struct reading *reading)
+static void read_code(struct places_reading *reading)
 {
     char shown[QUOTED_BYTES];
     const char *text = reading->told->texts[PLACE_FIELD_CODE];
@@ -236,7 +237,7 @@ static bool tells_no_place(const struct place_field *told)
            told->texts[PLACE_FIELD_BOTH][0] == '\0';
 }
 
-static void read_hint(struct reading *reading)
+static void read_hint(struct places_reading *reading)
 {
     const char *text = reading->told->texts[PLACE_FIELD_HINT];
     if (strlen(text) > HINT_BYTES_MAX)
@@ -245,11 +246,11 @@ static void read_hint(struct reading *reading)
         copy_clean(reading->place.hint, sizeof reading->place.hint, text, "\n\t");
 }
 
-static enum status add(struct places *places, const struct place *place)
+static enum status add(struct import_places *places, const struct import_place *place)
 {
     if (places->count < TREASURES_MAX && places->count == places->capacity) {
         const uint32_t capacity = places->capacity > 0 ? places->capacity * 2 : 16;
-        struct place *list = realloc(places->list, capacity * sizeof *list);
+        struct import_place *list = realloc(places->list, capacity * sizeof *list);
         if (list == NULL)
             return STATUS_NO_MEMORY;
         places->list = list;
@@ -261,14 +262,14 @@ static enum status add(struct places *places, const struct place *place)
     return STATUS_OK;
 }
 
-enum status places_take(struct places *places, const struct place_field *told)
+enum status places_take(struct import_places *places, const struct place_field *told)
 {
-    struct reading reading = {
+    struct places_reading reading = {
         .places = places,
         .told = told,
         .place = {.line = told->line, .radius = places->radius, .points = places->points},
     };
-    struct place *place = &reading.place;
+    struct import_place *place = &reading.place;
     copy_clean(place->name, sizeof place->name, told->texts[PLACE_FIELD_NAME], "");
     copy_clean(place->note, sizeof place->note, told->texts[PLACE_FIELD_NOTE], "");
     place->placeless = tells_no_place(told);
@@ -286,7 +287,7 @@ enum status places_take(struct places *places, const struct place_field *told)
 
 /* --- All of them ------------------------------------------------------------------------------ */
 
-static bool is_taken(const struct places *places, uint32_t before, const struct name *id)
+static bool is_taken(const struct import_places *places, uint32_t before, const struct name *id)
 {
     for (uint32_t i = 0; i < before; i++) {
         if (name_equal(&places->list[i].id, id))
@@ -308,14 +309,14 @@ static struct name with_number(const struct name *name, uint32_t number)
     return numbered;
 }
 
-void places_give_ids(struct places *places)
+void places_give_ids(struct import_places *places)
 {
     /* How often each name came before, so that a thousand equal ones are numbered at once. */
     const uint32_t listed = places->count < TREASURES_MAX ? places->count : TREASURES_MAX;
     struct name names[TREASURES_MAX];
     uint32_t numbers[TREASURES_MAX];
     for (uint32_t i = 0; i < listed; i++) {
-        struct place *place = &places->list[i];
+        struct import_place *place = &places->list[i];
         if (slug_write(&names[i], place->name) == 0)
             (void)snprintf(names[i].text, sizeof names[i].text, "place-%u", (unsigned)i + 1);
         numbers[i] = 1;
@@ -327,7 +328,7 @@ void places_give_ids(struct places *places)
     }
 }
 
-void places_leave_out(struct places *places, const char *what, ...)
+void places_leave_out(struct import_places *places, const char *what, ...)
 {
     const size_t used = strlen(places->left_out);
     char text[sizeof places->left_out];
@@ -339,10 +340,10 @@ void places_leave_out(struct places *places, const char *what, ...)
                    used > 0 ? ", " : "", text);
 }
 
-void places_fini(struct places *places)
+void places_fini(struct import_places *places)
 {
     free(places->list);
     hunt_faults_fini(&places->faults);
     hunt_faults_fini(&places->notes);
-    *places = (struct places){0};
+    *places = (struct import_places){0};
 }

@@ -33,11 +33,11 @@ void place_begin(struct place_field *told, uint32_t line);
 void place_tell(struct place_field *told, unsigned rank, const char *text, size_t length);
 
 /* The same where it is known what the text is; it counts more than any heading. */
-void place_set(struct place_field *told, enum told kind, const char *text, size_t length);
+void place_set(struct place_field *told, enum heading_fields kind, const char *text, size_t length);
 
 #define PLACE_TEXT_BYTES 201
 
-struct place {
+struct import_place {
     uint32_t line;
     struct name id;              /* of the name; given by places_give_ids */
     int32_t latitude, longitude; /* 1e-7 degrees */
@@ -51,10 +51,10 @@ struct place {
 };
 
 /* Zeroed but for radius and points, it is empty. */
-struct places {
-    uint32_t radius, points; /* of places that tell none */
-    struct place *list;      /* its own: the first TREASURES_MAX */
-    uint32_t count;          /* that could be read; more than are listed where there are more */
+struct import_places {
+    uint32_t radius, points;   /* of places that tell none */
+    struct import_place *list; /* its own: the first TREASURES_MAX */
+    uint32_t count;            /* that could be read; more than are listed where there are more */
     uint32_t capacity;
     struct hunt_faults faults; /* what could not be read; the field is the place's name */
     struct hunt_faults notes;  /* what could, and is hardly meant */
@@ -63,16 +63,16 @@ struct places {
     char left_out[200];        /* what it has besides, and no hunt takes: "the columns Foto, Tag" */
 };
 
-void places_fini(struct places *places);
+void places_fini(struct import_places *places);
 
 /* Reads what was told. What is wrong with it becomes a fault. STATUS_NO_MEMORY. */
-MUST_USE enum status places_take(struct places *places, const struct place_field *told);
+MUST_USE enum status places_take(struct import_places *places, const struct place_field *told);
 
 /* After the last place: two of one name become hauptbuehne and hauptbuehne-2. */
-void places_give_ids(struct places *places);
+void places_give_ids(struct import_places *places);
 
 /* Adds to what is left out: "2 tracks". */
 PRINTF_LIKE(2, 3)
-void places_leave_out(struct places *places, const char *what, ...);
+void places_leave_out(struct import_places *places, const char *what, ...);
 
 #endif

@@ -8,12 +8,12 @@
 
 /* A table with commas, semicolons or tabs. Some line names its columns; what stands above that is a
  * title. */
-MUST_USE enum status csv_read(struct places *places, const char *text, size_t size);
+MUST_USE enum status csv_read(struct import_places *places, const char *text, size_t size);
 
 /* GPX: its waypoints. KML: its placemarks with a point. */
-MUST_USE enum status xml_read(struct places *places, const char *text, size_t size);
+MUST_USE enum status xml_read(struct import_places *places, const char *text, size_t size);
 
 /* GeoJSON: features with a point, or a point by itself. */
-MUST_USE enum status geojson_read(struct places *places, const char *text, size_t size);
+MUST_USE enum status geojson_read(struct import_places *places, const char *text, size_t size);
 
 #endif

@@ -10,9 +10,9 @@
 #include "cluster/hunt/definition.h"
 #include "node/import/readers.h"
 
-struct reading {
+struct xml_reading {
     XML_Parser parser;
-    struct places *places;
+    struct import_places *places;
     enum status status;  /* of what was told to it */
     const char *refusal; /* why the reading was ended; NULL: it was not */
     bool kml;
@@ -47,7 +47,7 @@ static const char *attribute(const char **attributes, const char *name)
     return "";
 }
 
-static void stop(struct reading *reading, const char *refusal)
+static void stop(struct xml_reading *reading, const char *refusal)
 {
     if (reading->refusal == NULL)
         reading->refusal = refusal;
@@ -64,7 +64,7 @@ static void on_doctype(void *context, const char *name, const char *system_id,
 
 /* --- What begins ------------------------------------------------------------------------------ */
 
-static void begin_root(struct reading *reading, const char *name)
+static void begin_root(struct xml_reading *reading, const char *name)
 {
     reading->kml = strcmp(name, "kml") == 0;
     if (!reading->kml && strcmp(name, "gpx") != 0)
@@ -74,7 +74,7 @@ static void begin_root(struct reading *reading, const char *name)
                    reading->kml ? "KML" : "GPX");
 }
 
-static void begin_place(struct reading *reading)
+static void begin_place(struct xml_reading *reading)
 {
     reading->place_depth = reading->depth;
     reading->points = 0;
@@ -83,7 +83,7 @@ static void begin_place(struct reading *reading)
     place_begin(&reading->told, (uint32_t)XML_GetCurrentLineNumber(reading->parser));
 }
 
-static void begin_gpx(struct reading *reading, const char *name, const char **attributes)
+static void begin_gpx(struct xml_reading *reading, const char *name, const char **attributes)
 {
     if (reading->depth != 2)
         return;
@@ -99,7 +99,7 @@ static void begin_gpx(struct reading *reading, const char *name, const char **at
     place_set(&reading->told, PLACE_FIELD_LONGITUDE, longitude, strlen(longitude));
 }
 
-static void begin_kml(struct reading *reading, const char *name, const char **attributes)
+static void begin_kml(struct xml_reading *reading, const char *name, const char **attributes)
 {
     reading->links += strcmp(name, "NetworkLink") == 0;
     if (reading->place_depth == 0) {
@@ -117,7 +117,7 @@ static void begin_kml(struct reading *reading, const char *name, const char **at
 
 static void on_start(void *context, const char *full_name, const char **attributes)
 {
-    struct reading *reading = context;
+    struct xml_reading *reading = context;
     const char *name = local_name(full_name);
     reading->used = 0;
     if (++reading->depth == 1)
@@ -130,7 +130,7 @@ static void on_start(void *context, const char *full_name, const char **attribut
 
 static void on_text(void *context, const char *text, int length)
 {
-    struct reading *reading = context;
+    struct xml_reading *reading = context;
     const size_t capacity = sizeof reading->text - reading->used;
     const size_t kept = (size_t)length < capacity ? (size_t)length : capacity;
     if (reading->place_depth == 0)
@@ -142,7 +142,7 @@ static void on_text(void *context, const char *text, int length)
 /* --- What ends -------------------------------------------------------------------------------- */
 
 /* "13.3777,52.5163,34": the height does not matter. */
-static void take_coordinates(struct reading *reading)
+static void take_coordinates(struct xml_reading *reading)
 {
     const char *text = reading->text + strspn(reading->text, " \n\t");
     const size_t longitude = strcspn(text, ", \n\t");
@@ -151,7 +151,7 @@ static void take_coordinates(struct reading *reading)
     place_set(&reading->told, PLACE_FIELD_LATITUDE, rest, strcspn(rest, ", \n\t"));
 }
 
-static void end_place(struct reading *reading)
+static void end_place(struct xml_reading *reading)
 {
     reading->place_depth = 0;
     if (reading->points == 0) {
@@ -168,7 +168,7 @@ static void end_place(struct reading *reading)
         stop(reading, "");
 }
 
-static void end_inside(struct reading *reading, const char *name)
+static void end_inside(struct xml_reading *reading, const char *name)
 {
     unsigned rank = 0;
     if (reading->in_point && strcmp(name, "coordinates") == 0)
@@ -185,7 +185,7 @@ static void end_inside(struct reading *reading, const char *name)
 
 static void on_end(void *context, const char *full_name)
 {
-    struct reading *reading = context;
+    struct xml_reading *reading = context;
     const size_t capacity = sizeof reading->text - 1;
     /* The last character may have been cut in two. */
     reading->text[utf8_prefix(reading->text, reading->used < capacity ? reading->used : capacity)] =
@@ -200,13 +200,14 @@ static void on_end(void *context, const char *full_name)
 
 /* --- All of it -------------------------------------------------------------------------------- */
 
-static void leave_out(struct places *places, unsigned count, const char *one, const char *more)
+static void leave_out(struct import_places *places, unsigned count, const char *one,
+                      const char *more)
 {
     if (count > 0)
         places_leave_out(places, "%u %s", count, count == 1 ? one : more);
 }
 
-static void parse(struct reading *reading, const char *text, size_t size)
+static void parse(struct xml_reading *reading, const char *text, size_t size)
 {
     XML_SetUserData(reading->parser, reading);
     XML_SetStartDoctypeDeclHandler(reading->parser, on_doctype);
@@ -225,10 +226,10 @@ static void parse(struct reading *reading, const char *text, size_t size)
                    XML_ErrorString(XML_GetErrorCode(reading->parser)));
 }
 
-enum status xml_read(struct places *places, const char *text, size_t size)
+enum status xml_read(struct import_places *places, const char *text, size_t size)
 {
     /* The text is UTF-8 by now, whatever it says. */
-    struct reading reading = {.places = places, .parser = XML_ParserCreate("UTF-8")};
+    struct xml_reading reading = {.places = places, .parser = XML_ParserCreate("UTF-8")};
     if (reading.parser == NULL)
         return STATUS_NO_MEMORY;
     parse(&reading, text, size);

@@ -120,10 +120,10 @@ static void drop(struct guest *guest)
 
 /* --- Messages --------------------------------------------------------------------------------- */
 
-enum taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
+enum peer_listener_taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
 
 /* Takes what is whole. TAKEN_SOME: the rest must wait; TAKEN_ENDED: the guest is gone. */
-static enum taken take(struct guest *guest, struct sp_bytes *read)
+static enum peer_listener_taken take(struct guest *guest, struct sp_bytes *read)
 {
     const struct peer_listener_settings *settings = &guest->listener->settings;
     struct parcel parcel = {.fd = guest->fd};
@@ -232,7 +232,7 @@ static void on_readable(void *context)
     if (guest->good || guest->stream.used == 0)
         guest->since_ms = now_ms();
     struct sp_bytes read = {listener->read, (size_t)bytes};
-    const enum taken taken = take(guest, &read);
+    const enum peer_listener_taken taken = take(guest, &read);
     if (taken == TAKEN_ENDED)
         return;
     guest->reads++;
@@ -253,7 +253,7 @@ static void on_again(void *context)
         if (guest->held == NULL)
             continue;
         struct sp_bytes read = {guest->held + guest->held_at, guest->held_bytes - guest->held_at};
-        const enum taken taken = take(guest, &read);
+        const enum peer_listener_taken taken = take(guest, &read);
         if (taken == TAKEN_SOME) {
             guest->held_at = guest->held_bytes - read.bytes;
             waits = true;

@@ -24,7 +24,7 @@
 struct frame_queue {
     uint8_t *data; /* NULL until the first; grows up to PEERS_QUEUE_BYTES */
     size_t used, capacity;
-    struct frame {
+    struct queued_frame {
         size_t end; /* offset behind it */
         uint64_t at_ms;
     } * frames;

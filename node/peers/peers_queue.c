@@ -40,7 +40,7 @@ static bool make_place(struct frame_queue *queue)
     if (queue->count_max == QUEUE_FRAMES_MAX)
         return false;
     const uint32_t count_max = queue->count_max > 0 ? 2 * queue->count_max : QUEUE_FRAMES_FIRST;
-    struct frame *frames = realloc(queue->frames, count_max * sizeof *frames);
+    struct queued_frame *frames = realloc(queue->frames, count_max * sizeof *frames);
     if (frames == NULL)
         return false;
     queue->frames = frames;
@@ -56,7 +56,7 @@ bool peers_queue_add(struct frame_queue *queue, const void *frame, size_t bytes,
         return false;
     memcpy(queue->data + queue->used, frame, bytes);
     queue->used += bytes;
-    queue->frames[queue->count++] = (struct frame){.end = queue->used, .at_ms = now_ms};
+    queue->frames[queue->count++] = (struct queued_frame){.end = queue->used, .at_ms = now_ms};
     return true;
 }
 

@@ -20,7 +20,7 @@
 #define NAMES_BYTES (NODES_MAX * (NAME_LENGTH_MAX + 2))
 
 /* Everything that one recovery has. */
-struct work {
+struct recover_work {
     const struct recover_settings *settings;
     struct rebuild_news news;
     struct survivor *list; /* this node's first */
@@ -55,7 +55,7 @@ static int fail(const char *what, enum status status)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-static enum status open_all(struct work *work)
+static enum status open_all(struct recover_work *work)
 {
     const struct recover_settings *settings = work->settings;
     work->list = calloc(settings->other_count + 1, sizeof *work->list);
@@ -72,7 +72,7 @@ static enum status open_all(struct work *work)
 }
 
 /* Why the directories cannot be put together; NULL: they can. */
-static const char *objection(const struct work *work)
+static const char *objection(const struct recover_work *work)
 {
     switch (work->choice.verdict) {
     case RECOVERY_EMPTY:
@@ -90,7 +90,7 @@ static const char *objection(const struct work *work)
     UNREACHABLE();
 }
 
-static void choose(struct work *work)
+static void choose(struct recover_work *work)
 {
     const struct recovery_directory *directories[NODES_MAX];
     for (uint32_t i = 0; i < work->count; i++)
@@ -98,7 +98,7 @@ static void choose(struct work *work)
     recovery_choose(directories, work->count, &work->choice);
 }
 
-static enum status read_all(struct work *work)
+static enum status read_all(struct recover_work *work)
 {
     const struct config *config = work->settings->config;
     struct recovery_config core = {
@@ -132,13 +132,13 @@ static enum status read_all(struct work *work)
 
 /* --- Saying what could be lost ---------------------------------------------------------------- */
 
-static void add_name(struct work *work, const char *name)
+static void add_name(struct recover_work *work, const char *name)
 {
     const size_t used = strlen(work->lost);
     (void)snprintf(work->lost + used, sizeof work->lost - used, "%s%s", used > 0 ? "," : "", name);
 }
 
-static void add_id(struct work *work, uint64_t id)
+static void add_id(struct recover_work *work, uint64_t id)
 {
     char text[17];
     (void)snprintf(text, sizeof text, "%016" PRIx64, id);
@@ -147,7 +147,7 @@ static void add_id(struct work *work, uint64_t id)
 
 /* The members whose directories are not here, and clusters that were recovered from this one before
  * and must be lost, too. */
-static void find_lost(struct work *work)
+static void find_lost(struct recover_work *work)
 {
     uint64_t nodes[NODES_MAX];
     for (uint32_t i = 0; i < work->count; i++)
@@ -169,7 +169,7 @@ static void find_lost(struct work *work)
     }
 }
 
-static bool is_needless(const struct work *work)
+static bool is_needless(const struct recover_work *work)
 {
     uint64_t nodes[NODES_MAX];
     for (uint32_t i = 0; i < work->count; i++)
@@ -188,7 +188,7 @@ static void print_time(uint64_t stamp)
 }
 
 /* Whoever is cut off and alive would go on beside the new cluster. */
-static void warn_of_living(const struct work *work)
+static void warn_of_living(const struct recover_work *work)
 {
     for (uint32_t i = 0; i < work->gone_count; i++) {
         const struct member *member = &work->gone[i];
@@ -200,7 +200,7 @@ static void warn_of_living(const struct work *work)
     }
 }
 
-static void report(const struct work *work)
+static void report(const struct recover_work *work)
 {
     const struct settings *settings = recovery_settings(work->recovery);
     uint32_t empty = 0;
@@ -250,7 +250,7 @@ static void report_conflict(const struct recovery_conflict *conflict)
 
 /* Builds the new cluster in memory, so that every problem is known before the operator confirms.
  * 0: it can be written. */
-static int build(struct work *work)
+static int build(struct recover_work *work)
 {
     const enum status status = recovery_finish(work->recovery, work->choice.above);
     const uint32_t unreadable = recovery_unreadable(work->recovery);
@@ -302,7 +302,7 @@ static bool covers(const char *list, const char *names)
     return true;
 }
 
-static bool is_confirmed(const struct work *work)
+static bool is_confirmed(const struct recover_work *work)
 {
     char typed[NAMES_BYTES] = "";
     const char *given = work->settings->lost;
@@ -325,7 +325,7 @@ static bool is_confirmed(const struct work *work)
 
 /* --- Doing it --------------------------------------------------------------------------------- */
 
-static int do_it(struct work *work)
+static int do_it(struct recover_work *work)
 {
     const enum status status = rebuild(&work->list[0], &work->news, work->recovery, work->cluster);
     if (status != STATUS_OK)
@@ -357,7 +357,7 @@ static bool is_of_other_user(const char *data)
            stat(path, &about) == 0 && about.st_uid != 0;
 }
 
-static int work_on(struct work *work)
+static int work_on(struct recover_work *work)
 {
     const char *data = work->settings->config->node.data;
     if (is_of_other_user(data)) {
@@ -403,7 +403,7 @@ static int work_on(struct work *work)
 int recover_run(const struct recover_settings *settings)
 {
     CHECK(settings->other_count < NODES_MAX);
-    struct work *work = calloc(1, sizeof *work);
+    struct recover_work *work = calloc(1, sizeof *work);
     if (work == NULL)
         return fail("cannot recover", STATUS_NO_MEMORY);
     work->settings = settings;

@@ -19,7 +19,7 @@ uint32_t survivor_place(uint32_t group)
 
 /* --- How far the logs go ---------------------------------------------------------------------- */
 
-struct scan {
+struct survivor_scan {
     struct survivor *survivor;
     struct recovery_log *log;
     struct store_error error;
@@ -27,7 +27,7 @@ struct scan {
 
 static enum status scan_entry(void *context, uint64_t index, const struct store_entry *entry)
 {
-    const struct scan *scan = context;
+    const struct survivor_scan *scan = context;
     if (index > scan->log->index) {
         scan->log->index = index;
         scan->log->last_term = entry->term;
@@ -37,7 +37,7 @@ static enum status scan_entry(void *context, uint64_t index, const struct store_
 
 static enum status scan_group(void *context, const struct store_group *group)
 {
-    struct scan *scan = context;
+    struct survivor_scan *scan = context;
     const uint32_t place = survivor_place(group->group);
     if (place == RECOVERY_PLACES)
         return STATUS_CORRUPT;
@@ -109,7 +109,7 @@ enum status survivor_open(struct survivor *survivor, const char *data, snapshot_
     survivor->says.cluster = survivor->identity.cluster;
     survivor->says.node = survivor->identity.node;
     survivor->says.made_of = survivor->identity.made_of;
-    struct scan scan = {.survivor = survivor};
+    struct survivor_scan scan = {.survivor = survivor};
     status = store_each_group(survivor->store, &scan.error, scan_group, &scan);
     return status == STATUS_OK ? status : refuse(survivor, status, scan.error.text);
 }
@@ -133,7 +133,7 @@ enum status survivor_tell_settings(const struct survivor *survivor, struct recov
                : refuse(survivor, status, "its settings differ from those of another directory");
 }
 
-struct reading {
+struct survivor_reading {
     struct survivor *survivor;
     enum survivor_part part;
     const struct recovery_choice *choice;
@@ -145,7 +145,7 @@ struct reading {
     struct snapshots_error snapshot_error;
 };
 
-static enum status note(struct reading *reading, enum status status)
+static enum status note(struct survivor_reading *reading, enum status status)
 {
     if (status == STATUS_NOT_FOUND)
         reading->why = "nothing that is left tells the cluster's settings";
@@ -157,7 +157,7 @@ static enum status note(struct reading *reading, enum status status)
 static enum status read_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
                               uint32_t bytes)
 {
-    struct reading *reading = context;
+    struct survivor_reading *reading = context;
     (void)chunk;
     (void)last;
     return note(reading, recovery_chunk(reading->recovery, reading->place, data, bytes));
@@ -165,7 +165,7 @@ static enum status read_chunk(void *context, uint32_t chunk, bool last, const ui
 
 static enum status read_entry(void *context, uint64_t index, const struct store_entry *stored)
 {
-    struct reading *reading = context;
+    struct survivor_reading *reading = context;
     if (stored->type < ENTRY_COMMAND || stored->type > ENTRY_CHANGE)
         return note(reading, STATUS_CORRUPT);
     const struct log_entry entry = {
@@ -177,7 +177,7 @@ static enum status read_entry(void *context, uint64_t index, const struct store_
     return note(reading, recovery_entry(reading->recovery, reading->place, index, &entry));
 }
 
-static enum status read_snapshot(struct reading *reading, const struct store_group *group)
+static enum status read_snapshot(struct survivor_reading *reading, const struct store_group *group)
 {
     const struct survivor *survivor = reading->survivor;
     const struct snapshot_id id = {
@@ -197,7 +197,7 @@ static enum status read_snapshot(struct reading *reading, const struct store_gro
 
 static enum status read_group(void *context, const struct store_group *group)
 {
-    struct reading *reading = context;
+    struct survivor_reading *reading = context;
     const bool snapshot = group->snapshot.index > 0;
     const enum survivor_part part = group->group == GROUP_SYSTEM ? SURVIVOR_SYSTEM
                                     : snapshot                   ? SURVIVOR_SNAPSHOT
@@ -215,7 +215,7 @@ enum status survivor_read(struct survivor *survivor, enum survivor_part part,
                           const struct recovery_choice *choice, uint32_t place,
                           struct recovery *recovery)
 {
-    struct reading reading = {
+    struct survivor_reading reading = {
         .survivor = survivor,
         .part = part,
         .choice = choice,

@@ -9,7 +9,7 @@
 #define ALONE        120  /* two hours: so many more there are where none can be sent beside it */
 #define LATE_MS      1000 /* others need not wait for an answer that takes longer */
 
-void deliveries_begin(struct deliveries *deliveries, const struct place *place)
+void deliveries_begin(struct deliveries *deliveries, const struct relay_position *place)
 {
     *deliveries = (struct deliveries){.attempts = deliveries->attempts};
     memcpy(deliveries->over, place->last, sizeof deliveries->over);
@@ -67,12 +67,12 @@ static bool is_stuck(const struct deliveries *deliveries, uint64_t now_ms)
 }
 
 /* The batch's next event whose range is free; `count`: there is none. */
-static uint32_t find_next(const struct deliveries *deliveries, const struct batch *batch,
+static uint32_t find_next(const struct deliveries *deliveries, const struct relay_batch *batch,
                           uint64_t now_ms)
 {
     bool busy[RANGES_MAX + 1] = {false};
     for (uint32_t i = deliveries->first; i < batch->count; i++) {
-        const struct event *event = &batch->events[i];
+        const struct relay_event *event = &batch->events[i];
         if (deliveries->begun[i] || busy[event->range])
             continue;
         const struct delivery *before = find_before(deliveries, event->range, event->hlc);
@@ -83,7 +83,7 @@ static uint32_t find_next(const struct deliveries *deliveries, const struct batc
     return batch->count;
 }
 
-struct delivery *deliveries_open(struct deliveries *deliveries, const struct batch *batch,
+struct delivery *deliveries_open(struct deliveries *deliveries, const struct relay_batch *batch,
                                  uint64_t now_ms, uint32_t *ret_at)
 {
     struct delivery *capacity = NULL;
@@ -98,7 +98,7 @@ struct delivery *deliveries_open(struct deliveries *deliveries, const struct bat
         at = deliveries->first;
     if (at == batch->count)
         return NULL;
-    const struct event *event = &batch->events[at];
+    const struct relay_event *event = &batch->events[at];
     *capacity = (struct delivery){
         .open = true, .range = event->range, .hlc = event->hlc, .taken = deliveries->taken};
     memcpy(capacity->id, event->id, sizeof capacity->id);
@@ -186,7 +186,7 @@ bool delivery_failed(struct deliveries *deliveries, struct delivery *delivery, u
 
 /* --- How far it has come ---------------------------------------------------------------------- */
 
-static bool has_begun_all(const struct deliveries *deliveries, const struct batch *batch)
+static bool has_begun_all(const struct deliveries *deliveries, const struct relay_batch *batch)
 {
     for (uint32_t i = deliveries->first; i < batch->count; i++) {
         if (!deliveries->begun[i])
@@ -195,7 +195,7 @@ static bool has_begun_all(const struct deliveries *deliveries, const struct batc
     return true;
 }
 
-bool deliveries_want_more(const struct deliveries *deliveries, const struct batch *batch,
+bool deliveries_want_more(const struct deliveries *deliveries, const struct relay_batch *batch,
                           uint64_t now_ms)
 {
     for (uint32_t i = 0; i < DELIVERIES_MAX; i++) {
@@ -217,8 +217,8 @@ bool deliveries_all_over(const struct deliveries *deliveries)
     return true;
 }
 
-void deliveries_place(const struct deliveries *deliveries, const struct batch *batch,
-                      struct place *place)
+void deliveries_place(const struct deliveries *deliveries, const struct relay_batch *batch,
+                      struct relay_position *place)
 {
     uint64_t before = UINT64_MAX; /* the first of them that is open */
     if (find_before(deliveries, EVENT_RANGE_NONE, UINT64_MAX) != NULL)

@@ -64,13 +64,13 @@ struct deliveries {
 };
 
 /* From a place on; nothing is open. */
-void deliveries_begin(struct deliveries *deliveries, const struct place *place);
+void deliveries_begin(struct deliveries *deliveries, const struct relay_position *place);
 
 /* Another batch follows; what is open stays open. */
 void deliveries_turn(struct deliveries *deliveries);
 
 /* Opens the next event that may travel. NULL: none may now. `ret_at`: its place in the batch. */
-struct delivery *deliveries_open(struct deliveries *deliveries, const struct batch *batch,
+struct delivery *deliveries_open(struct deliveries *deliveries, const struct relay_batch *batch,
                                  uint64_t now_ms, uint32_t *ret_at);
 
 /* When it is to be sent. DELIVERY_NOT_YET: something else has to happen before. */
@@ -88,13 +88,13 @@ void delivery_over(struct deliveries *deliveries, struct delivery *delivery);
 
 /* All of the batch have begun, and what is open has failed or takes long: it is time for more
  * events. */
-bool deliveries_want_more(const struct deliveries *deliveries, const struct batch *batch,
+bool deliveries_want_more(const struct deliveries *deliveries, const struct relay_batch *batch,
                           uint64_t now_ms);
 bool deliveries_all_over(const struct deliveries *deliveries);
 
 /* Where to go on if the process dies now: what is open comes again then. Unchanged as long as the
  * news of a restore has not arrived. */
-void deliveries_place(const struct deliveries *deliveries, const struct batch *batch,
-                      struct place *place);
+void deliveries_place(const struct deliveries *deliveries, const struct relay_batch *batch,
+                      struct relay_position *place);
 
 #endif

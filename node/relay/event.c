@@ -15,7 +15,7 @@
 #define BETWEEN_BYTES 2
 
 /* Types are words, so that they need no escapes. */
-static bool take_type(struct event *event, const char *type)
+static bool take_type(struct relay_event *event, const char *type)
 {
     if (type == NULL || type[0] == '\0' || strlen(type) >= sizeof event->type ||
         type[strspn(type, "abcdefghijklmnopqrstuvwxyz_")] != '\0')
@@ -25,7 +25,7 @@ static bool take_type(struct event *event, const char *type)
 }
 
 /* Its id says the same as `range` and `hlc`, and that is what everything relies on. */
-static bool take_id(struct event *event, const json_t *object, const char *id)
+static bool take_id(struct relay_event *event, const json_t *object, const char *id)
 {
     const json_t *range = json_object_get(object, "range");
     const char *hlc = json_string_value(json_object_get(object, "hlc"));
@@ -52,7 +52,7 @@ static bool is_space(char character)
     return character == ' ' || character == '\t' || character == '\r' || character == '\n';
 }
 
-enum status event_read(struct event *ret_event, const char *text, size_t bytes)
+enum status event_read(struct relay_event *ret_event, const char *text, size_t bytes)
 {
     while (bytes > 0 && is_space(text[0])) {
         text++;
@@ -60,7 +60,7 @@ enum status event_read(struct event *ret_event, const char *text, size_t bytes)
     }
     while (bytes > 0 && is_space(text[bytes - 1]))
         bytes--;
-    struct event event = {.text = text, .bytes = bytes};
+    struct relay_event event = {.text = text, .bytes = bytes};
     json_t *object = json_loadb(text, bytes, JSON_REJECT_DUPLICATES, NULL);
     const json_t *id = json_object_get(object, "id");
     const json_int_t time_ms = json_integer_value(json_object_get(object, "time_ms"));
@@ -78,38 +78,38 @@ enum status event_read(struct event *ret_event, const char *text, size_t bytes)
     return status;
 }
 
-void batch_clear(struct batch *batch)
+void batch_clear(struct relay_batch *batch)
 {
     batch->count = 0;
     batch->text[0] = '[';
     batch->used = 1;
 }
 
-bool batch_has_capacity(const struct batch *batch)
+bool batch_has_capacity(const struct relay_batch *batch)
 {
     return batch->count < BATCH_EVENTS_MAX &&
            sizeof batch->text - batch->used >= SSE_BYTES_MAX + BETWEEN_BYTES;
 }
 
-void batch_add(struct batch *batch, const struct event *event)
+void batch_add(struct relay_batch *batch, const struct relay_event *event)
 {
     CHECK(batch_has_capacity(batch));
     CHECK(event->bytes <= SSE_BYTES_MAX);
     if (batch->count > 0)
         batch->text[batch->used++] = ',';
-    struct event *place = &batch->events[batch->count++];
+    struct relay_event *place = &batch->events[batch->count++];
     *place = *event;
     place->text = memcpy(batch->text + batch->used, event->text, event->bytes);
     batch->used += event->bytes;
 }
 
-const char *batch_array(struct batch *batch)
+const char *batch_array(struct relay_batch *batch)
 {
     memcpy(batch->text + batch->used, "]", 2);
     return batch->text;
 }
 
-bool round_next(struct round *round, const struct batch *batch)
+bool round_next(struct relay_round *round, const struct relay_batch *batch)
 {
     bool taken[RANGES_MAX + 1] = {false};
     round->count = 0;

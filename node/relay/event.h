@@ -18,7 +18,7 @@
 
 #define CURSOR_BYTES 1024 /* as long as an event's id in a stream may be */
 
-struct event {
+struct relay_event {
     char id[EVENT_ID_BYTES]; /* RANGE-HLC */
     char type[EVENT_TYPE_BYTES];
     uint32_t range;
@@ -30,34 +30,34 @@ struct event {
 
 /* `text` must outlive the event. STATUS_NOT_FOUND: it is none, but something else that a feed may
  * tell, such as the hunt's state. STATUS_INVALID: no feed tells that. */
-MUST_USE enum status event_read(struct event *ret_event, const char *text, size_t bytes);
+MUST_USE enum status event_read(struct relay_event *ret_event, const char *text, size_t bytes);
 
 #define BATCH_EVENTS_MAX 1000
 #define BATCH_BYTES_MAX  ((size_t)1 << 20)
 
-struct batch {
-    struct event events[BATCH_EVENTS_MAX];
+struct relay_batch {
+    struct relay_event events[BATCH_EVENTS_MAX];
     uint32_t count;
     char text[BATCH_BYTES_MAX]; /* "[", the events, commas between them */
     size_t used;
     char cursor[CURSOR_BYTES]; /* once these are taken, nothing is missing up to here */
 };
 
-void batch_clear(struct batch *batch);
+void batch_clear(struct relay_batch *batch);
 
 /* Is there room for any event? */
-bool batch_has_capacity(const struct batch *batch);
+bool batch_has_capacity(const struct relay_batch *batch);
 
 /* Copies the event's text. */
-void batch_add(struct batch *batch, const struct event *event);
+void batch_add(struct relay_batch *batch, const struct relay_event *event);
 
 /* All events as a JSON array, zero terminated, until the next one is added. */
-const char *batch_array(struct batch *batch);
+const char *batch_array(struct relay_batch *batch);
 
 /* Those of a batch that may travel side by side: one of each range, as the events of a range must
  * stay in order. */
 #define ROUND_MAX 32
-struct round {
+struct relay_round {
     uint32_t at[BATCH_EVENTS_MAX]; /* places in the batch */
     uint32_t count;
 
@@ -67,6 +67,6 @@ struct round {
 };
 
 /* The next ones; a zeroed round begins. False: all have had their turn. */
-bool round_next(struct round *round, const struct batch *batch);
+bool round_next(struct relay_round *round, const struct relay_batch *batch);
 
 #endif

@@ -23,7 +23,7 @@
 #define MEDIA_TYPE      "text/event-stream"
 #define WHAT_IS_MISSING "a node tells no events"
 
-struct feed {
+struct relay_feed {
     const struct feed_settings *settings;
     CURLM *multi;
     CURL *call; /* NULL: there is no connection */
@@ -39,9 +39,9 @@ struct feed {
     size_t read, used;
 };
 
-struct feed *feed_new(const struct feed_settings *settings)
+struct relay_feed *feed_new(const struct feed_settings *settings)
 {
-    struct feed *feed = calloc(1, sizeof *feed);
+    struct relay_feed *feed = calloc(1, sizeof *feed);
     if (feed == NULL)
         return NULL;
     feed->settings = settings;
@@ -53,7 +53,7 @@ struct feed *feed_new(const struct feed_settings *settings)
     return feed;
 }
 
-void feed_reset(struct feed *feed)
+void feed_reset(struct relay_feed *feed)
 {
     if (feed->call != NULL) {
         (void)curl_multi_remove_handle(feed->multi, feed->call);
@@ -66,7 +66,7 @@ void feed_reset(struct feed *feed)
     feed->full = false;
 }
 
-void feed_free(struct feed *feed)
+void feed_free(struct relay_feed *feed)
 {
     if (feed == NULL)
         return;
@@ -79,7 +79,7 @@ void feed_free(struct feed *feed)
 
 static size_t take_bytes(char *data, size_t one, size_t bytes, void *context)
 {
-    struct feed *feed = context;
+    struct relay_feed *feed = context;
     CHECK(one == 1);
     feed->heard_ms = stall_log_now_ms();
     if (bytes > sizeof feed->inflow - feed->used) {
@@ -91,7 +91,7 @@ static size_t take_bytes(char *data, size_t one, size_t bytes, void *context)
     return bytes;
 }
 
-static void add_field(struct feed *feed, const char *name, const char *value)
+static void add_field(struct relay_feed *feed, const char *name, const char *value)
 {
     char field[CURSOR_BYTES + 4096];
     (void)snprintf(field, sizeof field, "%s: %s", name, value);
@@ -100,7 +100,7 @@ static void add_field(struct feed *feed, const char *name, const char *value)
     feed->fields = longer;
 }
 
-static void ask_node(struct feed *feed, const char *cursor)
+static void ask_node(struct relay_feed *feed, const char *cursor)
 {
     char address[ADDRESS_BYTES];
     const struct feed_settings *settings = feed->settings;
@@ -142,7 +142,7 @@ static void ask_node(struct feed *feed, const char *cursor)
 
 /* Says why there is nothing to read, and turns to the next node: at once, until all have been asked
  * in vain. */
-static void give_up(struct feed *feed, const char *why)
+static void give_up(struct relay_feed *feed, const char *why)
 {
     char whole[CURL_ERROR_SIZE + ADDRESS_BYTES];
     (void)snprintf(whole, sizeof whole, "%s: %s", feed->settings->nodes[feed->at], why);
@@ -161,7 +161,7 @@ static void give_up(struct feed *feed, const char *why)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-static bool is_stream(const struct feed *feed)
+static bool is_stream(const struct relay_feed *feed)
 {
     long answer = 0;
     const char *type = NULL;
@@ -173,10 +173,10 @@ static bool is_stream(const struct feed *feed)
 }
 
 /* False: a node would not tell that. */
-static bool take_event(const struct feed *feed, struct sse_bytes data, struct place *place,
-                       struct batch *batch)
+static bool take_event(const struct relay_feed *feed, struct sse_bytes data,
+                       struct relay_position *place, struct relay_batch *batch)
 {
-    struct event event;
+    struct relay_event event;
     const enum status status =
         data.bytes == 0 ? STATUS_NOT_FOUND : event_read(&event, data.data, data.bytes);
     /* Before the cursor moves: the event is needed, whoever tells it better. */
@@ -191,13 +191,14 @@ static bool take_event(const struct feed *feed, struct sse_bytes data, struct pl
     return true;
 }
 
-static bool has_begun(const struct place *place)
+static bool has_begun(const struct relay_position *place)
 {
     return strcmp(place->cursor, CURSOR_LATEST) != 0;
 }
 
 /* Reads what has come, as far as the batch has room. */
-static bool read_inflow(struct feed *feed, struct place *place, struct batch *batch)
+static bool read_inflow(struct relay_feed *feed, struct relay_position *place,
+                        struct relay_batch *batch)
 {
     enum sse_news news = SSE_EVENT;
     bool taken = true;
@@ -214,7 +215,7 @@ static bool read_inflow(struct feed *feed, struct place *place, struct batch *ba
 }
 
 /* What a node says instead of a stream: a problem (RFC 9457). True: the cluster was restored. */
-static bool read_problem(const struct feed *feed, char ret_why[CURL_ERROR_SIZE],
+static bool read_problem(const struct relay_feed *feed, char ret_why[CURL_ERROR_SIZE],
                          char ret_restart[CURSOR_BYTES])
 {
     long answer = 0;
@@ -232,7 +233,7 @@ static bool read_problem(const struct feed *feed, char ret_why[CURL_ERROR_SIZE],
 }
 
 /* The connection has ended. */
-static enum status judge_end(struct feed *feed, CURLcode code, char ret_restart[CURSOR_BYTES])
+static enum status judge_end(struct relay_feed *feed, CURLcode code, char ret_restart[CURSOR_BYTES])
 {
     char why[CURL_ERROR_SIZE] = "ended the stream";
     if (code != CURLE_OK) {
@@ -247,7 +248,7 @@ static enum status judge_end(struct feed *feed, CURLcode code, char ret_restart[
 }
 
 /* Lets the connection go on, or waits for its time to come. */
-static enum status go_on(struct feed *feed, const char *cursor, uint64_t until_ms,
+static enum status go_on(struct relay_feed *feed, const char *cursor, uint64_t until_ms,
                          char ret_restart[CURSOR_BYTES])
 {
     struct curl_waitfd stop = {.fd = stop_descriptor(), .events = CURL_WAIT_POLLIN};
@@ -279,16 +280,17 @@ static enum status go_on(struct feed *feed, const char *cursor, uint64_t until_m
 }
 
 /* What are the newest events is another question for the next stream. */
-static void start_over(struct place *place, const struct place *before, struct batch *batch)
+static void start_over(struct relay_position *place, const struct relay_position *before,
+                       struct relay_batch *batch)
 {
     *place = *before;
     batch_clear(batch);
 }
 
-enum status feed_read(struct feed *feed, struct place *place, struct batch *batch,
-                      char ret_restart[CURSOR_BYTES])
+enum status feed_read(struct relay_feed *feed, struct relay_position *place,
+                      struct relay_batch *batch, char ret_restart[CURSOR_BYTES])
 {
-    const struct place before = *place;
+    const struct relay_position before = *place;
     uint64_t until_ms = stall_log_now_ms() + QUIET_MS;
     const uint32_t count = batch->count;
     enum status status = STATUS_OK;

@@ -185,8 +185,9 @@ static uint32_t range_of(const char *subject)
 }
 
 /* Takes what the last message of a subject says; *newest is the sequence that the cursor is of. */
-static enum status read_last(struct jetstream *jetstream, const char *subject, struct place *place,
-                             uint64_t *newest, struct sink_fault *fault)
+static enum status read_last(struct jetstream *jetstream, const char *subject,
+                             struct relay_position *place, uint64_t *newest,
+                             struct sink_fault *fault)
 {
     natsMsg *message = NULL;
     const char *id = NULL, *cursor = NULL;
@@ -209,7 +210,7 @@ static enum status read_last(struct jetstream *jetstream, const char *subject, s
     return STATUS_OK;
 }
 
-static enum status read_stream(struct jetstream *jetstream, struct place *place,
+static enum status read_stream(struct jetstream *jetstream, struct relay_position *place,
                                struct sink_fault *fault)
 {
     jsStreamInfo *info = NULL;
@@ -238,7 +239,7 @@ static enum status read_stream(struct jetstream *jetstream, struct place *place,
     return status;
 }
 
-static enum status open_jetstream(struct sink *sink, struct place *ret_place,
+static enum status open_jetstream(struct sink *sink, struct relay_position *ret_place,
                                   struct sink_fault *fault)
 {
     struct jetstream *jetstream = (struct jetstream *)sink;
@@ -263,7 +264,7 @@ static void subject_of(const struct jetstream *jetstream, uint32_t range, char r
 
 /* `cursor`: everything up to it is in the stream already. The server passes over ids that it had
  * within some minutes, so the cluster is in them: a restored one tells its events again. */
-static natsStatus publish(struct jetstream *jetstream, const struct event *event,
+static natsStatus publish(struct jetstream *jetstream, const struct relay_event *event,
                           const char *cursor)
 {
     char subject[NAME_BYTES], answer[NAME_BYTES + 16], before[24],
@@ -320,11 +321,11 @@ static enum status read_answer(struct jetstream *jetstream, natsMsg *message,
     return status;
 }
 
-static enum status put_round(struct jetstream *jetstream, const struct batch *batch,
-                             const struct round *round, struct sink_fault *fault)
+static enum status put_round(struct jetstream *jetstream, const struct relay_batch *batch,
+                             const struct relay_round *round, struct sink_fault *fault)
 {
     for (uint32_t i = 0; i < round->count; i++) {
-        const struct event *event = &batch->events[round->at[i]];
+        const struct relay_event *event = &batch->events[round->at[i]];
         const char *cursor = event->range == EVENT_RANGE_NONE ? batch->cursor : jetstream->cursor;
         const natsStatus status = publish(jetstream, event, cursor);
         if (status != NATS_OK)
@@ -343,10 +344,11 @@ static enum status put_round(struct jetstream *jetstream, const struct batch *ba
     return STATUS_OK;
 }
 
-static enum status put_jetstream(struct sink *sink, struct batch *batch, struct sink_fault *fault)
+static enum status put_jetstream(struct sink *sink, struct relay_batch *batch,
+                                 struct sink_fault *fault)
 {
     struct jetstream *jetstream = (struct jetstream *)sink;
-    struct round round = {.count = 0};
+    struct relay_round round = {.count = 0};
     while (round_next(&round, batch)) {
         const enum status status = put_round(jetstream, batch, &round, fault);
         if (status != STATUS_OK)

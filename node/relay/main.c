@@ -48,7 +48,7 @@ static const char about[] =
 
 enum { KEY_CA = 256, KEY_TO_CA, KEY_STATE, KEY_STREAM, KEY_CURSOR, KEY_ATTEMPTS, KEY_AGAIN };
 
-struct arguments {
+struct relay_arguments {
     struct relay_settings relay;
     struct sink_settings sink;
     const char *token_file;
@@ -88,7 +88,8 @@ static const char *variable(const char *name)
     return value != NULL && value[0] != '\0' ? value : NULL;
 }
 
-static void take_nodes(struct arguments *arguments, const char *text, struct argp_state *state)
+static void take_nodes(struct relay_arguments *arguments, const char *text,
+                       struct argp_state *state)
 {
     struct feed_settings *feed = &arguments->relay.feed;
     char *rest = NULL;
@@ -110,7 +111,7 @@ static void take_nodes(struct arguments *arguments, const char *text, struct arg
     }
 }
 
-static void take_hunt(struct arguments *arguments, const char *text, struct argp_state *state)
+static void take_hunt(struct relay_arguments *arguments, const char *text, struct argp_state *state)
 {
     struct name name;
     if (name_set(&name, text, strlen(text)) != STATUS_OK)
@@ -118,7 +119,7 @@ static void take_hunt(struct arguments *arguments, const char *text, struct argp
     arguments->relay.feed.hunt = arguments->sink.hunt = text;
 }
 
-static void check_whole(struct arguments *arguments, struct argp_state *state)
+static void check_whole(struct relay_arguments *arguments, struct argp_state *state)
 {
     if (arguments->relay.feed.nodes_count == 0 && variable(NODE_VARIABLE) != NULL)
         take_nodes(arguments, variable(NODE_VARIABLE), state);
@@ -132,7 +133,7 @@ static void check_whole(struct arguments *arguments, struct argp_state *state)
 
 static error_t parse(int key, char *text, struct argp_state *state)
 {
-    struct arguments *arguments = state->input;
+    struct relay_arguments *arguments = state->input;
     switch (key) {
     case ARGP_KEY_INIT:
         state->child_inputs[0] = NULL;
@@ -224,7 +225,8 @@ static struct sink *choose_sink(const struct sink_settings *settings)
 
 int main(int argc, char **argv)
 {
-    static struct arguments arguments = {.relay = {.begin = ""}, .sink = {.attempts = ATTEMPTS}};
+    static struct relay_arguments arguments = {.relay = {.begin = ""},
+                                               .sink = {.attempts = ATTEMPTS}};
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
     option_parse(&argp, argc, argv, &arguments);
     log_setup(LOG_LEVEL_INFO, arguments.json ? LOG_FORMAT_JSON : LOG_FORMAT_TEXT);

@@ -31,7 +31,7 @@ void cursor_cut(char ret_cursor[CURSOR_BYTES], const char *cursor, uint64_t stam
                        own < stamp ? own : stamp);
 }
 
-void cursor_before(char ret_cursor[CURSOR_BYTES], const struct batch *batch)
+void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batch)
 {
     uint64_t stamp = UINT64_MAX;
     for (uint32_t i = 0; i < batch->count; i++) {
@@ -41,19 +41,19 @@ void cursor_before(char ret_cursor[CURSOR_BYTES], const struct batch *batch)
     cursor_cut(ret_cursor, batch->cursor, stamp);
 }
 
-void place_move(struct place *place, const char *cursor)
+void place_move(struct relay_position *place, const char *cursor)
 {
     CHECK(cursor[0] == '\0' || cursor_is_valid(cursor));
     (void)snprintf(place->cursor, sizeof place->cursor, "%s", cursor);
 }
 
-void place_forget(struct place *place, const char *cursor)
+void place_forget(struct relay_position *place, const char *cursor)
 {
     memset(place->last, 0, sizeof place->last);
     place_move(place, cursor);
 }
 
-bool place_take(struct place *place, const struct event *event)
+bool place_take(struct relay_position *place, const struct relay_event *event)
 {
     if (event->hlc <= place->last[event->range])
         return false;

@@ -11,7 +11,7 @@
 
 #define CURSOR_LATEST "latest" /* from the newest events on */
 
-struct place {
+struct relay_position {
     char cursor[CURSOR_BYTES]; /* "": the hunt's beginning */
     uint64_t last[RANGES_MAX]; /* the stamp of the last event taken, by range */
 };
@@ -27,15 +27,15 @@ uint64_t cursor_stamp(const char *cursor);
 void cursor_cut(char ret_cursor[CURSOR_BYTES], const char *cursor, uint64_t stamp);
 
 /* The one from which all events of a batch are told again, and whatever else its own lets come. */
-void cursor_before(char ret_cursor[CURSOR_BYTES], const struct batch *batch);
+void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batch);
 
 /* `cursor` is valid, or "". */
-void place_move(struct place *place, const char *cursor);
+void place_move(struct relay_position *place, const char *cursor);
 
 /* The same, and all that comes is new. */
-void place_forget(struct place *place, const char *cursor);
+void place_forget(struct relay_position *place, const char *cursor);
 
 /* Notes an event. False: it was taken before. */
-bool place_take(struct place *place, const struct event *event);
+bool place_take(struct relay_position *place, const struct relay_event *event);
 
 #endif

@@ -41,7 +41,7 @@ enum status place_file_open(struct place_file *ret_file, const char *path, const
     return STATUS_OK;
 }
 
-static bool read_place(const json_t *value, const char *hunt, struct place *place)
+static bool read_place(const json_t *value, const char *hunt, struct relay_position *place)
 {
     const char *whose = json_string_value(json_object_get(value, "hunt"));
     const char *cursor = json_string_value(json_object_get(value, "cursor"));
@@ -63,7 +63,7 @@ static bool read_place(const json_t *value, const char *hunt, struct place *plac
     return true;
 }
 
-enum status place_file_read(const struct place_file *file, struct place *ret_place)
+enum status place_file_read(const struct place_file *file, struct relay_position *ret_place)
 {
     FILE *stream = fopen(file->path, "re");
     if (stream == NULL)
@@ -76,7 +76,7 @@ enum status place_file_read(const struct place_file *file, struct place *ret_pla
 }
 
 /* NULL: no memory. */
-static char *place_text(const struct place_file *file, const struct place *place)
+static char *place_text(const struct place_file *file, const struct relay_position *place)
 {
     json_t *last = json_object();
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
@@ -122,7 +122,7 @@ static bool sync_folder(const char *path)
     return synced;
 }
 
-enum status place_file_write(const struct place_file *file, const struct place *place)
+enum status place_file_write(const struct place_file *file, const struct relay_position *place)
 {
     char next[PATH_MAX];
     (void)snprintf(next, sizeof next, "%s.new", file->path);

@@ -25,10 +25,12 @@ MUST_USE enum status place_file_open(struct place_file *ret_file, const char *pa
 
 /* STATUS_NOT_FOUND: there is none yet. STATUS_INVALID: it is another hunt's, or no such file.
  * STATUS_IO: errno says why. */
-MUST_USE enum status place_file_read(const struct place_file *file, struct place *ret_place);
+MUST_USE enum status place_file_read(const struct place_file *file,
+                                     struct relay_position *ret_place);
 
 /* STATUS_IO: errno says why; the old one is there. */
-MUST_USE enum status place_file_write(const struct place_file *file, const struct place *place);
+MUST_USE enum status place_file_write(const struct place_file *file,
+                                      const struct relay_position *place);
 
 /* Adds an event to what is dead: its id, why, and the JSON that was sent. The same. */
 MUST_USE enum status place_file_bury(const struct place_file *file, const char *id, const char *why,

@@ -124,7 +124,7 @@ static enum status make_tables(struct postgres *postgres, struct sink_fault *fau
     return status;
 }
 
-static enum status open_postgres(struct sink *sink, struct place *ret_place,
+static enum status open_postgres(struct sink *sink, struct relay_position *ret_place,
                                  struct sink_fault *fault)
 {
     struct postgres *postgres = (struct postgres *)sink;
@@ -148,7 +148,8 @@ static enum status open_postgres(struct sink *sink, struct place *ret_place,
     return STATUS_OK;
 }
 
-static enum status put_postgres(struct sink *sink, struct batch *batch, struct sink_fault *fault)
+static enum status put_postgres(struct sink *sink, struct relay_batch *batch,
+                                struct sink_fault *fault)
 {
     struct postgres *postgres = (struct postgres *)sink;
     const struct postgres_statement statement = {

@@ -18,14 +18,14 @@
 struct relay {
     const struct relay_settings *settings;
     struct sink *sink;
-    struct feed *feed;
+    struct relay_feed *feed;
     struct stall_log stall_log;
     uint64_t events;    /* taken since the start */
     uint64_t status_ms; /* when the next line is due */
-    struct place place;
-    char begin[CURSOR_BYTES];   /* for an outlet that has no cursor */
-    struct batch batch, none;   /* none: an outlet gets its cursor only */
-    char restart[CURSOR_BYTES]; /* where a restored cluster goes on */
+    struct relay_position place;
+    char begin[CURSOR_BYTES];       /* for an outlet that has no cursor */
+    struct relay_batch batch, none; /* none: an outlet gets its cursor only */
+    char restart[CURSOR_BYTES];     /* where a restored cluster goes on */
 };
 
 static const char *find_waiting(const struct relay *relay)
@@ -88,10 +88,10 @@ static enum status go_back(struct relay *relay, struct sink_fault *fault)
               LOG_FIELDS(log_text("from", cursor)));
     if (relay->sink->drop != NULL)
         return relay->sink->drop(relay->sink, cursor, fault);
-    struct event event = {.type = "restored",
-                          .range = EVENT_RANGE_NONE,
-                          .hlc = cursor_stamp(cursor),
-                          .time_ms = (uint64_t)time(NULL) * 1000};
+    struct relay_event event = {.type = "restored",
+                                .range = EVENT_RANGE_NONE,
+                                .hlc = cursor_stamp(cursor),
+                                .time_ms = (uint64_t)time(NULL) * 1000};
     (void)snprintf(event.id, sizeof event.id, "restored-%.16s",
                    cursor); /* by the new cluster's id */
     (void)snprintf(text, sizeof text,
@@ -153,7 +153,7 @@ int relay_run(const struct relay_settings *settings, struct sink *sink)
         return EXIT_FAILURE;
     while (goes_on && !stop_asked()) {
         struct sink_fault fault = {.text = ""};
-        relay.place = (struct place){.cursor = ""};
+        relay.place = (struct relay_position){.cursor = ""};
         enum status status = sink->open(sink, &relay.place, &fault);
         if (status == STATUS_OK) {
             stall_log_recovered(&relay.stall_log, "it is there again");

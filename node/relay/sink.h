@@ -35,11 +35,12 @@ struct sink {
     const char *name; /* "the database" */
 
     /* *ret_place is zeroed. What is missing there is made. */
-    enum status (*open)(struct sink *sink, struct place *ret_place, struct sink_fault *fault);
+    enum status (*open)(struct sink *sink, struct relay_position *ret_place,
+                        struct sink_fault *fault);
 
     /* Takes the batch and its cursor: all or, until it is opened again, nobody knows what.
      * STATUS_CONFLICT: another relay writes there, too. */
-    enum status (*put)(struct sink *sink, struct batch *batch, struct sink_fault *fault);
+    enum status (*put)(struct sink *sink, struct relay_batch *batch, struct sink_fault *fault);
 
     /* Drops what is later than the cursor, which becomes the place. NULL: it cannot, and puts an
      * event of the relay's own (EVENT_RANGE_NONE) that tells its readers to. What comes after that

@@ -30,21 +30,21 @@ struct webhook {
     const struct sink_settings *settings;
     struct caller caller;
     struct place_file file;
-    struct place place; /* as it stands there */
+    struct relay_position place; /* as it stands there */
     CURLM *multi;
     struct deliveries deliveries;
-    struct call calls[DELIVERIES_MAX]; /* of each */
-    uint32_t unnoted;                  /* deliveries that are over since the place was written */
+    struct webhook_call calls[DELIVERIES_MAX]; /* of each */
+    uint32_t unnoted; /* deliveries that are over since the place was written */
     struct stall_log stall_log;
     bool again; /* what was put aside is to be sent once more */
 };
 
-static struct call *call_of(struct webhook *webhook, const struct delivery *delivery)
+static struct webhook_call *call_of(struct webhook *webhook, const struct delivery *delivery)
 {
     return &webhook->calls[delivery - webhook->deliveries.list];
 }
 
-static void end_call(struct webhook *webhook, struct call *call)
+static void end_call(struct webhook *webhook, struct webhook_call *call)
 {
     if (call->handle != NULL)
         (void)curl_multi_remove_handle(webhook->multi, call->handle);
@@ -64,14 +64,14 @@ static void end_calls(struct webhook *webhook)
 /* --- A delivery ------------------------------------------------------------------------------- */
 
 /* Begins with the events that may travel, as far as there is room. */
-static void open_deliveries(struct webhook *webhook, const struct batch *batch)
+static void open_deliveries(struct webhook *webhook, const struct relay_batch *batch)
 {
     uint32_t at;
     const struct delivery *delivery;
     const uint64_t now_ms = stall_log_now_ms();
     while ((delivery = deliveries_open(&webhook->deliveries, batch, now_ms, &at)) != NULL) {
-        const struct event *event = &batch->events[at];
-        struct call *call = call_of(webhook, delivery);
+        const struct relay_event *event = &batch->events[at];
+        struct webhook_call *call = call_of(webhook, delivery);
         char when[TIME_TEXT_BYTES];
         time_text(when, event->time_ms);
         free(call->body);
@@ -138,7 +138,7 @@ static enum status judge(struct webhook *webhook, struct delivery *delivery, CUR
     long answer = 0;
     curl_off_t after_s = 0;
     char why[CURL_ERROR_SIZE];
-    struct call *call = call_of(webhook, delivery);
+    struct webhook_call *call = call_of(webhook, delivery);
     (void)curl_easy_getinfo(call->handle, CURLINFO_RESPONSE_CODE, &answer);
     (void)curl_easy_getinfo(call->handle, CURLINFO_RETRY_AFTER, &after_s);
     call_describe(call, code, answer, why);
@@ -163,7 +163,7 @@ static enum status judge(struct webhook *webhook, struct delivery *delivery, CUR
 
 static void send_delivery(struct webhook *webhook, struct delivery *delivery, uint64_t now_ms)
 {
-    struct call *call = call_of(webhook, delivery);
+    struct webhook_call *call = call_of(webhook, delivery);
     call_begin(call, &webhook->caller, delivery->id);
     (void)curl_easy_setopt(call->handle, CURLOPT_PRIVATE, delivery);
     delivery_send(&webhook->deliveries, delivery, now_ms);
@@ -204,10 +204,10 @@ static enum status take_answers(struct webhook *webhook, uint32_t *ret_count,
 }
 
 /* Writes down how far it has come, if that has changed. */
-static enum status keep_place(struct webhook *webhook, const struct batch *batch,
+static enum status keep_place(struct webhook *webhook, const struct relay_batch *batch,
                               struct sink_fault *fault)
 {
-    struct place place = webhook->place;
+    struct relay_position place = webhook->place;
     deliveries_place(&webhook->deliveries, batch, &place);
     if (memcmp(&place, &webhook->place, sizeof place) == 0)
         return STATUS_OK;
@@ -221,7 +221,7 @@ static enum status keep_place(struct webhook *webhook, const struct batch *batch
 }
 
 /* Until all of the batch have been sent, and it may go on with others. */
-static enum status deliver(struct webhook *webhook, const struct batch *batch,
+static enum status deliver(struct webhook *webhook, const struct relay_batch *batch,
                            struct sink_fault *fault)
 {
     enum status status = STATUS_OK;
@@ -255,14 +255,15 @@ static enum status seal(const struct webhook *webhook, const char *id, struct si
     return status;
 }
 
-static enum status put_webhook(struct sink *sink, struct batch *batch, struct sink_fault *fault)
+static enum status put_webhook(struct sink *sink, struct relay_batch *batch,
+                               struct sink_fault *fault)
 {
     struct webhook *webhook = (struct webhook *)sink;
     /* Whatever came before is to be forgotten when the cluster was restored. */
     const bool restored = batch->count > 0 && batch->events[0].range == EVENT_RANGE_NONE;
     if (restored) {
         end_calls(webhook);
-        deliveries_begin(&webhook->deliveries, &(struct place){.cursor = ""});
+        deliveries_begin(&webhook->deliveries, &(struct relay_position){.cursor = ""});
     }
     deliveries_turn(&webhook->deliveries);
     enum status status = deliver(webhook, batch, fault);
@@ -279,7 +280,7 @@ static enum status put_webhook(struct sink *sink, struct batch *batch, struct si
 static enum place_file_taken send_again(void *context, const char *id, char *body)
 {
     const struct webhook *webhook = context;
-    struct call call = {.body = body};
+    struct webhook_call call = {.body = body};
     char why[CURL_ERROR_SIZE];
     long answer = 0;
     const uint64_t hangs_ms = stall_log_now_ms() + DELIVERY_HANGS_MS;
@@ -307,11 +308,11 @@ static const char *waits_webhook(const struct sink *sink)
     return deliveries_all_over(&webhook->deliveries) ? NULL : webhook->place.cursor;
 }
 
-static enum status open_webhook(struct sink *sink, struct place *ret_place,
+static enum status open_webhook(struct sink *sink, struct relay_position *ret_place,
                                 struct sink_fault *fault)
 {
     struct webhook *webhook = (struct webhook *)sink;
-    webhook->place = (struct place){.cursor = ""};
+    webhook->place = (struct relay_position){.cursor = ""};
     const enum status status = place_file_read(&webhook->file, &webhook->place);
     if (status != STATUS_OK && status != STATUS_NOT_FOUND) {
         sink_fault_set(fault, "the file of --state: ",

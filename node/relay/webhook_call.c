@@ -16,7 +16,7 @@ static size_t pass_over(char *data, size_t one, size_t bytes, void *context)
     return one * bytes;
 }
 
-static void add_field(struct call *call, const char *name, const char *value)
+static void add_field(struct webhook_call *call, const char *name, const char *value)
 {
     char field[256];
     (void)snprintf(field, sizeof field, "%s: %s", name, value);
@@ -25,7 +25,7 @@ static void add_field(struct call *call, const char *name, const char *value)
     call->fields = longer;
 }
 
-static void add_fields(struct call *call, const struct caller *caller, const char *id)
+static void add_fields(struct webhook_call *call, const struct caller *caller, const char *id)
 {
     char signature[WEBHOOK_SIGNATURE_BYTES], time_s[24];
     const uint64_t now_s = (uint64_t)time(NULL);
@@ -37,7 +37,7 @@ static void add_fields(struct call *call, const struct caller *caller, const cha
     add_field(call, "webhook-signature", signature);
 }
 
-void call_begin(struct call *call, const struct caller *caller, const char *id)
+void call_begin(struct webhook_call *call, const struct caller *caller, const char *id)
 {
     CHECK(call->handle == NULL && call->fields == NULL);
     add_fields(call, caller, id);
@@ -61,7 +61,7 @@ void call_begin(struct call *call, const struct caller *caller, const char *id)
     call->handle = handle;
 }
 
-void call_end(struct call *call)
+void call_end(struct webhook_call *call)
 {
     if (call->handle != NULL)
         curl_easy_cleanup(call->handle);
@@ -75,7 +75,7 @@ bool call_is_taken(CURLcode code, long answer)
     return code == CURLE_OK && answer >= 200 && answer < 300;
 }
 
-void call_describe(const struct call *call, CURLcode code, long answer,
+void call_describe(const struct webhook_call *call, CURLcode code, long answer,
                    char ret_why[CURL_ERROR_SIZE])
 {
     if (code == CURLE_OK)

@@ -14,7 +14,7 @@ struct caller {
     struct webhook_secret secret;
 };
 
-struct call {
+struct webhook_call {
     char *body;   /* the caller's */
     CURL *handle; /* NULL: none is under way */
     struct curl_slist *fields;
@@ -22,15 +22,15 @@ struct call {
 };
 
 /* Makes the handle; whoever calls lets it run. */
-void call_begin(struct call *call, const struct caller *caller, const char *id);
+void call_begin(struct webhook_call *call, const struct caller *caller, const char *id);
 
 /* Accepts one that has ended. */
-void call_end(struct call *call);
+void call_end(struct webhook_call *call);
 
 bool call_is_taken(CURLcode code, long answer);
 
 /* What the receiver said, in words. */
-void call_describe(const struct call *call, CURLcode code, long answer,
+void call_describe(const struct webhook_call *call, CURLcode code, long answer,
                    char ret_why[CURL_ERROR_SIZE]);
 
 #endif

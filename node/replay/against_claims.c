@@ -24,7 +24,7 @@ struct pending_list {
 };
 
 /* One range, and its next claim. */
-struct lane {
+struct against_claims_lane {
     struct range_state *state;
     struct log_reader log;
     uint32_t range;
@@ -40,9 +40,9 @@ struct lane {
 };
 
 struct against_claims {
-    struct lane *lanes;
+    struct against_claims_lane *lanes;
     uint32_t count;
-    struct lane **heap; /* those that have a claim, the earliest first */
+    struct against_claims_lane **heap; /* those that have a claim, the earliest first */
     uint32_t heap_count;
     bool begun;
     uint64_t handed; /* claims so far */
@@ -142,7 +142,7 @@ bool against_claims_decided(struct against_claims *claims, struct against_decide
 }
 
 /* The range has settled something: tells which claims are not pending any more. */
-static enum status take_settled(struct against_claims *claims, struct lane *lane)
+static enum status take_settled(struct against_claims *claims, struct against_claims_lane *lane)
 {
     const struct engine *engine = range_state_engine(lane->state);
     struct pending_list *pending = &lane->pending;
@@ -170,7 +170,7 @@ static enum status take_settled(struct against_claims *claims, struct lane *lane
 
 /* --- One range -------------------------------------------------------------------------------- */
 
-static void forget_entry(struct lane *lane)
+static void forget_entry(struct against_claims_lane *lane)
 {
     for (uint32_t i = 0; i < lane->applied.summary_count; i++)
         summary_release(lane->applied.summaries[i]);
@@ -180,14 +180,14 @@ static void forget_entry(struct lane *lane)
 }
 
 /* A hunt of this number begins anew: what was played before is deleted. */
-static void take_learned(struct lane *lane, uint16_t hunt)
+static void take_learned(struct against_claims_lane *lane, uint16_t hunt)
 {
     uint32_t version;
     if (engine_definition(range_state_engine(lane->state), hunt, &version) == NULL)
         lane->played &= ~(UINT64_C(1) << hunt);
 }
 
-static enum status apply_next(struct against_claims *claims, struct lane *lane)
+static enum status apply_next(struct against_claims *claims, struct against_claims_lane *lane)
 {
     uint64_t index;
     struct log_entry entry;
@@ -211,7 +211,7 @@ static enum status apply_next(struct against_claims *claims, struct lane *lane)
 }
 
 /* Whether it was judged, and by the hunt's rules. */
-static bool is_asked(const struct against_claims *claims, const struct lane *lane)
+static bool is_asked(const struct against_claims *claims, const struct against_claims_lane *lane)
 {
     const struct result *result = lane->result;
     if (lane->action.kind != ACTION_CLAIM || (lane->played >> lane->action.hunt & 1) != 0)
@@ -222,7 +222,7 @@ static bool is_asked(const struct against_claims *claims, const struct lane *lan
 }
 
 /* STATUS_NOT_FOUND: the log has no more claims. */
-static enum status advance(struct against_claims *claims, struct lane *lane)
+static enum status advance(struct against_claims *claims, struct against_claims_lane *lane)
 {
     enum status status = STATUS_OK;
     while (status == STATUS_OK) {
@@ -240,7 +240,7 @@ static enum status advance(struct against_claims *claims, struct lane *lane)
 
 /* --- All ranges ------------------------------------------------------------------------------- */
 
-static bool is_earlier(const struct lane *a, const struct lane *b)
+static bool is_earlier(const struct against_claims_lane *a, const struct against_claims_lane *b)
 {
     if (a->result->hlc != b->result->hlc)
         return a->result->hlc < b->result->hlc;
@@ -250,7 +250,7 @@ static bool is_earlier(const struct lane *a, const struct lane *b)
 /* The lane at this place may have to stand further down. */
 static void sink(struct against_claims *claims, uint32_t at)
 {
-    struct lane **heap = claims->heap;
+    struct against_claims_lane **heap = claims->heap;
     for (;;) {
         uint32_t first = at;
         for (uint32_t child = 2 * at + 1; child <= 2 * at + 2 && child < claims->heap_count;
@@ -260,7 +260,7 @@ static void sink(struct against_claims *claims, uint32_t at)
         }
         if (first == at)
             return;
-        struct lane *lane = heap[at];
+        struct against_claims_lane *lane = heap[at];
         heap[at] = heap[first];
         heap[first] = lane;
         at = first;
@@ -310,7 +310,7 @@ enum status against_claims_next(struct against_claims *claims, struct against_cl
         return status;
     if (claims->heap_count == 0)
         return STATUS_NOT_FOUND;
-    struct lane *lane = claims->heap[0];
+    struct against_claims_lane *lane = claims->heap[0];
     uint32_t version;
     *ret_claim = (struct against_claim){
         .hunt = engine_definition(range_state_engine(lane->state), lane->action.hunt, &version),
@@ -339,7 +339,7 @@ struct against_claims *against_claims_new(const struct against_range *ranges, ui
     if (claims == NULL)
         return NULL;
     claims->lanes = calloc(count, sizeof *claims->lanes);
-    claims->heap = calloc(count, sizeof(struct lane *));
+    claims->heap = calloc(count, sizeof(struct against_claims_lane *));
     if (claims->lanes == NULL || claims->heap == NULL) {
         against_claims_free(claims);
         return NULL;
@@ -347,8 +347,8 @@ struct against_claims *against_claims_new(const struct against_range *ranges, ui
     claims->count = count;
     claims->deleted = deleted;
     for (uint32_t i = 0; i < count; i++) {
-        claims->lanes[i] =
-            (struct lane){.state = ranges[i].state, .log = ranges[i].log, .range = i};
+        claims->lanes[i] = (struct against_claims_lane){
+            .state = ranges[i].state, .log = ranges[i].log, .range = i};
         arena_init(&claims->lanes[i].arena);
     }
     leave_out_played(claims);

@@ -17,7 +17,7 @@
 #define HELP "; archives of other nodes that had the range then may have them"
 
 /* A file that has the next entry. */
-struct source {
+struct joined_log_source {
     const struct joined_run *run;
     struct archive_reader reader;
 };
@@ -39,7 +39,7 @@ struct joined_log_parts {
     uint64_t next, term;            /* the next entry's index; the last one's term */
     const char *from;               /* who had the last one */
     size_t run;                     /* the next one of the group's */
-    struct source *sources;
+    struct joined_log_source *sources;
     size_t count, capacity;
     struct own own;
     const char *damaged; /* the last file that was read no further; NULL: none */
@@ -118,7 +118,8 @@ static enum status own_entry(struct joined_log_parts *log, struct log_entry *ret
 
 /* --- The archives' ---------------------------------------------------------------------------- */
 
-static void pass_over(struct joined_log_parts *log, struct source *source, enum status status)
+static void pass_over(struct joined_log_parts *log, struct joined_log_source *source,
+                      enum status status)
 {
     struct archive_error error;
     log->damaged = source->run->path;
@@ -140,7 +141,8 @@ static enum status fail(struct joined_log_parts *log, enum status status, const 
 }
 
 /* Reads what is before the next entry, which only the first files have. */
-static enum status skip(struct joined_log_parts *log, struct source *source, uint64_t *ret_term)
+static enum status skip(struct joined_log_parts *log, struct joined_log_source *source,
+                        uint64_t *ret_term)
 {
     struct log_entry entry = {.term = source->reader.head.term_before};
     uint64_t index = source->reader.head.first - 1;
@@ -155,13 +157,13 @@ static enum status add_source(struct joined_log_parts *log, const struct joined_
 {
     if (log->count == log->capacity) {
         const size_t capacity = log->capacity > 0 ? 2 * log->capacity : 4;
-        struct source *sources = realloc(log->sources, capacity * sizeof *sources);
+        struct joined_log_source *sources = realloc(log->sources, capacity * sizeof *sources);
         if (sources == NULL)
             return STATUS_NO_MEMORY;
         log->sources = sources;
         log->capacity = capacity;
     }
-    struct source *source = &log->sources[log->count];
+    struct joined_log_source *source = &log->sources[log->count];
     uint64_t term = 0;
     source->run = run;
     enum status status = archive_reader_open(&source->reader, run->path);
@@ -226,7 +228,7 @@ static enum status take_copies(struct joined_log_parts *log, struct log_entry *e
     uint64_t index = 0;
     size_t at = 0;
     while (at < log->count) {
-        struct source *source = &log->sources[at];
+        struct joined_log_source *source = &log->sources[at];
         if (source->run->head.last < log->next) {
             drop_source(log, at);
             continue;

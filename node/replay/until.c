@@ -105,7 +105,7 @@ static enum status write_snapshot(struct until *until, uint32_t group, struct fo
 }
 
 /* What is read of a group's log. */
-struct reading {
+struct until_reading {
     struct until *until;
     struct joined_log log;
     uint64_t begins; /* the entry that its first state is as of; 0: it is empty */
@@ -116,7 +116,7 @@ struct reading {
 };
 
 /* False: it cannot be read on, or there is no more. */
-static bool read_next(struct reading *reading, bool *ret_ended)
+static bool read_next(struct until_reading *reading, bool *ret_ended)
 {
     const struct log_reader *entries = &reading->log.entries;
     const enum status status = entries->next(entries->context, &reading->index, &reading->entry);
@@ -127,7 +127,7 @@ static bool read_next(struct reading *reading, bool *ret_ended)
     return status == STATUS_OK;
 }
 
-static bool apply(struct reading *reading)
+static bool apply(struct until_reading *reading)
 {
     const enum status status = follow_entry(&reading->follow, reading->index, &reading->entry);
     if (status == STATUS_OK)
@@ -139,7 +139,7 @@ static bool apply(struct reading *reading)
 }
 
 /* Applies what is not of a later epoch; the first entry that is waits. */
-static bool read_until_end(struct reading *reading, bool *ret_ended)
+static bool read_until_end(struct until_reading *reading, bool *ret_ended)
 {
     while (read_next(reading, ret_ended)) {
         const uint64_t epoch = follow_epoch(&reading->follow, &reading->entry);
@@ -154,7 +154,7 @@ static bool read_until_end(struct reading *reading, bool *ret_ended)
 
 /* The boards that the range had when the epoch was closed, by an entry that is not in the snapshot
  * any more. */
-static bool read_boards(struct reading *reading, bool ended, uint64_t *ret_boards)
+static bool read_boards(struct until_reading *reading, bool ended, uint64_t *ret_boards)
 {
     const struct range_state *state = reading->follow.state.range;
     const uint64_t epoch = reading->until->epoch;
@@ -184,7 +184,7 @@ static const struct hunt *find_later(const struct system_state *system, uint64_t
 
 /* The system group's first state does not say when it was. It was early enough if an entry behind
  * it is; else its hunts may be just those that somebody wants to undo. */
-static bool check_hunts(struct reading *reading)
+static bool check_hunts(struct until_reading *reading)
 {
     struct until *until = reading->until;
     const char *gap = reading->log.gap;
@@ -200,7 +200,7 @@ static bool check_hunts(struct reading *reading)
     return later == NULL;
 }
 
-static bool write_read(struct reading *reading, uint32_t group)
+static bool write_read(struct until_reading *reading, uint32_t group)
 {
     struct until *until = reading->until;
     bool ended = false;
@@ -220,7 +220,7 @@ static bool write_read(struct reading *reading, uint32_t group)
 
 static bool write_group(struct until *until, uint32_t group)
 {
-    struct reading reading = {.until = until};
+    struct until_reading reading = {.until = until};
     struct joined_error error;
     if (joined_log_open(&reading.log, until->joined, group, until->epoch, &error) != STATUS_OK) {
         (void)snprintf(until->why, sizeof until->why, "%s", error.text);

@@ -13,23 +13,23 @@
 #define ROWS_SHOWN 10
 
 /* Before and after. */
-struct lists {
+struct what_if_show_lists {
     struct what_if_player *players;
     uint32_t player_count;
     struct what_if_winner *winners[2];
     uint32_t winner_count[2];
 };
 
-static void lists_fini(struct lists *lists)
+static void lists_fini(struct what_if_show_lists *lists)
 {
     free(lists->players);
     free(lists->winners[0]);
     free(lists->winners[1]);
 }
 
-static enum status lists_init(struct lists *lists, const struct what_if *what_if)
+static enum status lists_init(struct what_if_show_lists *lists, const struct what_if *what_if)
 {
-    *lists = (struct lists){0};
+    *lists = (struct what_if_show_lists){0};
     enum status status = what_if_players(what_if, &lists->players, &lists->player_count);
     for (int i = 0; i < 2 && status == STATUS_OK; i++)
         status = what_if_winners(what_if, i == 1, &lists->winners[i], &lists->winner_count[i]);
@@ -49,7 +49,8 @@ struct prize {
 
 /* The next one by name; `at` counts the winners of both lists that were read. False: there is none.
  */
-static bool next_prize(const struct lists *lists, uint32_t at[2], struct prize *ret_prize)
+static bool next_prize(const struct what_if_show_lists *lists, uint32_t at[2],
+                       struct prize *ret_prize)
 {
     bool found = false;
     *ret_prize = (struct prize){.treasure = ""};
@@ -174,7 +175,8 @@ static uint32_t add_movers(struct sheet *sheet, const struct what_if *what_if,
     return count;
 }
 
-static void show_winners(const struct what_if *what_if, const struct lists *lists, bool all)
+static void show_winners(const struct what_if *what_if, const struct what_if_show_lists *lists,
+                         bool all)
 {
     static const char *const heads[] = {"TREASURE", ">WON AS", ">WOULD BE", "PLAYER", "NAME", NULL};
     struct sheet sheet;
@@ -193,7 +195,8 @@ static void show_winners(const struct what_if *what_if, const struct lists *list
         (void)printf("and %" PRIu32 " more, whom --all shows\n", more);
 }
 
-static void show_players(const struct what_if *what_if, const struct lists *lists, bool all)
+static void show_players(const struct what_if *what_if, const struct what_if_show_lists *lists,
+                         bool all)
 {
     static const char *const heads[] = {">RANK",  ">WOULD BE", ">POINTS", ">WOULD BE",
                                         "PLAYER", "NAME",      NULL};
@@ -222,7 +225,7 @@ static void show_players(const struct what_if *what_if, const struct lists *list
 enum status what_if_show(const struct what_if *what_if, const char *hunt, const char *began,
                          bool all)
 {
-    struct lists lists;
+    struct what_if_show_lists lists;
     const enum status status = lists_init(&lists, what_if);
     if (status != STATUS_OK)
         return status;
@@ -274,7 +277,7 @@ static json_t *winners_json(const struct what_if *what_if, const struct prize *p
     return list;
 }
 
-static json_t *treasures_json(const struct what_if *what_if, const struct lists *lists)
+static json_t *treasures_json(const struct what_if *what_if, const struct what_if_show_lists *lists)
 {
     json_t *list = json_array();
     uint32_t at[2] = {0};
@@ -289,7 +292,7 @@ static json_t *treasures_json(const struct what_if *what_if, const struct lists 
     return list;
 }
 
-static json_t *players_json(const struct what_if *what_if, const struct lists *lists)
+static json_t *players_json(const struct what_if *what_if, const struct what_if_show_lists *lists)
 {
     json_t *list = json_array();
     for (uint32_t i = 0; i < lists->player_count; i++) {
@@ -304,7 +307,7 @@ static json_t *players_json(const struct what_if *what_if, const struct lists *l
 
 enum status what_if_show_json(const struct what_if *what_if, const char *hunt, const char *began)
 {
-    struct lists lists;
+    struct what_if_show_lists lists;
     const enum status status = lists_init(&lists, what_if);
     if (status != STATUS_OK)
         return status;

@@ -186,15 +186,15 @@ static void replay_groups(void *context)
 
 /* --- The report ------------------------------------------------------------------------------- */
 
-struct total {
+struct whole_total {
     uint64_t actions, marks, bytes, boards, cpu_us;
     uint64_t begins;         /* from here on there is everything of all ranges */
     uint32_t faults, unread; /* groups; of them those that cannot be read */
 };
 
-static struct total add_up(const struct whole *whole)
+static struct whole_total add_up(const struct whole *whole)
 {
-    struct total total = {0};
+    struct whole_total total = {0};
     for (uint32_t place = 0; place <= whole->ranges; place++) {
         const struct replayed *replayed = &whole->groups[place];
         total.actions += replayed->actions;
@@ -222,7 +222,7 @@ static void write_time(char text[SCALAR_TIME_BYTES], uint64_t stamp)
 }
 
 /* Claims in a second of one core; 0: too few to say. */
-static uint64_t rate(const struct total *total)
+static uint64_t rate(const struct whole_total *total)
 {
     return total->cpu_us > 0 ? total->actions * 1000000 / total->cpu_us : 0;
 }
@@ -272,7 +272,7 @@ static void list_json(struct json_text *text, const struct whole *whole, const c
     json_text_array_end(text);
 }
 
-static bool print_json(const struct whole *whole, const struct total *total,
+static bool print_json(const struct whole *whole, const struct whole_total *total,
                        const struct times *times)
 {
     struct json_text text = {0};
@@ -324,7 +324,7 @@ static void print_faults(const struct whole *whole)
     }
 }
 
-static void print_plain(const struct whole *whole, const struct total *total,
+static void print_plain(const struct whole *whole, const struct whole_total *total,
                         const struct times *times)
 {
     print_faults(whole);
@@ -347,7 +347,7 @@ static void print_plain(const struct whole *whole, const struct total *total,
 static int report(const struct whole *whole, const struct replay_arguments *arguments)
 {
     struct times times;
-    const struct total total = add_up(whole);
+    const struct whole_total total = add_up(whole);
     const struct backup_head *head = joined_head(whole->joined);
     const uint64_t began = epoch_start(joined_settings(whole->joined)->first_epoch, head->epoch_ms);
     write_time(times.began, began);

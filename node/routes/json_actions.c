@@ -387,7 +387,7 @@ static void write_state(struct json_text *text, bool final)
 
 /* How a client goes on whose seq was not taken. */
 static void write_remark(struct json_text *text, const struct result *result,
-                         const struct told *told)
+                         const struct result_fields *told)
 {
     if (told->last_seq) {
         json_text_key(text, "last_seq");
@@ -406,7 +406,7 @@ static void write_remark(struct json_text *text, const struct result *result,
 
 void json_result_members(struct json_text *text, const struct result *result)
 {
-    const struct told told = result_fields(result);
+    const struct result_fields told = result_fields(result);
     json_text_key(text, "player");
     json_text_player(text, &result->player);
     json_text_key(text, "seq");

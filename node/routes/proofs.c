@@ -48,7 +48,7 @@ struct requester {
 };
 
 /* What the other thread has; it frees it. */
-struct writing {
+struct proofs_writing {
     struct body_job job;
     struct list *list;
     struct proof_news news;
@@ -70,8 +70,8 @@ struct list {
 
     struct proof_text *text; /* that is kept; NULL: nothing */
     struct proof_reach reach;
-    struct proof_gather *gather; /* while ASKING */
-    struct writing *writing;     /* while WRITING */
+    struct proof_gather *gather;    /* while ASKING */
+    struct proofs_writing *writing; /* while WRITING */
 };
 TAILQ_HEAD(lists, list);
 
@@ -309,13 +309,13 @@ static void begin_answers(struct list *list)
 /* These two on the other thread. */
 static void write_text(void *context)
 {
-    struct writing *writing = context;
+    struct proofs_writing *writing = context;
     writing->text = proof_text_write(&writing->news);
 }
 
 static void drop_writing(void *context)
 {
-    struct writing *writing = context;
+    struct proofs_writing *writing = context;
     sodium_memzero(&writing->news.keys, sizeof writing->news.keys);
     proof_text_release(writing->text);
     free(writing->news.entries);
@@ -324,7 +324,7 @@ static void drop_writing(void *context)
 
 static void take_text(void *context)
 {
-    struct writing *writing = context;
+    struct proofs_writing *writing = context;
     struct list *list = writing->list;
     list->writing = NULL;
     if (writing->text == NULL) {
@@ -343,7 +343,7 @@ static void take_text(void *context)
 /* False: there is no memory. */
 static bool write_news(struct list *list, struct proof_gather *gather)
 {
-    struct writing *writing = calloc(1, sizeof *writing);
+    struct proofs_writing *writing = calloc(1, sizeof *writing);
     if (writing == NULL)
         return false;
     writing->job = (struct body_job){

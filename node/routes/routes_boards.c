@@ -13,7 +13,7 @@
 #define CACHE_FOR_EVER "public, max-age=31536000, immutable"
 
 /* What was asked for. */
-struct wish {
+struct board_request {
     const struct hunt *hunt;
     bool pinned; /* to an epoch, by `epoch` or by the cursor */
     uint64_t epoch;
@@ -25,7 +25,7 @@ struct wish {
 };
 
 /* The cursor's place; it must not contradict the rest. */
-static bool take_cursor(const struct call *call, struct wish *wish)
+static bool take_cursor(const struct call *call, struct board_request *wish)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
     struct cursor cursor;
@@ -46,7 +46,7 @@ static bool take_cursor(const struct call *call, struct wish *wish)
     return true;
 }
 
-static bool take_wish(const struct call *call, struct wish *wish)
+static bool take_wish(const struct call *call, struct board_request *wish)
 {
     const struct number_rule epoch = {"epoch", 0, UINT64_MAX};
     wish->limit = ROUTES_LIMIT_DEFAULT;
@@ -67,7 +67,7 @@ static bool take_wish(const struct call *call, struct wish *wish)
 }
 
 /* Its board is for some only, so nobody may keep it for others. */
-static const char *cache_of(const struct wish *wish, uint64_t epoch, const char *usual)
+static const char *cache_of(const struct board_request *wish, uint64_t epoch, const char *usual)
 {
     return wish->frozen && epoch > wish->last ? "no-store" : usual;
 }
@@ -91,7 +91,7 @@ static void refuse_boardless(struct http_request *request)
 }
 
 /* The board with a reference; NULL, and refused: there is none. */
-static struct global_board *find_board(const struct call *call, const struct wish *wish)
+static struct global_board *find_board(const struct call *call, const struct board_request *wish)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
     const struct settings *settings = routes_settings(call);
@@ -148,7 +148,7 @@ static void write_entries(struct json_text *text, const struct global_hunt *hunt
 }
 
 /* One page of the board; `hunt` is NULL while nobody has played it. */
-static void write_page(struct json_text *text, const struct wish *wish,
+static void write_page(struct json_text *text, const struct board_request *wish,
                        const struct global_hunt *hunt, uint64_t epoch)
 {
     const uint32_t count = hunt != NULL ? hunt->entry_count : 0;
@@ -170,7 +170,7 @@ static void write_page(struct json_text *text, const struct wish *wish,
 }
 
 /* `behind_since_ms` is 0 but for the newest board, where later ones do not come. */
-static void write_board(struct json_text *text, const struct wish *wish,
+static void write_board(struct json_text *text, const struct board_request *wish,
                         const struct global_board *board, uint64_t epoch, uint64_t behind_since_ms)
 {
     json_text_object(text);
@@ -187,7 +187,7 @@ static void write_board(struct json_text *text, const struct wish *wish,
 }
 
 /* The page of a complete board, which is written once; NULL: no memory. */
-static struct kept_page *keep_page(struct page_cache *pages, const struct wish *wish,
+static struct kept_page *keep_page(struct page_cache *pages, const struct board_request *wish,
                                    const struct global_board *board, uint64_t epoch)
 {
     const struct page_key key = {
@@ -203,7 +203,7 @@ static struct kept_page *keep_page(struct page_cache *pages, const struct wish *
     return NULL;
 }
 
-static void reply_complete(const struct call *call, const struct wish *wish,
+static void reply_complete(const struct call *call, const struct board_request *wish,
                            const struct global_board *board, uint64_t epoch)
 {
     struct kept_page *page = keep_page(call->routes->pages, wish, board, epoch);
@@ -229,7 +229,7 @@ static void reply_complete(const struct call *call, const struct wish *wish,
 
 void routes_get_leaderboard(const struct call *call)
 {
-    struct wish wish = {0};
+    struct board_request wish = {0};
     if (!routes_admit_load(call))
         return;
     struct global_board *board = take_wish(call, &wish) ? find_board(call, &wish) : NULL;

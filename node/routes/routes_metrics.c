@@ -17,7 +17,7 @@
 #include "node/turn/metrics.h"
 
 /* The page, and whom it is about. */
-struct page {
+struct metrics_response {
     struct metrics_text *text;
     const struct call *call;
     struct node *node;
@@ -25,33 +25,35 @@ struct page {
     struct now now;
 };
 
-static void counter(const struct page *page, const char *name, uint64_t value, const char *help)
+static void counter(const struct metrics_response *page, const char *name, uint64_t value,
+                    const char *help)
 {
     metrics_text_family(page->text, name, METRICS_COUNTER, help);
     metrics_text_number(page->text, NULL, value);
 }
 
-static void gauge(const struct page *page, const char *name, uint64_t value, const char *help)
+static void gauge(const struct metrics_response *page, const char *name, uint64_t value,
+                  const char *help)
 {
     metrics_text_family(page->text, name, METRICS_GAUGE, help);
     metrics_text_number(page->text, NULL, value);
 }
 
-static void gauge_seconds(const struct page *page, const char *name, uint64_t value_us,
+static void gauge_seconds(const struct metrics_response *page, const char *name, uint64_t value_us,
                           const char *help)
 {
     metrics_text_family(page->text, name, METRICS_GAUGE, help);
     metrics_text_seconds(page->text, NULL, value_us);
 }
 
-static void durations(const struct page *page, const char *name, const struct histogram *histogram,
-                      const char *help)
+static void durations(const struct metrics_response *page, const char *name,
+                      const struct histogram *histogram, const char *help)
 {
     metrics_text_family(page->text, name, METRICS_HISTOGRAM, help);
     metrics_text_histogram(page->text, histogram);
 }
 
-static void write_node(const struct page *page)
+static void write_node(const struct metrics_response *page)
 {
     const char *reason;
     const struct metrics_label version = {"version", CAIRN_VERSION};
@@ -66,7 +68,7 @@ static void write_node(const struct page *page)
           "1 while /readyz says so, else 0.");
 }
 
-static void write_actions(const struct page *page)
+static void write_actions(const struct metrics_response *page)
 {
     const struct metrics *metrics = page->metrics;
     metrics_text_family(page->text, "cairn_actions_total", METRICS_COUNTER,
@@ -87,7 +89,7 @@ static void write_actions(const struct page *page)
               "Steps of the core that commit what is durable, judge it and make the answers.");
 }
 
-static void write_connections(const struct page *page, const struct http_counters *http)
+static void write_connections(const struct metrics_response *page, const struct http_counters *http)
 {
     gauge(page, "cairn_http_connections", http->connections_open, "Connections that are open.");
     counter(page, "cairn_http_connections_accepted_total", http->connections_total,
@@ -104,7 +106,7 @@ static void write_connections(const struct page *page, const struct http_counter
           "When the certificate of HTTPS ends, since 1970 UTC; 0 for plain HTTP.");
 }
 
-static void write_http(const struct page *page)
+static void write_http(const struct metrics_response *page)
 {
     static const struct {
         unsigned at;
@@ -130,7 +132,7 @@ static void write_http(const struct page *page)
     write_connections(page, http);
 }
 
-static void write_feeds(const struct page *page)
+static void write_feeds(const struct metrics_response *page)
 {
     const struct feeds_measures feeds = feeds_measure(page->call->routes->feeds);
     gauge(page, "cairn_event_streams", feeds.streams, "Readers who follow events on a stream.");
@@ -142,7 +144,7 @@ static void write_feeds(const struct page *page)
     counter(page, "cairn_event_sent_bytes_total", feeds.sent_bytes, "Bytes sent on streams.");
 }
 
-static void write_queues(const struct page *page)
+static void write_queues(const struct metrics_response *page)
 {
     const struct node_load load = node_load(page->node);
     gauge(page, "cairn_requests_waiting", load.requests, "Requests that the core has to answer.");
@@ -159,7 +161,7 @@ static void write_queues(const struct page *page)
 }
 
 /* Why messages of other nodes were not taken, or not for what they said. */
-static void write_refused(const struct page *page, const struct peers_measures *peers)
+static void write_refused(const struct metrics_response *page, const struct peers_measures *peers)
 {
     metrics_text_family(page->text, "cairn_peer_messages_refused_total", METRICS_COUNTER,
                         "Messages from elsewhere that were not taken, by why.");
@@ -174,7 +176,7 @@ static void write_refused(const struct page *page, const struct peers_measures *
 }
 
 /* What was to go to other nodes and did not. */
-static void write_dropped(const struct page *page, const struct peers_measures *peers)
+static void write_dropped(const struct metrics_response *page, const struct peers_measures *peers)
 {
     const struct metrics_label full = {"reason", "full"};
     const struct metrics_label stale = {"reason", "stale"};
@@ -194,7 +196,7 @@ static void write_dropped(const struct page *page, const struct peers_measures *
         "full queue, a core that was busy, a wrong address or an unknown kind.");
 }
 
-static void write_peers(const struct page *page)
+static void write_peers(const struct metrics_response *page)
 {
     struct peers_measures peers;
     node_measure_peers(page->node, &peers);
@@ -212,7 +214,7 @@ static void write_peers(const struct page *page)
     write_refused(page, &peers);
 }
 
-static void write_members(const struct page *page)
+static void write_members(const struct metrics_response *page)
 {
     struct cluster_membership membership;
     cluster_membership(node_cluster(page->node), &membership);
@@ -237,7 +239,7 @@ static void write_members(const struct page *page)
 }
 
 /* What /readyz warns of, as numbers. */
-static void write_health(const struct page *page)
+static void write_health(const struct metrics_response *page)
 {
     struct cluster_health health;
     struct alarms alarms;
@@ -263,7 +265,7 @@ static void write_health(const struct page *page)
 }
 
 /* How far the cluster is from what it should be. */
-static void write_moves(const struct page *page, const struct settings *settings)
+static void write_moves(const struct metrics_response *page, const struct settings *settings)
 {
     const struct cluster *cluster = node_cluster(page->node);
     const struct system_state *system = cluster_system(cluster);
@@ -296,7 +298,7 @@ static void write_moves(const struct page *page, const struct settings *settings
 }
 
 /* 1 for what the next level waits for, if there is one. */
-static void write_level(const struct page *page)
+static void write_level(const struct metrics_response *page)
 {
     static const char *const names[] = {"nodes", "operator", "rest", "marks"};
     static const enum level_waits waits[] = {LEVEL_WAITS_FOR_NODES, LEVEL_WAITS_FOR_OPERATOR,
@@ -315,7 +317,7 @@ static void write_level(const struct page *page)
 }
 
 /* Epochs by this node's clock: how far the boards and the settling are behind. */
-static void write_epochs(const struct page *page, const struct settings *settings)
+static void write_epochs(const struct metrics_response *page, const struct settings *settings)
 {
     const struct cluster *cluster = node_cluster(page->node);
     const struct merge *merge = cluster_merge(cluster);
@@ -344,13 +346,13 @@ static void write_epochs(const struct page *page, const struct settings *setting
 }
 
 /* This node's replicas, together. */
-struct share {
+struct routes_metrics_share {
     uint64_t replicas, led, applied, players, receipts, pending;
 };
 
-static struct share add_up(const struct cluster *cluster, uint32_t ranges)
+static struct routes_metrics_share add_up(const struct cluster *cluster, uint32_t ranges)
 {
-    struct share share = {0};
+    struct routes_metrics_share share = {0};
     uint64_t term;
     for (uint32_t range = 0; range < ranges; range++) {
         struct range_state *state = cluster_range_state(cluster, range);
@@ -367,11 +369,11 @@ static struct share add_up(const struct cluster *cluster, uint32_t ranges)
     return share;
 }
 
-static void write_ranges(const struct page *page, const struct settings *settings)
+static void write_ranges(const struct metrics_response *page, const struct settings *settings)
 {
     const struct cluster *cluster = node_cluster(page->node);
     const struct merge *merge = cluster_merge(cluster);
-    const struct share share = add_up(cluster, settings->ranges);
+    const struct routes_metrics_share share = add_up(cluster, settings->ranges);
     gauge(page, "cairn_ranges", settings->ranges, "Ranges of the cluster.");
     gauge(page, "cairn_ranges_held", share.replicas, "Ranges that this node has a replica of.");
     gauge(page, "cairn_ranges_led", share.led, "Ranges that this node leads.");
@@ -387,7 +389,7 @@ static void write_ranges(const struct page *page, const struct settings *setting
           "Memory of summaries and boards.");
 }
 
-static void write_store(const struct page *page)
+static void write_store(const struct metrics_response *page)
 {
     struct store_measures store;
     node_measure_store(page->node, &store);
@@ -414,7 +416,7 @@ static void write_store(const struct page *page)
           "What is free for this user in the file system of the data directory.");
 }
 
-static void write_disk(const struct page *page)
+static void write_disk(const struct metrics_response *page)
 {
     const struct metrics *metrics = page->metrics;
     const struct node_disk disk = node_disk(page->node);
@@ -439,7 +441,7 @@ static void write_disk(const struct page *page)
 }
 
 /* Zeros where there is none. */
-static void write_archive(const struct page *page)
+static void write_archive(const struct metrics_response *page)
 {
     struct archive_measures archive = {0};
     (void)node_measure_archive(page->node, &archive);
@@ -453,7 +455,7 @@ static void write_archive(const struct page *page)
 }
 
 /* Memory of the core that no engine and no board has. */
-static void write_pools(const struct page *page)
+static void write_pools(const struct metrics_response *page)
 {
     struct cluster_memory memory;
     cluster_memory(node_cluster(page->node), &memory);
@@ -470,7 +472,7 @@ static uint64_t growth(uint64_t before, uint64_t after)
     return after > before ? after - before : 0;
 }
 
-static void write_memory(const struct page *page, const struct vitals *vitals)
+static void write_memory(const struct metrics_response *page, const struct vitals *vitals)
 {
     const uint64_t resident_then = page->metrics->resident_at_ready_bytes;
     const uint64_t heap_then = page->metrics->heap_at_ready_bytes;
@@ -489,7 +491,7 @@ static void write_memory(const struct page *page, const struct vitals *vitals)
                 "Blocks asked of the allocator, resized ones too, by all threads.");
 }
 
-static void write_process(const struct page *page)
+static void write_process(const struct metrics_response *page)
 {
     struct vitals vitals;
     vitals_read(&vitals);
@@ -508,7 +510,7 @@ static void write_process(const struct page *page)
     metrics_text_seconds(page->text, NULL, vitals.cpu_us);
 }
 
-static void write_page(const struct page *page)
+static void write_page(const struct metrics_response *page)
 {
     const struct settings *settings =
         system_state_settings(cluster_system(node_cluster(page->node)));
@@ -543,7 +545,7 @@ void routes_get_metrics(const struct call *call)
     text->used = 0;
     text->overflowed = false;
     text->family = NULL;
-    write_page(&(struct page){
+    write_page(&(struct metrics_response){
         .text = text,
         .call = call,
         .node = call->routes->node,

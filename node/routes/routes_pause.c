@@ -25,13 +25,13 @@ bool routes_hunt_paused(const struct call *call, const struct hunt *hunt)
 /* --- Reading ---------------------------------------------------------------------------------- */
 
 /* Why it is done, and who says so: both for those who read the log. */
-struct said {
+struct pause_body {
     const char *reason, *by; /* NULL: not said */
     json_t *body;
 };
 
 /* Texts for people, short enough; false: refused. */
-static bool take_said(const struct call *call, struct said *said)
+static bool take_said(const struct call *call, struct pause_body *said)
 {
     const char *key;
     json_t *value;
@@ -55,10 +55,10 @@ static bool take_said(const struct call *call, struct said *said)
 }
 
 /* The body may be left out. What it has is to be freed in any case. */
-static bool read_said(const struct call *call, struct said *ret_said)
+static bool read_said(const struct call *call, struct pause_body *ret_said)
 {
     const size_t bytes = http_request_body_bytes(call->request);
-    *ret_said = (struct said){0};
+    *ret_said = (struct pause_body){0};
     if (bytes == 0)
         return true;
     if (!http_request_is_type(call->request, "application/json")) {
@@ -205,7 +205,7 @@ void routes_pause_hunt(const struct call *call)
 {
     const struct hunt *hunt = admit(call);
     uint8_t logged[2 * (1 + TEXT_BYTES_MAX)];
-    struct said said;
+    struct pause_body said;
     if (hunt == NULL)
         return;
     if (read_said(call, &said)) {

@@ -60,7 +60,7 @@ void site_free(struct site *site)
 /* --- Which file ------------------------------------------------------------------------------- */
 
 /* What people open. */
-static const struct page {
+static const struct site_page {
     const char *name; /* the path's first segment; "": it has none */
     bool of_hunt;     /* whose id is the second one */
     const char *file;

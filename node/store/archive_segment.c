@@ -24,7 +24,7 @@ struct archived {
     uint64_t begins_us;  /* of the run that it is in */
 };
 
-struct writing {
+struct archive_segment_writing {
     struct archive *archive;
     const struct archive_segment *segment;
     struct archive_outcome *outcome;
@@ -36,7 +36,8 @@ struct writing {
     uint64_t next;
 };
 
-static enum status fail(const struct writing *writing, enum status status, const char *doing)
+static enum status fail(const struct archive_segment_writing *writing, enum status status,
+                        const char *doing)
 {
     (void)snprintf(writing->outcome->why, sizeof writing->outcome->why, "%s: %s", doing,
                    status == STATUS_IO || status == STATUS_FULL ? strerror(errno)
@@ -47,7 +48,7 @@ static enum status fail(const struct writing *writing, enum status status, const
 /* --- What is there ---------------------------------------------------------------------------- */
 
 /* The directory itself is not made: where it is missing, a disk may not be mounted. */
-static enum status open_folder(struct writing *writing)
+static enum status open_folder(struct archive_segment_writing *writing)
 {
     const struct snapshot_id *id = &writing->segment->id;
     char name[ARCHIVE_NAME_BYTES];
@@ -103,7 +104,8 @@ static void look_back(const struct archive_list *list, uint32_t group,
     *ret_archived = (struct archived){head.last, head.last_term, begins_us};
 }
 
-static enum status find_archived(const struct writing *writing, struct archived *ret_archived)
+static enum status find_archived(const struct archive_segment_writing *writing,
+                                 struct archived *ret_archived)
 {
     struct archive_list list = {0};
     const enum status status = archive_list_add(&list, writing->path, 0);
@@ -117,7 +119,7 @@ static enum status find_archived(const struct writing *writing, struct archived 
 /* --- Where it begins -------------------------------------------------------------------------- */
 
 /* The directory may be on the log's disk. False: errno says so. */
-static bool has_capacity(const struct writing *writing)
+static bool has_capacity(const struct archive_segment_writing *writing)
 {
     struct statvfs said;
     worker_lock(&writing->archive->worker);
@@ -128,7 +130,7 @@ static bool has_capacity(const struct writing *writing)
     return !limited || (uint64_t)said.f_bavail * said.f_frsize >= reserve_bytes;
 }
 
-static enum status read_log(struct writing *writing)
+static enum status read_log(struct archive_segment_writing *writing)
 {
     if (!has_capacity(writing))
         return fail(writing, STATUS_FULL, "the room that is left is kept for the log");
@@ -163,7 +165,8 @@ static uint64_t begin_of(const struct store_entries *entries, uint64_t otherwise
     return stamp_us != 0 ? stamp_us : otherwise;
 }
 
-static enum status begin_behind(struct writing *writing, uint64_t last, uint64_t term)
+static enum status begin_behind(struct archive_segment_writing *writing, uint64_t last,
+                                uint64_t term)
 {
     writing->head.first = last + 1;
     writing->head.term_before = term;
@@ -174,7 +177,7 @@ static enum status begin_behind(struct writing *writing, uint64_t last, uint64_t
     return status;
 }
 
-static bool is_too_old(const struct writing *writing)
+static bool is_too_old(const struct archive_segment_writing *writing)
 {
     const uint64_t keep_us = writing->archive->keep_days * ARCHIVE_DAY_US;
     return writing->head.begins_us + keep_us <= archive_now_us(writing->archive);
@@ -182,7 +185,7 @@ static bool is_too_old(const struct writing *writing)
 
 /* Goes on behind what is there, if the store still has the next entry. Else, or when that run is
  * long enough, another one begins with the snapshot before this one. */
-static enum status begin(struct writing *writing, const struct archived *archived)
+static enum status begin(struct archive_segment_writing *writing, const struct archived *archived)
 {
     const struct archive_segment *segment = writing->segment;
     const uint64_t ends_us = archived->begins_us + archive_run_us(writing->archive->keep_days);
@@ -202,7 +205,7 @@ static enum status begin(struct writing *writing, const struct archived *archive
 
 /* --- The base --------------------------------------------------------------------------------- */
 
-static enum status copy_all(const struct writing *writing, int from, int to)
+static enum status copy_all(const struct archive_segment_writing *writing, int from, int to)
 {
     uint8_t buffer[1 << 16];
     struct paced paced = {.fd = to};
@@ -227,7 +230,8 @@ static enum status copy_all(const struct writing *writing, int from, int to)
 }
 
 /* On another file system. */
-static enum status copy_base(const struct writing *writing, const char *path, const char *name)
+static enum status copy_base(const struct archive_segment_writing *writing, const char *path,
+                             const char *name)
 {
     char partial[ARCHIVE_NAME_BYTES + 16];
     (void)snprintf(partial, sizeof partial, "%s.partial", name);
@@ -250,14 +254,14 @@ static enum status copy_base(const struct writing *writing, const char *path, co
 }
 
 /* It is called the same on both sides. */
-static void name_base(const struct writing *writing, char text[ARCHIVE_NAME_BYTES])
+static void name_base(const struct archive_segment_writing *writing, char text[ARCHIVE_NAME_BYTES])
 {
     const struct archive_name name = {
         .kind = ARCHIVE_BASE, .group = writing->head.group, .last = writing->segment->before};
     archive_name_write(text, &name);
 }
 
-static enum status put_base(struct writing *writing)
+static enum status put_base(struct archive_segment_writing *writing)
 {
     char text[ARCHIVE_NAME_BYTES];
     char path[PATH_MAX];
@@ -278,7 +282,7 @@ static enum status put_base(struct writing *writing)
 
 /* --- The file --------------------------------------------------------------------------------- */
 
-static enum status write_entries(struct writing *writing, int fd)
+static enum status write_entries(struct archive_segment_writing *writing, int fd)
 {
     struct archive_writer writer;
     struct paced paced = {.fd = fd};
@@ -315,7 +319,7 @@ static enum status write_entries(struct writing *writing, int fd)
 }
 
 /* Under another name until it is whole. */
-static enum status write_partial(struct writing *writing, const char *partial)
+static enum status write_partial(struct archive_segment_writing *writing, const char *partial)
 {
     const int fd = openat(writing->folder, partial, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     if (fd < 0)
@@ -328,7 +332,7 @@ static enum status write_partial(struct writing *writing, const char *partial)
 }
 
 /* Its base first: whoever is late may find neither the snapshot nor the log. */
-static enum status write_file(struct writing *writing)
+static enum status write_file(struct archive_segment_writing *writing)
 {
     const struct archive_name name = {.kind = ARCHIVE_LOG,
                                       .group = writing->head.group,
@@ -356,7 +360,7 @@ static enum status write_file(struct writing *writing)
     return status;
 }
 
-static enum status write_segment(struct writing *writing)
+static enum status write_segment(struct archive_segment_writing *writing)
 {
     struct archived archived = {0};
     enum status status = open_folder(writing);
@@ -375,7 +379,7 @@ static enum status write_segment(struct writing *writing)
 enum status archive_write_segment(struct archive *archive, const struct archive_segment *segment,
                                   struct archive_outcome *ret_outcome)
 {
-    struct writing writing = {
+    struct archive_segment_writing writing = {
         .archive = archive,
         .segment = segment,
         .outcome = ret_outcome,

@@ -66,20 +66,20 @@ uint32_t snapshots_remove(struct snapshots *snapshots,
     return removed;
 }
 
-struct wish {
+struct snapshot_request {
     snapshot_wanted_fn *wanted;
     void *context;
 };
 
 static bool is_wanted(void *context, uint32_t group, uint64_t index, bool partial)
 {
-    const struct wish *wish = context;
+    const struct snapshot_request *wish = context;
     return !partial && wish->wanted(wish->context, group, index);
 }
 
 uint32_t snapshots_clean(struct snapshots *snapshots, snapshot_wanted_fn *wanted, void *context)
 {
-    struct wish wish = {wanted, context};
+    struct snapshot_request wish = {wanted, context};
     return snapshots_remove(snapshots, is_wanted, &wish);
 }
 

@@ -85,14 +85,14 @@ enum status store_read_level(struct store *store, uint32_t known, struct store_e
 /* --- A walk over keys --------------------------------------------------------------------------
  */
 
-struct walk {
+struct store_walk {
     rocksdb_readoptions_t *options;
     rocksdb_iterator_t *iterator;
     struct store_key end; /* the options point to it */
 };
 
 /* Stands on the first key that is not below `from`. Keys before `end`. */
-static void walk_open(struct walk *walk, struct store *store, const struct store_key *from,
+static void walk_open(struct store_walk *walk, struct store *store, const struct store_key *from,
                       const struct store_key *end)
 {
     walk->end = *end;
@@ -104,19 +104,19 @@ static void walk_open(struct walk *walk, struct store *store, const struct store
     rocksdb_iter_seek(walk->iterator, (const char *)from->bytes, from->size);
 }
 
-static void walk_close(struct walk *walk)
+static void walk_close(struct store_walk *walk)
 {
     rocksdb_iter_destroy(walk->iterator);
     rocksdb_readoptions_destroy(walk->options);
 }
 
-static bool walk_valid(const struct walk *walk)
+static bool walk_valid(const struct store_walk *walk)
 {
     return rocksdb_iter_valid(walk->iterator) != 0;
 }
 
 /* Why the walk ended: at its end, or because RocksDB could not read on. */
-static enum status walk_status(const struct walk *walk, const struct store *store,
+static enum status walk_status(const struct store_walk *walk, const struct store *store,
                                struct store_error *error)
 {
     char *message = NULL;
@@ -163,7 +163,7 @@ static enum status read_compacted(struct store *store, struct store_group *group
     return status;
 }
 
-static enum status read_group(struct store *store, const struct walk *walk,
+static enum status read_group(struct store *store, const struct store_walk *walk,
                               struct store_group *ret_group, struct store_error *error)
 {
     size_t key_size = 0;
@@ -197,7 +197,7 @@ static enum status check_no_strays(struct store *store, uint32_t from, uint32_t 
 {
     const struct store_key first = store_key_entry(from, 0);
     const struct store_key end = store_key_entry(to, 0);
-    struct walk walk;
+    struct store_walk walk;
     walk_open(&walk, store, &first, &end);
     enum status status = STATUS_OK;
     if (walk_valid(&walk))
@@ -214,7 +214,7 @@ enum status store_each_group(struct store *store, struct store_error *error,
 {
     const struct store_key from = store_key_group(STORE_KEY_HARD_STATE, 0);
     const struct store_key end = {.bytes = {STORE_KEY_HARD_STATE + 1}, .size = 1};
-    struct walk walk;
+    struct store_walk walk;
     walk_open(&walk, store, &from, &end);
     enum status status = STATUS_OK;
     uint64_t next_group = 0;
@@ -240,7 +240,7 @@ enum status store_each_group(struct store *store, struct store_error *error,
  */
 
 /* The entry that the walk stands on, which must have this index. */
-static enum status read_entry(struct store *store, const struct walk *walk,
+static enum status read_entry(struct store *store, const struct store_walk *walk,
                               const struct store_key *key, struct store_entry *ret_entry,
                               struct store_error *error)
 {
@@ -271,7 +271,7 @@ store_restore(struct store *store, const struct store_group *group, struct store
     /* From the very first key on: an entry that a compaction should have dropped is a fault too. */
     const struct store_key from = store_key_entry(group->group, 0);
     const struct store_key end = store_key_entry(group->group, UINT64_MAX);
-    struct walk walk;
+    struct store_walk walk;
     walk_open(&walk, store, &from, &end);
     enum status status = STATUS_OK;
     uint64_t index = group->compacted_through + 1;
@@ -349,7 +349,7 @@ static void gathering_give(struct gathering *gathering, struct store_entries *re
         .entries = gathering->entries, .count = gathering->count, .block = gathering->data};
 }
 
-static enum status gather(struct store *store, const struct walk *walk,
+static enum status gather(struct store *store, const struct store_walk *walk,
                           const struct store_span *span, struct gathering *gathering,
                           struct store_error *error)
 {
@@ -374,7 +374,7 @@ static enum status gather(struct store *store, const struct walk *walk,
 
 /* A read that begins before the group's first entry asks for what a compaction dropped, which is
  * not a fault of the disk. */
-static bool stands_on(const struct walk *walk, const struct store_key *key)
+static bool stands_on(const struct store_walk *walk, const struct store_key *key)
 {
     size_t size = 0;
     if (!walk_valid(walk))
@@ -390,7 +390,7 @@ enum status store_read(struct store *store, const struct store_span *span,
     const struct store_key first = store_key_entry(span->group, span->first_index);
     const struct store_key end = store_key_entry(span->group, UINT64_MAX);
     struct gathering gathering = {0};
-    struct walk walk;
+    struct store_walk walk;
     walk_open(&walk, store, &first, &end);
     enum status status = STATUS_OK;
     if (stands_on(&walk, &first)) {

@@ -245,7 +245,7 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
         return;
     }
     requests_call_results(node->requests, token, fn, context);
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
         .actions = {.token = token, .list = actions, .count = count},
     };
@@ -269,7 +269,7 @@ static uint64_t expect_answer(struct node *node, node_answer_fn *fn, void *conte
 
 void node_query(struct node *node, const struct query *query, node_answer_fn *fn, void *context)
 {
-    struct event event = {.kind = EVENT_QUERY, .query = *query};
+    struct cluster_event event = {.kind = EVENT_QUERY, .query = *query};
     event.query.token = expect_answer(node, fn, context);
     if (event.query.token == 0)
         return;
@@ -280,7 +280,7 @@ void node_query(struct node *node, const struct query *query, node_answer_fn *fn
 void node_player_command(struct node *node, const struct player_command *command,
                          node_answer_fn *fn, void *context)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_PLAYER_COMMAND,
         .command = {.token = expect_answer(node, fn, context), .what = command},
     };
@@ -293,7 +293,7 @@ void node_player_command(struct node *node, const struct player_command *command
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,
                   void *context)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_CORRECT,
         .correct = {.token = expect_answer(node, fn, context), .correction = correction},
     };
@@ -323,7 +323,7 @@ static uint64_t expect_defined(struct node *node, node_defined_fn *fn, void *con
 void node_define(struct node *node, const struct definition *definition, node_defined_fn *fn,
                  void *context)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_DEFINE,
         .define = {.token = expect_defined(node, fn, context), .definition = definition},
     };
@@ -336,7 +336,7 @@ void node_define(struct node *node, const struct definition *definition, node_de
 void node_member_command(struct node *node, const struct member_command *command,
                          node_defined_fn *fn, void *context)
 {
-    struct event event = {.kind = EVENT_MEMBER_STATE, .member_state = *command};
+    struct cluster_event event = {.kind = EVENT_MEMBER_STATE, .member_state = *command};
     event.member_state.token = expect_defined(node, fn, context);
     if (event.member_state.token == 0)
         return;
@@ -346,7 +346,7 @@ void node_member_command(struct node *node, const struct member_command *command
 
 void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, void *context)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_BACKED_UP,
         .backed_up = {.token = expect_defined(node, fn, context), .epoch = epoch},
     };
@@ -359,7 +359,7 @@ void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, vo
 void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
                        void *context)
 {
-    struct event event = {.kind = EVENT_HUNT, .hunt_command = *command};
+    struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *command};
     event.hunt_command.token = expect_defined(node, fn, context);
     if (event.hunt_command.token == 0)
         return;
@@ -371,7 +371,7 @@ bool node_level_command(struct node *node, const struct level_command *command)
 {
     if (!turn_ready(node))
         return false;
-    turn_step(node, &(struct event){.kind = EVENT_LEVEL, .level_command = *command});
+    turn_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = *command});
     turn_put_off(node);
     return true;
 }
@@ -380,7 +380,7 @@ bool node_hold_backup(struct node *node)
 {
     if (!turn_ready(node))
         return false;
-    turn_step(node, &(struct event){.kind = EVENT_BACKUP});
+    turn_step(node, &(struct cluster_event){.kind = EVENT_BACKUP});
     turn_put_off(node);
     return true;
 }

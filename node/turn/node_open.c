@@ -201,7 +201,7 @@ void node_found(struct node *node)
     node->found_due = false;
     if (identity_random(&settings.cluster_id) != STATUS_OK)
         node_die(EXIT_FAILURE, "no random number for a new cluster", NULL);
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_FOUND,
         .found = {.settings = &settings,
                   .members = &node->self,
@@ -320,7 +320,7 @@ static enum status begin(struct node *node, bool allow_clock_jump, int *ret_exit
         come_in(node);
         return STATUS_OK;
     }
-    const struct event event = {.kind = EVENT_START};
+    const struct cluster_event event = {.kind = EVENT_START};
     node->living = true;
     turn_step(node, &event);
     /* Its replicas may all be of ranges: then others must say what the cluster is. */

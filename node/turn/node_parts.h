@@ -183,7 +183,7 @@ void node_peers_flush(struct node *node);
 
 /* Steps one event and carries out its effects; ends the turn where the core wants that. Allowed
  * when turn_ready() said so. */
-void turn_step(struct node *node, const struct event *event);
+void turn_step(struct node *node, const struct cluster_event *event);
 
 /* Makes the core able to take an event now, if that can be done in a short while; false: it is busy
  * with earlier ones, or waits for the disk, or has not begun. */
@@ -221,7 +221,7 @@ snapshot_report_fn node_snapshots_report;
 void node_snapshots_take(struct node *node, const struct inbox_news *news);
 
 /* What is to be stepped because of that; false: nothing. */
-bool node_snapshots_event(struct node *node, struct event *ret_event);
+bool node_snapshots_event(struct node *node, struct cluster_event *ret_event);
 
 /* More writes are durable. */
 void node_snapshots_durable(struct node *node);

@@ -164,7 +164,7 @@ static void step_message(struct node *node, const struct peer_delivery *from,
         drop_incoming(node, from->node, obstacle);
         return;
     }
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = from->node,
                      .boot = from->boot,
@@ -249,7 +249,8 @@ static void on_news(void *context, uint64_t peer, enum peer_news news)
     }
     if (!turn_ready(node))
         return; /* pings find out as well */
-    const struct event event = {.kind = EVENT_LINK, .link = {.node = peer, .what = links[news]}};
+    const struct cluster_event event = {.kind = EVENT_LINK,
+                                        .link = {.node = peer, .what = links[news]}};
     turn_step(node, &event);
     turn_put_off(node);
 }
@@ -262,7 +263,7 @@ static void on_overheard(void *context, const struct envelope *envelope)
         drop_incoming(node, envelope->node, DROP_BUSY); /* members go on speaking */
         return;
     }
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_OVERHEARD,
         .overheard = {.node = envelope->node, .cluster = envelope->cluster},
     };
@@ -300,8 +301,8 @@ static void on_former(void *context, const struct envelope *envelope, const uint
         drop_incoming(node, envelope->node, DROP_BUSY); /* it goes on speaking */
         return;
     }
-    struct event event = {.kind = EVENT_FORMER,
-                          .former = {.node = envelope->node, .boot = envelope->boot}};
+    struct cluster_event event = {.kind = EVENT_FORMER,
+                                  .former = {.node = envelope->node, .boot = envelope->boot}};
     event.former.address = former_address(node, envelope->node, body, body_bytes);
     turn_step(node, &event);
     arena_reset(&node->incoming, ARENA_KEPT);
@@ -494,7 +495,7 @@ static void step_contacts(struct node *node)
             LOG_LEVEL_INFO,
             node->identity.cluster != 0 ? "going back to the cluster" : "joining a cluster",
             LOG_FIELDS(log_text("by", addresses[0]), log_number("addresses", node->contact_count)));
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_JOIN,
         .join = {.contacts = node->contacts,
                  .count = node->contact_count,

@@ -3,7 +3,7 @@
  * not matter. */
 #include "node/turn/node_parts.h"
 
-struct restoring {
+struct node_restore {
     struct node *node;
     struct now now;
     struct store_group group;
@@ -19,7 +19,7 @@ static struct hard_state hard_state_of(const struct store_group *group)
     return (struct hard_state){.term = group->term, .vote = group->vote, .replica = group->replica};
 }
 
-static enum status step_event(struct restoring *restoring, const struct event *event)
+static enum status step_event(struct node_restore *restoring, const struct cluster_event *event)
 {
     struct node *node = restoring->node;
     const enum status status = cluster_step(node->cluster, &restoring->now, event, node->effects);
@@ -28,11 +28,11 @@ static enum status step_event(struct restoring *restoring, const struct event *e
     return status;
 }
 
-static enum status step_restore(struct restoring *restoring, uint64_t first,
+static enum status step_restore(struct node_restore *restoring, uint64_t first,
                                 const struct log_entry *entries, uint32_t count)
 {
     const struct store_group *group = &restoring->group;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_RESTORE,
         .restore =
             {
@@ -48,7 +48,7 @@ static enum status step_restore(struct restoring *restoring, uint64_t first,
 
 static enum status restore_entry(void *context, uint64_t index, const struct store_entry *stored)
 {
-    struct restoring *restoring = context;
+    struct node_restore *restoring = context;
     if (stored->type < ENTRY_COMMAND || stored->type > ENTRY_CHANGE) {
         restoring->why = "an entry is of no known type";
         return STATUS_CORRUPT;
@@ -66,9 +66,9 @@ static enum status restore_entry(void *context, uint64_t index, const struct sto
 static enum status restore_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
                                  uint32_t bytes)
 {
-    struct restoring *restoring = context;
+    struct node_restore *restoring = context;
     const struct store_group *group = &restoring->group;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_RESTORE_SNAPSHOT,
         .restore_snapshot =
             {
@@ -85,7 +85,7 @@ static enum status restore_chunk(void *context, uint32_t chunk, bool last, const
     return step_event(restoring, &event);
 }
 
-static enum status restore_snapshot(struct restoring *restoring)
+static enum status restore_snapshot(struct node_restore *restoring)
 {
     const struct store_group *group = &restoring->group;
     struct node *node = restoring->node;
@@ -112,7 +112,7 @@ static enum status restore_snapshot(struct restoring *restoring)
 /* A group is told of even when it has no entries: its term and vote count. */
 static enum status restore_group(void *context, const struct store_group *group)
 {
-    struct restoring *restoring = context;
+    struct node_restore *restoring = context;
     restoring->group = *group;
     restoring->groups++;
     enum status status = restore_snapshot(restoring);
@@ -124,7 +124,7 @@ static enum status restore_group(void *context, const struct store_group *group)
                          restoring);
 }
 
-static const char *why_not(const struct restoring *restoring)
+static const char *why_not(const struct node_restore *restoring)
 {
     if (restoring->why != NULL)
         return restoring->why;
@@ -136,7 +136,7 @@ enum status restore_groups(struct node *node, uint32_t *ret_groups, int *ret_exi
 {
     struct clock_reading reading;
     clock_read(&node->clock, &reading);
-    struct restoring restoring = {.node = node, .now = clock_advance(&node->clock, &reading)};
+    struct node_restore restoring = {.node = node, .now = clock_advance(&node->clock, &reading)};
     const enum status status =
         store_each_group(node->store, &restoring.error, restore_group, &restoring);
     if (status != STATUS_OK) {

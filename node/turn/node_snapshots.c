@@ -226,7 +226,7 @@ void node_snapshots_take(struct node *node, const struct inbox_news *news)
         take_stored(node, &news->stored);
 }
 
-bool node_snapshots_event(struct node *node, struct event *ret_event)
+bool node_snapshots_event(struct node *node, struct cluster_event *ret_event)
 {
     struct node_snapshots *held = &node->held;
     const bool written = held->written_due && snapshots_is_current(node->snapshots, &held->written);
@@ -236,7 +236,7 @@ bool node_snapshots_event(struct node *node, struct event *ret_event)
     held->stored_due = stored && written; /* in its turn */
     if (!written && !stored)
         return false;
-    *ret_event = (struct event){
+    *ret_event = (struct cluster_event){
         .kind = written ? EVENT_SNAPSHOT_WRITTEN : EVENT_SNAPSHOT_STORED,
         .snapshot =
             {

@@ -248,7 +248,7 @@ void turn_deliver(struct node *node)
     node->calling = false;
 }
 
-void turn_step(struct node *node, const struct event *event)
+void turn_step(struct node *node, const struct cluster_event *event)
 {
     CHECK(!node->calling);
     CHECK(node->living);
@@ -281,7 +281,7 @@ void turn_step(struct node *node, const struct event *event)
 /* Goes on with what filled the list of effects, until `until_us`. */
 static bool settle(struct node *node, uint64_t until_us)
 {
-    const struct event event = {.kind = EVENT_CONTINUE};
+    const struct cluster_event event = {.kind = EVENT_CONTINUE};
     while (node->more && node->unsubmitted == 0 && clock_monotonic_us() < until_us)
         turn_step(node, &event);
     return !node->more && node->unsubmitted == 0;
@@ -333,7 +333,7 @@ static void step_reading(struct node *node)
             .bytes = (uint32_t)read.entries[i].bytes,
         };
     }
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_LOG_READ,
         .log_read = {reading.group, reading.first, entries, count},
     };
@@ -365,7 +365,7 @@ static bool step_flush(struct node *node)
     if (!node->flush_due)
         return false;
     if (cluster_must_forward(node->cluster)) {
-        turn_step(node, &(struct event){.kind = EVENT_FORWARD});
+        turn_step(node, &(struct cluster_event){.kind = EVENT_FORWARD});
         return true;
     }
     node->flush_due = false;
@@ -375,7 +375,7 @@ static bool step_flush(struct node *node)
         return false;
     const uint32_t before = cluster_in_flight(node->cluster);
     node->flushed_us = now_us;
-    turn_step(node, &(struct event){.kind = EVENT_FLUSH});
+    turn_step(node, &(struct cluster_event){.kind = EVENT_FLUSH});
     node->flushed = cluster_in_flight(node->cluster) - before;
     end_turn(node);
     return true;
@@ -384,7 +384,7 @@ static bool step_flush(struct node *node)
 /* Steps one event that is due; false: none is. */
 static bool step_due(struct node *node)
 {
-    struct event event = {.kind = EVENT_TICK};
+    struct cluster_event event = {.kind = EVENT_TICK};
     if (node->found_due) {
         node_found(node);
         return true;

@@ -19,7 +19,7 @@ static void check_faults(const struct hunt_faults *faults)
     }
 }
 
-static void check_hunt(const struct places *places)
+static void check_hunt(const struct import_places *places)
 {
     struct name name;
     struct hunt_faults faults = {0};
@@ -43,7 +43,7 @@ static void check_hunt(const struct places *places)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fuzz_input input = {data, size};
-    struct places places = {.radius = 30, .points = 10};
+    struct import_places places = {.radius = 30, .points = 10};
     uint8_t *bytes = fuzz_bytes(&input, SIZE_MAX, &size);
     CHECK(import_read(&places, (const char *)bytes, size) == STATUS_OK);
     free(bytes);

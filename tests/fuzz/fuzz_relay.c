@@ -15,7 +15,7 @@ struct heard {
 
 static void note(struct heard *heard, const struct sse *sse, struct sse_bytes data)
 {
-    struct event event;
+    struct relay_event event;
     heard->count++;
     heard->sum = hash_chain(heard->sum, data.data, data.bytes);
     heard->sum = hash_chain(heard->sum, sse->id, strlen(sse->id));

@@ -14,6 +14,7 @@
 #include "proto/peer_message.h"
 
 #ifndef RULES_FIRST /* the first release, whose headers use other names */
+#define cluster_event   event
 #define peer_frame      peer_piece
 #define peer_frame_next peer_piece_next
 #endif
@@ -196,7 +197,7 @@ static void carry_out(struct actor *actor, const struct effect *effect)
 
 /* --- Stepping --------------------------------------------------------------------------------- */
 
-static void step_once(struct actor *actor, struct actor_now now, const struct event *event)
+static void step_once(struct actor *actor, struct actor_now now, const struct cluster_event *event)
 {
     const struct now time = time_of(now);
     const enum status status = cluster_step(actor->core, &time, event, &actor->effects);
@@ -214,12 +215,13 @@ static void end_turn(struct actor *actor)
     cluster_turn_end(actor->core);
 }
 
-static void step_through(struct actor *actor, struct actor_now now, const struct event *event)
+static void step_through(struct actor *actor, struct actor_now now,
+                         const struct cluster_event *event)
 {
     step_once(actor, now, event);
     while (actor->effects.more) {
         end_turn(actor);
-        step_once(actor, now, &(struct event){.kind = EVENT_CONTINUE});
+        step_once(actor, now, &(struct cluster_event){.kind = EVENT_CONTINUE});
     }
 }
 
@@ -238,7 +240,7 @@ static void answer_read(struct actor *actor, struct actor_now now)
             .data = read[i].data,
             .bytes = read[i].bytes,
         };
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_LOG_READ,
         .log_read = {.group = reading.group,
                      .first = reading.first,
@@ -250,11 +252,11 @@ static void answer_read(struct actor *actor, struct actor_now now)
 }
 
 /* An event, and everything that follows at once. */
-static void step(struct actor *actor, struct actor_now now, const struct event *event)
+static void step(struct actor *actor, struct actor_now now, const struct cluster_event *event)
 {
     step_through(actor, now, event);
     if (cluster_gathered(actor->core))
-        step_through(actor, now, &(struct event){.kind = EVENT_FLUSH});
+        step_through(actor, now, &(struct cluster_event){.kind = EVENT_FLUSH});
     while (actor->read_count > 0)
         answer_read(actor, now);
     end_turn(actor);
@@ -287,7 +289,7 @@ static void found(struct actor *actor, const struct actor_start *start)
         .replace_after_ms = 30000,
         .players_max = 4000,
     };
-    struct event event = {
+    struct cluster_event event = {
         .kind = EVENT_FOUND,
         .found = {.settings = &settings, .members = members, .count = ACTOR_NODES},
     };
@@ -301,7 +303,7 @@ static void restore_snapshot(struct actor *actor, const struct actor_start *star
                              const struct actor_stored *stored, struct hard_state hard_state)
 {
     for (uint32_t i = 0; i < stored->chunk_count; i++) {
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_RESTORE_SNAPSHOT,
             .restore_snapshot = {.group = stored->group,
                                  .hard_state = hard_state,
@@ -334,7 +336,7 @@ static void restore(struct actor *actor, const struct actor_start *start,
             .data = stored->entries[i].data,
             .bytes = stored->entries[i].bytes,
         };
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_RESTORE,
         .restore = {.group = stored->group,
                     .hard_state = hard_state,
@@ -372,7 +374,7 @@ static struct actor *start_actor(const struct actor_start *start, const struct a
     }
     for (uint32_t i = 0; i < start->stored_count; i++)
         restore(actor, start, &start->stored[i]);
-    step(actor, start->now, &(struct event){.kind = EVENT_START});
+    step(actor, start->now, &(struct cluster_event){.kind = EVENT_START});
     return actor;
 }
 
@@ -387,12 +389,12 @@ static void end_actor(struct actor *actor)
 
 static void tick(struct actor *actor, struct actor_now now)
 {
-    step(actor, now, &(struct event){.kind = EVENT_TICK});
+    step(actor, now, &(struct cluster_event){.kind = EVENT_TICK});
 }
 
 static void persisted(struct actor *actor, struct actor_now now, uint64_t ticket)
 {
-    step(actor, now, &(struct event){.kind = EVENT_PERSISTED, .ticket = ticket});
+    step(actor, now, &(struct cluster_event){.kind = EVENT_PERSISTED, .ticket = ticket});
 }
 
 /* What it does not know it passes over, as the node around it does. */
@@ -408,7 +410,7 @@ static void receive(struct actor *actor, struct actor_now now, const struct acto
     const enum status status = peer_message_read(&message, &actor->incoming, &frame);
     CHECK(status == STATUS_OK || status == STATUS_UNSUPPORTED);
     if (status == STATUS_OK) {
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_MESSAGE,
             .received = {.node = letter->node,
                          .boot = boot,
@@ -428,7 +430,8 @@ static void link_changed(struct actor *actor, struct actor_now now, uint64_t nod
         [ACTOR_LINK_DOWN] = MEMBERS_LINK_DOWN,
         [ACTOR_LINK_REFUSED] = MEMBERS_LINK_REFUSED,
     };
-    const struct event event = {.kind = EVENT_LINK, .link = {.node = node, .what = links[link]}};
+    const struct cluster_event event = {.kind = EVENT_LINK,
+                                        .link = {.node = node, .what = links[link]}};
     step(actor, now, &event);
 }
 
@@ -440,7 +443,7 @@ static void act(struct actor *actor, struct actor_now now, uint64_t token, const
     reader_init(&reader, bytes, size);
     const bool decoded = action_decode(&action, &reader);
     CHECK(decoded);
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
         .actions = {.token = token, .list = &action, .count = 1},
     };
@@ -452,7 +455,7 @@ static void define(struct actor *actor, struct actor_now now, const uint8_t *byt
     struct definition *definition;
     const enum status decoded = definition_decode(&definition, bytes, size);
     CHECK(decoded == STATUS_OK);
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_DEFINE,
         .define = {.token = 1, .definition = definition},
     };
@@ -463,7 +466,7 @@ static void define(struct actor *actor, struct actor_now now, const uint8_t *byt
 static void snapshot_moved(struct actor *actor, struct actor_now now, uint32_t group,
                            uint64_t index, uint32_t chunks)
 {
-    struct event event = {
+    struct cluster_event event = {
         .kind = chunks > 0 ? EVENT_SNAPSHOT_WRITTEN : EVENT_SNAPSHOT_STORED,
         .snapshot = {.group = group, .index = index, .chunks = chunks, .bytes = 1000},
     };

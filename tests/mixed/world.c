@@ -394,7 +394,7 @@ static void run_node(struct world *world, struct node *node)
 {
     const struct actor_now now = now_of(world);
     const uint64_t ticket = disk_sync(&node->disk, 1000 * world->now_ms);
-    struct event report;
+    struct cluster_event report;
     if (ticket > 0)
         node->program->persisted(node->actor, now, ticket);
     while (disk_snapshot_due(&node->disk, 1000 * world->now_ms, &report))

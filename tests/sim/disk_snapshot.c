@@ -201,7 +201,7 @@ static uint64_t file_bytes(const struct disk_snapshot *snapshot)
     return bytes;
 }
 
-bool disk_snapshot_due(struct disk *disk, uint64_t now_us, struct event *ret_event)
+bool disk_snapshot_due(struct disk *disk, uint64_t now_us, struct cluster_event *ret_event)
 {
     struct disk_snapshot *due = disk->snapshots;
     while (due != NULL && due->done_us > now_us)
@@ -210,7 +210,7 @@ bool disk_snapshot_due(struct disk *disk, uint64_t now_us, struct event *ret_eve
         return false;
     due->done_us = UINT64_MAX;
     due->written = due->count;
-    *ret_event = (struct event){
+    *ret_event = (struct cluster_event){
         .kind = due->committed ? EVENT_SNAPSHOT_STORED : EVENT_SNAPSHOT_WRITTEN,
         .snapshot = {.group = due->group,
                      .index = due->index,

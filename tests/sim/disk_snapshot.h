@@ -39,7 +39,7 @@ void disk_snapshot_check(const struct cluster *core, const struct effect *effect
 uint64_t disk_snapshot_next_us(const struct disk *disk);
 
 /* The report that is due, WRITTEN or STORED; false: none is. */
-bool disk_snapshot_due(struct disk *disk, uint64_t now_us, struct event *ret_event);
+bool disk_snapshot_due(struct disk *disk, uint64_t now_us, struct cluster_event *ret_event);
 
 /* NULL: there is none. */
 struct disk_snapshot *disk_snapshot_find(const struct disk *disk, uint32_t group, uint64_t index);

@@ -243,8 +243,8 @@ static void join(struct history *history, const struct history_hunt *hunt, uint3
                                            .hunt = hunt->number,
                                            .player = new_player(history, range),
                                            .bytes = ENTER_NAME_AT};
-    const struct event event = {.kind = EVENT_PLAYER_COMMAND,
-                                .command = {.token = ++history->token, .what = &command}};
+    const struct cluster_event event = {.kind = EVENT_PLAYER_COMMAND,
+                                        .command = {.token = ++history->token, .what = &command}};
     rig_event(&history->rig, leader_of(history, range), &event);
     AWAIT(history, history->rig.answer_token == history->token);
     uint32_t entered = 0;
@@ -276,8 +276,8 @@ void history_void(struct history *history, struct history_hunt *hunt,
     HISTORY_EXPECT(history, claim != NULL);
     const struct correction correction = {
         .kind = CORRECTION_VOID, .hunt = hunt->number, .player = *player, .seq = 1};
-    const struct event event = {.kind = EVENT_CORRECT,
-                                .correct = {.token = ++history->token, .correction = &correction}};
+    const struct cluster_event event = {
+        .kind = EVENT_CORRECT, .correct = {.token = ++history->token, .correction = &correction}};
     claim->voided = true;
     rig_event(&history->rig, leader_of(history, claim->range), &event);
     AWAIT(history, history->rig.answer_token == history->token);
@@ -324,7 +324,7 @@ static void send_order(struct history *history, struct hunt_command order)
 {
     order.token = ++history->token;
     rig_event(&history->rig, leader_of(history, GROUP_SYSTEM),
-              &(struct event){.kind = EVENT_HUNT, .hunt_command = order});
+              &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = order});
 }
 
 static void await_answer(struct history *history)

@@ -122,7 +122,7 @@ static inline const struct rig_defined *play_ordered(struct play *play,
 {
     const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
     const uint32_t before = play->rig.defined_count;
-    struct event event = {.kind = EVENT_HUNT, .hunt_command = *order};
+    struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *order};
     event.hunt_command.token = ++play->token;
     assert_true(leader != RIG_NOBODY);
     rig_event(&play->rig, leader, &event);
@@ -252,8 +252,8 @@ static inline const struct play_sent *play_react(struct play *play, uint32_t ran
 static inline void play_ask_player_command(struct play *play, uint32_t node,
                                            const struct player_command *command)
 {
-    const struct event event = {.kind = EVENT_PLAYER_COMMAND,
-                                .command = {.token = ++play->token, .what = command}};
+    const struct cluster_event event = {.kind = EVENT_PLAYER_COMMAND,
+                                        .command = {.token = ++play->token, .what = command}};
     rig_event(&play->rig, node, &event);
 }
 

@@ -68,7 +68,7 @@ static void read_all(struct recovery *recovery, const struct recover_disk *left,
 
 static void store(struct disk *disk, const struct effect *effect)
 {
-    struct event report;
+    struct cluster_event report;
     disk_snapshot_add(disk, effect, 0, false);
     while (disk_snapshot_due(disk, 0, &report))
         CHECK(report.kind == EVENT_SNAPSHOT_WRITTEN || report.snapshot.status == STATUS_OK);

@@ -248,7 +248,7 @@ static void answer_read(struct rig *rig, uint32_t node, const struct effect *eff
     CHECK(effect->read_log.first > group->compacted && effect->read_log.first <= group->count);
     const uint64_t last =
         effect->read_log.last < group->count ? effect->read_log.last : group->count;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_LOG_READ,
         .log_read = {.group = effect->group,
                      .first = effect->read_log.first,
@@ -326,11 +326,11 @@ static void end_turn(struct rig *rig, uint32_t node)
 }
 
 /* One step and its effects; what it wants to read is noted, to be answered after the turn. */
-static void step(struct rig *rig, uint32_t node, const struct event *event,
+static void step(struct rig *rig, uint32_t node, const struct cluster_event *event,
                  struct effect *ret_reads, uint32_t *reads)
 {
     struct rig_node *it = &rig->nodes[node];
-    struct event next = *event;
+    struct cluster_event next = *event;
     do {
         if (next.kind == EVENT_CONTINUE) {
             end_turn(rig, node);
@@ -350,16 +350,17 @@ static void step(struct rig *rig, uint32_t node, const struct event *event,
             it->seeks = false;
             memset(it->contacts, 0, sizeof it->contacts);
         }
-        next = (struct event){.kind = EVENT_CONTINUE};
+        next = (struct cluster_event){.kind = EVENT_CONTINUE};
     } while (rig->effects.more);
 }
 
-void rig_event(struct rig *rig, uint32_t node, const struct event *event)
+void rig_event(struct rig *rig, uint32_t node, const struct cluster_event *event)
 {
     rig_turn(rig, node, event, 1);
 }
 
-void rig_turn(struct rig *rig, uint32_t node, const struct event *events, uint32_t event_count)
+void rig_turn(struct rig *rig, uint32_t node, const struct cluster_event *events,
+              uint32_t event_count)
 {
     struct rig_node *it = &rig->nodes[node];
     struct effect *reads = calloc(RANGES_MAX, sizeof *reads);
@@ -368,9 +369,9 @@ void rig_turn(struct rig *rig, uint32_t node, const struct event *events, uint32
     for (uint32_t i = 0; i < event_count; i++)
         step(rig, node, &events[i], reads, &count);
     if (cluster_must_forward(it->core))
-        step(rig, node, &(struct event){.kind = EVENT_FORWARD}, reads, &count);
+        step(rig, node, &(struct cluster_event){.kind = EVENT_FORWARD}, reads, &count);
     if (cluster_gathered(it->core) && disk_next_us(&it->disk) == UINT64_MAX) {
-        const struct event flush = {.kind = EVENT_FLUSH};
+        const struct cluster_event flush = {.kind = EVENT_FLUSH};
         step(rig, node, &flush, reads, &count);
     }
     end_turn(rig, node);
@@ -451,7 +452,7 @@ static void lay_out(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t e
 
 void rig_found(struct rig *rig, uint32_t founders)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_FOUND,
         .found = {.settings = &rig->settings,
                   .members = rig->members,
@@ -518,7 +519,7 @@ void rig_init_empty(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t e
 /* Links to the addresses of the nodes that are `asked`, and steps EVENT_JOIN with them. Only a name
  * stands for the node's own address. */
 static void ask_contacts(struct rig *rig, uint32_t node, const bool asked[RIG_NODES_MAX],
-                         struct event event)
+                         struct cluster_event event)
 {
     uint64_t contacts[RIG_NODES_MAX];
     const char *addresses[RIG_NODES_MAX];
@@ -553,7 +554,7 @@ void rig_start_founder(struct rig *rig, uint32_t node)
     for (uint32_t i = 0; i < rig->count; i++)
         asked[i] = rig->members[i].id != rig->members[node].id;
     start_empty(rig, node);
-    ask_contacts(rig, node, asked, (struct event){.join = {.founds = true}});
+    ask_contacts(rig, node, asked, (struct cluster_event){.join = {.founds = true}});
 }
 
 void rig_resolve(struct rig *rig, uint32_t node, uint32_t nodes, uint32_t expect)
@@ -564,8 +565,9 @@ void rig_resolve(struct rig *rig, uint32_t node, uint32_t nodes, uint32_t expect
     if (rig->nodes[node].off)
         start_empty(rig, node);
     if (cluster_needs_contacts(rig->nodes[node].core))
-        ask_contacts(rig, node, asked,
-                     (struct event){.join = {.founds = true, .named = true, .expect = expect}});
+        ask_contacts(
+            rig, node, asked,
+            (struct cluster_event){.join = {.founds = true, .named = true, .expect = expect}});
 }
 
 /* A restarted node that needs contacts asks all whose addresses it has not forgotten. */
@@ -577,7 +579,7 @@ static void seek(struct rig *rig, uint32_t node)
         return;
     for (uint32_t i = 0; i < rig->count; i++)
         asked[i] = !it->forgot[i];
-    ask_contacts(rig, node, asked, (struct event){0});
+    ask_contacts(rig, node, asked, (struct cluster_event){0});
 }
 
 void rig_replace_disk(struct rig *rig, uint32_t node)
@@ -606,7 +608,7 @@ static void found_if_due(struct rig *rig, uint32_t node)
 {
     if (!rig->nodes[node].founds || system_state_settings(cluster_system(rig->nodes[node].core)))
         return;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_FOUND,
         .found = {.settings = &rig->settings, .members = &rig->members[node], .count = 1},
     };
@@ -620,7 +622,7 @@ void rig_join(struct rig *rig, uint32_t node, uint32_t contact)
     bool asked[RIG_NODES_MAX] = {false};
     asked[contact] = true;
     start_empty(rig, node);
-    ask_contacts(rig, node, asked, (struct event){0});
+    ask_contacts(rig, node, asked, (struct cluster_event){0});
 }
 
 static void letter_free(struct rig_letter *letter)
@@ -658,7 +660,7 @@ static void deliver(struct rig *rig)
     while (rig->letters != NULL && rig->letters->sent_us < rig->now_us) {
         struct rig_letter *letter = rig->letters;
         rig->letters = letter->next;
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_MESSAGE,
             .received = {.node = letter->nameless ? STRANGER_ID : rig->members[letter->from].id,
                          .boot = letter->boot,
@@ -677,15 +679,15 @@ static void wake(struct rig *rig, uint32_t node)
     struct rig_node *it = &rig->nodes[node];
     const uint64_t ticket = it->stuck ? 0 : disk_sync(&it->disk, rig->now_us);
     if (ticket > 0) {
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_PERSISTED, .ticket = ticket, .write = it->disk.writes};
         rig_event(rig, node, &event);
     }
-    struct event report;
+    struct cluster_event report;
     while (!it->stuck && disk_snapshot_due(&it->disk, rig->now_us, &report))
         rig_event(rig, node, &report);
     if (cluster_next_tick_us(it->core) <= MONOTONIC_US + rig->now_us) {
-        const struct event event = {.kind = EVENT_TICK};
+        const struct cluster_event event = {.kind = EVENT_TICK};
         it->ticks++;
         seek(rig, node);
         rig_event(rig, node, &event);
@@ -694,7 +696,7 @@ static void wake(struct rig *rig, uint32_t node)
 
 static void link_event(struct rig *rig, uint32_t from, uint32_t to, enum members_link what)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_LINK,
         .link = {.node = rig->members[to].id, .what = what},
     };
@@ -734,7 +736,7 @@ static void watch_contact(struct rig *rig, uint32_t from, uint32_t number)
     if (contact->linked == present)
         return;
     contact->linked = present;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_LINK,
         .link = {.node = number + 1, .what = present != 0 ? MEMBERS_LINK_UP : MEMBERS_LINK_DOWN},
     };
@@ -819,7 +821,7 @@ static void restore_snapshot(struct rig *rig, uint32_t node, const struct disk_g
         disk_snapshot_find(&rig->nodes[node].disk, group->group, group->snapshot_index);
     CHECK(snapshot != NULL);
     for (uint32_t i = 0; i < snapshot->count; i++) {
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_RESTORE_SNAPSHOT,
             .restore_snapshot = {.group = group->group,
                                  .hard_state = group->hard_state,
@@ -845,7 +847,7 @@ void rig_restart(struct rig *rig, uint32_t node)
         const struct disk_group *group = &it->disk.groups[i];
         restore_snapshot(rig, node, group);
         const uint32_t count = (uint32_t)(group->count - group->compacted);
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_RESTORE,
             .restore = {.group = group->group,
                         .hard_state = group->hard_state,
@@ -855,7 +857,7 @@ void rig_restart(struct rig *rig, uint32_t node)
         };
         rig_event(rig, node, &event);
     }
-    const struct event start = {.kind = EVENT_START};
+    const struct cluster_event start = {.kind = EVENT_START};
     rig_event(rig, node, &start);
     seek(rig, node);
 }
@@ -877,7 +879,7 @@ void rig_restart_taking(struct rig *rig, uint32_t node, uint32_t snapshot_bytes)
 void rig_send(struct rig *rig, uint32_t node, uint64_t token, const struct action *actions,
               uint32_t count)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
         .actions = {.token = token, .list = actions, .count = count},
     };
@@ -886,7 +888,7 @@ void rig_send(struct rig *rig, uint32_t node, uint64_t token, const struct actio
 
 void rig_define(struct rig *rig, uint32_t node, uint64_t token, const struct definition *definition)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_DEFINE,
         .define = {.token = token, .definition = definition},
     };
@@ -895,7 +897,7 @@ void rig_define(struct rig *rig, uint32_t node, uint64_t token, const struct def
 
 void rig_ask(struct rig *rig, uint32_t node, const struct query *query)
 {
-    const struct event event = {.kind = EVENT_QUERY, .query = *query};
+    const struct cluster_event event = {.kind = EVENT_QUERY, .query = *query};
     rig_event(rig, node, &event);
 }
 

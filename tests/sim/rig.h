@@ -145,9 +145,10 @@ void rig_replace_disk(struct rig *rig, uint32_t node);
 void rig_fini(struct rig *rig);
 
 /* One event of one node, and everything that follows from it at once. */
-void rig_event(struct rig *rig, uint32_t node, const struct event *event);
+void rig_event(struct rig *rig, uint32_t node, const struct cluster_event *event);
 /* Several events in one turn, as on a busy node. */
-void rig_turn(struct rig *rig, uint32_t node, const struct event *events, uint32_t event_count);
+void rig_turn(struct rig *rig, uint32_t node, const struct cluster_event *events,
+              uint32_t event_count);
 
 void rig_run(struct rig *rig, uint32_t ms);
 

@@ -12,7 +12,7 @@ static inline enum status roster_order(struct play *play, uint32_t node,
                                        enum member_state member_state, bool forced)
 {
     const uint32_t before = play->rig.defined_count;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++play->token,
                          .node = play->rig.members[node].id,

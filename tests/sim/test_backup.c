@@ -204,7 +204,7 @@ static uint64_t snapshot_after_claims(uint32_t first)
 static void what_is_stored_stays_while_a_backup_reads(void **state)
 {
     (void)state;
-    const struct event reads = {.kind = EVENT_BACKUP};
+    const struct cluster_event reads = {.kind = EVENT_BACKUP};
     play_init(&play, 1, RANGES, EPOCH_MS, SUPPLY);
     rig_restart_taking(&play.rig, 0, 1000);
     rig_settle(&play.rig);
@@ -224,8 +224,8 @@ static void what_is_stored_stays_while_a_backup_reads(void **state)
 static enum status note(uint64_t epoch)
 {
     const uint32_t before = play.rig.defined_count;
-    const struct event taken = {.kind = EVENT_BACKED_UP,
-                                .backed_up = {.token = ++play.token, .epoch = epoch}};
+    const struct cluster_event taken = {.kind = EVENT_BACKED_UP,
+                                        .backed_up = {.token = ++play.token, .epoch = epoch}};
     rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &taken);
     for (uint32_t ms = 0; play.rig.defined_count == before; ms++) {
         assert_true(ms < 1000);

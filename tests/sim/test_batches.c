@@ -64,14 +64,14 @@ static void make_claims(uint32_t count, uint32_t ranges)
 /* Sends the claims from `first` up to `end` in full requests, all in one turn. */
 static void send_claims(uint32_t node, uint32_t first, uint32_t end)
 {
-    static struct event requests[PLAYERS_MAX / ACTIONS_PER_REQUEST_MAX + 1];
+    static struct cluster_event requests[PLAYERS_MAX / ACTIONS_PER_REQUEST_MAX + 1];
     uint32_t count = 0;
     memset(&outcomes[first], 0, (end - first) * sizeof outcomes[0]);
     reply_count = 0;
     for (uint32_t at = first; at < end; at += ACTIONS_PER_REQUEST_MAX) {
         const uint32_t size =
             end - at < ACTIONS_PER_REQUEST_MAX ? end - at : ACTIONS_PER_REQUEST_MAX;
-        requests[count++] = (struct event){
+        requests[count++] = (struct cluster_event){
             .kind = EVENT_ACTIONS,
             .actions = {.token = at + 1, .list = &claims[at], .count = size},
         };
@@ -452,9 +452,9 @@ static void a_busy_turn_writes_only_its_share_of_a_snapshot(void **state)
     }
 
     /* Every step of a turn may write a chunk. */
-    struct event steps[2 * TURN_CHUNKS_MAX];
+    struct cluster_event steps[2 * TURN_CHUNKS_MAX];
     for (uint32_t i = 0; i < 2 * TURN_CHUNKS_MAX; i++)
-        steps[i] = (struct event){.kind = EVENT_FLUSH};
+        steps[i] = (struct cluster_event){.kind = EVENT_FLUSH};
     const uint32_t before = find_snapshot()->count;
     for (uint32_t turn = 1; turn <= 2; turn++) {
         rig_turn(&play.rig, 0, steps, 2 * TURN_CHUNKS_MAX);

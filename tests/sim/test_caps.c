@@ -19,7 +19,7 @@ static struct play play;
 static void tell_players(uint32_t node)
 {
     const struct hunt_command order = {.token = ++play.token, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
-    rig_event(&play.rig, node, &(struct event){.kind = EVENT_HUNT, .hunt_command = order});
+    rig_event(&play.rig, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = order});
 }
 
 static void an_order_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
@@ -46,9 +46,10 @@ static void ban(uint32_t node)
 {
     const struct correction correction = {
         .kind = CORRECTION_BAN, .hunt = PLAY_HUNT, .player = play.players[0][0]};
-    rig_event(&play.rig, node,
-              &(struct event){.kind = EVENT_CORRECT,
-                              .correct = {.token = ++play.token, .correction = &correction}});
+    rig_event(
+        &play.rig, node,
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.token = ++play.token, .correction = &correction}});
 }
 
 static void a_correction_beyond_the_cap_is_rejected_and_can_be_retried(void **state)

@@ -95,7 +95,7 @@ static void run(uint32_t ms)
         rig_run(&play.rig, 1);
         while (slow.first != NULL && slow.first->due_us < play.rig.now_us) {
             const struct message *message = &slow.first->mail.message;
-            const struct event event = {
+            const struct cluster_event event = {
                 .kind = EVENT_MESSAGE,
                 .received = {.node = message->kind == MESSAGE_GROUP ? message->group.from_node
                                                                     : message->snapshot.from_node,

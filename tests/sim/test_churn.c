@@ -144,7 +144,7 @@ static void ask_to_join(uint32_t node, const struct member *member)
     member_encode(member, &writer);
     const struct message message = {.kind = MESSAGE_JOIN,
                                     .join = {.member = body, .bytes = (uint32_t)writer.used}};
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = member->id, .boot = member->boot, .message = &message}};
     rig_event(&play.rig, node, &event);

@@ -374,7 +374,7 @@ static void a_page_keeps_its_definition_though_the_next_version_is_in_the_same_w
 
     const uint64_t ticket = disk_sync(&rig.nodes[0].disk, UINT64_MAX);
     assert_true(ticket > 0);
-    const struct event event = {.kind = EVENT_PERSISTED, .ticket = ticket};
+    const struct cluster_event event = {.kind = EVENT_PERSISTED, .ticket = ticket};
     const struct now now = {.monotonic_us = 1000000 + rig.now_us,
                             .physical_us = RIG_START_US + rig.now_us};
     static struct effects effects;
@@ -387,7 +387,7 @@ static void a_page_keeps_its_definition_though_the_next_version_is_in_the_same_w
     /* And what follows is applied in the next turn. */
     assert_true(effects.more);
     cluster_turn_end(core);
-    const struct event go_on = {.kind = EVENT_CONTINUE};
+    const struct cluster_event go_on = {.kind = EVENT_CONTINUE};
     assert_int_equal(cluster_step(core, &now, &go_on, &effects), STATUS_OK);
     cluster_turn_end(core);
     assert_true(range_state_open_epoch(cluster_range_state(core, 0)) ==
@@ -810,7 +810,7 @@ static void stop_finishes_what_was_accepted_and_takes_nothing_new(void **state)
     rig.nodes[0].stuck = true;
     rig_send(&rig, 0, 100, &in_log, 1);
     rig_send(&rig, 0, 101, &gathered, 1);
-    const struct event stop = {.kind = EVENT_STOP};
+    const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&rig, 0, &stop);
     const struct action late = click(3, 0, 1, 7);
     rig_send(&rig, 0, 102, &late, 1);
@@ -834,7 +834,7 @@ static void stop_answers_a_change_that_is_under_way_and_takes_no_other(void **st
     (void)state;
     play(1, 4, 10000);
     define(2, 20);
-    const struct event stop = {.kind = EVENT_STOP};
+    const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&rig, 0, &stop);
     define(3, 30);
     assert_int_equal(rig.defined_count, 2);
@@ -861,7 +861,7 @@ static void ask_for_vote(uint32_t node, uint64_t term, uint64_t ahead_us)
                   .term = term,
                   .vote = {.last_index = 1000, .last_term = term - 1, .disrupt_leader = true}},
     };
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = rig.members[from].id,
                      .boot = rig.nodes[from].boot,

@@ -338,7 +338,7 @@ static void restart_unanswered(void)
     rig_restart(&play.rig, 1);
     for (uint32_t ms = 0; ms < START_MUTE_MS + 200; ms += 100) {
         assert_true(ms >= START_MUTE_MS || !cluster_acts(core(1)));
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_OVERHEARD,
             .overheard = {.node = play.rig.members[0].id, .cluster = 1},
         };

@@ -133,8 +133,9 @@ static void a_node_that_is_about_to_join_does_not_count_as_empty(void **state)
 {
     (void)state;
     rig_resolve(rig, 1, N1, 0);
-    rig_event(rig, 1,
-              &(struct event){.kind = EVENT_OVERHEARD, .overheard = {.node = 99, .cluster = 1}});
+    rig_event(
+        rig, 1,
+        &(struct cluster_event){.kind = EVENT_OVERHEARD, .overheard = {.node = 99, .cluster = 1}});
     rig_resolve(rig, 0, N0 | N1, 0);
     rig_run(rig, 5000);
     assert_int_equal(0, rig->founded);
@@ -164,9 +165,10 @@ static bool answers_competitor(uint32_t node, uint64_t competitor)
                       .founds = true,
                       .address = "tcp://x:1"},
     };
-    rig_event(rig, node,
-              &(struct event){.kind = EVENT_MESSAGE,
-                              .received = {.node = competitor, .boot = 1, .message = &message}});
+    rig_event(
+        rig, node,
+        &(struct cluster_event){.kind = EVENT_MESSAGE,
+                                .received = {.node = competitor, .boot = 1, .message = &message}});
     return rig->effects.count > 0 && rig->effects.list[0].kind == EFFECT_SEND &&
            rig->effects.list[0].send.message->watermark.kind == WATERMARK_RESPONSE;
 }

@@ -616,7 +616,7 @@ static void tell_summary(uint32_t node, uint32_t teller, const uint8_t *data, ui
 {
     const struct message message = {.kind = MESSAGE_SUMMARY,
                                     .summary = {.whole = true, .data = data, .bytes = bytes}};
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = play.rig.members[teller].id,
                      .boot = play.rig.nodes[teller].boot,

@@ -151,7 +151,7 @@ static void claims_go_into_the_log_while_the_own_disk_is_busy(void **state)
     stick(leader);
     for (uint32_t i = 0; i < 5; i++) {
         const struct play_sent *sent = claim_at(leader, 1, i, PLAY_OWN);
-        rig_event(&play.rig, leader, &(struct event){.kind = EVENT_FLUSH});
+        rig_event(&play.rig, leader, &(struct cluster_event){.kind = EVENT_FLUSH});
         assert_int_equal(1, cluster_in_flight(play.rig.nodes[leader].core));
         (void)run_until_answered(sent, SOON_MS);
         assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
@@ -250,7 +250,7 @@ static void a_node_that_stops_answers_what_it_forwarded(void **state)
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
     const struct play_sent *before = claim_at(node, 1, 0, PLAY_OWN);
-    const struct event stop = {.kind = EVENT_STOP};
+    const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&play.rig, node, &stop);
     assert_true(cluster_busy(play.rig.nodes[node].core));
     const struct play_sent *after = claim_at(node, 1, 1, PLAY_OWN);
@@ -380,7 +380,7 @@ static void an_answer_out_of_nowhere_is_dropped(void **state)
         {.number = UINT64_C(1) << 40 | 77 << 16, .judged = false}, /* of another generation */
     };
     const struct message message = {.kind = MESSAGE_RESULTS, .results = {.list = lies, .count = 3}};
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = play.rig.members[leader].id,
                      .boot = play.rig.nodes[leader].boot,
@@ -489,10 +489,10 @@ static void a_claim_that_is_redirected_again_and_again_pauses(void **state)
             .leader = {.node = play.rig.members[named].id, .term = term}};
         const struct message message = {.kind = MESSAGE_RESULTS,
                                         .results = {.list = &redirect, .count = 1}};
-        const struct event event = {.kind = EVENT_MESSAGE,
-                                    .received = {.node = play.rig.members[asked].id,
-                                                 .boot = play.rig.nodes[asked].boot,
-                                                 .message = &message}};
+        const struct cluster_event event = {.kind = EVENT_MESSAGE,
+                                            .received = {.node = play.rig.members[asked].id,
+                                                         .boot = play.rig.nodes[asked].boot,
+                                                         .message = &message}};
         rig_event(&play.rig, OUTSIDER, &event);
         asked = named;
     }

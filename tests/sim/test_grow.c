@@ -440,7 +440,7 @@ static void a_node_that_stops_hands_over_what_it_leads(void **state)
     rig_join(&play.rig, 2, 0);
     run_until(three_voters, "three voters in every group");
     run_until(spread_over_three, "leaders spread");
-    const struct event stop = {.kind = EVENT_STOP};
+    const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&play.rig, 0, &stop);
     assert_true(cluster_busy(core(0)));
     uint32_t ms = 0;
@@ -467,7 +467,7 @@ static void what_a_stopping_node_leads_goes_to_one_that_may_lead(void **state)
     rig_run(&play.rig, 5000);
     play.rig.nodes[1].offset_us = 0;
     rig_run(&play.rig, 5000);
-    const struct event stop = {.kind = EVENT_STOP};
+    const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&play.rig, 0, &stop);
     uint32_t ms = 0;
     for (; cluster_busy(core(0)) && ms < 1000; ms++)
@@ -483,7 +483,7 @@ static void a_sole_node_stops_without_waiting(void **state)
 {
     (void)state;
     begin(1, 3);
-    const struct event stop = {.kind = EVENT_STOP};
+    const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&play.rig, 0, &stop);
     assert_false(cluster_busy(core(0)));
     play_fini(&play);

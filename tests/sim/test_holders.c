@@ -38,7 +38,7 @@ static bool grown(void)
 /* From level 3 on each node gets its share, unless an operator wants it to hold nothing. */
 static void drain_stranger(void)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++play.token,
                          .node = play.rig.members[STRANGER].id,

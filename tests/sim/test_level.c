@@ -82,7 +82,8 @@ static void run_until_level(struct play *play, uint32_t level)
 
 static void command(struct play *play, uint32_t node, const struct level_command *command)
 {
-    rig_event(&play->rig, node, &(struct event){.kind = EVENT_LEVEL, .level_command = *command});
+    rig_event(&play->rig, node,
+              &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = *command});
 }
 
 static void raise_without(struct play *play, uint32_t node)
@@ -554,8 +555,8 @@ static void hear_stranger(struct rig *rig, uint64_t id)
         .kind = MESSAGE_LEVEL,
         .level = {.node = id, .boot = 1, .known = RULES_NEWEST, .marked = 1, .command = &none}};
     rig_event(rig, 0,
-              &(struct event){.kind = EVENT_MESSAGE,
-                              .received = {.node = id, .boot = 1, .message = &message}});
+              &(struct cluster_event){.kind = EVENT_MESSAGE,
+                                      .received = {.node = id, .boot = 1, .message = &message}});
 }
 
 static void a_full_table_of_peers_keeps_the_members_and_the_latest_joiners(void **state)

@@ -187,7 +187,7 @@ static void what_a_node_said_before_it_moved_changes_nothing(void **state)
     };
     for (uint32_t at = 0; at < 2; at++) {
         const uint32_t other = 1 - at;
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_MESSAGE,
             .received = {.node = play.rig.members[other].id,
                          .boot = play.rig.nodes[other].boot,
@@ -232,7 +232,7 @@ static void a_node_that_stops_is_not_taken_for_dead(void **state)
 {
     (void)state;
     begin(NODES);
-    const struct event stop = {.kind = EVENT_STOP};
+    const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&play.rig, 1, &stop);
     uint32_t ms = 0;
     for (; cluster_busy(core(1)); ms++) {

@@ -239,7 +239,7 @@ static void who_asks_again_to_resume_waits_for_the_same_version(void **state)
     (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     pause_hunt();
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_HUNT,
         .hunt_command = {.token = 7000, .kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true},
     };

@@ -251,7 +251,7 @@ static bool speaks(uint32_t range, struct query_message ask)
     ask.limit = 1;
     range_set_add(&ask.ranges, range);
     const struct message message = {.kind = MESSAGE_QUERY, .ask = &ask};
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = play.rig.members[requester].id,
                      .boot = play.rig.nodes[requester].boot,

@@ -419,7 +419,7 @@ static void old_nodes_are_told_and_stay_out(void **state)
     rig_run(&play.rig, 100);
     lose(3);
     recover_and_start();
-    const struct event speaks = {
+    const struct cluster_event speaks = {
         .kind = EVENT_FORMER,
         .former = {.node = play.rig.members[0].id, .address = play.rig.members[0].peer},
     };
@@ -430,7 +430,7 @@ static void old_nodes_are_told_and_stay_out(void **state)
     assert_true(cluster_acts(core(0)));
     play.rig.nodes[FIRST].off = false;
     play.rig.nodes[FIRST].deaf = true; /* what they say is of another cluster */
-    struct event again = speaks;
+    struct cluster_event again = speaks;
     again.former.boot = play.rig.nodes[0].boot;
     /* Without the others there is no leader, and a question waits for one. */
     rig_off(&play.rig, 1);

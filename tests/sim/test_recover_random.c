@@ -136,7 +136,7 @@ static void play_until_backup(struct disaster *disaster, uint32_t last_step)
     while (history->step <= last_step)
         history_step(history);
     for (uint32_t node = 0; node < rig->count; node++)
-        rig_event(rig, node, &(struct event){.kind = EVENT_BACKUP});
+        rig_event(rig, node, &(struct cluster_event){.kind = EVENT_BACKUP});
     history_run(history, 20);
     disaster->backed_up = rig_epoch(rig);
     disaster->backup_step = history->step;

@@ -191,8 +191,8 @@ static void void_claim(uint32_t range)
 {
     const struct correction correction = {
         .kind = CORRECTION_VOID, .hunt = PLAY_HUNT, .player = play.players[range][0], .seq = 1};
-    const struct event event = {.kind = EVENT_CORRECT,
-                                .correct = {.token = ++play.token, .correction = &correction}};
+    const struct cluster_event event = {
+        .kind = EVENT_CORRECT, .correct = {.token = ++play.token, .correction = &correction}};
     rig_event(&play.rig, rig_leader(&play.rig, range), &event);
     play_settle(&play, rig_epoch(&play.rig) + 1);
     assert_int_equal(play.rig.answer_token, play.token);

@@ -624,7 +624,7 @@ static void of_two_simultaneous_drains_only_the_possible_one_is_accepted(void **
     begin();
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t first = (leader + 1) % NODES, second = (leader + 2) % NODES;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++play.token,
                          .node = play.rig.members[first].id,

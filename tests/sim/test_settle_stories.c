@@ -181,7 +181,7 @@ static void over_many_epochs_no_more_is_awarded_than_there_is(void **state)
 static const struct play_sent *claim_at_once(uint32_t range, uint16_t treasure)
 {
     const struct play_sent *sent = play_claim(&play, range, 0, treasure);
-    const struct event flush = {.kind = EVENT_FLUSH};
+    const struct cluster_event flush = {.kind = EVENT_FLUSH};
     rig_event(&play.rig, rig_leader(&play.rig, range), &flush);
     return sent;
 }

@@ -212,7 +212,7 @@ static void a_node_that_stops_gives_up_what_it_is_writing(void **state)
         for (uint32_t ms = 0; ms < 15 && !is_writing(); ms++)
             rig_run(&rig, 1);
     }
-    const struct event stop = {.kind = EVENT_STOP};
+    const struct cluster_event stop = {.kind = EVENT_STOP};
     rig_event(&rig, 0, &stop);
     assert_false(is_writing());
     rig_run(&rig, 200);

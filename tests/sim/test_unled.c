@@ -65,7 +65,7 @@ static uint32_t held_by(uint32_t node, bool unheard)
 
 static void drain(uint32_t node)
 {
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++play.token,
                          .node = play.rig.members[node].id,

@@ -107,7 +107,7 @@ static void send_request(struct world *world, struct request *request)
         }
     }
     request->unanswered = count;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
         .actions = {.token = request->token, .list = actions, .count = count},
     };
@@ -350,7 +350,7 @@ static void put_hunt(struct world *world, struct played_hunt *hunt)
         return;
     hunt->put_waits = true;
     hunt->put_token = ++world->next_token;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_DEFINE,
         .define = {.token = hunt->put_token, .definition = hunt->wanted},
     };

@@ -67,7 +67,7 @@ void corrections_wake(struct world *world)
     if (leader == NULL)
         return;
     note_order(world)->correction = correction;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_CORRECT,
         .correct = {.token = TOKENS + corrections->count, .correction = &correction},
     };

@@ -67,13 +67,13 @@ static void ask(struct world *world)
     const uint32_t limit = events->last ? QUERY_LIMIT_MAX : limits[rng_below(&events->rng, 4)];
     if (node->core == NULL || faults_paused(world, node) || !choose_hunt(world))
         return;
-    const struct event event = {.kind = EVENT_QUERY,
-                                .query = {.kind = QUERY_EVENTS,
-                                          .token = TOKENS + ++events->asked,
-                                          .hunt = world->hunts[events->hunt].number,
-                                          .limit = limit,
-                                          .types = HUNT_EVENTS_ALL,
-                                          .told = &events->readers[events->hunt].told}};
+    const struct cluster_event event = {.kind = EVENT_QUERY,
+                                        .query = {.kind = QUERY_EVENTS,
+                                                  .token = TOKENS + ++events->asked,
+                                                  .hunt = world->hunts[events->hunt].number,
+                                                  .limit = limit,
+                                                  .types = HUNT_EVENTS_ALL,
+                                                  .told = &events->readers[events->hunt].told}};
     events->waits = true;
     node_look(world, node, &event);
 }

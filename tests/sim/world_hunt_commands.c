@@ -45,7 +45,7 @@ static void command(struct world *world, struct node *node)
     if (hunt == NULL || hunt->ended_from != 0)
         return;
     const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_HUNT,
         .hunt_command = {.token = ++world->next_token,
                          .kind = paused != twice ? HUNT_RESUME : HUNT_PAUSE,

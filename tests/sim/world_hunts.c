@@ -191,12 +191,12 @@ void hunts_wake(struct world *world)
     const int bytes = snprintf(text, sizeof text, "%u", (unsigned)++hunts->last);
     hunts->asked =
         (struct asked_hunt){.at = at, .number = hunts->last, .token = ++world->next_token};
-    struct event event = {.kind = EVENT_HUNT,
-                          .hunt_command = {.token = hunts->asked.token,
-                                           .kind = HUNT_TELL,
-                                           .hunt = hunt->number,
-                                           .text = (const uint8_t *)text,
-                                           .text_bytes = (size_t)bytes}};
+    struct cluster_event event = {.kind = EVENT_HUNT,
+                                  .hunt_command = {.token = hunts->asked.token,
+                                                   .kind = HUNT_TELL,
+                                                   .hunt = hunt->number,
+                                                   .text = (const uint8_t *)text,
+                                                   .text_bytes = (size_t)bytes}};
     if (hunt->ending)
         event.hunt_command = (struct hunt_command){
             .token = hunts->asked.token, .kind = HUNT_DELETE, .hunt = hunt->number};

@@ -386,9 +386,9 @@ void world_fold(struct world *world, uint64_t value);
 /* world_node.c */
 void node_boot(struct world *world, struct node *node);
 void node_crash(struct world *world, struct node *node);
-void node_event(struct world *world, struct node *node, const struct event *event);
+void node_event(struct world *world, struct node *node, const struct cluster_event *event);
 /* The same for a question, after which chance goes on as if nobody had asked. */
-void node_look(struct world *world, struct node *node, const struct event *event);
+void node_look(struct world *world, struct node *node, const struct cluster_event *event);
 uint64_t node_next_us(const struct world *world, const struct node *node);
 void node_wake(struct world *world, struct node *node);
 struct now node_now(const struct world *world, const struct node *node);

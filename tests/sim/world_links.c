@@ -131,7 +131,7 @@ void links_join(struct world *world, struct node *node)
     for (uint32_t i = 0; i < node->links.remembered_count && node->links.in_cluster; i++)
         add_contact(world, node, &list, node->links.remembered[i].address);
     world->report->joins++;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_JOIN,
         .join = {.contacts = list.peers, .count = list.count, .addresses = list.addresses},
     };
@@ -185,7 +185,7 @@ uint64_t links_next_us(const struct world *world)
 
 static void tell(struct world *world, struct node *node, uint64_t peer, enum members_link what)
 {
-    const struct event event = {.kind = EVENT_LINK, .link = {.node = peer, .what = what}};
+    const struct cluster_event event = {.kind = EVENT_LINK, .link = {.node = peer, .what = what}};
     if (!world->report->failed)
         node_event(world, node, &event);
 }

@@ -162,7 +162,7 @@ static void command(struct world *world, uint64_t id, enum member_state member_s
     if (leader == NULL || faults_paused(world, leader))
         return;
     world_trace(world, "node %u: its standing shall be %d", (unsigned)id, (int)member_state);
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++world->next_token,
                          .node = id,
@@ -221,7 +221,7 @@ static void raise_without_the_absent(struct world *world)
     struct node *leader = system_leader(world);
     if (!world->levels.upgrades || leader == NULL || faults_paused(world, leader))
         return;
-    struct event event = {
+    struct cluster_event event = {
         .kind = EVENT_LEVEL,
         .level_command = {.wish = LEVEL_RAISE, .level = cluster_level(leader->core) + 1},
     };

@@ -111,7 +111,7 @@ void net_send(struct world *world, const struct node *from, const struct effect 
 static void receive(struct world *world, struct node *node, const struct envelope *envelope)
 {
     if (envelope->in_cluster && envelope->sender != node->number && cluster_listens(node->core)) {
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_OVERHEARD,
             .overheard = {.node = envelope->from, .cluster = world->settings.cluster_id},
         };
@@ -128,7 +128,7 @@ static void receive(struct world *world, struct node *node, const struct envelop
     }
     if (envelope->to_boot == 0 && !message_is_first_contact(envelope->mail.message.kind))
         return;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = envelope->from,
                      .boot = envelope->boot,

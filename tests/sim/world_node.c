@@ -25,7 +25,7 @@ struct now node_now(const struct world *world, const struct node *node)
     };
 }
 
-static void must_step(struct world *world, struct node *node, const struct event *event)
+static void must_step(struct world *world, struct node *node, const struct cluster_event *event)
 {
     const struct now now = node_now(world, node);
     const enum status status = cluster_step(node->core, &now, event, &world->effects);
@@ -154,14 +154,14 @@ static void end_turn(struct world *world, struct node *node)
 }
 
 /* One event and everything that follows from it within the core. */
-static void step_through(struct world *world, struct node *node, const struct event *event,
+static void step_through(struct world *world, struct node *node, const struct cluster_event *event,
                          struct reads *reads)
 {
     must_step(world, node, event);
     carry_out(world, node, reads);
     while (world->effects.more && !world->report->failed) {
         end_turn(world, node);
-        const struct event go_on = {.kind = EVENT_CONTINUE};
+        const struct cluster_event go_on = {.kind = EVENT_CONTINUE};
         must_step(world, node, &go_on);
         carry_out(world, node, reads);
     }
@@ -185,7 +185,7 @@ static void answer_read(struct world *world, struct node *node, struct reads *re
             break;
         count++;
     }
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_LOG_READ,
         .log_read = {.group = number,
                      .first = first,
@@ -205,16 +205,16 @@ static bool flushes(struct world *world, const struct node *node)
            (system_state_members(cluster_system(node->core)) > 1 && rng_chance(&world->rng, 1, 8));
 }
 
-void node_event(struct world *world, struct node *node, const struct event *event)
+void node_event(struct world *world, struct node *node, const struct cluster_event *event)
 {
     struct reads reads = {0};
     step_through(world, node, event, &reads);
     if (cluster_must_forward(node->core) && !world->report->failed)
-        step_through(world, node, &(struct event){.kind = EVENT_FORWARD}, &reads);
+        step_through(world, node, &(struct cluster_event){.kind = EVENT_FORWARD}, &reads);
     while (reads.count > 0 && !world->report->failed)
         answer_read(world, node, &reads);
     if (!world->report->failed && flushes(world, node)) {
-        const struct event flush = {.kind = EVENT_FLUSH};
+        const struct cluster_event flush = {.kind = EVENT_FLUSH};
         step_through(world, node, &flush, &reads);
         while (reads.count > 0 && !world->report->failed)
             answer_read(world, node, &reads);
@@ -224,7 +224,7 @@ void node_event(struct world *world, struct node *node, const struct event *even
         check_step(world, node);
 }
 
-void node_look(struct world *world, struct node *node, const struct event *event)
+void node_look(struct world *world, struct node *node, const struct cluster_event *event)
 {
     const struct rng rng = world->rng;
     struct reads reads = {0};
@@ -249,7 +249,7 @@ static bool restore_snapshot(struct world *world, struct node *node, const struc
         uint8_t *data = snapshot->chunks[i].data;
         if (i == snapshot->count / 2 && world_lies(world, WORLD_ALTER_CHUNK))
             data[snapshot->chunks[i].bytes / 2] ^= 1;
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_RESTORE_SNAPSHOT,
             .restore_snapshot = {.group = group->group,
                                  .hard_state = group->hard_state,
@@ -275,7 +275,7 @@ static void restore_group(struct world *world, struct node *node, const struct d
         first++;
     do {
         const uint64_t left = group->count - (first - 1);
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_RESTORE,
             .restore = {.group = group->group,
                         .hard_state = group->hard_state,
@@ -294,7 +294,7 @@ static void begin(struct world *world, struct node *node)
         links_join(world, node);
         return;
     }
-    const struct event found = {
+    const struct cluster_event found = {
         .kind = EVENT_FOUND,
         .found = {.settings = &world->settings,
                   .members = world->members,
@@ -339,7 +339,7 @@ void node_boot(struct world *world, struct node *node)
         restore_group(world, node, &node->disk.groups[i]);
     if (world->report->failed)
         return;
-    const struct event start = {.kind = EVENT_START};
+    const struct cluster_event start = {.kind = EVENT_START};
     node_event(world, node, &start);
     if (!world->report->failed)
         links_join(world, node);
@@ -392,18 +392,18 @@ void node_wake(struct world *world, struct node *node)
         return;
     const uint64_t ticket = disk_sync(&node->disk, world->now_us);
     if (ticket > 0) {
-        const struct event event = {
+        const struct cluster_event event = {
             .kind = EVENT_PERSISTED, .ticket = ticket, .write = node->disk.writes};
         node_event(world, node, &event);
     }
-    struct event report;
+    struct cluster_event report;
     while (!world->report->failed && disk_snapshot_due(&node->disk, world->now_us, &report))
         node_event(world, node, &report);
     if (node_next_us(world, node) <= world->now_us && disk_next_us(&node->disk) > world->now_us &&
         !world->report->failed) {
         node->ticked_us = world->now_us;
         links_join(world, node);
-        const struct event event = {.kind = EVENT_TICK};
+        const struct cluster_event event = {.kind = EVENT_TICK};
         node_event(world, node, &event);
     }
 }
@@ -411,7 +411,7 @@ void node_wake(struct world *world, struct node *node)
 const struct query_reply *node_ask(struct world *world, struct node *node, struct query query)
 {
     world->answer = NULL;
-    const struct event event = {.kind = EVENT_QUERY, .query = query};
+    const struct cluster_event event = {.kind = EVENT_QUERY, .query = query};
     node_event(world, node, &event);
     return world->answer;
 }

@@ -120,8 +120,9 @@ static void ask(struct world *world)
         commands->retry_us = world->now_us + 100000;
         return;
     }
-    const struct event event = {.kind = EVENT_PLAYER_COMMAND,
-                                .command = {.token = commands->token, .what = &commands->command}};
+    const struct cluster_event event = {
+        .kind = EVENT_PLAYER_COMMAND,
+        .command = {.token = commands->token, .what = &commands->command}};
     node_event(world, node, &event);
 }
 

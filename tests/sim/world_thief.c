@@ -23,7 +23,7 @@ void thief_strikes(struct world *world)
     thief->action.seq++;
     thief->node = node->number;
     thief->token = ++world->next_token;
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
         .actions = {.token = thief->token, .list = &thief->action, .count = 1},
     };

@@ -150,7 +150,7 @@ static void stage_carry_out(struct node *node, const struct effect *effect)
     }
 }
 
-static void stage_step_once(struct node *node, const struct event *event)
+static void stage_step_once(struct node *node, const struct cluster_event *event)
 {
     assert_int_equal(cluster_step(node->cluster, &node->now, event, node->effects), STATUS_OK);
     const uint32_t count = node->effects->count;
@@ -159,21 +159,21 @@ static void stage_step_once(struct node *node, const struct event *event)
 }
 
 /* Steps the event and all that follows from it; what is written is durable when the turn ends. */
-static void stage_step(struct node *node, const struct event *event)
+static void stage_step(struct node *node, const struct cluster_event *event)
 {
-    struct event next = *event;
+    struct cluster_event next = *event;
     bool more = true;
     while (more) {
         stage_step_once(node, &next);
         more = node->effects->more;
-        next = (struct event){.kind = EVENT_CONTINUE};
+        next = (struct cluster_event){.kind = EVENT_CONTINUE};
         const uint64_t ticket = cluster_ticket(node->cluster);
         cluster_turn_end(node->cluster);
         if (more || !node->wrote)
             continue;
         node->wrote = false;
         more = true;
-        next = (struct event){.kind = EVENT_PERSISTED, .ticket = ticket};
+        next = (struct cluster_event){.kind = EVENT_PERSISTED, .ticket = ticket};
     }
 }
 
@@ -183,9 +183,9 @@ static void stage_pass(struct node *node, uint64_t us)
     node->now.physical_us += us;
     if (node->frozen)
         return;
-    stage_step(node, &(struct event){.kind = EVENT_TICK});
+    stage_step(node, &(struct cluster_event){.kind = EVENT_TICK});
     if (cluster_gathered(node->cluster))
-        stage_step(node, &(struct event){.kind = EVENT_FLUSH});
+        stage_step(node, &(struct cluster_event){.kind = EVENT_FLUSH});
 }
 
 void node_actions(struct node *node, const struct action *actions, uint32_t count,
@@ -196,7 +196,7 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
     asked->count = asked->left = count;
     asked->results = calloc(count, sizeof *asked->results);
     assert_non_null(asked->results);
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_ACTIONS, .actions = {.token = asked->token, .list = actions, .count = count}};
     stage_step(node, &event);
 }
@@ -208,7 +208,7 @@ void node_query(struct node *node, const struct query *query, node_answer_fn *fn
     node->kept = *query;
     node->kept.token = asked->token;
     if (!node->deaf)
-        stage_step(node, &(struct event){.kind = EVENT_QUERY, .query = node->kept});
+        stage_step(node, &(struct cluster_event){.kind = EVENT_QUERY, .query = node->kept});
 }
 
 void node_player_command(struct node *node, const struct player_command *command,
@@ -216,8 +216,8 @@ void node_player_command(struct node *node, const struct player_command *command
 {
     struct asked *asked = stage_ask(node, context);
     asked->on_answer = fn;
-    stage_step(node, &(struct event){.kind = EVENT_PLAYER_COMMAND,
-                                     .command = {.token = asked->token, .what = command}});
+    stage_step(node, &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
+                                             .command = {.token = asked->token, .what = command}});
 }
 
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,
@@ -225,8 +225,8 @@ void node_correct(struct node *node, const struct correction *correction, node_a
 {
     struct asked *asked = stage_ask(node, context);
     asked->on_answer = fn;
-    const struct event event = {.kind = EVENT_CORRECT,
-                                .correct = {.token = asked->token, .correction = correction}};
+    const struct cluster_event event = {
+        .kind = EVENT_CORRECT, .correct = {.token = asked->token, .correction = correction}};
     stage_step(node, &event);
 }
 
@@ -239,15 +239,15 @@ void node_define(struct node *node, const struct definition *definition, node_de
     }
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
-    const struct event event = {.kind = EVENT_DEFINE,
-                                .define = {.token = asked->token, .definition = definition}};
+    const struct cluster_event event = {
+        .kind = EVENT_DEFINE, .define = {.token = asked->token, .definition = definition}};
     stage_step(node, &event);
 }
 
 void node_member_command(struct node *node, const struct member_command *order, node_defined_fn *fn,
                          void *context)
 {
-    struct event event = {.kind = EVENT_MEMBER_STATE, .member_state = *order};
+    struct cluster_event event = {.kind = EVENT_MEMBER_STATE, .member_state = *order};
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
     event.member_state.token = asked->token;
@@ -257,7 +257,7 @@ void node_member_command(struct node *node, const struct member_command *order, 
 void node_hunt_command(struct node *node, const struct hunt_command *order, node_defined_fn *fn,
                        void *context)
 {
-    struct event event = {.kind = EVENT_HUNT, .hunt_command = *order};
+    struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *order};
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
     event.hunt_command.token = asked->token;
@@ -271,7 +271,7 @@ const struct cluster *node_cluster(const struct node *node)
 
 bool node_level_command(struct node *node, const struct level_command *order)
 {
-    stage_step(node, &(struct event){.kind = EVENT_LEVEL, .level_command = *order});
+    stage_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = *order});
     return true;
 }
 
@@ -279,14 +279,14 @@ void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, vo
 {
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
-    stage_step(node, &(struct event){.kind = EVENT_BACKED_UP,
-                                     .backed_up = {.token = asked->token, .epoch = epoch}});
+    stage_step(node, &(struct cluster_event){.kind = EVENT_BACKED_UP,
+                                             .backed_up = {.token = asked->token, .epoch = epoch}});
 }
 
 /* There is no disk that a backup could be read from. */
 bool node_hold_backup(struct node *node)
 {
-    stage_step(node, &(struct event){.kind = EVENT_BACKUP});
+    stage_step(node, &(struct cluster_event){.kind = EVENT_BACKUP});
     return true;
 }
 
@@ -478,7 +478,7 @@ static void stage_found(struct node *node)
         .replace_after_ms = 30000,
         .players_max = 1000,
     };
-    const struct event event = {
+    const struct cluster_event event = {
         .kind = EVENT_FOUND,
         .found = {
             .settings = &settings, .members = &config.self, .count = 1, .level = stage_level}};

@@ -16,7 +16,7 @@
 /* A receiver, and what becomes of events, each a letter: "b" is the second one that there was. */
 static struct {
     struct deliveries deliveries;
-    struct batch batch;
+    struct relay_batch batch;
     uint64_t newest; /* stamp */
     uint64_t now_ms;
     const char *refused; /* always */
@@ -34,7 +34,7 @@ static void begin(const char *refused, const char *silent)
     play.silent = silent;
     play.hung = "";
     play.deliveries.attempts = ATTEMPTS;
-    deliveries_begin(&play.deliveries, &(struct place){.cursor = ""});
+    deliveries_begin(&play.deliveries, &(struct relay_position){.cursor = ""});
 }
 
 /* The next batch: an event for each digit, which is its range. */
@@ -43,10 +43,10 @@ static void happen(const char *ranges)
     batch_clear(&play.batch);
     deliveries_turn(&play.deliveries);
     for (; *ranges != '\0'; ranges++)
-        batch_add(&play.batch, &(struct event){.range = (uint32_t)(*ranges - '0'),
-                                               .hlc = ++play.newest,
-                                               .text = "{}",
-                                               .bytes = 2});
+        batch_add(&play.batch, &(struct relay_event){.range = (uint32_t)(*ranges - '0'),
+                                                     .hlc = ++play.newest,
+                                                     .text = "{}",
+                                                     .bytes = 2});
     (void)snprintf(play.batch.cursor, sizeof play.batch.cursor, "c.%d.more", (int)play.newest);
 }
 
@@ -308,7 +308,7 @@ static void a_mended_receiver_gets_all_in_their_order(void **state)
 static void what_is_open_comes_again_after_a_restart(void **state)
 {
     (void)state;
-    static struct place place;
+    static struct relay_position place;
     begin("b", "");
     happen("12121");
     (void)go(9);
@@ -327,11 +327,11 @@ static void what_is_open_comes_again_after_a_restart(void **state)
 static void nothing_passes_the_news_of_a_restore(void **state)
 {
     (void)state;
-    struct place place = {.cursor = "b.7"};
+    struct relay_position place = {.cursor = "b.7"};
     begin("a", "");
     happen("");
     batch_add(&play.batch,
-              &(struct event){.range = EVENT_RANGE_NONE, .hlc = 1, .text = "{}", .bytes = 2});
+              &(struct relay_event){.range = EVENT_RANGE_NONE, .hlc = 1, .text = "{}", .bytes = 2});
     (void)go(ATTEMPTS);
     assert_string_equal(play.aside, "");
     assert_false(wants_more());

@@ -15,9 +15,9 @@
 #include "node/import/import.h"
 
 /* From a block of exactly that size, so that a sanitizer sees a read past it. */
-static struct places read_bytes(const char *bytes, size_t size)
+static struct import_places read_bytes(const char *bytes, size_t size)
 {
-    struct places places = {.radius = 30, .points = 10};
+    struct import_places places = {.radius = 30, .points = 10};
     char *copy = malloc(size > 0 ? size : 1);
     assert_non_null(copy);
     memcpy(copy, bytes, size);
@@ -27,7 +27,7 @@ static struct places read_bytes(const char *bytes, size_t size)
 }
 
 /* What is written must be a hunt with the same places and hints. */
-static void assert_hunt(const struct places *places)
+static void assert_hunt(const struct import_places *places)
 {
     struct name hunt = {"park"};
     struct hunt_faults faults = {0};
@@ -41,7 +41,7 @@ static void assert_hunt(const struct places *places)
                  faults.list[0].detail);
     assert_int_equal(definition->treasure_count, places->count);
     for (uint32_t i = 0; i < places->count; i++) {
-        const struct place *place = &places->list[i];
+        const struct import_place *place = &places->list[i];
         const struct treasure *treasure = &definition->treasures[i];
         assert_string_equal(treasure->id.text, place->id.text);
         assert_int_equal(treasure->x, place->longitude);
@@ -54,10 +54,10 @@ static void assert_hunt(const struct places *places)
 }
 
 /* A line for each place, what the file was, and what was said about it. */
-static void write_all(FILE *file, const struct places *places)
+static void write_all(FILE *file, const struct import_places *places)
 {
     for (uint32_t i = 0; i < places->count; i++) {
-        const struct place *place = &places->list[i];
+        const struct import_place *place = &places->list[i];
         (void)fprintf(file, "%s %.4f %.4f", place->id.text, place->latitude / 1e7,
                       place->longitude / 1e7);
         if (place->radius != 30 || place->points != 10 || place->supply != 0)
@@ -84,7 +84,7 @@ static void assert_read_bytes(const char *bytes, size_t size, const char *expect
 {
     char *told = NULL;
     size_t length;
-    struct places places = read_bytes(bytes, size);
+    struct import_places places = read_bytes(bytes, size);
     FILE *file = open_memstream(&told, &length);
     assert_non_null(file);
     write_all(file, &places);
@@ -381,7 +381,7 @@ static void other_json_is_refused(void **state)
 static void any_character_survives_in_a_hint(void **state)
 {
     (void)state;
-    struct places places = {.radius = 30, .points = 10};
+    struct import_places places = {.radius = 30, .points = 10};
     struct place_field told;
     place_begin(&told, 1);
     place_set(&told, PLACE_FIELD_LATITUDE, "52.5", 4);
@@ -418,7 +418,7 @@ static void hints_have_a_limit(void **state)
     char text[700];
     for (int length = HINT_BYTES_MAX - 1; length <= HINT_BYTES_MAX + 1; length++) {
         (void)snprintf(text, sizeof text, "Lat;Lon;Hint\n52.5;13.4;%0*d\n", length, 7);
-        struct places places = read_bytes(text, strlen(text));
+        struct import_places places = read_bytes(text, strlen(text));
         assert_int_equal(places.count, length <= HINT_BYTES_MAX);
         assert_int_equal(places.faults.count, length > HINT_BYTES_MAX);
         places_fini(&places);
@@ -439,7 +439,7 @@ static const char *repeating(const char *before, const char *repeated, unsigned 
 
 static void assert_counts(const char *text, uint32_t count, bool faulty)
 {
-    struct places places = read_bytes(text, strlen(text));
+    struct import_places places = read_bytes(text, strlen(text));
     assert_int_equal(places.count, count);
     assert_int_equal(places.faults.count > 0, faulty);
     places_fini(&places);
@@ -472,7 +472,7 @@ static void files_have_a_limit(void **state)
     memset(bytes, ' ', IMPORT_BYTES_MAX + 1);
     memcpy(bytes, head, sizeof head - 1);
     for (size_t size = IMPORT_BYTES_MAX - 1; size <= IMPORT_BYTES_MAX + 1; size++) {
-        struct places places = {.radius = 30, .points = 10};
+        struct import_places places = {.radius = 30, .points = 10};
         assert_int_equal(import_read(&places, bytes, size), STATUS_OK);
         assert_int_equal(places.count, size <= IMPORT_BYTES_MAX);
         assert_int_equal(places.faults.count, size > IMPORT_BYTES_MAX);
@@ -490,7 +490,7 @@ static void a_thousand_places_of_one_name_have_ids(void **state)
     char *end = text + sprintf(text, "Name;Lat;Lon\nBrunnen;52.5;13.4\nBrunnen;52.5;13.4\n");
     for (unsigned i = 2; i < TREASURES_MAX; i++)
         end = stpcpy(end, row);
-    struct places places = read_bytes(text, strlen(text));
+    struct import_places places = read_bytes(text, strlen(text));
     assert_int_equal(places.count, TREASURES_MAX);
     assert_string_equal(places.list[1].id.text, "brunnen-2");
     assert_string_equal(places.list[2].id.text, "brunnen-2-2");

@@ -99,7 +99,7 @@ static void what_never_ends_breaks_the_stream(void **state)
 
 #define PLAYER "\"player\":\"d8d61fe0-83d7-4e14-b4d0-36c897f5a33a\""
 
-static enum status read_text(struct event *event, const char *text)
+static enum status read_text(struct relay_event *event, const char *text)
 {
     return event_read(event, text, strlen(text));
 }
@@ -107,7 +107,7 @@ static enum status read_text(struct event *event, const char *text)
 static void an_event_is_known_by_range_and_stamp(void **state)
 {
     (void)state;
-    struct event event;
+    struct relay_event event;
     assert_int_equal(read_text(&event,
                                "{\"id\":\"3-7362692357835874304\",\"type\":\"found\",\"range\":3,"
                                "\"hlc\":\"7362692357835874304\",\"time_ms\":1797532313924,"
@@ -133,7 +133,7 @@ static void what_is_no_event_is_passed_over_or_refused(void **state)
         "{\"id\":\"3-7\",\"type\":\"a\\\"b\",\"range\":3,\"hlc\":\"7\"," PLAYER "}",
         "{\"id\":\"3-7\",\"type\":\"found\",\"range\":3,\"hlc\":\"7\",\"name\":\"Anna\"}",
     };
-    struct event event;
+    struct relay_event event;
     assert_int_equal(read_text(&event, "{\"type\":\"state\",\"play\":\"open\"}"), STATUS_NOT_FOUND);
     for (size_t i = 0; i < sizeof refused / sizeof refused[0]; i++)
         assert_int_equal(read_text(&event, refused[i]), STATUS_INVALID);
@@ -142,18 +142,18 @@ static void what_is_no_event_is_passed_over_or_refused(void **state)
 static void a_batch_can_be_told_again_from_before_it(void **state)
 {
     (void)state;
-    static struct batch batch;
+    static struct relay_batch batch;
     char cursor[CURSOR_BYTES];
     batch_clear(&batch);
     (void)snprintf(batch.cursor, sizeof batch.cursor, "6f3c.70.AAAA");
     cursor_before(cursor, &batch);
     assert_string_equal(cursor, "6f3c.70");
     /* A quiet range may have something to tell from 71 on. */
-    batch_add(&batch, &(struct event){.range = 3, .hlc = 90, .text = "{}", .bytes = 2});
+    batch_add(&batch, &(struct relay_event){.range = 3, .hlc = 90, .text = "{}", .bytes = 2});
     cursor_before(cursor, &batch);
     assert_string_equal(cursor, "6f3c.70");
-    batch_add(&batch, &(struct event){.range = 4, .hlc = 50, .text = "{}", .bytes = 2});
-    batch_add(&batch, &(struct event){.range = 5, .hlc = 60, .text = "{}", .bytes = 2});
+    batch_add(&batch, &(struct relay_event){.range = 4, .hlc = 50, .text = "{}", .bytes = 2});
+    batch_add(&batch, &(struct relay_event){.range = 5, .hlc = 60, .text = "{}", .bytes = 2});
     cursor_before(cursor, &batch);
     assert_string_equal(cursor, "6f3c.49");
 }
@@ -161,12 +161,12 @@ static void a_batch_can_be_told_again_from_before_it(void **state)
 static void an_event_is_new_above_the_last_of_its_range(void **state)
 {
     (void)state;
-    static struct place place;
-    assert_true(place_take(&place, &(struct event){.range = 3, .hlc = 7}));
-    assert_false(place_take(&place, &(struct event){.range = 3, .hlc = 7}));
-    assert_true(place_take(&place, &(struct event){.range = 4, .hlc = 5}));
-    assert_false(place_take(&place, &(struct event){.range = 3, .hlc = 6}));
-    assert_true(place_take(&place, &(struct event){.range = 3, .hlc = 8}));
+    static struct relay_position place;
+    assert_true(place_take(&place, &(struct relay_event){.range = 3, .hlc = 7}));
+    assert_false(place_take(&place, &(struct relay_event){.range = 3, .hlc = 7}));
+    assert_true(place_take(&place, &(struct relay_event){.range = 4, .hlc = 5}));
+    assert_false(place_take(&place, &(struct relay_event){.range = 3, .hlc = 6}));
+    assert_true(place_take(&place, &(struct relay_event){.range = 3, .hlc = 8}));
 }
 
 static void a_cursor_has_a_stamp(void **state)
@@ -186,14 +186,14 @@ static void a_cursor_has_a_stamp(void **state)
 static void events_of_a_range_travel_one_after_the_other(void **state)
 {
     (void)state;
-    static struct batch batch;
+    static struct relay_batch batch;
     static const uint32_t ranges[] = {1, 1, 2, 1, 3, 2};
     static const uint32_t expected[] = {0, 2, 4, 1, 5, 3};
-    struct round round = {.count = 0};
+    struct relay_round round = {.count = 0};
     uint32_t order[6], count = 0;
     batch_clear(&batch);
     for (size_t i = 0; i < 6; i++)
-        batch_add(&batch, &(struct event){.range = ranges[i], .text = "{}", .bytes = 2});
+        batch_add(&batch, &(struct relay_event){.range = ranges[i], .text = "{}", .bytes = 2});
     assert_string_equal(batch_array(&batch), "[{},{},{},{},{},{}]");
     while (round_next(&round, &batch)) {
         for (uint32_t i = 0; i < round.count; i++)
@@ -204,13 +204,13 @@ static void events_of_a_range_travel_one_after_the_other(void **state)
 }
 
 /* Returns how many events of this size a batch takes, each of the next range. */
-static uint32_t fill_batch(struct batch *batch, size_t bytes)
+static uint32_t fill_batch(struct relay_batch *batch, size_t bytes)
 {
     static char text[SSE_BYTES_MAX];
     memset(text, '1', sizeof text);
     batch_clear(batch);
     while (batch_has_capacity(batch))
-        batch_add(batch, &(struct event){
+        batch_add(batch, &(struct relay_event){
                              .range = batch->count % RANGES_MAX, .text = text, .bytes = bytes});
     assert_int_equal(strlen(batch_array(batch)), 1 + batch->count * (bytes + 1));
     return batch->count;
@@ -219,7 +219,7 @@ static uint32_t fill_batch(struct batch *batch, size_t bytes)
 static void a_batch_is_full_by_count_or_by_bytes(void **state)
 {
     (void)state;
-    static struct batch batch;
+    static struct relay_batch batch;
     assert_int_equal(fill_batch(&batch, 2), BATCH_EVENTS_MAX);
     assert_int_equal(fill_batch(&batch, SSE_BYTES_MAX), BATCH_BYTES_MAX / SSE_BYTES_MAX - 1);
 }
@@ -227,8 +227,8 @@ static void a_batch_is_full_by_count_or_by_bytes(void **state)
 static void more_ranges_than_a_round_takes_all_get_their_turn_in_order(void **state)
 {
     (void)state;
-    static struct batch batch;
-    struct round round = {.count = 0};
+    static struct relay_batch batch;
+    struct relay_round round = {.count = 0};
     uint32_t sent[RANGES_MAX] = {0}, total = 0;
     (void)fill_batch(&batch, 2);
     while (round_next(&round, &batch)) {
@@ -273,7 +273,7 @@ static void times_are_in_utc(void **state)
 static void a_place_outlives_its_process(void **state)
 {
     (void)state;
-    static struct place place, read;
+    static struct relay_position place, read;
     struct place_file file, second;
     char folder[FOLDER_BYTES], path[FOLDER_BYTES + 16];
     folder_make(folder, "relay");

@@ -111,7 +111,7 @@ static void a_node_that_serves_is_healthy_and_ready(void **state)
 static void a_node_that_stops_is_healthy_but_not_ready(void **state)
 {
     struct stage *stage = *state;
-    stage_step(&stage->node, &(struct event){.kind = EVENT_STOP});
+    stage_step(&stage->node, &(struct cluster_event){.kind = EVENT_STOP});
     get(stage, "/healthz");
     assert_get_refused(stage, "/readyz", 503, "not_ready", "");
     assert_non_null(strstr(reply.head, "Retry-After: 1"));
@@ -592,7 +592,7 @@ static void a_request_of_which_nothing_is_known_is_unavailable(void **state)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
-    stage_step(&stage->node, &(struct event){.kind = EVENT_STOP});
+    stage_step(&stage->node, &(struct cluster_event){.kind = EVENT_STOP});
     post(stage, "/hunt",
          "{\"hunt\":\"harbour\",\"claims\":[{\"player\":\"" PLAYER
          "\",\"seq\":1,\"x\":0,\"y\":0,\"time_ms\":0}]}");
@@ -879,7 +879,8 @@ static void an_answer_after_the_server_has_closed_goes_nowhere(void **state)
     stage->server = NULL;
     routes_free(stage->routes);
     stage->routes = NULL;
-    stage_step(&stage->node, &(struct event){.kind = EVENT_QUERY, .query = stage->node.kept});
+    stage_step(&stage->node,
+               &(struct cluster_event){.kind = EVENT_QUERY, .query = stage->node.kept});
     assert_int_equal(stage->node.asked[0].token, 0);
     (void)close(fd);
 }

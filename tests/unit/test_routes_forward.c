@@ -143,11 +143,12 @@ static int open_strangers(void **state)
 
 static void say_to_core(struct stage *stage, const struct message *message)
 {
-    const struct event event = {.kind = EVENT_MESSAGE,
-                                .received = {.node = OTHER_NODE,
-                                             .boot = BOOT,
-                                             .stamp = hlc_from_us(stage->node.now.physical_us),
-                                             .message = message}};
+    const struct cluster_event event = {
+        .kind = EVENT_MESSAGE,
+        .received = {.node = OTHER_NODE,
+                     .boot = BOOT,
+                     .stamp = hlc_from_us(stage->node.now.physical_us),
+                     .message = message}};
     stage_step(&stage->node, &event);
 }
 

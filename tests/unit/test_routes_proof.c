@@ -72,7 +72,7 @@ static void let_core_answer(struct stage *stage)
 {
     const struct query query = stage->node.kept;
     stage->node.kept = (struct query){0};
-    stage_step(&stage->node, &(struct event){.kind = EVENT_QUERY, .query = query});
+    stage_step(&stage->node, &(struct cluster_event){.kind = EVENT_QUERY, .query = query});
 }
 
 static void answer(struct stage *stage, const struct query_reply *told)
