@@ -233,7 +233,7 @@ cairn_library(cairn_cluster
         cluster/epochs/ledgers.c
         cluster/raft/flow.c
         cluster/raft/replica_set.c
-        cluster/step/start.c
+        cluster/step/nodes/start.c
         cluster/raft/terms.c
         cluster/raft/tail.c
         cluster/raft/outbox.c
@@ -253,7 +253,7 @@ cairn_library(cairn_cluster
         cluster/system/placement.c
         cluster/system/plan.c
         cluster/system/reshape.c
-        cluster/step/router.c
+        cluster/step/requests/router.c
         cluster/ranges/settling.c
         cluster/ranges/range_ledger.c
         cluster/ranges/range_summary.c
@@ -277,57 +277,57 @@ cairn_library(cairn_cluster
         cluster/system/system_recover.c
         cluster/step/cluster.c
         cluster/step/state.c
-        cluster/step/groups.c
-        cluster/step/system.c
-        cluster/step/actions.c
-        cluster/step/corrections.c
-        cluster/step/forward.c
-        cluster/step/player_commands.c
-        cluster/step/join_quota.c
-        cluster/step/secret.c
-        cluster/step/leaders.c
-        cluster/step/join.c
-        cluster/step/last_addresses.c
-        cluster/step/level.c
-        cluster/step/links.c
-        cluster/step/starting.c
-        cluster/step/inquiry.c
-        cluster/step/watermark.c
-        cluster/step/membership.c
-        cluster/step/clocks.c
-        cluster/step/exchange.c
-        cluster/step/summary_parts.c
-        cluster/step/system_copy.c
-        cluster/step/grow.c
-        cluster/step/moves.c
-        cluster/step/planning.c
-        cluster/step/quiesce.c
-        cluster/step/member_states.c
-        cluster/step/health.c
-        cluster/step/hunt_numbers.c
-        cluster/step/stale_reads.c
-        cluster/step/rollout.c
-        cluster/step/frozen.c
-        cluster/step/pausing.c
-        cluster/step/hunt_commands.c
-        cluster/step/epochs.c
-        cluster/step/settle.c
-        cluster/step/restore.c
-        cluster/step/state_writer.c
-        cluster/step/state_reader.c
-        cluster/step/snapshot_file.c
-        cluster/step/snapshots.c
-        cluster/step/stalls.c
-        cluster/step/backup.c
-        cluster/step/snapshot_send.c
-        cluster/step/snapshot_recv.c
-        cluster/step/query.c
-        cluster/step/query_merge.c
-        cluster/step/query_list.c
-        cluster/step/query_events.c
-        cluster/step/query_read.c
-        cluster/step/query_as_of.c
-        cluster/step/scatter.c
+        cluster/step/replicas/groups.c
+        cluster/step/nodes/system.c
+        cluster/step/requests/actions.c
+        cluster/step/requests/corrections.c
+        cluster/step/requests/forward.c
+        cluster/step/requests/player_commands.c
+        cluster/step/requests/join_quota.c
+        cluster/step/nodes/secret.c
+        cluster/step/requests/leaders.c
+        cluster/step/nodes/join.c
+        cluster/step/nodes/last_addresses.c
+        cluster/step/nodes/level.c
+        cluster/step/nodes/links.c
+        cluster/step/nodes/starting.c
+        cluster/step/nodes/inquiry.c
+        cluster/step/nodes/watermark.c
+        cluster/step/nodes/membership.c
+        cluster/step/nodes/clocks.c
+        cluster/step/hunts/exchange.c
+        cluster/step/hunts/summary_parts.c
+        cluster/step/nodes/system_copy.c
+        cluster/step/replicas/grow.c
+        cluster/step/replicas/moves.c
+        cluster/step/replicas/planning.c
+        cluster/step/replicas/quiesce.c
+        cluster/step/nodes/member_states.c
+        cluster/step/nodes/health.c
+        cluster/step/requests/hunt_numbers.c
+        cluster/step/reads/stale_reads.c
+        cluster/step/hunts/rollout.c
+        cluster/step/hunts/frozen.c
+        cluster/step/hunts/pausing.c
+        cluster/step/hunts/hunt_commands.c
+        cluster/step/hunts/epochs.c
+        cluster/step/hunts/settle.c
+        cluster/step/replicas/restore.c
+        cluster/step/snapshots/state_writer.c
+        cluster/step/snapshots/state_reader.c
+        cluster/step/snapshots/snapshot_file.c
+        cluster/step/snapshots/snapshots.c
+        cluster/step/nodes/stalls.c
+        cluster/step/snapshots/backup.c
+        cluster/step/snapshots/snapshot_send.c
+        cluster/step/snapshots/snapshot_recv.c
+        cluster/step/reads/query.c
+        cluster/step/reads/query_merge.c
+        cluster/step/reads/query_list.c
+        cluster/step/reads/query_events.c
+        cluster/step/reads/query_read.c
+        cluster/step/reads/query_as_of.c
+        cluster/step/reads/scatter.c
         cluster/recovery/recovery_boards.c
         cluster/recovery/recovery_choose.c
         cluster/recovery/recovery_conflicts.c

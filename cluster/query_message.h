@@ -1,5 +1,6 @@
 /* cluster/query_message.h -- A question to all ranges, as nodes ask each other for their part of it
- * (step/scatter.c). An answer is made at once and kept nowhere: whoever misses one asks again.
+ * (step/reads/scatter.c). An answer is made at once and kept nowhere: whoever misses one asks
+ * again.
  *
  * All lists are bounded by QUERY_LIMIT_MAX, so that an answer is shorter than a chunk of a
  * snapshot. */

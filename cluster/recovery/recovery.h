@@ -14,7 +14,7 @@
  * The new cluster has another id, a first epoch after every stamp that was seen, terms, indexes and
  * replica numbers above all that were seen, and one member: the node whose directory it is written
  * to. All others join it, empty. A node of the old cluster that comes back is told by the new one
- * (step/starting.h), and stays out.
+ * (step/nodes/starting.h), and stays out.
  *
  * recovery_choose says what may be done with directories, as a function of what they say. Then the
  * logs that it chose are read, the system group's first, and recovery_finish makes the states that

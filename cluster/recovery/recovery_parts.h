@@ -15,7 +15,7 @@
 #include "cluster/base/arena.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/recovery/recovery.h"
-#include "cluster/step/state_reader.h"
+#include "cluster/step/snapshots/state_reader.h"
 #include "cluster/system/system_state.h"
 #include "cluster/values/record.h"
 

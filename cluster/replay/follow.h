@@ -8,7 +8,7 @@
 
 #include "cluster/base/arena.h"
 #include "cluster/base/status.h"
-#include "cluster/step/state_reader.h"
+#include "cluster/step/snapshots/state_reader.h"
 #include "cluster/values/log_entry.h"
 
 struct follow {

@@ -3,8 +3,8 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "cluster/step/grow.h"
-#include "cluster/step/rollout.h"
+#include "cluster/step/replicas/grow.h"
+#include "cluster/step/hunts/rollout.h"
 
 /* A turn hands out, and puts into the logs, at most about this much; what is left goes on in the
  * next one. What a turn writes is one write of the store, which takes four times as much and ends

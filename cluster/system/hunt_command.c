@@ -1,7 +1,7 @@
 /* What an organiser does with a whole hunt.
  *
- * PAUSE begins a pause and counts it; each range's leader logs it in turn (step/pausing.c). RESUME
- * enters a version, the newest one again, which ends the pause when it judges:
+ * PAUSE begins a pause and counts it; each range's leader logs it in turn (step/hunts/pausing.c).
+ * RESUME enters a version, the newest one again, which ends the pause when it judges:
  *
  *   open --PAUSE--> paused --RESUME--> paused, a version is on its way --ACTIVATE--> paused until
  *   its epoch --> open                                                 --CANCEL--> paused

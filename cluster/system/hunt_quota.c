@@ -2,8 +2,9 @@
  *
  * Each range's leader lets in players of its own, and must not ask others for every one. So each
  * range has places of its own: half of all are dealt out when the hunt begins, and who has used up
- * his gets a few more of the rest (step/join_quota.c), at the end one by one. Never are more given
- * than `max`; when it is reached, a range here and there may have one that nobody took. */
+ * his gets a few more of the rest (step/requests/join_quota.c), at the end one by one. Never are
+ * more given than `max`; when it is reached, a range here and there may have one that nobody took.
+ */
 #include "cluster/base/check.h"
 #include "cluster/system/system_state_internal.h"
 

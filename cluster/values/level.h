@@ -1,4 +1,5 @@
-/* cluster/values/level.h -- The next level, as nodes and operators speak of it (step/level.c).
+/* cluster/values/level.h -- The next level, as nodes and operators speak of it
+ * (step/nodes/level.c).
  */
 #ifndef CAIRN_CLUSTER_VALUES_LEVEL_H
 #define CAIRN_CLUSTER_VALUES_LEVEL_H

@@ -156,7 +156,8 @@ struct pull_message {
     uint64_t epoch;
 };
 
-/* A summary above this size is sent in parts, to nodes that know level 6 (step/summary_parts.h). */
+/* A summary above this size is sent in parts, to nodes that know level 6
+ * (step/hunts/summary_parts.h). */
 #define SUMMARY_PART_BYTES (UINT32_C(1) << 20)
 
 /* A place in the bytes of a summary. As MESSAGE_SUMMARY_PART_PULL it asks for the part there. */
@@ -229,7 +230,7 @@ struct level_message {
     const struct level_command *command; /* the newest that the sender has heard of */
 };
 
-/* How far disks are, and who is there: what a start is judged by (cluster/step/start.h). */
+/* How far disks are, and who is there: what a start is judged by (cluster/step/nodes/start.h). */
 enum watermark_kind {
     WATERMARK_REPORT = 1,   /* the sender's last durable write has this number */
     WATERMARK_REQUEST = 2,  /* a start asks what was heard of its node, and who answers */

@@ -17,7 +17,7 @@
  * highest version that its log has had, its `rules`, and judges this record and all later ones by
  * them, those of a lower version too. So the same log gives the same state, whatever a program
  * knows besides. Versions above RULES_FIRST are written only once no program can run any more that
- * does not know them (cluster/step/level.c): it would pass over them in silence. */
+ * does not know them (cluster/step/nodes/level.c): it would pass over them in silence. */
 #ifndef CAIRN_CLUSTER_VALUES_RECORD_H
 #define CAIRN_CLUSTER_VALUES_RECORD_H
 

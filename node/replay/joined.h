@@ -12,7 +12,7 @@
 
 #include "cluster/base/status.h"
 #include "cluster/replay/log_reader.h"
-#include "cluster/step/state_reader.h"
+#include "cluster/step/snapshots/state_reader.h"
 #include "node/backup/backup_file.h"
 
 struct joined;

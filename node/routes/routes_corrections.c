@@ -1,6 +1,6 @@
 /* What an organiser does to a player by hand: he is banned, given or taken points, a claim of his
- * is voided. The leader of the player's range decides (cluster/step/corrections.c); others pass it
- * on.
+ * is voided. The leader of the player's range decides (cluster/step/requests/corrections.c); others
+ * pass it on.
  */
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
-/* The cluster's level (cluster/step/level.c): what it is, what the next one waits for, and what
- * an operator wants of it. Any node takes an order, and tells the others. */
+/* The cluster's level (cluster/step/nodes/level.c): what it is, what the next one waits for, and
+ * what an operator wants of it. Any node takes an order, and tells the others. */
 #include <stdio.h>
 #include <string.h>
 

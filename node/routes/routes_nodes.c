@@ -1,5 +1,6 @@
 /* What operators want of the cluster's nodes: that one drains, that it does not, that a dead one is
- * removed. The system group's leader decides (cluster/step/member_states.c); others pass it on. */
+ * removed. The system group's leader decides (cluster/step/nodes/member_states.c); others pass it
+ * on. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

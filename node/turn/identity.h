@@ -1,6 +1,6 @@
 /* node/turn/identity.h -- Who this node is, as its data directory remembers it: a random id that
  * goes with the data and not with the name, the number of its last start, and what a start is
- * judged by (cluster/step/start.h). Thinking thread.
+ * judged by (cluster/step/nodes/start.h). Thinking thread.
  *
  * Numbers of starts rise, and never come again, whatever becomes of the directory: each is above
  * the last one and above the time, and has 20 random bits. Others take messages of a newer start

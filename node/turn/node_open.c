@@ -1,5 +1,6 @@
 /* Opening a node's directory, and what it begins with: its own groups, the cluster that takes it
- * in, or one that it founds. What a start may do is decided in the core (cluster/step/start.h). */
+ * in, or one that it founds. What a start may do is decided in the core
+ * (cluster/step/nodes/start.h). */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>

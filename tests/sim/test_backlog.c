@@ -6,7 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "cluster/step/summary_parts.h"
+#include "cluster/step/hunts/summary_parts.h"
 #include "proto/envelope.h"
 #include "tests/sim/roster.h"
 

@@ -7,8 +7,8 @@
 #include <cmocka.h>
 
 #include "cluster/ranges/range_state_internal.h"
-#include "cluster/step/corrections.h"
-#include "cluster/step/rollout.h"
+#include "cluster/step/requests/corrections.h"
+#include "cluster/step/hunts/rollout.h"
 #include "cluster/system/system_state_internal.h"
 #include "tests/sim/roster.h"
 

@@ -6,7 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "cluster/step/links.h"
+#include "cluster/step/nodes/links.h"
 #include "tests/sim/roster.h"
 
 #define EPOCH_MS 1000

@@ -6,7 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "cluster/step/start.h"
+#include "cluster/step/nodes/start.h"
 #include "tests/sim/play.h"
 
 #define RANGES   4

@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "cluster/step/inquiry.h"
+#include "cluster/step/nodes/inquiry.h"
 #include "tests/sim/roster.h"
 
 #define EPOCH_MS       1000

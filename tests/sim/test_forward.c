@@ -6,7 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "cluster/step/leaders.h"
+#include "cluster/step/requests/leaders.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/sim/roster.h"
 

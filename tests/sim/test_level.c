@@ -6,7 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "cluster/step/level.h"
+#include "cluster/step/nodes/level.h"
 #include "tests/sim/play.h"
 #include "tests/sim/recover_disks.h"
 

@@ -4,8 +4,8 @@
  * back, and it is a member like any other.
  *
  * For the exchange itself the world holds still: what a node wrote in its last second may be known
- * to nobody who is left (cluster/step/start.h), and is not promised. It is drawn from a stream of
- * chance of its own. */
+ * to nobody who is left (cluster/step/nodes/start.h), and is not promised. It is drawn from a
+ * stream of chance of its own. */
 #include "cluster/base/check.h"
 #include "tests/sim/world_internal.h"
 

@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "cluster/step/router.h"
+#include "cluster/step/requests/router.h"
 
 static struct router router;
 

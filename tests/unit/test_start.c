@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "cluster/step/start.h"
+#include "cluster/step/nodes/start.h"
 
 #define US    UINT64_C(50)
 #define WRITE UINT64_C(1000) /* our directory's last */

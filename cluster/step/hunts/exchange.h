@@ -1,0 +1,31 @@
+/* cluster/step/hunts/exchange.h -- Summaries between nodes, pushed and pulled. */
+#ifndef CAIRN_CLUSTER_STEP_HUNTS_EXCHANGE_H
+#define CAIRN_CLUSTER_STEP_HUNTS_EXCHANGE_H
+
+#include <stdint.h>
+
+#include "cluster/base/status.h"
+#include "cluster/ranges/range_state.h"
+#include "cluster/values/message.h"
+
+struct cluster;
+struct range_replica;
+
+struct exchange {
+    uint64_t pull_ms; /* when what is missing is asked for again */
+};
+
+void exchange_push(struct cluster *cluster, const struct range_replica *local,
+                   const struct range_applied *applied);
+void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_message *pull);
+MUST_USE enum status exchange_received(struct cluster *cluster,
+                                       const struct summary_message *message);
+void exchange_part_pulled(struct cluster *cluster, uint64_t node,
+                          const struct summary_place *place);
+MUST_USE enum status exchange_part_received(struct cluster *cluster, uint64_t node,
+                                            const struct summary_part_message *part);
+/* Asks whoever knows for the range's summary that covers the epoch; false: nobody this time. */
+bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch);
+void exchange_tick(struct cluster *cluster);
+
+#endif

@@ -1,0 +1,79 @@
+#include "cluster/step/hunts/hunt_commands.h"
+
+#include "cluster/base/check.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/state.h"
+
+/* DELETE applies only to a hunt with an active version, and only DELETE makes the ranges drop what
+ * they learned of it. So a cancelled hunt first gets a placeholder version, which never opens. If
+ * the leader fails in between, the placeholder is listed, and the repeated order deletes it. */
+static void delete_cancelled(struct cluster *cluster, uint64_t token, const struct hunt *hunt)
+{
+    const struct definition *cancelled = hunt->versions[hunt->version_count - 1].definition;
+    struct treasure treasure = {.id = hunt->names.names[0], .radius = RADIUS_MIN};
+    const struct definition placeholder = {
+        .hunt = hunt->name,
+        .plane = cancelled != NULL ? cancelled->plane : PLANE_FLAT,
+        .has_opens_at = true,
+        .opens_at_ms = MOMENT_MS_MAX,
+        .treasure_count = 1,
+        .treasures = &treasure,
+    };
+    rollout_define_then_delete(cluster, token, &placeholder);
+}
+
+void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command)
+{
+    const uint8_t extends = command->extends;
+    struct record record = {.hunt = command->hunt};
+    if (cluster_level(cluster) < HUNT_COMMANDS_LEVEL) {
+        rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
+        return;
+    }
+    const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
+    if (command->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {
+        delete_cancelled(cluster, command->token, hunt);
+        return;
+    }
+    switch (command->kind) {
+    case HUNT_PAUSE:
+        record.kind = RECORD_PAUSE;
+        record.body = command->text;
+        record.body_bytes = command->text_bytes;
+        break;
+    case HUNT_TELL:
+        record.kind = RECORD_MESSAGE;
+        record.body = command->text;
+        record.body_bytes = command->text_bytes;
+        break;
+    case HUNT_DELETE:
+        record.kind = RECORD_DELETE;
+        break;
+    case HUNT_RESUME:
+        record.kind = RECORD_RESUME;
+        record.body = &extends;
+        record.body_bytes = sizeof extends;
+        break;
+    }
+    rollout_propose(cluster, command->token, &record);
+}
+
+/* All ranges have settled what was before, and forgotten the hunt with that; and no board that it
+ * was on is kept any more, so nobody sees it as another one's. */
+void hunt_commands_tick(struct cluster *cluster)
+{
+    uint64_t settled;
+    if (!cluster_settled(cluster, &settled) ||
+        cluster->rollout.free_index > group_applied(cluster->system_replica->group))
+        return;
+    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
+        const struct hunt *hunt = system_state_hunt(cluster->system, i);
+        if (hunt->ended_from == 0 || hunt->freed || settled < hunt->ended_from + BOARDS_KEPT)
+            continue;
+        const struct record record = {.kind = RECORD_FREE, .hunt = hunt->number};
+        (void)(groups_propose(cluster, cluster->system_replica->group, &record,
+                              &cluster->rollout.free_index) == STATUS_OK);
+        return;
+    }
+}

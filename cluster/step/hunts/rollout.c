@@ -1,0 +1,486 @@
+/* One epoch for all ranges: how a new version of a hunt becomes active everywhere at once.
+ *
+ *   PUT -> DEFINE in the system group's log: the version has its number, and is undecided
+ *       -> each range's leader logs LEARN(v, text) in its range and tells the system group's leader
+ *          its promise p: no epoch after p opens in this range before RESOLVE
+ *       -> with all promises: ACTIVATE(v, max p + 1) in the system group's log;
+ *          after DECIDE_MS without all: CANCEL
+ *       -> each range's leader logs RESOLVE(v, epoch or none) in its range.
+ *
+ * Only what stands in a range's own log moves its replicas. Whatever is lost on the way is sent
+ * again: LEARN and RESOLVE once in each term, promises every REPORT_MS until they are answered. */
+#include "cluster/step/hunts/rollout.h"
+
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/hunts/hunt_commands.h"
+#include "cluster/step/hunts/pausing.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/system.h"
+
+#define DECIDE_MS 5000
+#define REPORT_MS 100
+
+static void reply_defined(struct cluster *cluster, struct defining *defining,
+                          const struct effect *what)
+{
+    struct effect *effect = effects_add(cluster->effects, EFFECT_DEFINED);
+    effect->defined = what->defined;
+    effect->defined.token = defining->token;
+    effect->defined.version = defining->version;
+    defining->in_use = false;
+}
+
+static void reply_status(struct cluster *cluster, struct defining *defining, enum status status)
+{
+    struct effect what = {0};
+    what.defined.status = status;
+    reply_defined(cluster, defining, &what);
+}
+
+void rollout_refuse(struct cluster *cluster, uint64_t token, enum status status)
+{
+    struct defining defining = {.token = token};
+    reply_status(cluster, &defining, status);
+}
+
+static struct defining *free_defining(struct cluster *cluster)
+{
+    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
+        if (!cluster->rollout.defining[i].in_use)
+            return &cluster->rollout.defining[i];
+    }
+    return NULL;
+}
+
+bool rollout_has_capacity(const struct cluster *cluster)
+{
+    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
+        if (!cluster->rollout.defining[i].in_use)
+            return true;
+    }
+    return false;
+}
+
+/* The canonical form, in the turn's memory. */
+static const uint8_t *encode_definition(struct cluster *cluster,
+                                        const struct definition *definition, size_t *ret_bytes)
+{
+    const size_t bytes = definition_bytes(definition);
+    uint8_t *data = arena_take(&cluster->arena, bytes);
+    struct writer writer;
+    writer_init(&writer, data, bytes);
+    definition_encode(definition, &writer);
+    CHECK(writer_ok(&writer));
+    CHECK(writer.used == bytes);
+    *ret_bytes = bytes;
+    return data;
+}
+
+uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record)
+{
+    struct defining *defining = free_defining(cluster);
+    if (cluster->stopping || !system_leads(cluster) || cluster_settings(cluster) == NULL ||
+        defining == NULL) {
+        rollout_refuse(cluster, token, STATUS_NOT_LEADER);
+        return 0;
+    }
+    uint64_t index;
+    struct group *group = cluster->system_replica->group;
+    const enum status status = groups_propose(cluster, group, record, &index);
+    if (status != STATUS_OK) {
+        rollout_refuse(cluster, token, status == STATUS_TOO_LARGE ? status : STATUS_NOT_LEADER);
+        return 0;
+    }
+    *defining = (struct defining){
+        .in_use = true,
+        .token = token,
+        .index = index,
+        .term = group_term(group),
+        .extends = record->kind == RECORD_RESUME && record->body[0] == 1,
+    };
+    return index;
+}
+
+static uint64_t propose_definition(struct cluster *cluster, uint64_t token,
+                                   const struct definition *definition)
+{
+    struct record record = {.kind = RECORD_DEFINE};
+    record.body = encode_definition(cluster, definition, &record.body_bytes);
+    return rollout_propose(cluster, token, &record);
+}
+
+void rollout_define(struct cluster *cluster, const struct cluster_event *event)
+{
+    (void)propose_definition(cluster, event->define.token, event->define.definition);
+}
+
+void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
+                                const struct definition *definition)
+{
+    struct defining *defining = free_defining(cluster); /* the one that the proposal takes */
+    if (propose_definition(cluster, token, definition) != 0)
+        defining->deletes = true;
+}
+
+static void propose_deletions(struct cluster *cluster)
+{
+    for (uint32_t i = 0; i < DEFINING_MAX && cluster_has_capacity(cluster); i++) {
+        struct defining *defining = &cluster->rollout.defining[i];
+        if (!defining->in_use || !defining->delete_due)
+            continue;
+        defining->in_use = false;
+        const struct record record = {.kind = RECORD_DELETE, .hunt = defining->hunt};
+        (void)rollout_propose(cluster, defining->token, &record);
+    }
+}
+
+/* The ranges whose promise for this version is not in. */
+static void list_missing(struct cluster *cluster, const struct learning *learning,
+                         struct effect *what)
+{
+    const uint32_t ranges = cluster_settings(cluster)->ranges;
+    uint32_t *missing = arena_take(&cluster->arena, ranges * sizeof *missing);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < ranges; i++) {
+        if (!learning->reported[i])
+            missing[count++] = i;
+    }
+    what->defined.missing = missing;
+    what->defined.missing_count = count;
+}
+
+static void reply_decided(struct cluster *cluster, const struct system_change *change)
+{
+    const struct hunt *hunt = system_state_hunt(cluster->system, change->hunt);
+    const struct hunt_version *version = hunt_version(hunt, change->version);
+    struct effect what = {0};
+    if (version->state == VERSION_ACTIVE) {
+        what.defined.active_from_epoch = version->active_from_epoch;
+    } else {
+        what.defined.status = STATUS_NOT_FOUND;
+        if (cluster->rollout.learning[change->hunt] != NULL)
+            list_missing(cluster, cluster->rollout.learning[change->hunt], &what);
+    }
+    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
+        struct defining *defining = &cluster->rollout.defining[i];
+        if (!defining->in_use || !defining->applied || defining->kind == RECORD_PAUSE ||
+            defining->hunt != change->hunt || defining->version != change->version)
+            continue;
+        if (defining->deletes && version->state == VERSION_ACTIVE)
+            defining->delete_due = true;
+        else
+            reply_defined(cluster, defining, &what);
+    }
+}
+
+/* There is more to come of it than the record. */
+static bool is_under_way(enum record_kind kind)
+{
+    return kind == RECORD_DEFINE || kind == RECORD_RESUME || kind == RECORD_DELETE ||
+           kind == RECORD_PAUSE;
+}
+
+/* Somebody asks once more to resume a hunt in the same way, whose first answer may be lost: he
+ * waits for the version that does it, too. */
+static bool is_being_resumed(const struct cluster *cluster, const struct defining *defining,
+                             const struct system_change *change)
+{
+    if (change->kind != RECORD_RESUME || change->status != STATUS_CONFLICT)
+        return false;
+    const struct hunt *hunt = system_state_hunt(cluster->system, change->hunt);
+    const struct hunt_version *undecided = hunt_undecided(hunt);
+    return undecided != NULL && undecided->definition->resumes == hunt->pause.number &&
+           (undecided->definition->paused_at_ms != 0) == defining->extends;
+}
+
+/* What somebody waits for was applied; a version is not decided by that yet, and a pause is for the
+ * ranges to take. */
+static void answer_applied(struct cluster *cluster, uint64_t index, uint64_t term,
+                           const struct system_change *change)
+{
+    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
+        struct defining *defining = &cluster->rollout.defining[i];
+        if (!defining->in_use || defining->applied || defining->index != index)
+            continue;
+        if (defining->term != term) {
+            reply_status(cluster, defining, STATUS_NOT_LEADER);
+        } else if (!is_under_way(change->kind) ||
+                   (change->status != STATUS_OK && !is_being_resumed(cluster, defining, change))) {
+            reply_status(cluster, defining, change->status);
+        } else {
+            defining->applied = true;
+            defining->kind = change->kind;
+            defining->since_ms = cluster_now_ms(cluster);
+            defining->hunt = change->hunt;
+            defining->version = change->version;
+        }
+    }
+}
+
+void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
+                     const struct system_change *change)
+{
+    if (change->kind == RECORD_DEFINE || change->kind == RECORD_MEMBER_STATE ||
+        change->kind == RECORD_BACKUP || change->kind == RECORD_PAUSE ||
+        change->kind == RECORD_RESUME || change->kind == RECORD_MESSAGE ||
+        change->kind == RECORD_DELETE)
+        answer_applied(cluster, index, term, change);
+    else if (change->status == STATUS_OK &&
+             (change->kind == RECORD_ACTIVATE || change->kind == RECORD_CANCEL))
+        reply_decided(cluster, change);
+}
+
+uint64_t rollout_promise(const struct range_replica *local)
+{
+    const uint64_t promise = range_state_promise(local->state);
+    /* One of ours that is not applied yet will promise at least the epoch of its stamp. */
+    if (local->logged.rollout.learn_index != 0 && local->logged.rollout.learn_epoch < promise)
+        return local->logged.rollout.learn_epoch;
+    return promise;
+}
+
+static void put_learn(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt,
+                      const struct hunt_version *version)
+{
+    struct record record = {
+        .kind = RECORD_LEARN,
+        .stamp = hlc_now(&cluster->hlc, cluster->now.physical_us),
+        .hunt = hunt->number,
+        .version = version->version,
+    };
+    record.body = encode_definition(cluster, version->definition, &record.body_bytes);
+    uint64_t index;
+    if (groups_propose(cluster, local->replica.group, &record, &index) != STATUS_OK)
+        return;
+    local->logged.rollout.learn_version[hunt->number] = version->version;
+    local->logged.rollout.learn_index = index;
+    local->logged.rollout.learn_epoch = epoch_of(record.stamp, cluster_settings(cluster)->epoch_ms);
+}
+
+/* What this range has not heard of goes into its log. */
+static void learn_new(struct cluster *cluster, struct range_replica *local)
+{
+    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
+        const struct hunt *hunt = system_state_hunt(cluster->system, i);
+        const struct hunt_version *version = hunt_undecided(hunt);
+        if (version == NULL || local->logged.rollout.learn_index != 0 ||
+            !cluster_has_capacity(cluster))
+            continue;
+        if (range_state_learned(local->state, hunt->number) < version->version &&
+            local->logged.rollout.learn_version[i] < version->version)
+            put_learn(cluster, local, hunt, version);
+    }
+}
+
+static void put_resolve(struct cluster *cluster, struct range_replica *local,
+                        const struct range_learned *learned, const struct hunt_version *version)
+{
+    const bool active = version != NULL && version->state == VERSION_ACTIVE;
+    const struct record record = {
+        .kind = RECORD_RESOLVE,
+        .hunt = learned->hunt,
+        .version = learned->version,
+        .epoch = active ? version->active_from_epoch : RECORD_NO_EPOCH,
+    };
+    uint64_t index;
+    if (groups_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
+        local->logged.rollout.resolve_version[learned->hunt] = learned->version;
+}
+
+static void report(struct cluster *cluster, const struct range_replica *local,
+                   const struct range_learned *learned)
+{
+    const struct learned_message report = {
+        .range = local->replica.number,
+        .hunt = learned->hunt,
+        .version = learned->version,
+        .promise = learned->promise,
+    };
+    const uint64_t leader = cluster_system_leader(cluster);
+    if (leader == cluster->config.node) {
+        rollout_received(cluster, &report);
+        return;
+    }
+    if (leader == 0)
+        return;
+    cluster_send(cluster, leader, &(struct message){.kind = MESSAGE_LEARNED, .learned = report});
+}
+
+/* A version of this range that is not resolved: its end is logged, or its promise told again. */
+static void settle_learned(struct cluster *cluster, struct range_replica *local,
+                           const struct range_learned *learned, bool reports_due)
+{
+    const struct hunt *hunt = system_state_hunt(cluster->system, learned->hunt);
+    if (hunt == NULL || learned->version > hunt->newest)
+        return;
+    /* One that is forgotten was cancelled: for any other this range's promise was needed. */
+    const struct hunt_version *version = hunt_version(hunt, learned->version);
+    if (version != NULL && version->state == VERSION_DEFINED) {
+        if (reports_due)
+            report(cluster, local, learned);
+    } else if (local->logged.rollout.resolve_version[learned->hunt] < learned->version) {
+        put_resolve(cluster, local, learned, version);
+    }
+}
+
+/* RESOLVE goes first: a range that has learned a re-created hunt then knows that the old one ended.
+ */
+void rollout_tick_range(struct cluster *cluster, struct range_replica *local)
+{
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    const bool reports_due = now_ms >= local->reports_due_ms;
+    struct range_learned learned;
+    bool any = false;
+    for (uint32_t at = 0; range_state_unresolved(local->state, at, &learned); at++) {
+        if (!cluster_has_capacity(cluster))
+            return;
+        settle_learned(cluster, local, &learned, reports_due);
+        any = true;
+    }
+    if (any && reports_due)
+        local->reports_due_ms = now_ms + REPORT_MS;
+    else if (!any)
+        local->reports_due_ms = 0; /* the next one is told at once */
+    learn_new(cluster, local);
+}
+
+/* The gathering of one hunt's undecided version; made when first needed. */
+static struct learning *learning_of(struct cluster *cluster, const struct hunt *hunt)
+{
+    struct learning *learning = cluster->rollout.learning[hunt->number];
+    if (learning == NULL) {
+        learning = calloc(1, sizeof *learning);
+        if (learning == NULL)
+            return NULL;
+        cluster->rollout.learning[hunt->number] = learning;
+    }
+    if (learning->version != hunt->newest) {
+        *learning = (struct learning){.version = hunt->newest, .since_ms = cluster_now_ms(cluster)};
+    }
+    return learning;
+}
+
+void rollout_received(struct cluster *cluster, const struct learned_message *message)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL || message->range >= settings->ranges || !system_leads(cluster))
+        return;
+    const struct hunt *hunt = system_state_hunt(cluster->system, message->hunt);
+    const struct hunt_version *undecided = hunt != NULL ? hunt_undecided(hunt) : NULL;
+    if (undecided == NULL || undecided->version != message->version)
+        return;
+    struct learning *learning = learning_of(cluster, hunt);
+    if (learning == NULL)
+        return;
+    /* A new leader of the range may have learned it again, later: the largest promise counts. */
+    if (message->promise > learning->promise)
+        learning->promise = message->promise;
+    if (!learning->reported[message->range]) {
+        learning->reported[message->range] = true;
+        learning->reported_count++;
+    }
+}
+
+static void decide(struct cluster *cluster, const struct hunt *hunt, struct learning *learning,
+                   enum record_kind kind)
+{
+    const struct record record = {
+        .kind = kind,
+        .hunt = hunt->number,
+        .version = learning->version,
+        .epoch = kind == RECORD_ACTIVATE ? hlc_add(learning->promise, 1) : 0,
+    };
+    uint64_t index;
+    if (groups_propose(cluster, cluster->system_replica->group, &record, &index) == STATUS_OK)
+        learning->decided = true;
+}
+
+static void tick_hunt(struct cluster *cluster, const struct hunt *hunt)
+{
+    if (hunt_undecided(hunt) == NULL)
+        return;
+    struct learning *learning = learning_of(cluster, hunt);
+    if (learning == NULL || learning->decided)
+        return;
+    if (learning->reported_count == cluster_settings(cluster)->ranges)
+        decide(cluster, hunt, learning, RECORD_ACTIVATE);
+    else if (cluster_now_ms(cluster) - learning->since_ms >= DECIDE_MS)
+        decide(cluster, hunt, learning, RECORD_CANCEL);
+}
+
+/* Leadership lost: pending DEFINEs have an unknown outcome. Compare the role too, not only the
+ * term: a leader without a quorum steps down within its term. */
+static void drop_defining(struct cluster *cluster)
+{
+    const bool leads = group_role(cluster->system_replica->group) == GROUP_LEADER;
+    const uint64_t term = group_term(cluster->system_replica->group);
+    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
+        struct defining *defining = &cluster->rollout.defining[i];
+        if (defining->in_use && (!leads || defining->term != term))
+            reply_status(cluster, defining, STATUS_NOT_LEADER);
+    }
+}
+
+/* Those who pause a hunt wait until the ranges have taken that. */
+static void reply_paused(struct cluster *cluster)
+{
+    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
+        struct defining *defining = &cluster->rollout.defining[i];
+        struct effect what = {0};
+        if (defining->in_use && defining->applied && defining->kind == RECORD_PAUSE &&
+            pausing_done(cluster, defining->hunt, defining->since_ms, &what))
+            reply_defined(cluster, defining, &what);
+    }
+}
+
+bool rollout_finished(const struct cluster *cluster)
+{
+    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
+        if (cluster->rollout.defining[i].in_use)
+            return false;
+    }
+    return true;
+}
+
+void rollout_applied_range(struct range_replica *local, uint64_t index)
+{
+    if (local->logged.rollout.learn_index == index)
+        local->logged.rollout.learn_index = 0;
+}
+
+void rollout_adopted_range(struct range_replica *local)
+{
+    local->logged.rollout.learn_index = 0;
+}
+
+void rollout_tick(struct cluster *cluster)
+{
+    const uint64_t term = group_term(cluster->system_replica->group);
+    if (cluster->rollout.term != term) {
+        cluster->rollout.term = term;
+        for (uint32_t i = 0; i < HUNTS_MAX; i++) {
+            free(cluster->rollout.learning[i]);
+            cluster->rollout.learning[i] = NULL;
+        }
+    }
+    drop_defining(cluster);
+    if (cluster_settings(cluster) == NULL || !system_leads(cluster))
+        return;
+    reply_paused(cluster);
+    propose_deletions(cluster);
+    hunt_commands_tick(cluster);
+    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
+        if (!cluster_has_capacity(cluster))
+            return;
+        tick_hunt(cluster, system_state_hunt(cluster->system, i));
+    }
+}
+
+void rollout_free(struct cluster *cluster)
+{
+    for (uint32_t i = 0; i < HUNTS_MAX; i++)
+        free(cluster->rollout.learning[i]);
+}

@@ -1,0 +1,270 @@
+/* Settling: who has won, logged by each range for itself.
+ *
+ * There is no coordinator. Every node collects the ledgers of all ranges; when all are in through
+ * an epoch, each range's leader computes the same settlement from them and logs its own share:
+ * SETTLE, which its replicas apply without ever seeing a ledger of another range. Ledgers are
+ * forgotten when all ranges have settled. */
+#include "cluster/step/hunts/settle.h"
+
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "cluster/hunt/given.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/state.h"
+
+/* The budget for the ledgers that a node holds for settling. What does not fit stays with the
+ * range's replicas, and is pulled when there is room (exchange.c). */
+#define LEDGER_BYTES_SHARED ((size_t)64 << 20)
+#define LEDGER_BYTES_RANGE  ((size_t)4 << 20)
+_Static_assert(GIVEN_MAX * sizeof(struct ledger_reaction) < LEDGER_BYTES_RANGE,
+               "the reactions of an epoch fit");
+
+/* The budget for the ledgers that a range retains until all ranges have settled them: its share of
+ * BACKLOG_BYTES_ALL, but between LEDGER_BYTES_RANGE and BACKLOG_BYTES_RANGE_MAX. */
+#define BACKLOG_BYTES_ALL       ((size_t)256 << 20)
+#define BACKLOG_BYTES_RANGE_MAX ((size_t)64 << 20)
+_Static_assert(SUPPLY_MAX * sizeof(struct ledger_claim) < BACKLOG_BYTES_RANGE_MAX,
+               "a single range can award the largest supply in one epoch");
+
+/* A full budget is logged at most this often. */
+#define NOTE_MS 60000
+
+static size_t backlog_budget(uint32_t ranges)
+{
+    const size_t share = BACKLOG_BYTES_ALL / ranges;
+    if (share > BACKLOG_BYTES_RANGE_MAX)
+        return BACKLOG_BYTES_RANGE_MAX;
+    return share > LEDGER_BYTES_RANGE ? share : LEDGER_BYTES_RANGE;
+}
+
+enum status settle_begin(struct cluster *cluster)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    const struct caps *caps = &cluster->config.caps;
+    const size_t budget = caps->ledgers_bytes != 0
+                              ? caps->ledgers_bytes
+                              : LEDGER_BYTES_SHARED + settings->ranges * LEDGER_BYTES_RANGE;
+    cluster->settling.backlog_bytes_max =
+        caps_or(caps->backlog_bytes, (uint32_t)backlog_budget(settings->ranges));
+    cluster->settling.ledgers = ledgers_new(settings->ranges, settings->first_epoch, budget);
+    cluster->settling.body = malloc(SETTLE_PART_BYTES_MAX);
+    const bool made = cluster->settling.ledgers != NULL && cluster->settling.body != NULL;
+    return made ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+void settle_diverged(struct cluster *cluster, uint32_t range, uint64_t epoch)
+{
+    if (cluster->settling.diverged)
+        return;
+    cluster->settling.diverged = true;
+    cluster_note(cluster, NOTE_ERROR, "range %u has diverged in epoch %llu: nothing is settled",
+                 range, (unsigned long long)epoch);
+}
+
+/* True at most once in NOTE_MS. */
+static bool note_due(const struct cluster *cluster, uint64_t *due_ms)
+{
+    if (cluster_now_ms(cluster) < *due_ms)
+        return false;
+    *due_ms = cluster_now_ms(cluster) + NOTE_MS;
+    return true;
+}
+
+bool settle_admits(struct cluster *cluster, const struct range_replica *local,
+                   const struct action *action)
+{
+    struct settle_progress *settling = &cluster->settling;
+    const bool reaction = action->kind == ACTION_REACTION;
+    /* Reactions are shed first, so that a flood of them keeps nobody from a prize. */
+    const size_t limit = (reaction ? 1 : 2) * settling->backlog_bytes_max;
+    if (range_state_backlog_bytes(local->state) < limit ||
+        !engine_needs_settling(range_state_engine(local->state), action))
+        return true;
+    if (note_due(cluster, &settling->backlog_note_ms[reaction]))
+        cluster_note(
+            cluster, NOTE_WARNING,
+            "range %u rejects %s: %zu KiB wait to be settled, which needs a leader for every range",
+            local->replica.number, reaction ? "reactions" : "claims of limited treasures",
+            range_state_backlog_bytes(local->state) >> 10);
+    return false;
+}
+
+static enum status taken(struct cluster *cluster, const struct summary *summary, enum status status)
+{
+    if (status == STATUS_CONFLICT)
+        settle_diverged(cluster, summary->range, summary->from);
+    if (status == STATUS_FULL && note_due(cluster, &cluster->settling.full_note_ms))
+        cluster_note(cluster, NOTE_WARNING, "no room for the ledger of range %u, epoch %llu",
+                     summary->range, (unsigned long long)summary->from);
+    return status == STATUS_NO_MEMORY ? status : STATUS_OK;
+}
+
+enum status settle_summary(struct cluster *cluster, const struct summary *summary)
+{
+    return taken(cluster, summary, ledgers_add(cluster->settling.ledgers, summary));
+}
+
+enum status settle_fill(struct cluster *cluster, const struct summary *summary)
+{
+    return taken(cluster, summary, ledgers_fill(cluster->settling.ledgers, summary));
+}
+
+void settle_forget_before(struct cluster *cluster, uint64_t epoch)
+{
+    ledgers_drop_before(cluster->settling.ledgers, epoch);
+}
+
+void settle_applied(struct cluster *cluster, const struct range_applied *applied)
+{
+    if (applied->all_settled_next > 0)
+        ledgers_drop_before(cluster->settling.ledgers, applied->all_settled_next);
+}
+
+void settle_tick(struct cluster *cluster)
+{
+    if (cluster->settling.ledgers == NULL)
+        return;
+    struct ledgers_settled settled;
+    ledgers_settled(cluster->settling.ledgers, &settled);
+    if (settled.differs)
+        settle_diverged(cluster, settled.range, settled.epoch);
+    cluster->settling.all_settled_next = settled.next;
+    ledgers_drop_before(cluster->settling.ledgers, settled.next);
+}
+
+/* What this range knows as awarded, in the turn's memory. */
+static void list_awarded(struct cluster *cluster, const struct engine *engine,
+                         struct settle_input *input)
+{
+    const uint32_t count = engine_awarded_list(engine, NULL, 0);
+    struct engine_awarded *list = arena_take(&cluster->arena, (count + 1) * sizeof *list);
+    (void)engine_awarded_list(engine, list, count);
+    input->awarded = list;
+    input->awarded_count = count;
+}
+
+/* Most ranges settle the same run at the same time: it is computed once. */
+static bool settled_before(const struct cluster *cluster, const struct settle_input *input)
+{
+    const struct settlement *kept = cluster->settling.last;
+    return kept != NULL && kept->from == input->from && kept->through == input->through &&
+           cluster->settling.last_after == input->settled_digest;
+}
+
+/* NULL: it cannot be had now. */
+static const struct settlement *settlement_for(struct cluster *cluster,
+                                               const struct range_replica *local, uint64_t through)
+{
+    const struct engine *engine = range_state_engine(local->state);
+    struct settle_input input = {
+        .from = range_state_settle_next(local->state),
+        .through = through,
+        .ranges = cluster_settings(cluster)->ranges,
+        .settled_digest = engine_settled_digest(engine),
+    };
+    if (settled_before(cluster, &input))
+        return cluster->settling.last;
+    struct settle_ledger *ledgers;
+    if (ledgers_gather(cluster->settling.ledgers, input.from, through, &ledgers,
+                       &input.ledger_count) != STATUS_OK)
+        return NULL;
+    input.ledgers = ledgers;
+    list_awarded(cluster, engine, &input);
+    struct settlement *computed = NULL;
+    const enum status status = settle_compute(&input, &computed);
+    free(ledgers);
+    if (status == STATUS_CORRUPT)
+        settle_diverged(cluster, local->replica.number, input.from);
+    if (status != STATUS_OK)
+        return NULL;
+    settlement_free(cluster->settling.last);
+    cluster->settling.last = computed;
+    cluster->settling.last_after = input.settled_digest;
+    return computed;
+}
+
+/* Logs the parts of the run that are not in the log yet, as many as there is room for: what waits
+ * for the disk is bounded, and a share is not. */
+static void log_parts(struct cluster *cluster, struct range_replica *local,
+                      const struct settle_share *share)
+{
+    struct settle_run *run = &local->logged.settle_run;
+    while (run->logged < run->parts && cluster_has_capacity(cluster)) {
+        struct writer writer;
+        writer_init(&writer, cluster->settling.body, SETTLE_PART_BYTES_MAX);
+        settle_encode_part(share, run->logged + 1, &writer);
+        CHECK(writer_ok(&writer));
+        const struct record record = {
+            .kind = RECORD_SETTLE,
+            .body = cluster->settling.body,
+            .body_bytes = writer.used,
+        };
+        if (groups_propose(cluster, local->replica.group, &record, &run->index) != STATUS_OK)
+            return;
+        run->logged++;
+    }
+}
+
+/* Some parts of the range's next run are in the log, and others are not. */
+static bool half_logged(const struct range_replica *local)
+{
+    const struct settle_run *run = &local->logged.settle_run;
+    return run->logged < run->parts && run->from == range_state_settle_next(local->state);
+}
+
+/* The end of the run that is to be logged now: of the one that is half in the log, else of all that
+ * is complete. False: there is nothing to do. */
+static bool choose_run(const struct cluster *cluster, const struct range_replica *local,
+                       uint64_t *ret_through)
+{
+    const struct settle_run *run = &local->logged.settle_run;
+    uint64_t through;
+    if (!ledgers_have_all(cluster->settling.ledgers, range_state_settle_next(local->state),
+                          &through))
+        return false;
+    if (half_logged(local)) {
+        *ret_through = run->through;
+        return run->through <= through;
+    }
+    *ret_through = through;
+    return run->index <= group_applied(local->replica.group) && run->through < through &&
+           through < range_state_open_epoch(local->state);
+}
+
+void settle_tick_range(struct cluster *cluster, struct range_replica *local)
+{
+    struct settle_run *run = &local->logged.settle_run;
+    uint64_t through;
+    if (cluster->settling.diverged || !choose_run(cluster, local, &through))
+        return;
+    const uint32_t decided = engine_undecided(range_state_engine(local->state), through);
+    if (decided > 0 && actions_must_hold(cluster, local, decided))
+        return;
+    const struct settlement *settlement = settlement_for(cluster, local, through);
+    if (settlement == NULL)
+        return;
+    struct settle_share share = {
+        .settlement = settlement,
+        .range = local->replica.number,
+        .all_settled_next = cluster->settling.all_settled_next,
+    };
+    /* All parts of a run say the same of all ranges. */
+    if (half_logged(local))
+        share.all_settled_next = run->all_settled_next;
+    else
+        *run = (struct settle_run){
+            .from = settlement->from,
+            .through = through,
+            .all_settled_next = share.all_settled_next,
+            .parts = settle_parts(&share),
+        };
+    log_parts(cluster, local, &share);
+}
+
+void settle_free(struct cluster *cluster)
+{
+    settlement_free(cluster->settling.last);
+    ledgers_free(cluster->settling.ledgers);
+    free(cluster->settling.body);
+}

@@ -1,0 +1,51 @@
+/* cluster/step/hunts/summary_parts.h -- Transfer of epoch summaries of any size between nodes.
+ *
+ * A peer message holds at most 4 MiB, and a summary may be much larger: its ledger has every
+ * pending claim of an epoch, and its boards the top list of every hunt. So of a summary above
+ * SUMMARY_PART_BYTES only the first part is sent. The receiver requests the others one by one,
+ * which is also the flow control; the sender keeps no state. A transfer that stalls is dropped, and
+ * the summary is pulled again like any missing one (exchange.c).
+ *
+ * Programs before level 6 do not know parts. They get one message, if the summary fits. */
+#ifndef CAIRN_CLUSTER_STEP_HUNTS_SUMMARY_PARTS_H
+#define CAIRN_CLUSTER_STEP_HUNTS_SUMMARY_PARTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/base/bounds.h"
+#include "cluster/base/status.h"
+#include "cluster/epochs/summary.h"
+#include "cluster/values/message.h"
+
+struct cluster;
+struct summary_transfer;
+
+#define SUMMARY_PARTS_LEVEL 6
+
+/* For each range at most one incoming summary with boards and one without, so that new boards
+ * cannot starve the old ledgers that settling waits for. */
+struct summary_parts {
+    struct summary_transfer *transfers[RANGES_MAX][2]; /* by range and `whole`; NULL: none */
+};
+
+void summary_parts_free(struct cluster *cluster);
+
+/* Sends the summary, or its first part. The summary must last until the end of the turn. */
+void summary_parts_send(struct cluster *cluster, uint64_t node, const struct summary *summary,
+                        bool whole);
+/* Answers a request for a further part; `summary` is NULL when this node no longer has it. */
+void summary_parts_answer(struct cluster *cluster, uint64_t node, const struct summary_place *place,
+                          const struct summary *summary);
+
+/* Takes a part. After the last one *ret_summary is the summary, with a reference for the caller,
+ * and *ret_whole what its first part said; else it is NULL. STATUS_NO_MEMORY. */
+MUST_USE enum status summary_parts_received(struct cluster *cluster, uint64_t node,
+                                            const struct summary_part_message *part,
+                                            struct summary **ret_summary, bool *ret_whole);
+/* Whether a summary of the range that covers the epoch is being received. */
+bool summary_parts_coming(const struct cluster *cluster, uint32_t range, uint64_t epoch);
+/* Retries lost requests, and drops transfers that have stalled. */
+void summary_parts_tick(struct cluster *cluster);
+
+#endif

@@ -1,0 +1,171 @@
+/* Whose clock is off.
+ *
+ * A message stamped more than HLC_MAX_OFFSET_US ahead of our clock is dropped whole (cluster.c), so
+ * nobody adopts a bad clock's time. Who is right is another question, which pings and acks of
+ * membership answer: they carry the clock as a number that is only compared. A node that finds most
+ * others far to one side of it is itself the one (members/skew.h), fast or slow, and stands aside:
+ *
+ *   - it hands over what it leads, where somebody hears it; a leader whose messages nobody takes
+ *     is replaced after an election time-out all the same;
+ *   - its groups ask for no votes (group_set_passive);
+ *   - it is not ready, says why, and tells the others, who hand nothing to it.
+ *
+ * It goes on voting and following: what it acknowledges are terms and bytes, not times. Of two
+ * nodes neither is believed, so both only report. */
+#include "cluster/step/nodes/clocks.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/state.h"
+
+#define JUDGE_US UINT64_C(1000000)
+
+/* That clocks leave groups without a leader is said again after so long. */
+#define STALLED_AGAIN_US UINT64_C(60000000)
+
+/* Offsets are told to others in steps: a new number is a rumour that goes around. */
+#define HINT_CLOCK_US 10000
+
+bool clocks_skewed(const struct cluster *cluster)
+{
+    return cluster->clocks.skew.verdict != SKEW_NONE;
+}
+
+bool clocks_skewed_node(const struct cluster *cluster, uint64_t node)
+{
+    struct members_view view;
+    return members_find(cluster->membership.members, node, &view) && view.hints->skewed;
+}
+
+static void tell_verdict(struct cluster *cluster, enum skew_verdict before)
+{
+    struct clocks *clocks = &cluster->clocks;
+    /* By the middle of the samples; the majority is at least that far away. */
+    const int64_t off_ms = -clocks->own.offset_us / 1000;
+    if (clocks_skewed(cluster))
+        (void)snprintf(clocks->skew_reason, sizeof clocks->skew_reason,
+                       "clock is off by %" PRId64 " ms", off_ms);
+    if (before == clocks->skew.verdict)
+        return;
+    if (clocks_skewed(cluster))
+        cluster_note(cluster, NOTE_WARNING,
+                     "this node's clock is off by %" PRId64
+                     " ms from most others': it leads nothing until it has been right for a while",
+                     off_ms);
+    else
+        cluster_note(cluster, NOTE_INFO, "this node's clock is right again");
+}
+
+/* Somebody's clock is off, and it may be ours: said once, until all is well. */
+static void tell_apart(struct cluster *cluster, uint32_t apart)
+{
+    const bool new = apart > 0 && cluster->clocks.apart == 0;
+    cluster->clocks.apart = apart;
+    if (new && !clocks_skewed(cluster))
+        cluster_note(cluster, NOTE_WARNING,
+                     "clocks of %" PRIu32 " other members are more than %d ms from this node's",
+                     apart, SKEW_OUT_US / 1000);
+}
+
+/* A member whose clock is far from ours; false: there is none. */
+static bool find_apart(const struct cluster *cluster, struct members_view *ret_view)
+{
+    const struct members *members = cluster->membership.members;
+    for (uint32_t i = 1; i < members_count(members); i++) {
+        const struct members_view view = members_at(members, i);
+        const struct skew_sample sample = {view.clock_offset_us, view.clock_error_us};
+        const struct skew_view one = {.samples = &sample, .count = 1, .live = 1};
+        if (view.measured && view.routable && skew_apart(&one) > 0) {
+            *ret_view = view;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool lacks_leader(const struct cluster *cluster)
+{
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica != NULL && group_leader_node(replica->group) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* Messages of Raft that are stamped too far ahead are dropped like others. Where the rest of the
+ * voters is away, that leaves no majority, and whose clock is wrong only an operator can see. */
+static void tell_stalled(struct cluster *cluster)
+{
+    struct clocks *clocks = &cluster->clocks;
+    struct members_view view;
+    const uint64_t now_us = cluster->now.monotonic_us;
+    clocks->apart_reason[0] = '\0';
+    if (clocks->apart == 0 || clocks_skewed(cluster) || !find_apart(cluster, &view))
+        return;
+    const int64_t ahead_ms = view.clock_offset_us / 1000;
+    (void)snprintf(clocks->apart_reason, sizeof clocks->apart_reason,
+                   "no leader: the clock of node %s is %" PRId64
+                   " ms %s this node's, so they do not "
+                   "listen to each other; set the wrong one right",
+                   view.details->name.text, ahead_ms > 0 ? ahead_ms : -ahead_ms,
+                   ahead_ms > 0 ? "ahead of" : "behind");
+    if (!lacks_leader(cluster) ||
+        (clocks->apart_told_us != 0 && now_us - clocks->apart_told_us < STALLED_AGAIN_US))
+        return;
+    clocks->apart_told_us = now_us;
+    cluster_note(cluster, NOTE_WARNING, "%s", clocks->apart_reason);
+}
+
+static void judge_clock(struct cluster *cluster)
+{
+    struct clocks *clocks = &cluster->clocks;
+    struct skew_sample *samples = arena_take(&cluster->arena, MEMBERS_MAX * sizeof *samples);
+    const struct skew_view view = {
+        .samples = samples,
+        .count = members_clocks(cluster->membership.members, &cluster->now, samples),
+        .live = members_live(cluster->membership.members),
+    };
+    if (view.live == 0)
+        return; /* we have left, and are no member among others any more */
+    const enum skew_verdict before = clocks->skew.verdict;
+    (void)skew_step(&clocks->skew, cluster->now.monotonic_us, &view);
+    clocks->measured = skew_median(&view, &clocks->own);
+    tell_verdict(cluster, before);
+    tell_apart(cluster, skew_apart(&view));
+    tell_stalled(cluster);
+}
+
+void clocks_tick(struct cluster *cluster)
+{
+    struct clocks *clocks = &cluster->clocks;
+    const uint64_t now_us = cluster->now.monotonic_us;
+    if (now_us < clocks->judge_us)
+        return;
+    clocks->judge_us = now_us + JUDGE_US;
+    judge_clock(cluster);
+}
+
+static int32_t in_steps(int64_t offset_us)
+{
+    const int64_t steps = offset_us / HINT_CLOCK_US;
+    const int64_t steps_max = INT32_MAX / HINT_CLOCK_US;
+    if (steps > steps_max || steps < -steps_max)
+        return (int32_t)(steps > 0 ? steps_max : -steps_max) * HINT_CLOCK_US;
+    return (int32_t)steps * HINT_CLOCK_US;
+}
+
+void clocks_hint(const struct cluster *cluster, struct member_hints *hints)
+{
+    const struct clocks *clocks = &cluster->clocks;
+    hints->skewed = clocks_skewed(cluster);
+    if (!clocks->measured)
+        return;
+    const uint64_t error_us = clocks->own.error_us < INT32_MAX - HINT_CLOCK_US
+                                  ? clocks->own.error_us + HINT_CLOCK_US
+                                  : INT32_MAX;
+    hints->clock_offset_us = in_steps(clocks->own.offset_us);
+    hints->clock_error_us = (uint32_t)in_steps((int64_t)error_us);
+}

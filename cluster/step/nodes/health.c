@@ -1,0 +1,139 @@
+/* How well the ranges are kept, as far as this node knows: how many replicas can answer for each,
+ * and which have lost their majority. */
+#include "cluster/step/nodes/health.h"
+
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/state.h"
+
+/* The voters of a group, as its replica here knows them. Where there is none here, those that came
+ * first: one that is to go votes until the others can do without it, and they may never. */
+uint32_t health_voters(const struct cluster *cluster, uint32_t place,
+                       uint64_t nodes[REPLICA_SET_MAX])
+{
+    const bool system = place == cluster_settings(cluster)->ranges;
+    const struct group *group = groups_find(cluster, system ? GROUP_SYSTEM : place);
+    struct group_view view = {0};
+    uint32_t count = 0;
+    if (group != NULL)
+        group_view(group, &view);
+    for (uint32_t i = 0; i < view.replica_count; i++) {
+        if (view.replicas[i].role == REPLICA_VOTER)
+            nodes[count++] = view.replicas[i].node;
+    }
+    if (view.replica_count > 0)
+        return count;
+    const struct placement *placement = system_state_placement(cluster->system);
+    const struct placed *placed = &placement->groups[place];
+    const uint32_t voters =
+        placement_voters(cluster_settings(cluster)->replicas, placement_staying(placement, place));
+    for (uint32_t i = 0; i < placed->count && count < voters; i++)
+        nodes[count++] = placed->list[i].node;
+    return count;
+}
+
+static void note_missing(struct cluster_health *health, uint64_t node)
+{
+    for (uint32_t i = 0; i < health->missing_count; i++) {
+        if (health->missing[i] == node)
+            return;
+    }
+    if (health->missing_count < NODES_MAX)
+        health->missing[health->missing_count++] = node;
+}
+
+static void look_at_range(const struct cluster *cluster, uint32_t range,
+                          struct cluster_health *health)
+{
+    uint64_t nodes[REPLICA_SET_MAX];
+    const uint32_t voters = health_voters(cluster, range, nodes);
+    uint32_t copies = 0;
+    for (uint32_t i = 0; i < voters; i++)
+        copies += !membership_gone(cluster, nodes[i]);
+    if (range == 0 || copies < health->copies_least)
+        health->copies_least = copies;
+    health->ranges_short += copies < health->copies_wanted;
+    if (2 * copies > voters)
+        return;
+    health->stalled[range] = true;
+    health->ranges_stalled++;
+    for (uint32_t i = 0; i < voters; i++) {
+        if (membership_gone(cluster, nodes[i]))
+            note_missing(health, nodes[i]);
+    }
+}
+
+void cluster_health(const struct cluster *cluster, struct cluster_health *ret_health)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    *ret_health = (struct cluster_health){0};
+    if (settings == NULL)
+        return;
+    ret_health->copies_wanted = placement_voters(settings->replicas, settings->replicas);
+    for (uint32_t range = 0; range < settings->ranges; range++)
+        look_at_range(cluster, range, ret_health);
+}
+
+static bool is_among(uint64_t node, const uint64_t *nodes, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (nodes[i] == node)
+            return true;
+    }
+    return false;
+}
+
+bool cluster_can_spare(const struct cluster *cluster, const uint64_t *nodes, uint32_t count)
+{
+    for (uint32_t place = 0; place <= cluster_settings(cluster)->ranges; place++) {
+        uint64_t voters[REPLICA_SET_MAX];
+        const uint32_t voter_count = health_voters(cluster, place, voters);
+        uint32_t spared = 0, left = 0;
+        for (uint32_t i = 0; i < voter_count; i++) {
+            if (is_among(voters[i], nodes, count))
+                spared++;
+            else
+                left += !membership_gone(cluster, voters[i]) &&
+                        !system_state_left_out(cluster->system, voters[i]);
+        }
+        if (spared > 0 && 2 * left <= voter_count)
+            return false;
+    }
+    return true;
+}
+
+static bool votes(const struct group_view *view, uint64_t number)
+{
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        if (view->replicas[i].number == number)
+            return view->replicas[i].role == REPLICA_VOTER;
+    }
+    return false;
+}
+
+void cluster_range_move(const struct cluster *cluster, uint32_t range,
+                        struct cluster_move *ret_move)
+{
+    const struct placement *placement = system_state_placement(cluster->system);
+    const struct placed *placed = &placement->groups[range];
+    const uint32_t wanted =
+        placement_voters(cluster_settings(cluster)->replicas, placement_staying(placement, range));
+    const struct group *group = groups_find(cluster, range);
+    struct group_view view = {0};
+    if (group != NULL)
+        group_view(group, &view);
+    *ret_move = (struct cluster_move){0};
+    uint32_t voters = 0;
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const struct placed_replica *replica = &placed->list[i];
+        if (replica->leaving)
+            ret_move->leaving[ret_move->leaving_count++] = replica->node;
+        else if (votes(&view, replica->number))
+            voters++;
+        else
+            ret_move->joining[ret_move->joining_count++] = replica->node;
+    }
+    /* Of two replicas the second has no vote. */
+    if (view.replica_count == 0 || voters >= wanted)
+        ret_move->joining_count = 0;
+}

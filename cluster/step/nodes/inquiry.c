@@ -1,0 +1,333 @@
+#include "cluster/step/nodes/inquiry.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/watermark.h"
+
+#define ASK_MS       100
+#define ASK_LATER_MS 1000
+
+/* An empty node may have joined a cluster since it said that it was. */
+#define EMPTY_MS 1000
+
+/* So an empty node asks often enough for those answers not to expire in between. */
+#define ASK_EMPTY_MS 300
+
+/* `count`: there is none. */
+static uint32_t find_place(const struct inquiry *inquiry, uint64_t to)
+{
+    uint32_t place = 0;
+    while (place < inquiry->count && inquiry->asked[place].to != to)
+        place++;
+    return place;
+}
+
+/* The place of `to`; START_PEERS_MAX: there is no room. */
+static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address, enum asked_kind kind)
+{
+    const uint32_t known = find_place(inquiry, to), place = find_place(inquiry, 0);
+    if (known < inquiry->count)
+        return known;
+    if (place == START_PEERS_MAX)
+        return place;
+    if (place == inquiry->count)
+        inquiry->count++;
+    struct inquiry_asked *asked = &inquiry->asked[place];
+    *asked = (struct inquiry_asked){.to = to, .kind = kind};
+    (void)snprintf(asked->address, sizeof asked->address, "%s", address);
+    inquiry->peers[place] = (struct start_peer){.says = START_SAYS_NOTHING};
+    inquiry->ask_ms = 0; /* with the next tick */
+    return place;
+}
+
+/* Answers name their place, so the others keep theirs. */
+static void free_place(struct inquiry *inquiry, uint32_t place)
+{
+    inquiry->asked[place] = (struct inquiry_asked){0};
+    inquiry->peers[place] = (struct start_peer){.says = START_SAYS_NOTHING, .optional = true};
+}
+
+void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *address)
+{
+    if (node != cluster->config.node)
+        (void)add(&cluster->inquiry, node, address, ASKED_MEMBER);
+}
+
+bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *address)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    uint32_t competitors = 0;
+    for (uint32_t i = 0; i < inquiry->count; i++)
+        competitors += inquiry->asked[i].kind == ASKED_COMPETITOR && inquiry->asked[i].to != node;
+    /* They must not take the places of contacts. */
+    const uint32_t place =
+        competitors < NODES_MAX ? add(inquiry, node, address, ASKED_COMPETITOR) : START_PEERS_MAX;
+    if (place == START_PEERS_MAX)
+        return false;
+    inquiry->asked[place].spoke_ms = cluster_now_ms(cluster);
+    return true;
+}
+
+static const char *address_of_contact(const struct cluster_event *event, uint32_t at)
+{
+    return event->join.addresses != NULL ? event->join.addresses[at] : "another node";
+}
+
+/* The number of a contact that is gone may have been given to another address. */
+static bool is_contact_kept(const struct inquiry_asked *asked, const struct cluster_event *event)
+{
+    for (uint32_t i = 0; i < event->join.count; i++) {
+        if (event->join.contacts[i] == asked->to)
+            return strcmp(address_of_contact(event, i), asked->address) == 0;
+    }
+    return false;
+}
+
+void inquiry_set_contacts(struct cluster *cluster, const struct cluster_event *event)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        if (inquiry->asked[i].kind == ASKED_CONTACT && !is_contact_kept(&inquiry->asked[i], event))
+            free_place(inquiry, i);
+    }
+    for (uint32_t i = 0; i < event->join.count; i++) {
+        const uint32_t place =
+            add(inquiry, event->join.contacts[i], address_of_contact(event, i), ASKED_CONTACT);
+        if (place < START_PEERS_MAX)
+            inquiry->peers[place].optional = i + event->join.optional >= event->join.count;
+    }
+}
+
+/* --- Asking ----------------------------------------------------------------------------------- */
+
+static void ask(struct cluster *cluster, uint32_t place)
+{
+    const struct message message = {
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_REQUEST,
+                      .node = cluster->config.node,
+                      .boot = cluster->config.self.boot,
+                      .write = cluster->config.directory.write,
+                      .place = place,
+                      .founds = cluster->starting.founds,
+                      .address = cluster->config.self.peer},
+    };
+    const struct inquiry_asked *asked = &cluster->inquiry.asked[place];
+    if (asked->kind == ASKED_COMPETITOR)
+        watermark_send_to(cluster, asked->address, &message);
+    else
+        cluster_send(cluster, asked->to, &message);
+}
+
+/* Its answer is one that lasts. Not for a node that is out: it must know who else is. */
+static bool has_answered(const struct cluster *cluster, uint32_t place)
+{
+    const struct inquiry *inquiry = &cluster->inquiry;
+    const struct start_peer *peer = &inquiry->peers[place];
+    const struct inquiry_asked *asked = &inquiry->asked[place];
+    /* A late answer may be from the contact that had this place before. */
+    return cluster->starting.asks && !cluster->starting.out && peer->says == START_SAYS_MEMBER &&
+           !peer->hears_us && !peer->forgot &&
+           (asked->kind == ASKED_CONTACT || peer->node == asked->to);
+}
+
+/* An address that led to this node may be a name, and lead elsewhere later. Once the node runs, it
+ * would reject its own question. */
+static bool is_own(const struct cluster *cluster, uint32_t place)
+{
+    return cluster->inquiry.peers[place].says == START_SAYS_OURSELVES && !cluster_listens(cluster);
+}
+
+static void ask_all(struct cluster *cluster)
+{
+    const struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count && effects_capacity(cluster->effects, 2); i++) {
+        if (inquiry->asked[i].to != 0 && !has_answered(cluster, i) && !is_own(cluster, i))
+            ask(cluster, i);
+    }
+}
+
+/* It is linked, speaks to us, and never answers: a node of the first release. */
+static bool is_mute(const struct inquiry_asked *asked, uint64_t now_ms)
+{
+    return !asked->can_answer && asked->linked_ms != 0 &&
+           now_ms - asked->linked_ms >= START_MUTE_MS && asked->spoke_ms != 0 &&
+           now_ms - asked->spoke_ms < START_MUTE_MS;
+}
+
+/* Nodes of the first release exist only in clusters that have never left level 1. */
+static bool may_meet_first_release(const struct cluster *cluster)
+{
+    return cluster->starting.asks && cluster->levels.marked == RULES_FIRST;
+}
+
+/* What silence means by now. */
+static void look_at_silence(struct cluster *cluster)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        const struct inquiry_asked *asked = &inquiry->asked[i];
+        struct start_peer *peer = &inquiry->peers[i];
+        if (may_meet_first_release(cluster) && peer->says == START_SAYS_NOTHING &&
+            is_mute(asked, now_ms)) {
+            peer->says = START_SAYS_MUTE;
+            peer->node = asked->kind == ASKED_CONTACT ? 0 : asked->to;
+        }
+        if (!cluster->starting.asks && peer->says == START_SAYS_EMPTY &&
+            now_ms - asked->answered_ms >= EMPTY_MS)
+            peer->says = START_SAYS_NOTHING;
+        if (asked->kind == ASKED_COMPETITOR && now_ms - asked->spoke_ms >= INQUIRY_COMPETITOR_MS &&
+            now_ms - asked->answered_ms >= INQUIRY_COMPETITOR_MS)
+            free_place(inquiry, i);
+    }
+}
+
+void inquiry_tick(struct cluster *cluster)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (now_ms >= inquiry->ask_ms) {
+        const bool pressing = now_ms - cluster->starting.began_ms < START_MUTE_MS;
+        const uint64_t later_ms = cluster->starting.asks ? ASK_LATER_MS : ASK_EMPTY_MS;
+        inquiry->ask_ms = now_ms + (pressing ? ASK_MS : later_ms);
+        ask_all(cluster);
+    }
+    look_at_silence(cluster);
+}
+
+/* --- Hearing ---------------------------------------------------------------------------------- */
+
+bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    if (answer->place >= inquiry->count || inquiry->asked[answer->place].to == 0)
+        return false;
+    const bool ourselves = answer->from == cluster->config.node;
+    if (!cluster->starting.checked && answer->address[0] != '\0')
+        inquiry->listed_here = strcmp(answer->address, cluster->config.self.peer) == 0;
+    const bool optional = inquiry->peers[answer->place].optional;
+    inquiry->asked[answer->place].answered_ms = cluster_now_ms(cluster);
+    inquiry->peers[answer->place] = (struct start_peer){
+        .says = ourselves        ? START_SAYS_OURSELVES
+                : answer->member ? START_SAYS_MEMBER
+                                 : START_SAYS_EMPTY,
+        .node = answer->from,
+        .optional = optional,
+        .founds = answer->founds,
+        .heard = answer->write,
+        .forgot = answer->forgot,
+        .hears_us = answer->hears,
+        .votes = answer->votes,
+    };
+    return true;
+}
+
+void inquiry_link(struct cluster *cluster, const struct cluster_event *event)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        struct inquiry_asked *asked = &inquiry->asked[i];
+        if (asked->to != event->link.node)
+            continue;
+        if (event->link.what != MEMBERS_LINK_UP) {
+            asked->linked_ms = 0;
+            continue;
+        }
+        if (asked->linked_ms == 0)
+            asked->linked_ms = cluster_now_ms(cluster);
+        inquiry->ask_ms = 0; /* with the next tick */
+    }
+}
+
+void inquiry_overheard(struct cluster *cluster, uint64_t node)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    /* The node behind a contact is not known, so any member may be the one. A mute contact lets
+     * this node fetch the member list, and counts towards the quorum of no group. */
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        if (inquiry->asked[i].kind == ASKED_CONTACT || inquiry->asked[i].to == node)
+            inquiry->asked[i].spoke_ms = cluster_now_ms(cluster);
+    }
+}
+
+void inquiry_heard(struct cluster *cluster, uint64_t node, enum message_kind kind)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    if (!may_meet_first_release(cluster))
+        return;
+    const uint32_t place = find_place(inquiry, node);
+    if (node == 0 || place == inquiry->count)
+        return;
+    struct inquiry_asked *asked = &inquiry->asked[place];
+    asked->can_answer |= kind == MESSAGE_WATERMARK;
+    asked->spoke_ms = cluster_now_ms(cluster);
+    if (asked->linked_ms == 0) /* the link came up before the node was known to be a member */
+        asked->linked_ms = asked->spoke_ms;
+}
+
+uint64_t inquiry_route(const struct cluster *cluster, uint64_t node)
+{
+    const struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        if (inquiry->peers[i].node == node && inquiry->asked[i].kind != ASKED_COMPETITOR)
+            return inquiry->asked[i].to;
+    }
+    return 0;
+}
+
+/* --- Members that come and go ----------------------------------------------------------------- */
+
+/* The link to the contact is closed. Its answer stays valid for the member that gave it. */
+static void retire_contact(struct cluster *cluster, uint32_t place)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    const struct start_peer answer = inquiry->peers[place];
+    const struct member *member = system_state_find_member(cluster->system, answer.node);
+    free_place(inquiry, place);
+    if (member == NULL || member->id == cluster->config.node || answer.says != START_SAYS_MEMBER)
+        return;
+    inquiry->peers[add(inquiry, member->id, member->peer, ASKED_MEMBER)] = answer;
+}
+
+static bool has_waiting_group(const struct cluster *cluster)
+{
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica != NULL && !group_started(replica->group))
+            return true;
+    }
+    return false;
+}
+
+void inquiry_list_changed(struct cluster *cluster)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    if (!cluster->starting.asks || cluster->starting.decided)
+        return;
+    bool retired = false;
+    for (uint32_t i = 0; i < inquiry->count && !cluster_needs_contacts(cluster); i++) {
+        if (inquiry->asked[i].kind != ASKED_CONTACT)
+            continue;
+        retire_contact(cluster, i);
+        retired = true;
+    }
+    if (!retired && !has_waiting_group(cluster))
+        return;
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const struct member *member = system_state_member(cluster->system, i);
+        inquiry_add_member(cluster, member->id, member->peer);
+    }
+    inquiry->ask_ms = 0;
+}
+
+void inquiry_forget(struct cluster *cluster, uint64_t node)
+{
+    struct inquiry *inquiry = &cluster->inquiry;
+    const uint32_t place = find_place(inquiry, node);
+    if (place < inquiry->count)
+        free_place(inquiry, place);
+}

@@ -1,0 +1,407 @@
+/* Joining: how a node comes onto the members' list, and how its entry stays true.
+ *
+ * A node without a cluster asks its contacts to be entered (JOIN), again and again. A node that is
+ * asked passes it on to the system group's leader, which logs it; and when the member is on the
+ * list, its next JOIN brings the beginning of the system group's state, and SYSTEM_PULL the rest
+ * (system_copy.c). From then on the node is a member: it takes claims and forwards them, and makes
+ * the replicas that are placed on it. A member that has moved asks in the same way, and so does
+ * one that restarts and reaches none of the members that its snapshot names. */
+#include "cluster/step/nodes/join.h"
+
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/nodes/inquiry.h"
+#include "cluster/step/nodes/last_addresses.h"
+#include "cluster/step/nodes/level.h"
+#include "cluster/step/nodes/links.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/replicas/moves.h"
+#include "cluster/step/replicas/planning.h"
+#include "cluster/step/nodes/member_states.h"
+#include "cluster/step/nodes/starting.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/system.h"
+#include "cluster/step/nodes/system_copy.h"
+
+/* A refusal is told so often. */
+#define REFUSED_TOLD_MS 5000
+
+/* A contact that has the member list is preferred for this long, in all but one of these turns. */
+#define INFORMED_MS    2000
+#define INFORMED_TURNS 4
+
+#define BODY_BYTES_MAX (MEMBER_BYTES_MAX + ZONE_BYTES_MAX + PUBLIC_BYTES_MAX)
+
+/* Older programs take no member with a zone or a public address. Who joins does not know the level
+ * yet, and says these when it does. */
+static uint32_t write_member(const struct cluster *cluster, const struct member *member,
+                             uint8_t body[BODY_BYTES_MAX])
+{
+    struct writer writer;
+    writer_init(&writer, body, BODY_BYTES_MAX);
+    member_encode(member, &writer);
+    if (cluster_level(cluster) >= MOVES_LEVEL)
+        zone_encode(&member->zone, &writer);
+    if (cluster_level(cluster) >= PUBLIC_LEVEL)
+        public_encode(member, &writer);
+    CHECK(writer_ok(&writer));
+    return (uint32_t)writer.used;
+}
+
+static void send_member(struct cluster *cluster, uint64_t node, const struct member *member)
+{
+    level_say_of(cluster, node, member);
+    uint8_t *body = arena_take(&cluster->arena, BODY_BYTES_MAX);
+    const uint32_t bytes = write_member(cluster, member, body);
+    const struct message message = {
+        .kind = MESSAGE_JOIN,
+        .join = {.member = body, .bytes = bytes},
+    };
+    cluster_send(cluster, node, &message);
+}
+
+static void dial(struct cluster *cluster, const struct member *member)
+{
+    if (member->id != cluster->config.node)
+        links_dial(cluster, member->id, member->peer);
+}
+
+/* --- Asking ----------------------------------------------------------------------------------- */
+
+static bool is_listed(const struct cluster *cluster, const struct member *member)
+{
+    const struct member *known = system_state_find_member(cluster->system, member->id);
+    return known != NULL && known->boot == member->boot && strcmp(known->http, member->http) == 0 &&
+           strcmp(known->peer, member->peer) == 0 &&
+           (cluster_level(cluster) < MOVES_LEVEL || name_equal(&known->zone, &member->zone)) &&
+           (cluster_level(cluster) < PUBLIC_LEVEL || strcmp(known->public, member->public) == 0);
+}
+
+/* The system group's leader is known, and where it is; or the state is another node's. */
+static bool is_in_touch(const struct cluster *cluster)
+{
+    if (cluster_settings(cluster) == NULL)
+        return false;
+    if (!system_is_ours(cluster))
+        return true;
+    struct group_view view;
+    group_view(cluster->system_replica->group, &view);
+    return system_state_find_member(cluster->system, view.leader_node) != NULL;
+}
+
+bool cluster_needs_contacts(const struct cluster *cluster)
+{
+    const struct starting *starting = &cluster->starting;
+    if (cluster->joining.in_touch || is_in_touch(cluster))
+        return false;
+    return cluster_settings(cluster) == NULL ||
+           (starting->asks && starting->replaced_by == 0 &&
+            cluster_now_ms(cluster) - starting->began_ms >= JOIN_FALLBACK_MS);
+}
+
+/* Only nodes that have the member list send gossip and unrequested watermarks. */
+void join_heard(struct cluster *cluster, uint64_t node, const struct message *message)
+{
+    const bool informed =
+        message->kind == MESSAGE_GOSSIP ||
+        (message->kind == MESSAGE_WATERMARK && message->watermark.kind == WATERMARK_REPORT);
+    const uint64_t route =
+        informed && cluster_needs_contacts(cluster) ? inquiry_route(cluster, node) : 0;
+    if (route == 0)
+        return;
+    cluster->joining.informed = route;
+    cluster->joining.informed_ms = cluster_now_ms(cluster);
+}
+
+/* After a restart of a large cluster most contacts know as little as this node does, and asking
+ * them in turn would take many seconds. */
+static uint64_t choose_contact(const struct cluster *cluster)
+{
+    const struct joining *joining = &cluster->joining;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    const uint64_t turn = now_ms / JOIN_ASK_MS;
+    if (joining->informed == 0 || now_ms - joining->informed_ms >= INFORMED_MS)
+        return joining->contacts[turn % joining->contact_count];
+    return turn % INFORMED_TURNS != 0
+               ? joining->informed
+               : joining->contacts[turn / INFORMED_TURNS % joining->contact_count];
+}
+
+/* This node wants to be on the list as it is now. */
+static void announce(struct cluster *cluster)
+{
+    const struct member *self = &cluster->config.self;
+    if (cluster_needs_contacts(cluster) && cluster->joining.contact_count > 0 &&
+        !system_copy_coming(cluster))
+        send_member(cluster, choose_contact(cluster), self);
+    if (cluster_settings(cluster) == NULL || is_listed(cluster, self))
+        return;
+    const uint64_t node = cluster_system_leader(cluster);
+    if (system_leads(cluster))
+        join_member(cluster, cluster->config.node, self);
+    else if (node != 0 && node != cluster->config.node)
+        send_member(cluster, node, self);
+}
+
+void join_introduce(struct cluster *cluster, const struct cluster_event *event)
+{
+    if (cluster->started && event->link.what == MEMBERS_LINK_UP && cluster_has_capacity(cluster) &&
+        cluster_settings(cluster) != NULL)
+        send_member(cluster, event->link.node, &cluster->config.self);
+}
+
+/* True when no node that holds the system group, as far as this node knows, is reachable. */
+static bool holders_gone(const struct cluster *cluster)
+{
+    const struct placed *placed =
+        &system_state_placement(cluster->system)->groups[cluster_settings(cluster)->ranges];
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const uint64_t node = placed->list[i].node;
+        if (node != cluster->config.node && !membership_gone(cluster, node))
+            return false;
+    }
+    return true;
+}
+
+static void pull(struct cluster *cluster)
+{
+    const bool lost = moves_lost(cluster);
+    if (system_is_ours(cluster) && !lost)
+        return; /* our own replica tells */
+    if (system_copy_ask_giver(cluster) || cluster_settings(cluster) == NULL)
+        return;
+    const uint64_t node =
+        lost || holders_gone(cluster) ? moves_whom_to_ask(cluster) : cluster_system_leader(cluster);
+    if (node != 0 && node != cluster->config.node)
+        system_copy_ask(cluster, node);
+}
+
+void join_add_contact(struct cluster *cluster, uint64_t node)
+{
+    struct joining *joining = &cluster->joining;
+    CHECK(joining->member_count == joining->contact_count && joining->member_count < CONTACTS_MAX);
+    joining->contacts[joining->member_count++] = node;
+    joining->contact_count++;
+}
+
+void join_forget_contacts(struct cluster *cluster)
+{
+    cluster->joining.in_touch = true;
+}
+
+void join_list_changed(struct cluster *cluster)
+{
+    cluster->joining.dial_due = true;
+}
+
+void join_ask_soon(struct cluster *cluster)
+{
+    cluster->joining.ask_ms = 0;
+}
+
+enum status join_begin(struct cluster *cluster, const struct cluster_event *event)
+{
+    CHECK(event->join.count <= CONTACTS_MAX);
+    struct joining *joining = &cluster->joining;
+    const uint32_t capacity = CONTACTS_MAX - event->join.count;
+    /* Those that are named now are asked in any case. */
+    if (joining->member_count > capacity)
+        joining->member_count = capacity;
+    joining->contact_count = joining->member_count;
+    for (uint32_t i = 0; i < event->join.count; i++)
+        joining->contacts[joining->contact_count++] = event->join.contacts[i];
+    joining->informed = 0;
+    return starts_empty(cluster, event);
+}
+
+void join_tick(struct cluster *cluster)
+{
+    last_addresses_dial(cluster);
+    if (!cluster->joining.in_touch && is_in_touch(cluster)) {
+        cluster->joining.in_touch = true;
+        cluster->joining.dial_due = true; /* members are asked in place of the contacts */
+    }
+    if (cluster->joining.dial_due && cluster_has_capacity(cluster)) {
+        cluster->joining.dial_due = false;
+        membership_list(cluster);
+        inquiry_list_changed(cluster);
+    }
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (now_ms < cluster->joining.ask_ms || cluster->stopping)
+        return;
+    cluster->joining.ask_ms = now_ms + JOIN_ASK_MS;
+    announce(cluster);
+    pull(cluster);
+}
+
+/* --- At the members --------------------------------------------------------------------------- */
+
+static void refuse(struct cluster *cluster, uint64_t node, enum status status)
+{
+    cluster_send(cluster, node,
+                 &(struct message){.kind = MESSAGE_REFUSED, .refused = {.status = status}});
+}
+
+/* The system group's leader: the member is entered, or its entry changed. A JOIN is checked against
+ * the applied list, so it waits for earlier changes. Entries are updated many at a time: after a
+ * full restart every member needs that before it is sent the state. What is not proposed now is
+ * asked for again. */
+static void log_member(struct cluster *cluster, const struct member *member, enum record_kind kind)
+{
+    const uint64_t applied = group_applied(cluster->system_replica->group);
+    struct joining *joining = &cluster->joining;
+    if (joining->index <= applied)
+        joining->proposed = 0;
+    const bool waits =
+        kind == RECORD_JOIN ? joining->index > applied : joining->proposed == NODES_MAX;
+    if (waits || cluster->levels.index > applied)
+        return;
+    uint8_t body[BODY_BYTES_MAX];
+    const struct record record = {
+        .kind = kind,
+        .body = body,
+        .body_bytes = write_member(cluster, member, body),
+    };
+    if (groups_propose(cluster, cluster->system_replica->group, &record, &joining->index) ==
+        STATUS_OK)
+        joining->proposed++;
+}
+
+/* Nobody can listen where another process does, so that one has ended; of others that are not heard
+ * it takes longer to be sure. */
+static bool is_dead(const struct cluster *cluster, const struct member *known,
+                    const struct member *next)
+{
+    return membership_gone(cluster, known->id) &&
+           (strcmp(known->peer, next->peer) == 0 || planning_given_up(cluster, known->id));
+}
+
+/* A dead member's name and place are free for a node with an empty disk, unless ranges wait for
+ * what is on the old one: it may only not be mounted. */
+static bool replaces_dead(struct cluster *cluster, const struct member *member)
+{
+    const uint64_t applied = group_applied(cluster->system_replica->group);
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const struct member *known = system_state_member(cluster->system, i);
+        if (!name_equal(&known->name, &member->name) || cluster_level(cluster) < MOVES_LEVEL ||
+            !is_dead(cluster, known, member) || member_states_waited_for(cluster, known->id))
+            continue;
+        if (cluster->joining.index <= applied)
+            (void)member_states_log(cluster, known->id, MEMBER_STATE_REMOVED,
+                                    &cluster->joining.index);
+        return true; /* it asks again */
+    }
+    return false;
+}
+
+static void enter(struct cluster *cluster, const struct member *member)
+{
+    const enum status level = level_admits(cluster, member);
+    if (level == STATUS_NOT_FOUND)
+        return; /* it asks again, and will have said */
+    if (level != STATUS_OK) {
+        refuse(cluster, member->id, level);
+        return;
+    }
+    if (system_state_find_member(cluster->system, member->id) != NULL) {
+        log_member(cluster, member, RECORD_MEMBER);
+        return;
+    }
+    const enum status admitted = system_state_admits(cluster->system, member);
+    if (admitted == STATUS_OK)
+        log_member(cluster, member, RECORD_JOIN);
+    else if (admitted != STATUS_CONFLICT || !replaces_dead(cluster, member))
+        refuse(cluster, member->id, admitted);
+}
+
+static void pass_on(struct cluster *cluster, const struct member *member)
+{
+    const uint64_t node = cluster_system_leader(cluster);
+    if (node != 0 && node != member->id && node != cluster->config.node)
+        send_member(cluster, node, member);
+}
+
+void join_member(struct cluster *cluster, uint64_t from, const struct member *member)
+{
+    const bool own = from == member->id;
+    if (own)
+        last_addresses_heard(cluster, member);
+    if (!cluster->started)
+        return;
+    if (cluster_settings(cluster) == NULL ||
+        (!own && system_state_find_member(cluster->system, from) == NULL))
+        return;
+    /* What was long on its way says where the member was before it started again. */
+    const struct member *known = system_state_find_member(cluster->system, member->id);
+    if (known != NULL && known->boot > member->boot)
+        return;
+    const bool holds = system_is_ours(cluster);
+    if (holds && is_listed(cluster, member)) {
+        dial(cluster, member); /* so that it can be answered */
+        system_copy_send(cluster, member->id, &(struct system_pull_message){0});
+    } else if (holds && system_leads(cluster)) {
+        dial(cluster, member);
+        enter(cluster, member);
+    } else if (own) {
+        /* The quorum may be missing because this member restarted at a new address. Then there is
+         * no leader to record it, so dial it here. */
+        if (known != NULL && known->boot < member->boot)
+            dial(cluster, member);
+        pass_on(cluster, member);
+    }
+}
+
+/* The system group may have moved, while the member was away, to nodes that it has never heard of.
+ * A JOIN on its behalf makes one of them send it the state. */
+void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pull_message *wanted)
+{
+    const struct member *member = system_state_find_member(cluster->system, from);
+    if (system_is_ours(cluster))
+        system_copy_send(cluster, from, wanted);
+    else if (member != NULL && wanted->have < system_known_index(cluster))
+        pass_on(cluster, member);
+}
+
+/* What one that did not know the level yet leaves out is as it was. */
+static bool read_member(const struct cluster *cluster, const struct join_message *message,
+                        struct member *ret_member)
+{
+    struct reader reader;
+    reader_init(&reader, message->member, message->bytes);
+    if (!member_decode(ret_member, &reader))
+        return false;
+    const struct member *known = system_state_find_member(cluster->system, ret_member->id);
+    if (known != NULL) {
+        ret_member->zone = known->zone;
+        memcpy(ret_member->public, known->public, sizeof known->public);
+    }
+    return (reader_done(&reader) || zone_decode(&ret_member->zone, &reader)) &&
+           (reader_done(&reader) || public_decode(ret_member, &reader)) && reader_done(&reader);
+}
+
+void join_received(struct cluster *cluster, uint64_t from, const struct join_message *message)
+{
+    struct member member;
+    if (from != 0 && read_member(cluster, message, &member))
+        join_member(cluster, from, &member);
+}
+
+void join_refused(struct cluster *cluster, const struct refused_message *message)
+{
+    if (cluster_settings(cluster) != NULL || cluster->levels.left_out)
+        return;
+    const char *why = "it has as many members as it may";
+    if (message->status == STATUS_CONFLICT)
+        why = "a member has its name already";
+    else if (message->status == STATUS_UNSUPPORTED)
+        why = "its level is higher than this program knows";
+    struct joining *joining = &cluster->joining;
+    joining->refusal = why;
+    joining->refusal_ms = cluster_now_ms(cluster);
+    if (joining->refusal_ms < joining->refused_ms)
+        return;
+    joining->refused_ms = joining->refusal_ms + REFUSED_TOLD_MS;
+    cluster_note(cluster, NOTE_ERROR, "the cluster does not take this node in: %s", why);
+}

@@ -1,0 +1,40 @@
+/* cluster/step/nodes/last_addresses.h -- Where members were, as the restored log names them. */
+#ifndef CAIRN_CLUSTER_STEP_NODES_LAST_ADDRESSES_H
+#define CAIRN_CLUSTER_STEP_NODES_LAST_ADDRESSES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/base/bounds.h"
+#include "cluster/values/record.h"
+#include "cluster/values/settings.h"
+
+struct cluster;
+
+struct last_addresses {
+    uint32_t count;
+    bool due;                /* to be dialled */
+    uint64_t snapshot_index; /* entries up to this one are contained in the snapshot */
+    struct last_address {
+        uint64_t id, boot;
+        bool removed; /* by an entry that may be uncommitted */
+        char peer[ADDRESS_LENGTH_MAX + 1];
+    } list[NODES_MAX];
+};
+
+/* The system group's snapshot at this index has been restored. */
+void last_addresses_snapshot(struct cluster *cluster, uint64_t index);
+/* A record of the system group, as it is restored. */
+void last_addresses_note(struct cluster *cluster, uint64_t index, const struct record *record);
+void last_addresses_found(struct cluster *cluster, const struct member *members, uint32_t count);
+/* All is restored. */
+void last_addresses_begin(struct cluster *cluster);
+void last_addresses_dial(struct cluster *cluster);
+/* A node says itself where it is. */
+void last_addresses_heard(struct cluster *cluster, const struct member *member);
+/* Where the node is, if that is known of a later start than `boot`; else NULL. */
+const char *last_addresses_after(const struct cluster *cluster, uint64_t node, uint64_t boot);
+/* The node is not a member. */
+void last_addresses_forget(struct cluster *cluster, uint64_t node);
+
+#endif

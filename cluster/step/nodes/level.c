@@ -1,0 +1,568 @@
+/* The level: from when on newer records are written into the logs (values/record.h).
+ *
+ * A program passes over records that it does not know, in silence, and goes on with another state.
+ * So nothing newer is written before no such program can run any more, and nodes are upgraded one
+ * by one, in any order:
+ *
+ *   1. Each node tells the others which level its program knows (MESSAGE_LEVEL). Who says nothing
+ *      of it in its present start knows level 1, as the programs before this one do.
+ *   2. All members know the next level, no node was restarted lately, and no operator holds it
+ *      back: the system group's leader has every directory marked. From then on no older program
+ *      starts with it; until then each node can still go back.
+ *   3. All have said that theirs is: the leader logs LEVEL, with the members that do not count.
+ *   4. Once LEVEL is applied, leaders write records of its version, in all groups.
+ *
+ * From level 2 on a node is listened to, and told what is new, only when it has said in its present
+ * start that it knows the level. That stops an older program on a copy of an old directory. What
+ * the level is stands in the system group's log; all else here may be forgotten at any time. */
+#include "cluster/step/nodes/level.h"
+
+#include "cluster/base/check.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/system.h"
+
+/* All are told again so often: what was lost on the way is mended by it. */
+#define TELL_MS 1000
+
+/* One that we do not listen to is asked, or told why, so often. */
+#define ASK_MS 50
+
+/* A node that keeps sending messages for this long without saying what it knows is taken for an
+ * older program. A gap between two messages counts for GAP_MS at most: either side may have been
+ * paused, or the link down. */
+#define SILENT_MS 2000
+#define GAP_MS    500
+
+/* What an operator should look at is said again after this long. */
+#define NOTE_MS 60000
+
+static uint32_t known_here(const struct cluster *cluster)
+{
+    return cluster->config.level_known != 0 ? cluster->config.level_known : RULES_NEWEST;
+}
+
+/* --- What others know ------------------------------------------------------------------------- */
+
+/* peer_count: there is none. */
+static uint32_t find_place(const struct levels *levels, uint64_t node)
+{
+    uint32_t at = 0;
+    while (at < levels->peer_count && levels->peers[at].node != node)
+        at++;
+    return at;
+}
+
+static const struct level_peer *find_peer(const struct cluster *cluster, uint64_t node)
+{
+    const struct levels *levels = &cluster->levels;
+    const uint32_t at = find_place(levels, node);
+    return at < levels->peer_count ? &levels->peers[at] : NULL;
+}
+
+/* A full table evicts the non-member that was heard least recently. */
+static struct level_peer *place_for(struct cluster *cluster)
+{
+    struct levels *levels = &cluster->levels;
+    if (levels->peer_count < LEVEL_PEERS_MAX)
+        return &levels->peers[levels->peer_count++];
+    struct level_peer *oldest = NULL;
+    for (uint32_t i = 0; i < LEVEL_PEERS_MAX; i++) {
+        struct level_peer *peer = &levels->peers[i];
+        if ((oldest == NULL || peer->heard_ms < oldest->heard_ms) &&
+            system_state_find_member(cluster->system, peer->node) == NULL)
+            oldest = peer;
+    }
+    CHECK(oldest != NULL);
+    return oldest;
+}
+
+struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot)
+{
+    struct levels *levels = &cluster->levels;
+    const uint32_t at = find_place(levels, node);
+    const bool known = at < levels->peer_count;
+    if (known && levels->peers[at].boot >= boot)
+        return &levels->peers[at];
+    struct level_peer *peer = known ? &levels->peers[at] : place_for(cluster);
+    *peer = (struct level_peer){
+        .node = node,
+        .boot = boot,
+        .known = RULES_FIRST,
+        .marked = RULES_FIRST,
+        .since_ms = cluster_now_ms(cluster),
+        .heard_ms = cluster_now_ms(cluster),
+    };
+    return peer;
+}
+
+static struct level_peer *note_active(struct cluster *cluster, uint64_t node, uint64_t boot)
+{
+    struct level_peer *peer = level_heard(cluster, node, boot);
+    const uint64_t gap_ms = cluster_now_ms(cluster) - peer->heard_ms;
+    peer->active_ms += gap_ms < GAP_MS ? gap_ms : GAP_MS;
+    peer->heard_ms += gap_ms;
+    return peer;
+}
+
+uint32_t level_shared(const struct cluster *cluster, uint64_t node)
+{
+    const struct level_peer *peer = find_peer(cluster, node);
+    const uint32_t known = peer != NULL ? peer->known : RULES_FIRST;
+    return known < known_here(cluster) ? known : known_here(cluster);
+}
+
+/* What a member has said in its present start. */
+static struct level_peer said_by(const struct cluster *cluster, const struct member *member)
+{
+    if (member->id == cluster->config.node)
+        return (struct level_peer){
+            .node = member->id,
+            .known = known_here(cluster),
+            .marked = cluster->levels.marked,
+            .since_ms = cluster->levels.started_ms,
+        };
+    const struct level_peer *peer = find_peer(cluster, member->id);
+    if (peer != NULL && peer->boot >= member->boot)
+        return *peer;
+    return (struct level_peer){.node = member->id, .known = RULES_FIRST, .marked = RULES_FIRST};
+}
+
+/* --- Saying what this node knows -------------------------------------------------------------- */
+
+static void send(struct cluster *cluster, uint64_t to, const struct level_message *level)
+{
+    struct level_command *command = arena_take(&cluster->arena, sizeof *command);
+    *command = cluster->levels.command;
+    struct message message = {.kind = MESSAGE_LEVEL, .level = *level};
+    message.level.command = command;
+    cluster_send(cluster, to, &message);
+}
+
+static void tell(struct cluster *cluster, uint64_t to)
+{
+    const struct level_peer *peer = find_peer(cluster, to);
+    const uint32_t known = peer != NULL ? peer->known : RULES_FIRST;
+    const uint32_t marked = peer != NULL ? peer->marked : RULES_FIRST;
+    const uint32_t mark = cluster->levels.mark;
+    send(cluster, to,
+         &(struct level_message){
+             .node = cluster->config.node,
+             .boot = cluster->config.self.boot,
+             .known = known_here(cluster),
+             .marked = cluster->levels.marked,
+             .asks = known == RULES_FIRST,
+             .left_out = system_state_left_out(cluster->system, to),
+             .mark = known >= mark && marked < mark ? mark : 0,
+         });
+}
+
+/* Out of turn: it is not listened to, or has asked. */
+static void tell_soon(struct cluster *cluster, struct level_peer *peer)
+{
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (now_ms < peer->tell_ms || !cluster_has_capacity(cluster))
+        return;
+    peer->tell_ms = now_ms + ASK_MS;
+    tell(cluster, peer->node);
+}
+
+void level_link(struct cluster *cluster, const struct cluster_event *event)
+{
+    if (known_here(cluster) > RULES_FIRST && event->link.what == MEMBERS_LINK_UP &&
+        cluster_has_capacity(cluster))
+        tell(cluster, event->link.node);
+}
+
+void level_say_of(struct cluster *cluster, uint64_t to, const struct member *member)
+{
+    if (known_here(cluster) == RULES_FIRST)
+        return;
+    const struct level_peer said = said_by(cluster, member);
+    send(cluster, to,
+         &(struct level_message){
+             .node = member->id,
+             .boot = member->boot,
+             .known = said.known,
+             .marked = said.marked,
+         });
+}
+
+static void tell_all(struct cluster *cluster)
+{
+    struct levels *levels = &cluster->levels;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (now_ms < levels->tell_ms ||
+        !effects_capacity(cluster->effects, NODES_MAX + GROUP_EFFECTS_MAX))
+        return;
+    levels->tell_ms = now_ms + TELL_MS;
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const uint64_t node = system_state_member(cluster->system, i)->id;
+        if (node != cluster->config.node && !membership_gone(cluster, node))
+            tell(cluster, node);
+    }
+}
+
+/* --- Hearing ---------------------------------------------------------------------------------- */
+
+static void hear_left_out(struct cluster *cluster)
+{
+    if (cluster->levels.left_out)
+        return;
+    cluster->levels.left_out = true;
+    cluster_note(
+        cluster, NOTE_ERROR,
+        "this node was removed, or the cluster's level rose without it, and it is not "
+        "listened to any more: start it with an empty data directory, and it joins as a new "
+        "member");
+}
+
+static void hear_command(struct cluster *cluster, const struct level_command *command)
+{
+    if (command->stamp <= cluster->levels.command.stamp)
+        return;
+    cluster->levels.command = *command;
+    cluster->levels.continues = false;
+    cluster->levels.tell_ms = 0;
+}
+
+void level_received(struct cluster *cluster, const struct cluster_event *event)
+{
+    const struct level_message *level = &event->received.message->level;
+    const uint64_t from = event->received.node;
+    if (known_here(cluster) == RULES_FIRST || level->node == cluster->config.node || from == 0)
+        return;
+    struct level_peer *peer = level_heard(cluster, level->node, level->boot);
+    if (peer->boot == level->boot) {
+        peer->known = level->known > peer->known ? level->known : peer->known;
+        peer->marked = level->marked > peer->marked ? level->marked : peer->marked;
+    }
+    if (level->node != from)
+        return;
+    hear_command(cluster, level->command);
+    /* One that has started again knows no members before something is committed. */
+    const bool starting = cluster_settings(cluster) == NULL;
+    const bool member = system_state_find_member(cluster->system, from) != NULL;
+    if ((member || starting) && level->left_out)
+        hear_left_out(cluster);
+    if (member && level->mark <= known_here(cluster))
+        level_mark(cluster, level->mark);
+    if (level->asks)
+        tell_soon(cluster, peer);
+}
+
+/* --- Who is listened to ----------------------------------------------------------------------- */
+
+static void note_older(struct cluster *cluster, uint64_t node, uint32_t known)
+{
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    const struct member *member = system_state_find_member(cluster->system, node);
+    if (now_ms < cluster->levels.note_ms)
+        return;
+    cluster->levels.note_ms = now_ms + NOTE_MS;
+    cluster_note(cluster, NOTE_WARNING,
+                 "node %s (%016llx) is not listened to: its program knows level %u, and the "
+                 "cluster's is %u",
+                 member != NULL ? member->name.text : "that joins", (unsigned long long)node, known,
+                 cluster_level(cluster));
+}
+
+/* It has had time to say what it knows, and has not. */
+static bool is_older(const struct level_peer *peer)
+{
+    return peer->known > RULES_FIRST || peer->active_ms >= SILENT_MS;
+}
+
+/* Whether messages that may change a state come from this node, and go to it. */
+static bool is_heard(const struct cluster *cluster, uint64_t node)
+{
+    const struct level_peer *peer = find_peer(cluster, node);
+    return peer != NULL && peer->known >= cluster_level(cluster) &&
+           !system_state_left_out(cluster->system, node);
+}
+
+bool level_takes(struct cluster *cluster, const struct cluster_event *event)
+{
+    const enum message_kind kind = event->received.message->kind;
+    struct level_peer *peer = note_active(cluster, event->received.node, event->received.boot);
+    if (cluster_level(cluster) == RULES_FIRST)
+        return true;
+    if (peer->boot != event->received.boot)
+        return false; /* of an earlier start, which a later one speaks for */
+    if (is_heard(cluster, peer->node))
+        return true;
+    tell_soon(cluster, peer);
+    if (is_older(peer) && !system_state_left_out(cluster->system, peer->node))
+        note_older(cluster, peer->node, peer->known);
+    /* Who asks to be entered is answered; who refuses us may be heard. */
+    return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED;
+}
+
+enum status level_admits(struct cluster *cluster, const struct member *member)
+{
+    const uint32_t level = cluster_level(cluster);
+    if (level == RULES_FIRST || member->id == cluster->config.node)
+        return STATUS_OK;
+    if (system_state_left_out(cluster->system, member->id))
+        return STATUS_CONFLICT;
+    const struct level_peer *peer = note_active(cluster, member->id, member->boot);
+    if (peer->known >= level)
+        return STATUS_OK;
+    if (!is_older(peer))
+        return STATUS_NOT_FOUND;
+    note_older(cluster, member->id, peer->known);
+    /* The first programs know no other reason. */
+    return peer->known > RULES_FIRST ? STATUS_UNSUPPORTED : STATUS_CONFLICT;
+}
+
+static bool is_held_back(const struct cluster *cluster, const struct effect *effect)
+{
+    if (effect->kind != EFFECT_SEND)
+        return false;
+    const struct message *message = effect->send.message;
+    const bool changes = message->kind == MESSAGE_SNAPSHOT ||
+                         (message->kind == MESSAGE_GROUP && message->group.type == GROUP_APPEND);
+    return changes && !is_heard(cluster, effect->send.node);
+}
+
+void level_hold_back(struct cluster *cluster)
+{
+    struct effects *effects = cluster->effects;
+    if (cluster_level(cluster) == RULES_FIRST)
+        return;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < effects->count; i++) {
+        if (is_held_back(cluster, &effects->list[i]))
+            continue;
+        if (kept != i)
+            effects->list[kept] = effects->list[i];
+        kept++;
+    }
+    effects->count = kept;
+}
+
+/* --- Marking ---------------------------------------------------------------------------------- */
+
+void level_mark(struct cluster *cluster, uint32_t level)
+{
+    struct levels *levels = &cluster->levels;
+    if (level <= levels->marked || level <= levels->marking ||
+        !effects_capacity(cluster->effects, 1))
+        return;
+    struct effect *effect = effects_add(cluster->effects, EFFECT_MARK);
+    effect->ticket = cluster->ticket;
+    effect->mark.level = level;
+    levels->marking = level;
+    levels->marking_ticket = cluster->ticket;
+}
+
+void level_persisted(struct cluster *cluster)
+{
+    struct levels *levels = &cluster->levels;
+    if (levels->marking <= levels->marked || cluster->persisted_ticket < levels->marking_ticket)
+        return;
+    levels->marked = levels->marking;
+    levels->tell_ms = 0;
+    cluster_note(cluster, NOTE_INFO,
+                 "the data directory is marked: only programs that know level %u start with it",
+                 levels->marked);
+}
+
+/* --- Rising ----------------------------------------------------------------------------------- */
+
+static bool is_named(const struct level_command *command, uint64_t node)
+{
+    for (uint32_t i = 0; i < command->without_count; i++) {
+        if (command->without[i] == node)
+            return true;
+    }
+    return false;
+}
+
+/* It does not know the level, or died before it marked its directory. */
+static bool holds_back(const struct cluster *cluster, const struct level_peer *said, uint32_t next)
+{
+    return said->known < next || (said->marked < next && membership_gone(cluster, said->node));
+}
+
+/* Exclusion is permanent, so it must not cost any group its quorum. The route checks this too, but
+ * nodes may fail between the order and the LEVEL record. */
+static bool can_exclude(const struct cluster *cluster, uint32_t next)
+{
+    uint64_t nodes[NODES_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
+        if (holds_back(cluster, &said, next) && is_named(&cluster->levels.command, said.node))
+            nodes[count++] = said.node;
+    }
+    return cluster_can_spare(cluster, nodes, count);
+}
+
+/* One that an operator leaves out counts all the same when it is back and knows the level. */
+static bool counts(const struct cluster *cluster, const struct level_peer *said, uint32_t next)
+{
+    const struct level_command *command = &cluster->levels.command;
+    if (system_state_left_out(cluster->system, said->node))
+        return false;
+    return command->wish != LEVEL_RAISE || command->level != next ||
+           !is_named(command, said->node) || !holds_back(cluster, said, next) ||
+           !can_exclude(cluster, next);
+}
+
+/* Until when the last restart holds it back, in our monotonic time. */
+static uint64_t rest_ends_ms(const struct cluster *cluster, uint32_t next)
+{
+    uint64_t last_ms = 0;
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
+        if (counts(cluster, &said, next) && said.since_ms > last_ms)
+            last_ms = said.since_ms;
+    }
+    return last_ms + cluster->config.level_wait_ms;
+}
+
+/* Lists the members that count and lack something; 0: none does. */
+static uint32_t list_lacking(const struct cluster *cluster, uint32_t next, bool marks,
+                             uint64_t nodes[NODES_MAX])
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
+        if (counts(cluster, &said, next) && (marks ? said.marked : said.known) < next)
+            nodes[count++] = said.node;
+    }
+    return count;
+}
+
+void cluster_level_view(const struct cluster *cluster, struct cluster_level_view *ret_view)
+{
+    const struct level_command *command = &cluster->levels.command;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    struct cluster_level_view view = {
+        .level = cluster_level(cluster),
+        .known = known_here(cluster),
+        .next = cluster_level(cluster) + 1,
+        .left_out = cluster->levels.left_out,
+    };
+    const bool raised = command->wish == LEVEL_RAISE && command->level == view.next;
+    const uint64_t rest_ms = raised ? 0 : rest_ends_ms(cluster, view.next);
+    if (command->wish == LEVEL_HOLD && command->until_us > cluster->now.physical_us)
+        view.held_until_us = command->until_us;
+    if (view.next > view.known || cluster_settings(cluster) == NULL) {
+        view.next = 0;
+        view.waits = LEVEL_WAITS_FOR_NOTHING;
+    } else if ((view.count = list_lacking(cluster, view.next, false, view.nodes)) > 0) {
+        view.waits = LEVEL_WAITS_FOR_NODES;
+    } else if (view.held_until_us != 0) {
+        view.waits = LEVEL_WAITS_FOR_OPERATOR;
+    } else if (now_ms < rest_ms) {
+        view.waits = LEVEL_WAITS_FOR_REST;
+        view.rest_until_us = cluster->now.physical_us + (rest_ms - now_ms) * 1000;
+    } else {
+        view.count = list_lacking(cluster, view.next, true, view.nodes);
+        view.waits = LEVEL_WAITS_FOR_MARKS;
+    }
+    *ret_view = view;
+}
+
+/* Those that were left out before stay so. */
+static void list_left_out(const struct cluster *cluster, uint32_t next, struct left_out *left_out)
+{
+    *left_out = (struct left_out){0};
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
+        if (counts(cluster, &said, next))
+            continue;
+        uint32_t at = left_out->count++;
+        for (; at > 0 && left_out->list[at - 1] > said.node; at--)
+            left_out->list[at] = left_out->list[at - 1];
+        left_out->list[at] = said.node;
+    }
+}
+
+/* What is logged of members must show first, and nobody else is entered meanwhile. */
+static void log_level(struct cluster *cluster, uint32_t next)
+{
+    const uint64_t applied = group_applied(cluster->system_replica->group);
+    if (cluster->levels.index > applied || cluster->joining.index > applied)
+        return;
+    struct left_out left_out;
+    list_left_out(cluster, next, &left_out);
+    uint8_t body[LEFT_OUT_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    left_out_encode(&left_out, &writer);
+    CHECK(writer_ok(&writer));
+    const struct record record = {
+        .kind = RECORD_LEVEL,
+        .rules = next,
+        .body = body,
+        .body_bytes = writer.used,
+    };
+    const enum status logged =
+        groups_propose(cluster, cluster->system_replica->group, &record, &cluster->levels.index);
+    (void)logged; /* what could not be logged is tried again */
+}
+
+/* The system group's leader goes on with what comes next. */
+static void lead(struct cluster *cluster)
+{
+    struct levels *levels = &cluster->levels;
+    struct cluster_level_view view = {.waits = LEVEL_WAITS_FOR_NOTHING};
+    if (system_leads(cluster))
+        cluster_level_view(cluster, &view);
+    const uint32_t mark = view.waits == LEVEL_WAITS_FOR_MARKS ? view.next : 0;
+    if (mark > levels->mark)
+        levels->tell_ms = 0;
+    levels->mark = mark;
+    level_mark(cluster, mark);
+    if (mark != 0 && view.count == 0)
+        log_level(cluster, mark);
+}
+
+/* An order names one level, so that it cannot hurry a later upgrade. The node that took it repeats
+ * it for each further level that all members know already. */
+static void continue_raising(struct cluster *cluster)
+{
+    struct levels *levels = &cluster->levels;
+    const uint32_t next = cluster_level(cluster) + 1;
+    uint64_t lacking[NODES_MAX];
+    if (!levels->continues || levels->command.level >= next)
+        return;
+    levels->continues = false;
+    if (next > known_here(cluster) || list_lacking(cluster, next, false, lacking) > 0)
+        return;
+    struct level_command command = levels->command;
+    command.level = next;
+    level_take_command(cluster, &command);
+}
+
+void level_tick(struct cluster *cluster)
+{
+    if (cluster->levels.started_ms == 0)
+        cluster->levels.started_ms = cluster_now_ms(cluster);
+    if (known_here(cluster) == RULES_FIRST || cluster_settings(cluster) == NULL)
+        return;
+    continue_raising(cluster);
+    if (cluster_level(cluster) < known_here(cluster))
+        lead(cluster);
+    tell_all(cluster);
+}
+
+void level_take_command(struct cluster *cluster, const struct level_command *command)
+{
+    struct level_command newest = *command;
+    const uint64_t now = hlc_now(&cluster->hlc, cluster->now.physical_us);
+    const uint64_t before = cluster->levels.command.stamp;
+    newest.stamp = now > before ? now : before + 1;
+    hear_command(cluster, &newest);
+    cluster->levels.continues = newest.wish == LEVEL_RAISE;
+}
+
+void level_begin(struct cluster *cluster)
+{
+    const uint32_t marked = cluster->config.level_marked;
+    cluster->levels.marked = marked != 0 ? marked : RULES_FIRST;
+}

@@ -1,0 +1,33 @@
+/* cluster/step/nodes/links.h -- The set of nodes that this node has dialled by id.
+ *
+ * Members stay linked. A link to any other node (a removed member, a rejected joiner, an address
+ * from an old log) is closed a few seconds after it was last dialled, and the per-node tables of
+ * the core forget that node. Node ids are never reused, so without this every replaced disk would
+ * occupy a slot for ever. */
+#ifndef CAIRN_CLUSTER_STEP_NODES_LINKS_H
+#define CAIRN_CLUSTER_STEP_NODES_LINKS_H
+
+#include <stdint.h>
+
+#include "cluster/base/bounds.h"
+
+struct cluster;
+
+/* How long a link to a non-member stays open. */
+#define LINKS_LINGER_MS 5000
+
+struct links {
+    uint64_t due_ms; /* of the next search for links to close */
+    uint32_t count;
+    struct node_link {
+        uint64_t node;
+        uint64_t needed_ms; /* when it was last dialled, or seen to be a member */
+    } list[LINKS_MAX];
+};
+
+/* Opens a link to the node, or moves it to this address, which is copied. Needs room for two
+ * effects: at LINKS_MAX, the link to a non-member that was needed least recently is closed. */
+void links_dial(struct cluster *cluster, uint64_t node, const char *address);
+void links_tick(struct cluster *cluster);
+
+#endif

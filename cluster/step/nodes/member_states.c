@@ -1,0 +1,157 @@
+/* Members that shall hold or lead nothing, or be members no more. What was asked for stands in the
+ * system group's log (STANDING), and the plan follows it (system/plan.h), whoever leads:
+ *
+ *   FULL <--> DRAINS    its replicas move to others; then it can stop, and be removed
+ *   FULL <--> PASSIVE   where no others are left for its replicas: only its leaders go
+ *   any  -->  REMOVED   for good, and only once it is dead: others take its place at once
+ *
+ * Nobody is removed while ranges have no majority without it: they would never have one again. */
+#include "cluster/step/nodes/member_states.h"
+
+#include "cluster/base/check.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/replicas/moves.h"
+#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/system.h"
+#include "cluster/system/plan.h"
+
+static bool is_pending(const struct cluster *cluster, const struct proposed_member_state *proposed)
+{
+    const struct group *group = cluster->system_replica->group;
+    return proposed->term == group_term(group) && proposed->index > group_applied(group);
+}
+
+/* The member's standing once everything in the leader's log is applied. */
+static enum member_state member_state_of(const struct cluster *cluster, const struct member *member)
+{
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        const struct proposed_member_state *proposed = &cluster->member_commands.proposed[i];
+        if (proposed->node == member->id && is_pending(cluster, proposed))
+            return proposed->member_state;
+    }
+    return member->member_state;
+}
+
+static void note_proposed(struct cluster *cluster, uint64_t node, enum member_state member_state,
+                          uint64_t index)
+{
+    struct proposed_member_state *place = NULL;
+    for (uint32_t i = 0; i < NODES_MAX && (place == NULL || place->node != node); i++) {
+        struct proposed_member_state *proposed = &cluster->member_commands.proposed[i];
+        if (proposed->node == node || !is_pending(cluster, proposed))
+            place = proposed;
+    }
+    if (place == NULL)
+        return; /* every slot has a pending order, one of them for a node that was removed since */
+    *place = (struct proposed_member_state){.node = node,
+                                            .member_state = member_state,
+                                            .index = index,
+                                            .term = group_term(cluster->system_replica->group)};
+}
+
+/* Other members that are there and hold what they have; and, where that is asked for, may lead it.
+ */
+static uint32_t count_others(const struct cluster *cluster, uint64_t node, bool may_lead)
+{
+    uint32_t others = 0;
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const struct member *member = system_state_member(cluster->system, i);
+        const enum member_state member_state = member_state_of(cluster, member);
+        others += member->id != node &&
+                  (member_state == MEMBER_STATE_FULL ||
+                   (member_state == MEMBER_STATE_PASSIVE && !may_lead)) &&
+                  !system_state_left_out(cluster->system, member->id) &&
+                  !membership_gone(cluster, member->id);
+    }
+    return others;
+}
+
+static bool holds_nothing(const struct cluster *cluster, uint64_t node)
+{
+    const struct placement *placement = system_state_placement(cluster->system);
+    uint64_t number;
+    for (uint32_t place = 0; place < placement->group_count; place++) {
+        if (placement_find(placement, place, node, &number))
+            return false;
+    }
+    return true;
+}
+
+bool member_states_waited_for(const struct cluster *cluster, uint64_t node)
+{
+    struct cluster_health health;
+    cluster_health(cluster, &health);
+    for (uint32_t i = 0; i < health.missing_count; i++) {
+        if (health.missing[i] == node)
+            return true;
+    }
+    return false;
+}
+
+/* Whether it is done; the standing that it comes to. */
+static enum status judge(const struct cluster *cluster, const struct member_command *command,
+                         enum member_state *ret_member_state)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    if (cluster->stopping || settings == NULL || !system_leads(cluster) ||
+        !rollout_has_capacity(cluster))
+        return STATUS_NOT_LEADER;
+    if (cluster_level(cluster) < MOVES_LEVEL)
+        return STATUS_UNSUPPORTED;
+    const struct member *member = system_state_find_member(cluster->system, command->node);
+    if (member == NULL)
+        return STATUS_NOT_FOUND;
+    *ret_member_state = command->member_state;
+    if (command->member_state == MEMBER_STATE_REMOVED && !membership_gone(cluster, command->node))
+        return STATUS_CONFLICT;
+    if (command->member_state == MEMBER_STATE_REMOVED &&
+        member_states_waited_for(cluster, command->node))
+        return STATUS_FULL;
+    if (command->member_state != MEMBER_STATE_DRAINING ||
+        member_state_of(cluster, member) == MEMBER_STATE_DRAINING)
+        return STATUS_OK;
+    if (settings->replicas < MOVED_REPLICAS_MIN)
+        return holds_nothing(cluster, command->node) ? STATUS_OK : STATUS_FULL;
+    if (count_others(cluster, command->node, false) >= settings->replicas)
+        return STATUS_OK;
+    /* Of two members only one votes, and could not hand over. */
+    *ret_member_state = MEMBER_STATE_PASSIVE;
+    return command->forced && count_others(cluster, command->node, true) >= 2 ? STATUS_OK
+                                                                              : STATUS_FULL;
+}
+
+static struct record write_command(uint64_t node, enum member_state member_state,
+                                   uint8_t body[MEMBER_STATE_BYTES])
+{
+    struct writer writer;
+    writer_init(&writer, body, MEMBER_STATE_BYTES);
+    member_state_encode(node, member_state, &writer);
+    CHECK(writer_ok(&writer));
+    return (struct record){.kind = RECORD_MEMBER_STATE, .body = body, .body_bytes = writer.used};
+}
+
+void member_states_command(struct cluster *cluster, const struct cluster_event *event)
+{
+    const struct member_command *command = &event->member_state;
+    enum member_state member_state = MEMBER_STATE_FULL;
+    const enum status status = judge(cluster, command, &member_state);
+    if (status != STATUS_OK) {
+        rollout_refuse(cluster, command->token, status);
+        return;
+    }
+    uint8_t body[MEMBER_STATE_BYTES];
+    const struct record record = write_command(command->node, member_state, body);
+    const uint64_t index = rollout_propose(cluster, command->token, &record);
+    if (index != 0)
+        note_proposed(cluster, command->node, member_state, index);
+}
+
+bool member_states_log(struct cluster *cluster, uint64_t node, enum member_state member_state,
+                       uint64_t *ret_index)
+{
+    uint8_t body[MEMBER_STATE_BYTES];
+    const struct record record = write_command(node, member_state, body);
+    return groups_propose(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
+}

@@ -1,0 +1,482 @@
+/* Membership in the core: who is alive, and where.
+ *
+ * members/ decides all of it; here its messages become effects, its verdicts notes, and its
+ * addresses links. What the core does with a verdict is small, and never a change of ownership: it
+ * asks nothing of a node that is gone, and looks for leaders where they say they are. Elections,
+ * placement and joining go their own ways, by logs.
+ *
+ *   EVENT_TICK, EVENT_LINK, MESSAGE_GOSSIP --> members --> EFFECT_SEND, EFFECT_NOTE
+ *   the system group's list ---------------> members --> EFFECT_DIAL, at the newest address
+ *
+ * A node joins by the system group's log (join.c), and from then on is on every node's list. */
+#include "cluster/step/nodes/membership.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/step/nodes/clocks.h"
+#include "cluster/step/requests/forward.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/nodes/last_addresses.h"
+#include "cluster/step/nodes/links.h"
+#include "cluster/step/state.h"
+
+/* A node that stops goes on for so long after it has said so: five rounds of news, to four members
+ * each. It says so when its work is done, at the latest this long after it was told to stop. */
+#define LEAVE_US        UINT64_C(100000)
+#define LEAVE_LATEST_MS 3000
+
+/* What this node does is measured so often, to be told to the others. */
+#define MEASURE_US UINT64_C(1000000)
+
+/* A member that died before this node started is never heard of, and so never suspected either.
+ * After as long as the slowest suspicion takes, it counts as gone. */
+#define MISSING_US UINT64_C(10000000)
+
+enum status membership_begin(struct cluster *cluster)
+{
+    struct membership *membership = &cluster->membership;
+    const struct member *self = &cluster->config.self;
+    struct members_config config = {
+        .id = self->id,
+        .boot = self->boot,
+        .details = {.name = self->name},
+        .members_max = MEMBERS_MAX,
+        .seed = cluster->config.seed,
+    };
+    memcpy(config.details.peer, self->peer, sizeof config.details.peer);
+    memcpy(config.details.http, self->http, sizeof config.details.http);
+    membership->members = members_new(&config);
+    membership->output = malloc(sizeof *membership->output);
+    return membership->members != NULL && membership->output != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+void membership_free(struct cluster *cluster)
+{
+    members_free(cluster->membership.members);
+    free(cluster->membership.output);
+}
+
+/* --- What members wants done ------------------------------------------------------------------ */
+
+static void *copy(struct cluster *cluster, const void *from, size_t bytes)
+{
+    void *to = arena_take(&cluster->arena, bytes);
+    memcpy(to, from, bytes);
+    return to;
+}
+
+/* What messages point to changes with the next call of members; effects last until the end of the
+ * turn. */
+static const struct rumour *copy_rumours(struct cluster *cluster)
+{
+    const struct members_output *output = cluster->membership.output;
+    if (output->rumour_count == 0)
+        return NULL;
+    struct rumour *rumours =
+        copy(cluster, output->rumours, output->rumour_count * sizeof output->rumours[0]);
+    for (uint32_t i = 0; i < output->rumour_count; i++) {
+        struct rumour *rumour = &rumours[i];
+        if (rumour->details != NULL)
+            rumour->details = copy(cluster, rumour->details, sizeof *rumour->details);
+        if (rumour->hints != NULL)
+            rumour->hints = copy(cluster, rumour->hints, sizeof *rumour->hints);
+    }
+    return rumours;
+}
+
+static void send_one(struct cluster *cluster, const struct members_send *send,
+                     const struct rumour *rumours)
+{
+    struct gossip *gossip = copy(cluster, &send->message, sizeof *gossip);
+    if (gossip->rumour_count > 0)
+        gossip->rumours = rumours + (send->message.rumours - cluster->membership.output->rumours);
+    if (gossip->buckets != NULL)
+        gossip->buckets =
+            copy(cluster, gossip->buckets, GOSSIP_BUCKETS * sizeof gossip->buckets[0]);
+    cluster_send(cluster, send->to, &(struct message){.kind = MESSAGE_GOSSIP, .gossip = gossip});
+    cluster->membership.sent++;
+}
+
+static const char *what_happened(const struct members_change *change)
+{
+    switch (change->after.liveness) {
+    case LIVENESS_SUSPECT:
+        return "is suspected";
+    case LIVENESS_FAILED:
+        return "failed";
+    case LIVENESS_LEFT:
+        return "left";
+    default:
+        break;
+    }
+    switch (change->before.liveness) {
+    case LIVENESS_SUSPECT:
+        return "is alive after all";
+    case LIVENESS_FAILED:
+    case LIVENESS_LEFT:
+        return "is back";
+    default:
+        return "is alive";
+    }
+}
+
+static void tell_change(struct cluster *cluster, const struct members_change *change)
+{
+    struct members_view view;
+    if (!members_find(cluster->membership.members, change->id, &view))
+        return;
+    const bool failed = change->after.liveness == LIVENESS_FAILED;
+    cluster->membership.failures += failed;
+    if (failed)
+        groups_node_gone(cluster, change->id);
+    cluster_note(cluster, failed ? NOTE_WARNING : NOTE_INFO, "node %s %s", view.details->name.text,
+                 what_happened(change));
+}
+
+static bool is_gone(const struct members_view *view)
+{
+    return view->life.liveness == LIVENESS_FAILED || view->life.liveness == LIVENESS_LEFT;
+}
+
+static bool is_missing(const struct membership *membership, const struct members_view *view)
+{
+    if (view->life.liveness != LIVENESS_UNHEARD)
+        return false;
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        if (membership->dialled[i].node == view->id)
+            return membership->dialled[i].missing;
+    }
+    return false;
+}
+
+static void count_gone(struct cluster *cluster)
+{
+    struct membership *membership = &cluster->membership;
+    membership->gone = 0;
+    for (uint32_t i = 1; i < members_count(membership->members); i++) {
+        const struct members_view view = members_at(membership->members, i);
+        membership->gone += is_gone(&view) || is_missing(membership, &view);
+    }
+    /* What was sent to them is sent to others now. */
+    if (membership->gone > 0)
+        forward_node_gone(cluster);
+}
+
+static void carry_out(struct cluster *cluster)
+{
+    struct membership *membership = &cluster->membership;
+    const struct members_output *output = membership->output;
+    const struct rumour *rumours = copy_rumours(cluster);
+    for (uint32_t i = 0; i < output->send_count; i++)
+        send_one(cluster, &output->sends[i], rumours);
+    for (uint32_t i = 0; i < output->change_count; i++)
+        tell_change(cluster, &output->changes[i]);
+    if (output->change_count > 0)
+        count_gone(cluster);
+    if (members_usurped(membership->members) && !membership->usurped_told) {
+        membership->usurped_told = true;
+        cluster_note(cluster, NOTE_ERROR,
+                     "another process runs as this node and started later: stop this one");
+    }
+}
+
+/* --- Where they are --------------------------------------------------------------------------- */
+
+/* Dials the member if its newest life is not linked to yet: at the address that it said itself,
+ * unless the list knows of a later start. After a restart both may be older than the last address.
+ */
+static void follow(struct cluster *cluster, const struct member *member, struct dialled *dialled)
+{
+    if (member->id == cluster->config.node)
+        return;
+    struct members_view view;
+    const bool heard = members_find(cluster->membership.members, member->id, &view) &&
+                       view.life.boot > 0 && view.life.boot >= member->boot;
+    const struct dialled wanted = {
+        .node = member->id,
+        .boot = heard ? view.life.boot : member->boot,
+        .incarnation = heard ? view.life.incarnation : 0,
+    };
+    if (wanted.node == dialled->node && wanted.boot == dialled->boot &&
+        wanted.incarnation == dialled->incarnation)
+        return;
+    dialled->node = wanted.node;
+    dialled->boot = wanted.boot;
+    dialled->incarnation = wanted.incarnation;
+    const char *newer = last_addresses_after(cluster, member->id, wanted.boot);
+    const char *known = heard ? view.details->peer : member->peer;
+    links_dial(cluster, member->id, newer != NULL ? newer : known);
+}
+
+static void miss(struct cluster *cluster, const struct member *member, struct dialled *dialled)
+{
+    struct members_view view;
+    if (dialled->missing || member->id == cluster->config.node ||
+        cluster->now.monotonic_us - dialled->since_us < MISSING_US ||
+        !members_find(cluster->membership.members, member->id, &view) ||
+        view.life.liveness != LIVENESS_UNHEARD)
+        return;
+    dialled->missing = true;
+    cluster->membership.failures++;
+    cluster_note(cluster, NOTE_WARNING, "node %s has not been heard of since this node started",
+                 member->name.text);
+    count_gone(cluster);
+}
+
+static void follow_all(struct cluster *cluster)
+{
+    const uint32_t count = system_state_members(cluster->system);
+    CHECK(count <= NODES_MAX);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct member *member = system_state_member(cluster->system, i);
+        struct dialled *dialled = &cluster->membership.dialled[i];
+        if (dialled->node != member->id)
+            *dialled = (struct dialled){.since_us = cluster->now.monotonic_us};
+        follow(cluster, member, dialled);
+        miss(cluster, member, dialled);
+    }
+}
+
+void membership_list(struct cluster *cluster)
+{
+    struct membership *membership = &cluster->membership;
+    const uint32_t count = system_state_members(cluster->system);
+    if (count == 0)
+        return;
+    struct members_listed *list = arena_take(&cluster->arena, count * sizeof *list);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct member *member = system_state_member(cluster->system, i);
+        list[i] = (struct members_listed){.id = member->id, .details = {.name = member->name}};
+        memcpy(list[i].details.peer, member->peer, sizeof list[i].details.peer);
+        memcpy(list[i].details.http, member->http, sizeof list[i].details.http);
+    }
+    if (members_list(membership->members, &cluster->now, list, count, membership->output) !=
+        STATUS_OK)
+        cluster_note(cluster, NOTE_WARNING, "more nodes are talked of than can be known");
+    carry_out(cluster);
+    follow_all(cluster);
+}
+
+/* --- What the others shall know of us --------------------------------------------------------- */
+
+void membership_count_actions(struct cluster *cluster, uint32_t count)
+{
+    cluster->membership.actions += count;
+}
+
+static void measure_work(struct cluster *cluster)
+{
+    struct membership *membership = &cluster->membership;
+    const uint64_t now_us = cluster->now.monotonic_us;
+    /* The first second has no beginning: nothing has been judged in it. */
+    const uint64_t elapsed_us =
+        membership->measured_us > 0 ? now_us - membership->measured_us : MEASURE_US;
+    if (elapsed_us < MEASURE_US)
+        return;
+    membership->measured_us = now_us;
+    const uint64_t actions = membership->actions - membership->actions_before;
+    membership->actions_before = membership->actions;
+    membership->actions_per_s = (uint32_t)(actions * 1000000 / elapsed_us);
+    membership->players = 0;
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        const struct range_replica *local = cluster->range_replicas[i];
+        if (local != NULL && local->state != NULL && group_leads(local->replica.group))
+            membership->players += engine_players(range_state_engine(local->state));
+    }
+}
+
+static void say_hints(struct cluster *cluster)
+{
+    const struct membership *membership = &cluster->membership;
+    struct member_hints hints = {
+        .actions_per_s = membership->actions_per_s,
+        .players = membership->players,
+    };
+    clocks_hint(cluster, &hints);
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        const struct range_replica *local = cluster->range_replicas[i];
+        if (local != NULL && group_leads(local->replica.group))
+            hints.leads[i / 8] |= (uint8_t)(1U << i % 8);
+    }
+    members_set_hints(membership->members, &hints);
+}
+
+/* --- Events ----------------------------------------------------------------------------------- */
+
+/* Our work is done, or others have not taken it over in time: we say that we go. */
+static void leave(struct cluster *cluster)
+{
+    struct membership *membership = &cluster->membership;
+    const uint64_t stopping_ms = cluster_now_ms(cluster) - cluster->stopping_ms;
+    if (membership->left_us != 0 || (cluster_has_work(cluster) && stopping_ms < LEAVE_LATEST_MS))
+        return;
+    membership->left_us = cluster->now.monotonic_us;
+    members_leave(membership->members);
+}
+
+bool membership_leaving(const struct cluster *cluster)
+{
+    const struct membership *membership = &cluster->membership;
+    if (!cluster->started || !cluster->stopping)
+        return false;
+    if (membership->left_us != 0)
+        return cluster->now.monotonic_us < membership->left_us + LEAVE_US;
+    return members_live(membership->members) > 1;
+}
+
+void membership_tick(struct cluster *cluster)
+{
+    struct membership *membership = &cluster->membership;
+    const uint64_t now_us = cluster->now.monotonic_us;
+    if (!cluster->started || now_us < membership->tick_us)
+        return;
+    membership->tick_us = now_us + MEMBERS_TICK_US;
+    if (cluster->stopping)
+        leave(cluster);
+    measure_work(cluster);
+    clocks_tick(cluster);
+    say_hints(cluster);
+    members_tick(membership->members, &cluster->now, membership->output);
+    carry_out(cluster);
+    follow_all(cluster);
+}
+
+uint64_t membership_next_us(const struct cluster *cluster)
+{
+    const uint64_t next_us = members_next_us(cluster->membership.members);
+    return next_us > cluster->membership.tick_us ? next_us : cluster->membership.tick_us;
+}
+
+void membership_received(struct cluster *cluster, const struct cluster_event *event)
+{
+    struct membership *membership = &cluster->membership;
+    if (!cluster->started)
+        return;
+    const struct members_sender sender = {event->received.node, event->received.boot};
+    membership->received++;
+    members_receive(membership->members, &cluster->now, sender, event->received.message->gossip,
+                    membership->output);
+    carry_out(cluster);
+}
+
+void membership_link(struct cluster *cluster, const struct cluster_event *event)
+{
+    struct membership *membership = &cluster->membership;
+    if (!cluster->started)
+        return;
+    members_link(membership->members, &cluster->now, event->link.node, event->link.what,
+                 membership->output);
+    carry_out(cluster);
+}
+
+/* --- Reading ---------------------------------------------------------------------------------- */
+
+bool membership_gone(const struct cluster *cluster, uint64_t node)
+{
+    struct members_view view;
+    if (system_state_removed(cluster->system, node))
+        return true;
+    return cluster->membership.gone > 0 && node != cluster->config.node &&
+           members_find(cluster->membership.members, node, &view) &&
+           (is_gone(&view) || is_missing(&cluster->membership, &view));
+}
+
+uint64_t membership_hint(const struct cluster *cluster, uint32_t range)
+{
+    const struct members *members = cluster->membership.members;
+    for (uint32_t i = 1; i < members_count(members); i++) {
+        const struct members_view view = members_at(members, i);
+        if (view.routable && view.listed && member_hints_lead(view.hints, range))
+            return view.id;
+    }
+    return 0;
+}
+
+static uint32_t count_leads(const struct member_hints *hints)
+{
+    uint32_t leads = 0;
+    for (uint32_t range = 0; range < RANGES_MAX; range++)
+        leads += member_hints_lead(hints, range);
+    return leads;
+}
+
+static uint32_t count_replicas(const struct cluster *cluster, uint64_t node)
+{
+    const struct placement *placement = system_state_placement(cluster->system);
+    const uint32_t ranges = cluster_settings(cluster)->ranges;
+    uint32_t replicas = 0;
+    for (uint32_t range = 0; range < ranges; range++) {
+        uint64_t number;
+        replicas += placement_find(placement, range, node, &number);
+    }
+    return replicas;
+}
+
+static void describe(const struct cluster *cluster, const struct member *member,
+                     struct cluster_member *described)
+{
+    *described = (struct cluster_member){
+        .id = member->id,
+        .boot = member->boot,
+        .name = member->name.text,
+        .http = member->http,
+        .peer = member->peer,
+        .liveness = LIVENESS_SUSPECT,
+        .replicas = count_replicas(cluster, member->id),
+        .member_state = member->member_state,
+        .zone = member->zone.text,
+        .public = member->public,
+    };
+    struct members_view view;
+    if (!members_find(cluster->membership.members, member->id, &view))
+        return;
+    if (is_missing(&cluster->membership, &view))
+        described->liveness = LIVENESS_FAILED;
+    if (view.life.boot == 0)
+        return;
+    described->boot = view.life.boot;
+    described->http = view.details->http;
+    described->peer = view.details->peer;
+    described->liveness = view.life.liveness;
+    described->leads = is_gone(&view) ? 0 : count_leads(view.hints);
+    described->players = view.hints->players;
+    described->actions_per_s = view.hints->actions_per_s;
+    described->skewed = view.hints->skewed;
+    described->measured = view.measured;
+    described->clock_offset_us = view.clock_offset_us;
+    described->clock_error_us = view.clock_error_us;
+    if (member->id != cluster->config.node)
+        return;
+    described->measured = cluster->clocks.measured;
+    described->clock_offset_us = -cluster->clocks.own.offset_us;
+    described->clock_error_us = cluster->clocks.own.error_us;
+}
+
+uint32_t cluster_members(const struct cluster *cluster, struct cluster_member *list)
+{
+    if (cluster_settings(cluster) == NULL)
+        return 0;
+    const uint32_t count = system_state_members(cluster->system);
+    for (uint32_t i = 0; i < count; i++)
+        describe(cluster, system_state_member(cluster->system, i), &list[i]);
+    return count;
+}
+
+void cluster_membership(const struct cluster *cluster, struct cluster_membership *ret_membership)
+{
+    const struct membership *membership = &cluster->membership;
+    *ret_membership = (struct cluster_membership){
+        .live = members_live(membership->members),
+        .gone = membership->gone,
+        .health = members_health(membership->members),
+        .failures = membership->failures,
+        .sent = membership->sent,
+        .received = membership->received,
+        .messages_refused = cluster->skewed_messages,
+        .skew = cluster->clocks.skew.verdict,
+        .clocks_apart = cluster->clocks.apart,
+        .usurped = members_usurped(membership->members),
+    };
+}

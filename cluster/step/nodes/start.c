@@ -1,0 +1,168 @@
+#include "cluster/step/nodes/start.h"
+
+#include "cluster/base/check.h"
+
+static struct start_decision waits_for(uint32_t place)
+{
+    return (struct start_decision){.verdict = START_WAITS, .waits_for = place};
+}
+
+static bool is_member(const struct start_peer *peer)
+{
+    return peer->says == START_SAYS_MEMBER;
+}
+
+/* Without addresses to ask there is only listening. */
+static struct start_decision decide_alone(const struct start_view *view)
+{
+    if (view->overheard)
+        return (struct start_decision){.verdict = START_REFUSES};
+    if (!view->hidden && view->waited_ms < START_LISTEN_MS)
+        return waits_for(view->count);
+    return (struct start_decision){.verdict = START_FOUNDS};
+}
+
+uint32_t start_count_empty(const struct start_view *view)
+{
+    uint32_t count = 1;
+    for (uint32_t i = 0; i < view->count; i++) {
+        const struct start_peer *peer = &view->peers[i];
+        bool counts = peer->says == START_SAYS_EMPTY;
+        for (uint32_t j = 0; counts && j < i; j++) /* a node may have several addresses */
+            counts = view->peers[j].says != START_SAYS_EMPTY || view->peers[j].node != peer->node;
+        count += counts;
+    }
+    return count;
+}
+
+static bool are_all_present(const struct start_view *view)
+{
+    if (view->unresolved || (view->named && view->waited_ms < START_LISTEN_MS))
+        return false;
+    const uint32_t empty = start_count_empty(view);
+    return view->expect != 0 ? empty == view->expect : !view->named || empty > 1;
+}
+
+/* All must have said that they are empty; then the smallest id of those that may found does, and
+ * they all know which that is. */
+static struct start_decision decide_together(const struct start_view *view)
+{
+    if (view->overheard)
+        return (struct start_decision){.verdict = START_JOINS};
+    for (uint32_t i = 0; i < view->count; i++) {
+        if (is_member(&view->peers[i]))
+            return (struct start_decision){.verdict = START_JOINS};
+    }
+    uint32_t smaller = view->count;
+    for (uint32_t i = 0; i < view->count; i++) {
+        const struct start_peer *peer = &view->peers[i];
+        if (peer->says == START_SAYS_MUTE || (peer->says == START_SAYS_NOTHING && !peer->optional))
+            return waits_for(i);
+        if (peer->says == START_SAYS_EMPTY && peer->founds && peer->node < view->node)
+            smaller = i;
+    }
+    if (!are_all_present(view))
+        return waits_for(view->count);
+    return smaller < view->count ? waits_for(smaller)
+                                 : (struct start_decision){.verdict = START_FOUNDS};
+}
+
+static struct start_decision decide_empty(const struct start_view *view)
+{
+    if (view->founds)
+        return view->joins ? decide_together(view) : decide_alone(view);
+    return view->joins ? (struct start_decision){.verdict = START_JOINS} : waits_for(view->count);
+}
+
+/* Its word that it heard nothing counts. */
+static bool answers(const struct start_peer *peer)
+{
+    return peer->says == START_SAYS_MUTE || (is_member(peer) && !peer->forgot && !peer->hears_us);
+}
+
+/* What the members say together. */
+struct start_report {
+    uint64_t heard;    /* the highest write of ours */
+    uint32_t answered; /* so many count */
+    uint32_t running; /* the place of one that hears another process with our id; the count: none */
+    bool votes;       /* somebody else votes */
+};
+
+static struct start_report listen(const struct start_view *view)
+{
+    struct start_report said = {.running = view->count};
+    for (uint32_t i = 0; i < view->count; i++) {
+        const struct start_peer *peer = &view->peers[i];
+        said.answered += answers(peer);
+        if (!is_member(peer))
+            continue;
+        said.heard = peer->heard > said.heard ? peer->heard : said.heard;
+        said.running = peer->hears_us ? i : said.running;
+        said.votes |= peer->votes;
+    }
+    return said;
+}
+
+static struct start_decision decide_used(const struct start_view *view)
+{
+    const struct start_report said = listen(view);
+    const bool runs = said.running < view->count;
+    const bool old = view->old || said.heard > view->write;
+    /* An old directory may say that it is the only one, and have been right when it was copied. */
+    const bool irreplaceable = view->irreplaceable && !said.votes && !runs;
+    if (old && !irreplaceable)
+        return (struct start_decision){.verdict = START_IS_OLD, .heard = said.heard};
+    if (runs)
+        return waits_for(said.running);
+    const bool patient = view->count > 0 && view->waited_ms < START_PATIENCE_MS;
+    if (said.answered == 0 && (!irreplaceable || patient))
+        return waits_for(view->count);
+    return (struct start_decision){.verdict = START_GOES_ON, .heard = old ? said.heard : 0};
+}
+
+struct start_decision start_decide(const struct start_view *view)
+{
+    CHECK(view->node != 0);
+    CHECK(view->count <= START_PEERS_MAX);
+    if (view->replaced)
+        return (struct start_decision){.verdict = START_IS_REPLACED};
+    return view->write == 0 ? decide_empty(view) : decide_used(view);
+}
+
+static bool node_answers(const struct start_view *view, uint64_t node)
+{
+    for (uint32_t i = 0; i < view->count; i++) {
+        if (view->peers[i].node == node && answers(&view->peers[i]))
+            return true;
+    }
+    return false;
+}
+
+bool start_is_replaceable(const struct start_view *view, const struct replica *replicas,
+                          uint32_t count)
+{
+    uint32_t voters = 0, others = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        if (replicas[i].role != REPLICA_VOTER)
+            continue;
+        voters++;
+        others += replicas[i].node != view->node && node_answers(view, replicas[i].node);
+    }
+    return others > voters / 2 && listen(view).running == view->count;
+}
+
+bool start_takes_part(const struct start_view *view, const struct replica *replicas, uint32_t count)
+{
+    uint32_t voters = 0, others = 0;
+    bool votes = false;
+    for (uint32_t i = 0; i < count; i++) {
+        if (replicas[i].role != REPLICA_VOTER)
+            continue;
+        voters++;
+        votes |= replicas[i].node == view->node;
+        others += replicas[i].node != view->node && node_answers(view, replicas[i].node);
+    }
+    /* A learner may be a voter by a configuration that it has not got yet, so it counts as one; but
+     * what it acknowledged counts too, and somebody must tell of that. */
+    return others + 1 > voters / 2 && (votes || others > 0 || voters == 0);
+}

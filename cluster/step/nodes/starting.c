@@ -1,0 +1,613 @@
+/* What a start may do: the others are asked, and start.h decides.
+ *
+ * A node with a used directory says nothing but the question until somebody has answered it: it
+ * links to the members that its log names, bears no id (cluster_acts), and none of its replicas
+ * takes part. Then each group starts when enough have answered. A node that has not answered yet
+ * goes on being asked: an answer that comes late may still show that the directory is old.
+ * inquiry.c does the asking. */
+#include "cluster/step/nodes/starting.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/step/requests/actions.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/grow.h"
+#include "cluster/step/nodes/inquiry.h"
+#include "cluster/step/nodes/join.h"
+#include "cluster/step/nodes/last_addresses.h"
+#include "cluster/step/nodes/level.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/reads/query.h"
+#include "cluster/step/reads/scatter.h"
+#include "cluster/step/snapshots/snapshot_file.h"
+#include "cluster/step/nodes/start.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/system.h"
+#include "cluster/step/nodes/watermark.h"
+
+/* While it does not act, the core wants a tick so often. */
+#define TICK_US 10000
+
+/* Nodes of the cluster that ours was recovered from are told so one by one; they go on speaking. */
+#define FORMER_MS 20
+
+/* Several directories may have been put back together, and the others have not noticed yet. */
+#define REJOIN_AFTER_MS 3000
+
+/* What a start waits for is said when it has waited so long, and again after a minute. */
+#define TOLD_AFTER_MS 1000
+#define TOLD_AGAIN_MS 60000
+
+bool cluster_acts(const struct cluster *cluster)
+{
+    return cluster->started;
+}
+
+bool cluster_stays_out(const struct cluster *cluster)
+{
+    return cluster->starting.out;
+}
+
+bool cluster_listens(const struct cluster *cluster)
+{
+    const struct starting *starting = &cluster->starting;
+    return starting->asks ? !starting->checked : starting->founds && !starting->decided;
+}
+
+static struct start_view view_of(const struct cluster *cluster)
+{
+    const struct starting *starting = &cluster->starting;
+    return (struct start_view){
+        .node = cluster->config.node,
+        /* What we said ourselves in this start is no news. */
+        .write = starting->asks ? cluster->watermarks.own : 0,
+        /* Also when what it has written since has reached the number that was heard of. */
+        .old = cluster->config.directory.old || starting->out,
+        .replaced = starting->replaced_by != 0,
+        .irreplaceable = starting->irreplaceable,
+        .founds = starting->founds,
+        .joins = starting->joins,
+        .expect = starting->expect,
+        .named = starting->named,
+        .unresolved = starting->unresolved[0] != '\0',
+        .hidden = starting->hidden,
+        /* A member may have taken this node in before it answered the question. */
+        .overheard =
+            starting->overheard != 0 || (starting->joins && cluster_settings(cluster) != NULL),
+        .waited_ms = cluster_now_ms(cluster) - starting->began_ms,
+        .peers = cluster->inquiry.peers,
+        .count = cluster->inquiry.count,
+    };
+}
+
+/* --- Saying what it waits for ----------------------------------------------------------------- */
+
+PRINTF_LIKE(2, 3)
+static void set_reason(struct cluster *cluster, const char *format, ...)
+{
+    struct starting *starting = &cluster->starting;
+    char reason[sizeof starting->reason];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(reason, sizeof reason, format, arguments);
+    va_end(arguments);
+    if (strcmp(reason, starting->reason) != 0)
+        starting->told_ms = 0;
+    memcpy(starting->reason, reason, sizeof reason);
+}
+
+static void tell_reason(struct cluster *cluster)
+{
+    struct starting *starting = &cluster->starting;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (now_ms - starting->began_ms < TOLD_AFTER_MS ||
+        (starting->told_ms != 0 && now_ms - starting->told_ms < TOLD_AGAIN_MS))
+        return;
+    starting->told_ms = now_ms;
+    cluster_note(cluster, NOTE_WARNING, "%s", starting->reason);
+}
+
+/* Every known address has answered. */
+static void wait_for_founders(struct cluster *cluster, const struct start_view *view)
+{
+    const uint32_t empty = start_count_empty(view);
+    if (view->unresolved)
+        set_reason(cluster, "no cluster is founded until all addresses of %s are known",
+                   cluster->starting.unresolved);
+    else if (view->expect != 0 && empty != view->expect)
+        set_reason(cluster,
+                   "cluster.expect is %" PRIu32 ", and the number of empty nodes is %" PRIu32
+                   ": a cluster is founded when they are equal",
+                   view->expect, empty);
+    else
+        set_reason(cluster, "cluster.join resolves to no other node: waiting for one; to found "
+                            "a cluster alone, set cluster.expect to 1");
+}
+
+static void wait_empty(struct cluster *cluster, const struct start_view *view, uint32_t place)
+{
+    if (!view->founds) {
+        set_reason(cluster, "the data directory is empty, and neither cluster.found nor "
+                            "cluster.join is set");
+        return;
+    }
+    if (place == view->count && (!view->joins || view->waited_ms < START_LISTEN_MS)) {
+        set_reason(cluster, "about to found a cluster, unless another one speaks to this address");
+        return;
+    }
+    if (place == view->count)
+        wait_for_founders(cluster, view);
+    else if (view->peers[place].says == START_SAYS_EMPTY)
+        set_reason(cluster, "%s is to found the cluster", cluster->inquiry.asked[place].address);
+    else
+        set_reason(cluster,
+                   "a cluster is founded when all of cluster.join have answered that they "
+                   "are in none: %s does not answer",
+                   cluster->inquiry.asked[place].address);
+    tell_reason(cluster);
+}
+
+static void wait_used(struct cluster *cluster, uint32_t place)
+{
+    const struct inquiry *inquiry = &cluster->inquiry;
+    if (place < inquiry->count)
+        set_reason(cluster,
+                   "another process runs as this node, says %s: this one waits for its "
+                   "end",
+                   inquiry->asked[place].address);
+    else if (inquiry->count == 0)
+        set_reason(cluster, "the data directory names no other node: cluster.join must name one");
+    else
+        set_reason(cluster, "no other node has said yet what it heard of this one");
+    tell_reason(cluster);
+}
+
+/* --- Deciding --------------------------------------------------------------------------------- */
+
+/* Of a group's voters, as the replica here knows them: 0, we are none; else how many there are. */
+static uint32_t votes_among(const struct cluster *cluster, const struct group *group)
+{
+    struct group_view view;
+    group_view(group, &view);
+    uint32_t voters = 0;
+    bool ours = false;
+    for (uint32_t i = 0; i < view.replica_count; i++) {
+        const bool votes = view.replicas[i].role == REPLICA_VOTER;
+        voters += votes;
+        ours |= votes && view.replicas[i].node == cluster->config.node;
+    }
+    return ours ? voters : 0;
+}
+
+bool starts_votes(const struct cluster *cluster)
+{
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica != NULL && votes_among(cluster, replica->group) > 0)
+            return true;
+    }
+    return false;
+}
+
+/* A group has no other voter. */
+static bool is_irreplaceable(const struct cluster *cluster)
+{
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica != NULL && votes_among(cluster, replica->group) == 1)
+            return true;
+    }
+    return false;
+}
+
+/* A node without a replica of the system group has only the word of the others. */
+static bool was_here(const struct cluster *cluster)
+{
+    const struct last_addresses *known = &cluster->last_addresses;
+    for (uint32_t i = 0; i < known->count; i++) {
+        if (known->list[i].id == cluster->config.node)
+            return strcmp(known->list[i].peer, cluster->config.self.peer) == 0;
+    }
+    return cluster->inquiry.listed_here;
+}
+
+bool cluster_rejoins(const struct cluster *cluster)
+{
+    const struct starting *starting = &cluster->starting;
+    if (!starting->out || cluster_now_ms(cluster) - starting->out_ms < REJOIN_AFTER_MS ||
+        starting->replaced_by != 0 || cluster->levels.marked < MOVES_LEVEL || !was_here(cluster))
+        return false;
+    const struct start_view view = view_of(cluster);
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        struct group_view state;
+        if (replica == NULL || votes_among(cluster, replica->group) == 0)
+            continue;
+        group_view(replica->group, &state);
+        if (!start_is_replaceable(&view, state.replicas, state.replica_count))
+            return false;
+    }
+    return true;
+}
+
+/* The voters that a replica remembers may have been replaced while its node was down, and then
+ * never answer. The replicas that the system group has placed since are asked in their stead. */
+static bool may_start(const struct cluster *cluster, const struct start_view *view,
+                      const struct local_replica *replica)
+{
+    struct group_view state;
+    group_view(replica->group, &state);
+    if (start_takes_part(view, state.replicas, state.replica_count))
+        return true;
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL)
+        return false;
+    const struct placement *placement = system_state_placement(cluster->system);
+    const uint32_t place = replica->number == GROUP_SYSTEM ? settings->ranges : replica->number;
+    if (place >= placement->group_count)
+        return false;
+    bool outdated = false;
+    for (uint32_t i = 0; i < state.replica_count; i++)
+        outdated |= placement_was_given(placement, state.replicas[i].number) &&
+                    placement_replica(placement, place, state.replicas[i].number) == NULL;
+    const struct placed *placed = &placement->groups[place];
+    struct replica voters[PLACED_MAX];
+    for (uint32_t i = 0; i < placed->count; i++)
+        voters[i] = (struct replica){.node = placed->list[i].node, .role = REPLICA_VOTER};
+    return outdated && start_takes_part(view, voters, placed->count);
+}
+
+/* The groups that may start now; the rest waits for more answers, or for room. */
+static enum status start_groups(struct cluster *cluster, const struct start_view *view)
+{
+    uint32_t waiting = 0;
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica == NULL || group_started(replica->group))
+            continue;
+        if (!effects_capacity(cluster->effects, 2 * GROUP_EFFECTS_MAX) ||
+            !may_start(cluster, view, replica)) {
+            waiting++;
+            continue;
+        }
+        const enum status status = groups_start_one(cluster, replica);
+        if (status != STATUS_OK)
+            return status;
+    }
+    if (waiting > 0) {
+        set_reason(cluster, "not enough other nodes have said yet what they heard of this one");
+        tell_reason(cluster);
+    } else {
+        cluster->starting.reason[0] = '\0';
+    }
+    return STATUS_OK;
+}
+
+static void remember(struct cluster *cluster, enum remembered what)
+{
+    struct effect *effect = effects_add(cluster->effects, EFFECT_REMEMBER);
+    effect->remember.what = what;
+}
+
+static void tell_checked(struct cluster *cluster, uint64_t heard)
+{
+    const struct inquiry *inquiry = &cluster->inquiry;
+    if (heard > 0)
+        cluster_note(cluster, NOTE_ERROR,
+                     "this directory is older than what the cluster has heard of this node (write "
+                     "%" PRIu64 ", heard %" PRIu64 "), and goes on because no other node can "
+                     "replace it: what was acknowledged since is lost",
+                     cluster->config.directory.write, heard);
+    for (uint32_t i = 0; i < inquiry->count; i++) {
+        if (inquiry->peers[i].says == START_SAYS_MUTE)
+            cluster_note(cluster, NOTE_INFO,
+                         "%s is of an older version and cannot say what it heard of this node: "
+                         "whether the data directory is the newest was not checked there",
+                         inquiry->asked[i].address);
+    }
+}
+
+/* Those who want to know of a link are told once the node acts. */
+static void pass_link(struct cluster *cluster, const struct cluster_event *event)
+{
+    membership_link(cluster, event);
+    level_link(cluster, event);
+    join_introduce(cluster, event);
+}
+
+static void pass_links(struct cluster *cluster)
+{
+    const struct inquiry *inquiry = &cluster->inquiry;
+    for (uint32_t i = 0; i < inquiry->count && cluster_has_capacity(cluster); i++) {
+        const struct cluster_event event = {
+            .kind = EVENT_LINK,
+            .link = {.node = inquiry->asked[i].to, .what = MEMBERS_LINK_UP},
+        };
+        if (inquiry->asked[i].linked_ms != 0)
+            pass_link(cluster, &event);
+    }
+}
+
+static enum status go_on(struct cluster *cluster, const struct start_view *view, uint64_t heard)
+{
+    struct starting *starting = &cluster->starting;
+    if (heard > starting->lost) {
+        starting->lost = heard;
+        tell_checked(cluster, heard);
+    }
+    if (!starting->checked) {
+        if (heard == 0)
+            tell_checked(cluster, 0);
+        starting->checked = true;
+        watermark_checked(cluster);
+        remember(cluster, REMEMBER_CHECKED);
+    }
+    const bool first = !cluster->started;
+    cluster->started = true;
+    /* One that has heard nothing yet from its group has nothing on the disk either. */
+    if (first) {
+        grow_replicas_due(cluster);
+        pass_links(cluster);
+    }
+    const enum status status = start_groups(cluster, view);
+    if (status != STATUS_OK || !first || cluster_settings(cluster) == NULL)
+        return status;
+    return system_settings_known(cluster);
+}
+
+/* Clients that wait for an answer are told that nothing is known. */
+static void fall_silent(struct cluster *cluster)
+{
+    snapshot_file_stop(cluster);
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica != NULL)
+            group_retire(replica->group);
+        if (replica != NULL && i < cluster->range_end) {
+            actions_check_term(cluster, cluster->range_replicas[i]);
+            query_check_term(cluster, cluster->range_replicas[i]);
+        }
+    }
+    cluster->started = false;
+}
+
+static void take_no_part(struct cluster *cluster, uint64_t heard)
+{
+    struct starting *starting = &cluster->starting;
+    if (starting->out && heard <= starting->lost)
+        return;
+    if (!starting->out) {
+        remember(cluster, REMEMBER_OLD);
+        fall_silent(cluster);
+        starting->out_ms = cluster_now_ms(cluster);
+    }
+    starting->out = true;
+    starting->lost = heard;
+    if (heard > 0)
+        set_reason(cluster,
+                   "this directory is older than what the cluster has heard of this node "
+                   "(write %" PRIu64 ", heard %" PRIu64 "): a backup or a copy",
+                   cluster->config.directory.write, heard);
+    else
+        set_reason(cluster, "this directory was found to be older than what the cluster has heard "
+                            "of this node: a backup or a copy");
+    cluster_note(cluster, NOTE_ERROR, "%s", starting->reason);
+}
+
+/* Nothing will change that, so nobody is asked any more. */
+static void leave_for_good(struct cluster *cluster)
+{
+    struct starting *starting = &cluster->starting;
+    starting->decided = true;
+    if (cluster->config.directory.replaced_by != starting->replaced_by) {
+        struct effect *effect = effects_add(cluster->effects, EFFECT_REMEMBER);
+        effect->remember.what = REMEMBER_REPLACED;
+        effect->remember.cluster = starting->replaced_by;
+    }
+    fall_silent(cluster);
+    starting->out = true;
+    set_reason(cluster,
+               "the cluster of this directory lost its majority, and cluster %016" PRIx64
+               " was recovered from it without this node: it stays out, and can only join that one "
+               "as a new member, with an empty data directory",
+               starting->replaced_by);
+    cluster_note(cluster, NOTE_ERROR, "%s", starting->reason);
+}
+
+/* An effect that ends the asking. */
+static struct effect *decide(struct cluster *cluster, enum effect_kind kind)
+{
+    cluster->starting.decided = true;
+    return effects_add(cluster->effects, kind);
+}
+
+static enum status work(struct cluster *cluster)
+{
+    struct starting *starting = &cluster->starting;
+    if (starting->decided || !effects_capacity(cluster->effects, 2 * GROUP_EFFECTS_MAX))
+        return STATUS_OK;
+    const struct start_view view = view_of(cluster);
+    const struct start_decision decision = start_decide(&view);
+    switch (decision.verdict) {
+    case START_WAITS:
+        if (!starting->asks)
+            wait_empty(cluster, &view, decision.waits_for);
+        else if (!cluster->started) /* what was found then holds */
+            wait_used(cluster, decision.waits_for);
+        return STATUS_OK;
+    case START_FOUNDS:
+        (void)decide(cluster, EFFECT_FOUND);
+        return STATUS_OK;
+    case START_REFUSES:
+        decide(cluster, EFFECT_REFUSE)->refuse.cluster = starting->overheard;
+        return STATUS_OK;
+    case START_JOINS:
+        starting->decided = true;
+        starting->reason[0] = '\0';
+        return STATUS_OK;
+    case START_GOES_ON:
+        return go_on(cluster, &view, decision.heard);
+    case START_IS_OLD:
+        take_no_part(cluster, decision.heard);
+        return STATUS_OK;
+    case START_IS_REPLACED:
+        leave_for_good(cluster);
+        return STATUS_OK;
+    }
+    UNREACHABLE();
+}
+
+/* --- Events ----------------------------------------------------------------------------------- */
+
+enum status starts_tick(struct cluster *cluster)
+{
+    const struct starting *starting = &cluster->starting;
+    if (!cluster->started) {
+        cluster->next_tick_us = cluster->now.monotonic_us + TICK_US;
+        last_addresses_dial(cluster);
+        scatter_tick(cluster);
+    }
+    if (!starting->began || starting->decided || cluster->stopping)
+        return STATUS_OK;
+    inquiry_tick(cluster);
+    return work(cluster);
+}
+
+/* The answer "empty" lets a node with a smaller id found. So this node must not found before it has
+ * heard from that one too, whether or not cluster.join resolves to it here; and it must not give
+ * that answer once it has decided to found, or knows of a cluster. */
+bool starts_asked(struct cluster *cluster, const struct watermark_message *scatter)
+{
+    const struct starting *starting = &cluster->starting;
+    if (!starting->founds || cluster_settings(cluster) != NULL)
+        return true;
+    if (starting->decided)
+        return false;
+    const bool competitor =
+        starting->joins && scatter->founds && scatter->node < cluster->config.node;
+    return !competitor || inquiry_add_competitor(cluster, scatter->node, scatter->address);
+}
+
+enum status starts_answered(struct cluster *cluster, const struct watermark_message *answer)
+{
+    struct starting *starting = &cluster->starting;
+    if (answer->node != cluster->config.node || answer->boot != cluster->config.self.boot)
+        return STATUS_OK;
+    if (answer->replaced && answer->cluster != 0 && starting->replaced_by == 0) {
+        starting->replaced_by = answer->cluster;
+        starting->decided = false; /* whatever was decided before */
+        return work(cluster);
+    }
+    if (starting->decided || !inquiry_answered(cluster, answer))
+        return STATUS_OK;
+    return work(cluster);
+}
+
+void starts_former(struct cluster *cluster, const struct cluster_event *event)
+{
+    struct starting *starting = &cluster->starting;
+    const struct settings *settings = cluster_settings(cluster);
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (!cluster->started || settings == NULL || event->former.address[0] == '\0' ||
+        now_ms < starting->former_ms + FORMER_MS || !effects_capacity(cluster->effects, 1))
+        return;
+    starting->former_ms = now_ms;
+    const struct message message = {
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_RESPONSE,
+                      .node = event->former.node,
+                      .boot = event->former.boot,
+                      .place = UINT32_MAX,
+                      .from = cluster->config.node,
+                      .cluster = settings->cluster_id,
+                      .member = true,
+                      .replaced = true,
+                      .address = ""},
+    };
+    watermark_send_to(cluster, event->former.address, &message)->send.former = true;
+}
+
+void starts_link(struct cluster *cluster, const struct cluster_event *event)
+{
+    if (cluster->started)
+        pass_link(cluster, event);
+    inquiry_link(cluster, event);
+}
+
+enum status starts_overheard(struct cluster *cluster, const struct cluster_event *event)
+{
+    struct starting *starting = &cluster->starting;
+    inquiry_overheard(cluster, event->overheard.node);
+    if (!starting->began || starting->asks)
+        return STATUS_OK;
+    starting->overheard = event->overheard.cluster;
+    return work(cluster);
+}
+
+/* --- Beginning -------------------------------------------------------------------------------- */
+
+static void begin(struct cluster *cluster)
+{
+    struct starting *starting = &cluster->starting;
+    if (starting->began)
+        return;
+    starting->began = true;
+    starting->began_ms = cluster_now_ms(cluster);
+    starting->asks = cluster->config.directory.write != 0;
+    starting->replaced_by = cluster->config.directory.replaced_by;
+    starting->irreplaceable = is_irreplaceable(cluster);
+}
+
+void starts_founded(struct cluster *cluster)
+{
+    cluster->started = true;
+    cluster->starting.decided = true;
+    cluster->starting.founds = false;
+    cluster->starting.reason[0] = '\0';
+}
+
+enum status starts_restored(struct cluster *cluster)
+{
+    CHECK(!cluster->started);
+    begin(cluster);
+    last_addresses_begin(cluster);
+    for (uint32_t i = 0; i < cluster->last_addresses.count; i++)
+        inquiry_add_member(cluster, cluster->last_addresses.list[i].id,
+                           cluster->last_addresses.list[i].peer);
+    if (cluster->starting.asks)
+        return starts_tick(cluster);
+    cluster->starting.decided = true;
+    cluster->started = true;
+    grow_replicas_due(cluster);
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica == NULL)
+            continue;
+        const enum status status = groups_start_one(cluster, replica);
+        if (status != STATUS_OK)
+            return status;
+    }
+    /* A system group with a snapshot knows them already. */
+    return cluster_settings(cluster) != NULL ? system_settings_known(cluster) : STATUS_OK;
+}
+
+enum status starts_empty(struct cluster *cluster, const struct cluster_event *event)
+{
+    struct starting *starting = &cluster->starting;
+    begin(cluster);
+    starting->joins |= event->join.count > 0 || event->join.named;
+    starting->named = event->join.named;
+    starting->expect = event->join.expect;
+    (void)snprintf(starting->unresolved, sizeof starting->unresolved, "%s",
+                   event->join.unresolved != NULL ? event->join.unresolved : "");
+    starting->hidden = event->join.hidden;
+    starting->founds = event->join.founds && !starting->asks;
+    if (!starting->asks && !starting->out)
+        cluster->started = true;
+    inquiry_set_contacts(cluster, event);
+    return starts_tick(cluster);
+}

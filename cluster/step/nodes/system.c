@@ -1,0 +1,187 @@
+/* What this node knows of the cluster.
+ *
+ * A node with a replica of the system group knows what that has applied. One without, and one whose
+ * replica is new, has a copy from another node (system_copy.c). So a replica that begins empty
+ * applies its log beside the copy, and takes over when it knows as much. */
+#include "cluster/step/nodes/system.h"
+
+#include "cluster/base/check.h"
+#include "cluster/step/hunts/epochs.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/grow.h"
+#include "cluster/step/nodes/join.h"
+#include "cluster/step/replicas/restore.h"
+#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/hunts/settle.h"
+#include "cluster/step/state.h"
+
+const struct system_state *cluster_system(const struct cluster *cluster)
+{
+    return cluster->system;
+}
+
+const struct settings *cluster_settings(const struct cluster *cluster)
+{
+    return system_state_settings(cluster->system);
+}
+
+uint32_t cluster_level(const struct cluster *cluster)
+{
+    return system_state_level(cluster->system);
+}
+
+bool system_is_ours(const struct cluster *cluster)
+{
+    return cluster->system_replica != NULL && cluster->system_next == NULL;
+}
+
+bool system_leads(const struct cluster *cluster)
+{
+    return cluster->system_replica != NULL && group_leads(cluster->system_replica->group);
+}
+
+void system_enter_term(struct cluster *cluster)
+{
+    struct group_view view;
+    if (!system_leads(cluster) ||
+        cluster->system_term == group_term(cluster->system_replica->group))
+        return;
+    group_view(cluster->system_replica->group, &view);
+    cluster->system_term = view.term;
+    uint64_t *const logged[] = {&cluster->planning.index,     &cluster->joining.index,
+                                &cluster->levels.index,       &cluster->moves.gone_index,
+                                &cluster->rollout.free_index, &cluster->secret_index};
+    for (uint32_t i = 0; i < sizeof logged / sizeof logged[0]; i++) {
+        if (*logged[i] > view.last_index)
+            *logged[i] = view.last_index;
+    }
+}
+
+uint64_t system_known_index(const struct cluster *cluster)
+{
+    return system_is_ours(cluster) ? group_applied(cluster->system_replica->group)
+                                   : cluster->system_index;
+}
+
+/* --- The settings are known ------------------------------------------------------------------- */
+
+static enum status give_state(struct cluster *cluster, struct range_replica *local)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    if (local->replica.number >= settings->ranges)
+        return STATUS_CORRUPT;
+    CHECK(local->state == NULL);
+    if (local->restored != NULL) {
+        local->state = local->restored;
+        local->restored = NULL;
+        hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
+        return STATUS_OK;
+    }
+    local->state = range_state_new(settings, local->replica.number, cluster->config.index_secret);
+    return local->state != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+enum status system_settings_known(struct cluster *cluster)
+{
+    enum status status = restore_agree(cluster, cluster_settings(cluster));
+    for (uint32_t i = 0; i < cluster->range_end && status == STATUS_OK; i++) {
+        if (cluster->range_replicas[i] != NULL)
+            status = give_state(cluster, cluster->range_replicas[i]);
+    }
+    if (status == STATUS_OK)
+        status = epochs_begin(cluster);
+    if (status == STATUS_OK)
+        status = settle_begin(cluster);
+    return status == STATUS_OK ? epochs_restored(cluster) : status;
+}
+
+/* --- Whose state speaks ----------------------------------------------------------------------- */
+
+void system_restored(struct cluster *cluster, struct system_state *state)
+{
+    CHECK(!cluster->started);
+    system_state_free(cluster->system);
+    cluster->system = state;
+}
+
+/* Another state speaks from now on: members may be elsewhere, and replicas placed here. */
+static enum status replace(struct cluster *cluster, struct system_state *state, bool first)
+{
+    system_state_free(cluster->system);
+    cluster->system = state;
+    join_list_changed(cluster);
+    grow_replicas_due(cluster);
+    return first ? system_settings_known(cluster) : STATUS_OK;
+}
+
+enum status system_copied(struct cluster *cluster, struct system_state *state, uint64_t index)
+{
+    const bool first = cluster_settings(cluster) == NULL;
+    /* Our replica has fallen behind: it goes on beside the copy, as a new one does. */
+    if (system_is_ours(cluster)) {
+        cluster->system_next = cluster->system;
+        cluster->system = NULL;
+    }
+    if (first)
+        cluster_note(cluster, NOTE_INFO, "in the cluster now, one of %u members",
+                     system_state_members(state));
+    cluster->system_index = index;
+    return replace(cluster, state, first);
+}
+
+enum status system_replica_made(struct cluster *cluster)
+{
+    CHECK(cluster->system_next == NULL);
+    cluster->system_next = system_state_new();
+    return cluster->system_next != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+void system_replica_dropped(struct cluster *cluster)
+{
+    if (cluster->system_next == NULL)
+        cluster->system_index = group_applied(cluster->system_replica->group);
+    system_state_free(cluster->system_next);
+    cluster->system_next = NULL;
+    cluster->system_replica = NULL;
+}
+
+enum status system_replica_adopted(struct cluster *cluster, struct system_state *state,
+                                   uint64_t index)
+{
+    if (cluster->system_next == NULL)
+        return replace(cluster, state, cluster_settings(cluster) == NULL);
+    system_state_free(cluster->system_next);
+    cluster->system_next = state;
+    return system_applied(cluster, index);
+}
+
+enum status system_applied(struct cluster *cluster, uint64_t index)
+{
+    struct system_state *state = cluster->system_next;
+    if (state == NULL || index < cluster->system_index)
+        return STATUS_OK;
+    cluster->system_next = NULL;
+    cluster->system_index = 0;
+    return replace(cluster, state, cluster_settings(cluster) == NULL);
+}
+
+enum status system_apply(struct cluster *cluster, uint64_t index, const struct log_entry *entry)
+{
+    struct system_change change;
+    if (cluster->system_next != NULL) {
+        system_state_apply(cluster->system_next, entry->data, entry->bytes, &change);
+        return system_applied(cluster, index);
+    }
+    system_state_apply(cluster->system, entry->data, entry->bytes, &change);
+    if (change.kind == RECORD_FOUND || change.kind == RECORD_JOIN || change.kind == RECORD_MEMBER ||
+        change.kind == RECORD_MEMBER_STATE)
+        join_list_changed(cluster);
+    if (change.kind == RECORD_PLACE || change.kind == RECORD_GONE)
+        grow_replicas_due(cluster);
+    if (change.kind == RECORD_LEVEL && change.status == STATUS_OK)
+        cluster_note(cluster, NOTE_INFO, "the cluster's level is %u now", cluster_level(cluster));
+    if (change.kind == RECORD_FOUND && change.status == STATUS_OK)
+        return system_settings_known(cluster);
+    rollout_applied(cluster, index, entry->term, &change);
+    return STATUS_OK;
+}

@@ -1,0 +1,250 @@
+/* The system group's state for nodes that hold no replica of it: a node with a replica gives out a
+ * copy in chunks, others put it together. The giver does not remember which node has got how much.
+ *
+ * A node asks some member for what is newer than its own copy (SYSTEM_PULL); it comes as the chunks
+ * of a snapshot. */
+#include "cluster/step/nodes/system_copy.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/step/nodes/join.h"
+#include "cluster/step/nodes/links.h"
+#include "cluster/step/replicas/moves.h"
+#include "cluster/step/snapshots/snapshots.h"
+#include "cluster/step/state.h"
+#include "cluster/step/snapshots/state_reader.h"
+#include "cluster/step/snapshots/state_writer.h"
+#include "cluster/step/snapshots/snapshot_send.h"
+#include "cluster/step/nodes/system.h"
+
+/* Chunks that answer one question. */
+#define ANSWER_CHUNKS 8
+
+/* A giver that sends no chunk for so long is not waited for. */
+#define GIVER_SILENT_MS 1000
+
+/* Transfers that stall are logged at most this often. */
+#define STALLED_NOTE_MS 10000
+
+/* --- Giving ----------------------------------------------------------------------------------- */
+
+static void forget(struct system_copy *copy)
+{
+    for (uint32_t i = 0; i < copy->chunk_count; i++)
+        free(copy->chunks[i].data);
+    free(copy->chunks);
+    copy->chunks = NULL;
+    copy->chunk_count = 0;
+    copy->index = 0;
+}
+
+static enum status add_chunk(struct system_copy *copy, const uint8_t *data, uint32_t bytes)
+{
+    struct system_copy_chunk *chunks =
+        realloc(copy->chunks, (copy->chunk_count + 1) * sizeof *chunks);
+    if (chunks == NULL)
+        return STATUS_NO_MEMORY;
+    copy->chunks = chunks;
+    uint8_t *kept = malloc(bytes);
+    if (kept == NULL)
+        return STATUS_NO_MEMORY;
+    memcpy(kept, data, bytes);
+    chunks[copy->chunk_count++] = (struct system_copy_chunk){.data = kept, .bytes = bytes};
+    return STATUS_OK;
+}
+
+/* Writes the present state down. */
+static enum status write_down(struct cluster *cluster)
+{
+    struct system_copy *copy = &cluster->system_copy;
+    struct group_base base;
+    struct snapshot_writer *writer;
+    forget(copy);
+    enum status status = state_writer_begin(cluster, cluster->system_replica, &base, &writer);
+    if (status != STATUS_OK)
+        return status;
+    uint8_t *chunk = malloc(SNAPSHOT_CHUNK_BYTES_MAX);
+    uint32_t bytes = chunk != NULL ? snapshot_next(writer, chunk) : 0;
+    for (; bytes > 0 && status == STATUS_OK; bytes = snapshot_next(writer, chunk))
+        status = add_chunk(copy, chunk, bytes);
+    if (chunk == NULL || snapshot_failed(writer))
+        status = STATUS_NO_MEMORY;
+    state_writer_end(cluster, GROUP_SYSTEM, writer);
+    free(chunk);
+    if (status != STATUS_OK)
+        forget(copy);
+    else
+        copy->index = group_applied(cluster->system_replica->group);
+    return status;
+}
+
+static void send_chunk(struct cluster *cluster, uint64_t node, uint32_t at)
+{
+    const struct system_copy *copy = &cluster->system_copy;
+    const struct system_copy_chunk *chunk = &copy->chunks[at];
+    uint8_t *data = arena_take(&cluster->arena, chunk->bytes);
+    memcpy(data, chunk->data, chunk->bytes);
+    const struct message message = {
+        .kind = MESSAGE_SNAPSHOT,
+        .snapshot = {.group = GROUP_SYSTEM,
+                     .index = copy->index,
+                     .chunk = at,
+                     .last = at + 1 == copy->chunk_count,
+                     .data = data,
+                     .bytes = chunk->bytes},
+    };
+    cluster_send(cluster, node, &message);
+}
+
+void system_copy_send(struct cluster *cluster, uint64_t node,
+                      const struct system_pull_message *wanted)
+{
+    struct system_copy *copy = &cluster->system_copy;
+    /* Only a replica that knows all that is committed gives it out. */
+    if (!system_is_ours(cluster) || cluster_settings(cluster) == NULL ||
+        snapshots_cuts(cluster, GROUP_SYSTEM) || snapshot_send_cuts(cluster, GROUP_SYSTEM))
+        return;
+    const uint64_t present = group_applied(cluster->system_replica->group);
+    if (wanted->have >= present)
+        return;
+    const bool has = wanted->index != 0 && wanted->index == copy->index;
+    if (!has && copy->index != present && write_down(cluster) != STATUS_OK)
+        return;
+    /* Another one may have begun to give it: of one index there is one copy. */
+    uint32_t at = wanted->index == copy->index ? wanted->chunk : 0;
+    for (uint32_t i = 0; i < caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS) &&
+                         at < copy->chunk_count;
+         i++, at++) {
+        if (!cluster_has_capacity(cluster))
+            return;
+        send_chunk(cluster, node, at);
+    }
+}
+
+/* --- Taking ----------------------------------------------------------------------------------- */
+
+void system_copy_ask(struct cluster *cluster, uint64_t node)
+{
+    struct system_copy *copy = &cluster->system_copy;
+    copy->asked = copy->reader.snapshot.chunks;
+    const struct message message = {
+        .kind = MESSAGE_SYSTEM_PULL,
+        .system_pull = {.have = system_known_index(cluster),
+                        .index = copy->reading_index,
+                        .chunk = copy->reader.snapshot.chunks},
+    };
+    cluster_send(cluster, node, &message);
+}
+
+bool system_copy_ask_giver(struct cluster *cluster)
+{
+    const struct system_copy *copy = &cluster->system_copy;
+    if (!system_copy_coming(cluster) ||
+        system_state_find_member(cluster->system, copy->giver) != NULL)
+        return false;
+    const struct member *giver = system_restore_member(copy->reader.system, copy->giver);
+    if (giver != NULL && giver->id != cluster->config.node)
+        links_dial(cluster, giver->id, giver->peer);
+    system_copy_ask(cluster, copy->giver);
+    return true;
+}
+
+/* The copy is whole: it is what this node knows from now on. */
+static enum status adopt(struct cluster *cluster)
+{
+    struct system_copy *copy = &cluster->system_copy;
+    struct read_state read;
+    state_reader_finish(&copy->reader, &read);
+    const uint64_t index = copy->reading_index;
+    copy->reading_index = 0;
+    const struct settings *known = cluster_settings(cluster);
+    if (known == NULL || known->cluster_id == read.settings.cluster_id)
+        return system_copied(cluster, read.system, index);
+    read_state_free(&read); /* of another cluster: nothing of it is taken */
+    return STATUS_OK;
+}
+
+static void stop_reading(struct system_copy *copy)
+{
+    state_reader_end(&copy->reader);
+    copy->reading_index = 0;
+}
+
+static void note_stalled(struct cluster *cluster)
+{
+    struct system_copy *copy = &cluster->system_copy;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (copy->reading_index == 0 || system_copy_coming(cluster) || now_ms < copy->note_ms)
+        return;
+    copy->note_ms = now_ms + STALLED_NOTE_MS;
+    const struct member *giver = system_restore_member(copy->reader.system, copy->giver);
+    cluster_note(cluster, NOTE_WARNING,
+                 "the transfer of the cluster's state stalled after %u chunks and starts again: "
+                 "check that this node can reach %s",
+                 (unsigned)copy->reader.snapshot.chunks,
+                 giver != NULL ? giver->peer : "the other nodes");
+}
+
+/* Without memory for it the next copy is begun anew. */
+static void begin_reading(struct system_copy *copy, uint64_t node, uint64_t index)
+{
+    copy->giver = node;
+    copy->asked = 0;
+    const enum status begun = state_reader_begin(&copy->reader, GROUP_SYSTEM, 0);
+    copy->reading_index = begun == STATUS_OK ? index : 0;
+}
+
+bool system_copy_coming(const struct cluster *cluster)
+{
+    const struct system_copy *copy = &cluster->system_copy;
+    return copy->reading_index != 0 && cluster_now_ms(cluster) - copy->taken_ms < GIVER_SILENT_MS;
+}
+
+/* Our own replica may be gone, and its state is not being written down. */
+static bool can_do_without_ours(const struct cluster *cluster)
+{
+    return moves_lost(cluster) && !snapshots_cuts(cluster, GROUP_SYSTEM) &&
+           !snapshot_send_cuts(cluster, GROUP_SYSTEM);
+}
+
+enum status system_copy_received(struct cluster *cluster, uint64_t node,
+                                 const struct snapshot_message *message)
+{
+    struct system_copy *copy = &cluster->system_copy;
+    if ((system_is_ours(cluster) && !can_do_without_ours(cluster)) ||
+        message->index <= system_known_index(cluster))
+        return STATUS_OK;
+    /* The beginning of one that is coming already is a repetition, or was overtaken. */
+    if (message->chunk == 0 &&
+        (message->index > copy->reading_index || !system_copy_coming(cluster))) {
+        note_stalled(cluster);
+        begin_reading(copy, node, message->index);
+    }
+    if (!state_reader_reads(&copy->reader) || message->index != copy->reading_index)
+        return STATUS_OK;
+    /* What was lost on the way, or overtaken, is asked for again, from where it goes on. */
+    if (message->chunk != copy->reader.snapshot.chunks) {
+        if (message->chunk > copy->reader.snapshot.chunks)
+            join_ask_soon(cluster);
+        return STATUS_OK;
+    }
+    copy->taken_ms = cluster_now_ms(cluster);
+    bool ended;
+    const enum status status =
+        state_reader_take(&copy->reader, message->data, message->bytes, &ended);
+    if (ended)
+        return adopt(cluster);
+    if (status != STATUS_OK)
+        stop_reading(copy);
+    else if (copy->reader.snapshot.chunks - copy->asked >=
+             caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS))
+        join_ask_soon(cluster);
+    return status == STATUS_NO_MEMORY ? status : STATUS_OK;
+}
+
+void system_copy_free(struct cluster *cluster)
+{
+    forget(&cluster->system_copy);
+    stop_reading(&cluster->system_copy);
+}

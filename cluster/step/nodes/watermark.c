@@ -1,0 +1,313 @@
+/* How far the disks are: each node tells the others the number of its last durable write, and keeps
+ * the highest that it heard of each. A directory that is put back, or copied, has a lower one.
+ *
+ * It goes out with each vote and each acknowledgement, for a node that counts on those must know
+ * that they were given; and once a second to all, because that one may be gone when it matters.
+ * What was heard is persisted once a second. That forces a write only while it matters most:
+ * shortly after this node has logged something, which its fellow voters have logged too, and when
+ * it stops. Otherwise it waits for the next write, for at most FLUSH_MS; if it did not, the writes
+ * of idle nodes would cause each other for ever. */
+#include "cluster/step/nodes/watermark.h"
+
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/step/nodes/starting.h"
+#include "cluster/step/state.h"
+
+#define TELL_MS   1000
+#define KEEP_MS   1000
+#define ACTIVE_MS (TELL_MS + 2 * KEEP_MS)
+#define FLUSH_MS  10000
+
+/* The other members; all of them are persisted. */
+#define TRACKED_MAX (NODES_MAX - 1)
+
+static struct watermark *find(struct cluster *cluster, uint64_t node)
+{
+    struct watermarks *watermarks = &cluster->watermarks;
+    for (uint32_t i = 0; i < watermarks->count; i++) {
+        if (watermarks->list[i].node == node)
+            return &watermarks->list[i];
+    }
+    return NULL;
+}
+
+static bool is_member(const struct cluster *cluster, uint64_t node)
+{
+    if (system_state_find_member(cluster->system, node) != NULL)
+        return true;
+    for (uint32_t i = 0; i < cluster->last_addresses.count; i++) {
+        if (cluster->last_addresses.list[i].id == node)
+            return true;
+    }
+    return false;
+}
+
+void watermark_forget(struct cluster *cluster, uint64_t node)
+{
+    struct watermarks *watermarks = &cluster->watermarks;
+    struct watermark *watermark = find(cluster, node);
+    if (watermark == NULL)
+        return;
+    *watermark = watermarks->list[--watermarks->count];
+    watermarks->news = true;
+}
+
+/* The persisted table may name members that were removed while this node was down. */
+static void evict_non_member(struct cluster *cluster)
+{
+    const struct watermarks *watermarks = &cluster->watermarks;
+    uint32_t at = 0;
+    while (at < watermarks->count && is_member(cluster, watermarks->list[at].node))
+        at++;
+    if (at < watermarks->count)
+        watermark_forget(cluster, watermarks->list[at].node);
+}
+
+/* NULL: not a member, or this node itself. */
+static struct watermark *find_or_add(struct cluster *cluster, uint64_t node)
+{
+    struct watermarks *watermarks = &cluster->watermarks;
+    struct watermark *found = find(cluster, node);
+    if (found != NULL || node == cluster->config.node || !is_member(cluster, node))
+        return found;
+    if (watermarks->count >= TRACKED_MAX)
+        evict_non_member(cluster);
+    /* Only while the last addresses still name nodes that are about to be forgotten. */
+    if (watermarks->count == NODES_MAX)
+        return NULL;
+    watermarks->list[watermarks->count] = (struct watermark){.node = node};
+    return &watermarks->list[watermarks->count++];
+}
+
+void watermark_begin(struct cluster *cluster)
+{
+    const struct cluster_directory *directory = &cluster->config.directory;
+    struct watermarks *watermarks = &cluster->watermarks;
+    CHECK(directory->heard_count <= NODES_MAX);
+    watermarks->own = directory->write;
+    watermarks->count = directory->heard_count;
+    for (uint32_t i = 0; i < directory->heard_count; i++)
+        watermarks->list[i] = (struct watermark){
+            .node = directory->heard[i].node,
+            .write = directory->heard[i].write,
+        };
+}
+
+/* Until it is on disk that this start was checked, the next one will compare with what this one
+ * found, and must not be told of anything later. */
+void watermark_persisted(struct cluster *cluster, uint64_t write)
+{
+    struct watermarks *watermarks = &cluster->watermarks;
+    watermarks->written_ms = cluster_now_ms(cluster);
+    const bool checked = !cluster->starting.asks || cluster->starting.checked;
+    if (checked && cluster->persisted_ticket >= watermarks->checked_ticket &&
+        write > watermarks->own)
+        watermarks->own = write;
+}
+
+void watermark_checked(struct cluster *cluster)
+{
+    cluster->watermarks.checked_ticket = cluster->ticket;
+}
+
+void watermark_heard(struct cluster *cluster, uint64_t node, uint64_t boot)
+{
+    struct watermark *watermark = find_or_add(cluster, node);
+    if (watermark == NULL || boot < watermark->boot)
+        return;
+    watermark->boot = boot;
+    watermark->heard_ms = cluster_now_ms(cluster);
+}
+
+/* --- Out -------------------------------------------------------------------------------------- */
+
+static void tell(struct cluster *cluster, uint64_t node)
+{
+    struct watermarks *watermarks = &cluster->watermarks;
+    struct watermark *watermark = find_or_add(cluster, node);
+    if (watermark != NULL)
+        watermark->told = watermarks->own;
+    const struct message message = {
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_REPORT,
+                      .node = cluster->config.node,
+                      .boot = cluster->config.self.boot,
+                      .write = watermarks->own,
+                      .address = ""},
+    };
+    cluster_send(cluster, node, &message);
+}
+
+static bool counts_on_us(const struct effect *effect)
+{
+    if (effect->kind != EFFECT_SEND || effect->send.message->kind != MESSAGE_GROUP)
+        return false;
+    const enum group_message_type type = effect->send.message->group.type;
+    return type == GROUP_APPEND_RESULT || type == GROUP_VOTE_RESULT;
+}
+
+static void tell_voters(struct cluster *cluster)
+{
+    const uint32_t count = cluster->effects->count;
+    for (uint32_t i = 0; i < count && effects_capacity(cluster->effects, 1); i++) {
+        const struct effect *effect = &cluster->effects->list[i];
+        if (!counts_on_us(effect))
+            continue;
+        const struct watermark *watermark = find_or_add(cluster, effect->send.node);
+        if (watermark != NULL && watermark->told < cluster->watermarks.own)
+            tell(cluster, effect->send.node);
+    }
+}
+
+/* After a start the list may not be applied for a while: then those that the log names. */
+static void tell_all(struct cluster *cluster)
+{
+    const uint32_t members = system_state_members(cluster->system);
+    const uint32_t count = members > 0 ? members : cluster->last_addresses.count;
+    for (uint32_t i = 0; i < count; i++) {
+        const uint64_t node = members > 0 ? system_state_member(cluster->system, i)->id
+                                          : cluster->last_addresses.list[i].id;
+        if (node != cluster->config.node && effects_capacity(cluster->effects, 1))
+            tell(cluster, node);
+    }
+}
+
+static bool logs_something(const struct effects *effects)
+{
+    for (uint32_t i = 0; i < effects->count; i++) {
+        if (effects->list[i].kind == EFFECT_APPEND || effects->list[i].kind == EFFECT_HARD_STATE)
+            return true;
+    }
+    return false;
+}
+
+static bool may_defer(const struct cluster *cluster)
+{
+    const struct watermarks *watermarks = &cluster->watermarks;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    return !cluster->stopping && now_ms - watermarks->logged_ms >= ACTIVE_MS &&
+           now_ms - watermarks->written_ms < FLUSH_MS;
+}
+
+static void keep(struct cluster *cluster)
+{
+    struct watermarks *watermarks = &cluster->watermarks;
+    struct heard_write *heard = arena_take(&cluster->arena, NODES_MAX * sizeof *heard);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < watermarks->count; i++) {
+        const struct watermark *watermark = &watermarks->list[i];
+        if (watermark->write > 0 && count < TRACKED_MAX)
+            heard[count++] = (struct heard_write){watermark->node, watermark->write};
+    }
+    struct effect *effect = effects_add(cluster->effects, EFFECT_REMEMBER);
+    effect->remember.what = REMEMBER_HEARD;
+    effect->remember.heard = heard;
+    effect->remember.count = count;
+    effect->remember.deferred = may_defer(cluster);
+    watermarks->news = false;
+}
+
+void watermark_report(struct cluster *cluster)
+{
+    struct watermarks *watermarks = &cluster->watermarks;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (!cluster->started || watermarks->own == 0)
+        return;
+    if (logs_something(cluster->effects))
+        watermarks->logged_ms = now_ms;
+    tell_voters(cluster);
+    if (now_ms >= watermarks->told_ms + TELL_MS) {
+        watermarks->told_ms = now_ms;
+        tell_all(cluster);
+    }
+    const bool last = cluster->stopping && !watermarks->kept_last && watermarks->count > 0;
+    if ((last || (watermarks->news && now_ms >= watermarks->kept_ms + KEEP_MS)) &&
+        effects_capacity(cluster->effects, 1)) {
+        watermarks->kept_last = cluster->stopping;
+        watermarks->kept_ms = now_ms;
+        keep(cluster);
+    }
+}
+
+/* --- In --------------------------------------------------------------------------------------- */
+
+/* Where the node was when it was last heard of. A process that can listen there is the only one. */
+static bool lives_at(const struct cluster *cluster, uint64_t node, const char *address)
+{
+    struct members_view view;
+    if (members_find(cluster->membership.members, node, &view) && view.life.boot > 0)
+        return strcmp(view.details->peer, address) == 0;
+    const struct member *member = system_state_find_member(cluster->system, node);
+    return member != NULL && strcmp(member->peer, address) == 0;
+}
+
+static bool hears_another(struct cluster *cluster, const struct watermark_message *asked)
+{
+    const struct watermark *watermark = find(cluster, asked->node);
+    return watermark != NULL && watermark->heard_ms != 0 && watermark->boot != asked->boot &&
+           cluster_now_ms(cluster) - watermark->heard_ms < START_SILENT_MS &&
+           !lives_at(cluster, asked->node, asked->address);
+}
+
+/* The copy lasts until the end of the turn. */
+static const char *copy_text(struct cluster *cluster, const char *text)
+{
+    const size_t bytes = strlen(text) + 1;
+    return memcpy(arena_take(&cluster->arena, bytes), text, bytes);
+}
+
+struct effect *watermark_send_to(struct cluster *cluster, const char *address,
+                                 const struct message *message)
+{
+    struct effect *effect = cluster_send(cluster, 0, message);
+    effect->send.address = copy_text(cluster, address);
+    return effect;
+}
+
+/* It goes to an address: no node has a link to one that asks, and it does not use its id yet. */
+static void answer(struct cluster *cluster, const struct watermark_message *asked)
+{
+    if (asked->address[0] == '\0' || !effects_capacity(cluster->effects, 1) ||
+        !starts_asked(cluster, asked))
+        return;
+    const struct settings *settings = cluster_settings(cluster);
+    const struct watermark *watermark = find(cluster, asked->node);
+    const struct member *member = system_state_find_member(cluster->system, asked->node);
+    const struct message message = {
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_RESPONSE,
+                      .node = asked->node,
+                      .boot = asked->boot,
+                      .write = watermark != NULL ? watermark->write : 0,
+                      .place = asked->place,
+                      .founds = cluster->starting.founds,
+                      .from = cluster->config.node,
+                      .cluster = settings != NULL ? settings->cluster_id : 0,
+                      .member = settings != NULL || cluster->config.directory.write != 0,
+                      .forgot = cluster->starting.out,
+                      .votes = starts_votes(cluster),
+                      .hears = hears_another(cluster, asked),
+                      .address = member != NULL ? copy_text(cluster, member->peer) : ""},
+    };
+    watermark_send_to(cluster, asked->address, &message);
+}
+
+enum status watermark_received(struct cluster *cluster, const struct cluster_event *event)
+{
+    const struct watermark_message *message = &event->received.message->watermark;
+    if (message->kind == WATERMARK_REQUEST) {
+        answer(cluster, message);
+        return STATUS_OK;
+    }
+    if (message->kind == WATERMARK_RESPONSE)
+        return starts_answered(cluster, message);
+    struct watermark *watermark = find_or_add(cluster, event->received.node);
+    if (watermark != NULL && message->node == watermark->node &&
+        message->write > watermark->write) {
+        watermark->write = message->write;
+        cluster->watermarks.news = true;
+    }
+    return STATUS_OK;
+}

@@ -1,0 +1,357 @@
+/* Reading a player's state where it is led, and the groups' present state. Questions to all ranges
+ * are in scatter.c. */
+#include "cluster/step/reads/query.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/reads/scatter.h"
+#include "cluster/step/state.h"
+
+void query_answer(struct cluster *cluster, uint64_t token, const struct query_reply *reply)
+{
+    struct effect *effect = effects_add(cluster->effects, EFFECT_QUERIED);
+    effect->queried.token = token;
+    effect->queried.reply = reply;
+}
+
+struct query_reply *query_new_reply(struct cluster *cluster, enum status status)
+{
+    struct query_reply *reply = arena_take(&cluster->arena, sizeof *reply);
+    memset(reply, 0, sizeof *reply);
+    reply->status = status;
+    return reply;
+}
+
+/* The slot of the player's range, where it may be read; NULL: elsewhere, if at all. */
+static struct range_replica *replica_to_read(const struct cluster *cluster,
+                                             const struct player_id *player)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL)
+        return NULL;
+    const uint32_t range = hash_range(hash_player(player), settings->ranges);
+    struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local == NULL || local->state == NULL ||
+        (!group_leads(local->replica.group) && cluster_behind_since_ms(cluster, range) == 0))
+        return NULL;
+    return local;
+}
+
+bool query_board_view_open(const struct cluster *cluster, struct board_view *ret_view)
+{
+    uint64_t epoch;
+    return cluster->boards.merge != NULL && merge_complete(cluster->boards.merge, &epoch) &&
+           query_board_view_open_at(cluster, epoch, ret_view);
+}
+
+bool query_board_view_open_at(const struct cluster *cluster, uint64_t epoch,
+                              struct board_view *ret_view)
+{
+    struct global_board *board = cluster_board(cluster, epoch);
+    if (board != NULL && !board->complete) {
+        global_board_release(board);
+        board = NULL;
+    }
+    if (board == NULL)
+        return false;
+    const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
+    *ret_view = (struct board_view){
+        .board = board, .epoch = epoch, .end = epoch_start(epoch + 1, epoch_ms)};
+    return true;
+}
+
+void query_board_view_close(struct board_view *view)
+{
+    global_board_release(view->board);
+}
+
+uint64_t query_rank(const struct board_view *view, const struct engine *engine, uint16_t hunt,
+                    const struct player_id *player)
+{
+    if (!engine_known_before(engine, hunt, player, view->end))
+        return 0;
+    const int64_t score = engine_score_before(engine, hunt, player, view->end);
+    return global_board_rank(view->board, hunt, score, player);
+}
+
+static void rank_player(const struct cluster *cluster, const struct range_replica *local,
+                        const struct query *query, struct player_answer *player)
+{
+    struct board_view view;
+    if (!query_board_view_open(cluster, &view))
+        return;
+    player->rank = query_rank(&view, range_state_engine(local->state), query->hunt, &query->player);
+    player->rank_epoch = view.epoch;
+    player->ranked = player->rank > 0;
+    query_board_view_close(&view);
+}
+
+/* The last epoch that is settled in the slot's range; false: none is. */
+static bool find_settled(const struct cluster *cluster, const struct range_replica *local,
+                         uint64_t *ret_epoch)
+{
+    const uint64_t next = range_state_settle_next(local->state);
+    if (next <= cluster_settings(cluster)->first_epoch)
+        return false;
+    *ret_epoch = next - 1;
+    return true;
+}
+
+/* Places in the active definition, and the player and the moment that they are told about for. */
+struct open_places {
+    uint16_t hunt;
+    const struct definition *definition;
+    uint64_t hlc;
+    uint32_t reactions;
+    const uint16_t *list;
+    uint16_t count;
+};
+
+/* What is to be told about treasures at places of the active definition. */
+static struct open_treasure *tell_open(struct cluster *cluster, const struct range_replica *local,
+                                       const struct open_places *places)
+{
+    const struct engine *engine = range_state_engine(local->state);
+    struct open_treasure *list = arena_take(&cluster->arena, (places->count + 1U) * sizeof *list);
+    for (uint16_t i = 0; i < places->count; i++) {
+        const uint16_t place = places->list[i];
+        CHECK(place < places->definition->treasure_count);
+        const struct treasure *treasure = &places->definition->treasures[place];
+        const uint32_t needed = treasure->unlock_reactions;
+        list[i] = (struct open_treasure){
+            .points = engine_points(engine, places->hunt, place, places->hlc),
+            .supply_left = engine_left(engine, places->hunt, treasure->number),
+            .reactions_missing = needed > places->reactions ? needed - places->reactions : 0,
+        };
+    }
+    return list;
+}
+
+static void answer_player(struct cluster *cluster, const struct range_replica *local,
+                          const struct query *query)
+{
+    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
+    reply->behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
+    struct player_answer *player = &reply->player;
+    struct player_page *page = &player->page;
+    const struct engine *engine = range_state_engine(local->state);
+    const uint64_t now = hlc_from_us(cluster->now.physical_us);
+    const uint64_t last = range_state_last_hlc(local->state);
+    const uint64_t present = now > last ? now : last;
+    const struct moment moment = {.hlc = present,
+                                  .rules = range_state_rules(local->state),
+                                  .paused = range_state_paused(local->state)};
+    engine_player(engine, query->hunt, &query->player, &moment, page);
+    player->received_count =
+        engine_reactions(engine, query->hunt, &query->player, player->received);
+    player->definition = engine_definition(engine, query->hunt, &player->version);
+    player->epoch = range_state_open_epoch(local->state);
+    struct open_places places = {.hunt = query->hunt,
+                                 .definition = player->definition,
+                                 .hlc = present,
+                                 .reactions = page->reactions,
+                                 .list = page->open,
+                                 .count = page->open_count};
+    player->open = tell_open(cluster, local, &places);
+    places.list = page->locked;
+    places.count = page->locked_count;
+    player->locked = tell_open(cluster, local, &places);
+    (void)engine_name(engine, query->hunt, &query->player, &reply->name);
+    cluster->page_answered = true;
+    player->settled = find_settled(cluster, local, &player->settled_through);
+    rank_player(cluster, local, query, player);
+    query_answer(cluster, query->token, reply);
+}
+
+static void answer_receipt(struct cluster *cluster, const struct range_replica *local,
+                           const struct query *query)
+{
+    struct result result;
+    const uint64_t behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
+    enum status status = engine_receipt(range_state_engine(local->state), query->hunt,
+                                        &query->player, query->seq, &result);
+    /* What is not here may have been judged all the same. */
+    if (status == STATUS_NOT_FOUND && behind_since_ms != 0)
+        status = STATUS_NOT_LEADER;
+    struct query_reply *reply = query_new_reply(cluster, status);
+    reply->behind_since_ms = behind_since_ms;
+    if (status == STATUS_OK) {
+        reply->receipt = result;
+        (void)engine_name(range_state_engine(local->state), query->hunt, &query->player,
+                          &reply->name);
+    }
+    query_answer(cluster, query->token, reply);
+}
+
+static void answer_done(struct cluster *cluster, const struct range_replica *local,
+                        const struct query *query)
+{
+    const struct engine *engine = range_state_engine(local->state);
+    struct engine_audit *list = arena_take(&cluster->arena, ENGINE_AUDIT_MAX * sizeof *list);
+    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
+    reply->behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
+    reply->by_hand.range = local->replica.number;
+    reply->by_hand.list = list;
+    reply->by_hand.count =
+        engine_audit(engine, query->hunt, &query->player, list, &reply->by_hand.all);
+    (void)engine_name(engine, query->hunt, &query->player, &reply->name);
+    query_answer(cluster, query->token, reply);
+}
+
+static void answer_now(struct cluster *cluster, const struct range_replica *local,
+                       const struct query *query)
+{
+    const struct engine *engine = range_state_engine(local->state);
+    if (query->generation != 0 &&
+        query->generation != engine_generation(engine, query->hunt, &query->player))
+        query_answer(cluster, query->token, query_new_reply(cluster, STATUS_CONFLICT));
+    else if (query->before != 0)
+        query_answer_before(cluster, local, query);
+    else if (query->kind == QUERY_PLAYER)
+        answer_player(cluster, local, query);
+    else if (query->kind == QUERY_DONE)
+        answer_done(cluster, local, query);
+    else
+        answer_receipt(cluster, local, query);
+}
+
+static void answer_ranges(struct cluster *cluster, const struct query *query)
+{
+    struct range_answer *list =
+        arena_take(&cluster->arena, (cluster->range_end + 1) * sizeof *list);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        struct range_replica *local = cluster->range_replicas[i];
+        if (local == NULL)
+            continue;
+        struct range_answer *range = &list[count++];
+        *range = (struct range_answer){.range = i};
+        group_view(local->replica.group, &range->group);
+        if (local->state == NULL)
+            continue;
+        range->open_epoch = range_state_open_epoch(local->state);
+        range->digest = range_state_digest(local->state);
+        range->players = engine_players(range_state_engine(local->state));
+        range->receipts = engine_receipts(range_state_engine(local->state));
+    }
+    if (cluster->system_replica != NULL) {
+        struct range_answer *range = &list[count++];
+        *range = (struct range_answer){.range = GROUP_SYSTEM};
+        group_view(cluster->system_replica->group, &range->group);
+        range->digest = system_state_digest(cluster->system);
+    }
+    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
+    reply->ranges.list = list;
+    reply->ranges.count = count;
+    query_answer(cluster, query->token, reply);
+}
+
+/* A barrier of our own shows that we still lead, and what was committed before it was asked. */
+static void wait_for_barrier(struct cluster *cluster, struct range_replica *local,
+                             const struct query *query)
+{
+    const struct record record = {
+        .kind = RECORD_BARRIER,
+    };
+    struct waiting_query *waiting = malloc(sizeof *waiting);
+    if (waiting == NULL ||
+        groups_propose(cluster, local->replica.group, &record, &waiting->index) != STATUS_OK) {
+        free(waiting);
+        query_answer(cluster, query->token, query_new_reply(cluster, STATUS_NOT_LEADER));
+        return;
+    }
+    waiting->term = group_term(local->replica.group);
+    waiting->query = *query;
+    waiting->next = local->waiting;
+    local->waiting = waiting;
+}
+
+void query_take(struct cluster *cluster, const struct query *query)
+{
+    if (query->kind == QUERY_RANGES) {
+        answer_ranges(cluster, query);
+        return;
+    }
+    if (query->kind >= QUERY_AWARDS) {
+        scatter_start(cluster, query);
+        return;
+    }
+    struct range_replica *local = replica_to_read(cluster, &query->player);
+    if (local == NULL)
+        query_answer(cluster, query->token, query_new_reply(cluster, STATUS_NOT_LEADER));
+    else if (query->consistent)
+        wait_for_barrier(cluster, local, query);
+    else
+        answer_now(cluster, local, query);
+}
+
+void query_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
+                   uint64_t term)
+{
+    struct waiting_query **link = &local->waiting;
+    while (*link != NULL) {
+        struct waiting_query *waiting = *link;
+        if (waiting->index != index) {
+            link = &waiting->next;
+            continue;
+        }
+        *link = waiting->next;
+        if (waiting->term == term)
+            answer_now(cluster, local, &waiting->query);
+        else
+            query_answer(cluster, waiting->query.token,
+                         query_new_reply(cluster, STATUS_NOT_LEADER));
+        free(waiting);
+    }
+}
+
+void query_check_term(struct cluster *cluster, struct range_replica *local)
+{
+    const bool leads = group_role(local->replica.group) == GROUP_LEADER;
+    const uint64_t term = group_term(local->replica.group);
+    struct waiting_query **link = &local->waiting;
+    while (*link != NULL && cluster_has_capacity(cluster)) {
+        struct waiting_query *waiting = *link;
+        if (leads && waiting->term == term) {
+            link = &waiting->next;
+            continue;
+        }
+        *link = waiting->next;
+        query_answer(cluster, waiting->query.token, query_new_reply(cluster, STATUS_NOT_LEADER));
+        free(waiting);
+    }
+}
+
+void query_free(struct range_replica *local)
+{
+    while (local->waiting != NULL) {
+        struct waiting_query *waiting = local->waiting;
+        local->waiting = waiting->next;
+        free(waiting);
+    }
+}
+
+bool cluster_hunt_began(const struct cluster *cluster, uint16_t hunt, uint64_t *ret_epoch)
+{
+    const struct hunt *known = system_state_hunt(cluster->system, hunt);
+    if (known == NULL || known->began_plus_1 == 0)
+        return false;
+    *ret_epoch = known->began_plus_1 - 1;
+    return true;
+}
+
+bool cluster_player_tag(const struct cluster *cluster, uint16_t hunt,
+                        const struct player_id *player, struct player_id *ret_tag)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL)
+        return false;
+    const struct range_replica *local =
+        cluster_range_replica(cluster, hash_range(hash_player(player), settings->ranges));
+    return local != NULL && local->state != NULL &&
+           engine_player_tag(range_state_engine(local->state), hunt, player, ret_tag);
+}

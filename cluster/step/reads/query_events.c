@@ -1,0 +1,306 @@
+/* Events are read where a replica is, whoever leads: what it has applied is what all replicas have
+ * at that place of the log. So each range says up to which stamp it has told everything, and no
+ * later event of it can have an earlier one. */
+#include "cluster/step/reads/query_events.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/hunt/engine_events.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/state.h"
+
+/* --- Making one list of several --------------------------------------------------------------- */
+
+/* An event, and where it is to be had. */
+struct mark {
+    uint32_t range;
+    struct engine_event_place place; /* in the range's engine */
+    const struct hunt_event *event;  /* or what somebody said */
+};
+
+/* The first `room` of all marks that were given, or the last. */
+struct marks {
+    uint32_t capacity, count;
+    bool newest;
+    bool cut;                  /* there were more */
+    struct mark *list, *spare; /* twice `room` each */
+};
+
+static struct marks make_marks(struct arena *arena, uint32_t capacity, bool newest)
+{
+    struct marks marks = {.capacity = capacity, .newest = newest};
+    marks.list = arena_take(arena, 2 * (size_t)capacity * sizeof *marks.list);
+    marks.spare = arena_take(arena, 2 * (size_t)capacity * sizeof *marks.spare);
+    return marks;
+}
+
+static bool is_earlier(const struct mark *a, const struct mark *b)
+{
+    return a->place.hlc != b->place.hlc ? a->place.hlc < b->place.hlc : a->range < b->range;
+}
+
+/* Both by rising place. */
+static void merge(struct marks *marks, const struct mark *more, uint32_t count)
+{
+    struct mark *merged = marks->spare;
+    uint32_t at = 0, next = 0, made = 0;
+    CHECK(count <= marks->capacity);
+    while (at < marks->count || next < count) {
+        const bool takes_more =
+            next < count && (at == marks->count || is_earlier(&more[next], &marks->list[at]));
+        merged[made++] = takes_more ? more[next++] : marks->list[at++];
+    }
+    const uint32_t left_out = made > marks->capacity ? made - marks->capacity : 0;
+    if (marks->newest && left_out > 0)
+        memmove(merged, merged + left_out, marks->capacity * sizeof *merged);
+    marks->spare = marks->list;
+    marks->list = merged;
+    marks->count = made - left_out;
+    marks->cut = marks->cut || left_out > 0;
+}
+
+/* The list ends with its last mark: what is behind that has not been told. */
+static void end_at_last(const struct marks *marks, const struct event_positions *from,
+                        uint32_t range, uint64_t *through)
+{
+    const struct mark *last = &marks->list[marks->count - 1];
+    const uint64_t end = last->place.hlc - (range > last->range);
+    if (*through > end)
+        *through = end > from->through[range] ? end : from->through[range];
+}
+
+/* --- What ranges of this node say ------------------------------------------------------------- */
+
+/* At so many records a node looks for one answer; that takes it less than a millisecond. */
+#define LOOKS_MAX (UINT32_C(1) << 16)
+
+static const struct engine *engine_of(const struct cluster *cluster, uint32_t range)
+{
+    return range_state_engine(cluster->range_replicas[range]->state);
+}
+
+static uint32_t count_ranges(const struct range_set *ranges)
+{
+    uint32_t count = 0;
+    for (uint32_t range = 0; range < RANGES_MAX; range++)
+        count += range_set_has(ranges, range);
+    return count;
+}
+
+/* A replica may be behind the one that was asked before. */
+static uint64_t reached(const struct cluster *cluster, const struct query_message *ask,
+                        uint32_t range, uint64_t through)
+{
+    const uint64_t from = ask->told->through[range];
+    const uint64_t last = range_state_last_hlc(cluster->range_replicas[range]->state);
+    uint64_t end = through < last ? through : last;
+    end = end < ask->until ? end : ask->until - 1;
+    return end > from ? end : from;
+}
+
+static void mark_range(struct cluster *cluster, const struct query_message *ask, uint32_t range,
+                       struct engine_events *own, struct mark *capacity)
+{
+    own->after = ask->newest ? 0 : ask->told->through[range];
+    own->before = ask->until;
+    if (ask->newest)
+        engine_last_events(engine_of(cluster, range), own);
+    else
+        engine_first_events(engine_of(cluster, range), own);
+    for (uint32_t i = 0; i < own->count; i++)
+        capacity[i] = (struct mark){.range = range, .place = own->places[i]};
+}
+
+static void find(struct cluster *cluster, const struct query_message *ask,
+                 struct query_reply_message *told, struct marks *marks,
+                 struct event_positions *positions)
+{
+    struct arena *arena = &cluster->arena;
+    const uint32_t ranges = count_ranges(&told->ranges);
+    struct mark *capacity = arena_take(arena, ask->limit * sizeof *capacity);
+    struct engine_events own = {.hunt = ask->hunt, .types = ask->types, .capacity = ask->limit};
+    own.places = arena_take(arena, ask->limit * sizeof *own.places);
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
+        if (!range_set_has(&told->ranges, range))
+            continue;
+        own.looks = caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / ranges;
+        mark_range(cluster, ask, range, &own, capacity);
+        merge(marks, capacity, own.count);
+        told->more = told->more || own.through != UINT64_MAX;
+        positions->through[range] = reached(cluster, ask, range, own.through);
+    }
+}
+
+/* Reads what is marked, as much as fits an answer: from the end where the newest are wanted. */
+static void read_marked(struct cluster *cluster, struct marks *marks,
+                        struct query_reply_message *told)
+{
+    struct arena *arena = &cluster->arena;
+    struct hunt_event *list = arena_take(arena, (marks->count + 1U) * sizeof *list);
+    struct hunt_event_texts *texts = NULL;
+    uint32_t bytes = 0, done = 0;
+    for (; done < marks->count; done++) {
+        const uint32_t at = marks->newest ? marks->count - 1 - done : done;
+        const struct mark *mark = &marks->list[at];
+        if (texts == NULL)
+            texts = arena_take(arena, sizeof *texts);
+        engine_read_event(engine_of(cluster, mark->range), &mark->place, texts, &list[at]);
+        if (list[at].texts != NULL)
+            texts = NULL;
+        bytes += hunt_event_text_bytes(&list[at]);
+        if (bytes > HUNT_EVENT_TEXTS_MAX)
+            break;
+    }
+    told->events = marks->newest ? list + (marks->count - done) : list;
+    told->event_count = done;
+    marks->cut = marks->cut || done < marks->count;
+    marks->count = done;
+}
+
+void query_events_read(struct cluster *cluster, const struct query_message *ask,
+                       struct query_reply_message *told)
+{
+    struct event_positions *positions = arena_take(&cluster->arena, sizeof *positions);
+    struct marks marks = make_marks(&cluster->arena, ask->limit, ask->newest);
+    memset(positions, 0, sizeof *positions);
+    told->reached = positions;
+    find(cluster, ask, told, &marks, positions);
+    read_marked(cluster, &marks, told);
+    if (ask->newest || !marks.cut)
+        return;
+    told->more = true;
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
+        if (range_set_has(&told->ranges, range))
+            end_at_last(&marks, ask->told, range, &positions->through[range]);
+    }
+}
+
+/* --- What all say ----------------------------------------------------------------------------- */
+
+/* What one node said. */
+struct events_report {
+    struct events_report *next;
+    uint32_t count;
+    struct hunt_event list[]; /* and behind them the texts of those that have some */
+};
+
+struct events {
+    uint32_t limit, ranges;
+    bool newest, more;
+    struct event_positions from, reached;
+    struct events_report *said;
+};
+
+struct events *events_new(const struct query *query)
+{
+    struct events *events = calloc(1, sizeof *events);
+    if (events == NULL)
+        return NULL;
+    events->limit = query->limit;
+    events->newest = query->newest;
+    if (query->told != NULL && !query->newest)
+        events->from = *query->told;
+    events->reached = events->from;
+    return events;
+}
+
+void events_free(struct events *events)
+{
+    while (events != NULL && events->said != NULL) {
+        struct events_report *said = events->said;
+        events->said = said->next;
+        free(said);
+    }
+    free(events);
+}
+
+const struct event_positions *events_from(const struct events *events)
+{
+    return &events->from;
+}
+
+static uint32_t count_texts(const struct query_reply_message *told)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < told->event_count; i++)
+        count += told->events[i].texts != NULL;
+    return count;
+}
+
+/* False: no memory. */
+static bool keep(struct events *events, const struct query_reply_message *told)
+{
+    const size_t list_bytes = told->event_count * sizeof told->events[0];
+    struct events_report *said =
+        malloc(sizeof *said + list_bytes + count_texts(told) * sizeof(struct hunt_event_texts));
+    if (said == NULL)
+        return false;
+    said->next = events->said;
+    said->count = told->event_count;
+    events->said = said;
+    struct hunt_event_texts *texts = (void *)(said->list + said->count);
+    for (uint32_t i = 0; i < said->count; i++) {
+        said->list[i] = told->events[i];
+        if (told->events[i].texts == NULL)
+            continue;
+        *texts = *told->events[i].texts;
+        said->list[i].texts = texts++;
+    }
+    return true;
+}
+
+void events_take(struct events *events, const struct query_reply_message *told)
+{
+    const bool kept = told->event_count == 0 || keep(events, told);
+    events->more = events->more || told->more || !kept;
+    if (!kept)
+        return;
+    for (uint32_t range = 0; range < RANGES_MAX; range++) {
+        if (range_set_has(&told->ranges, range) &&
+            told->reached->through[range] > events->from.through[range])
+            events->reached.through[range] = told->reached->through[range];
+    }
+}
+
+static void list_said(struct arena *arena, const struct events *events, struct marks *marks)
+{
+    struct mark *capacity = arena_take(arena, events->limit * sizeof *capacity);
+    for (const struct events_report *said = events->said; said != NULL; said = said->next) {
+        const uint32_t count = said->count < events->limit ? said->count : events->limit;
+        for (uint32_t i = 0; i < count; i++) {
+            const struct hunt_event *event = &said->list[i];
+            capacity[i] =
+                (struct mark){.range = event->range, .place.hlc = event->hlc, .event = event};
+        }
+        merge(marks, capacity, count);
+    }
+}
+
+void events_answer(struct cluster *cluster, const struct events *events,
+                   const struct range_set *silent, struct events_answer *ret_answer)
+{
+    struct arena *arena = &cluster->arena;
+    struct marks marks = make_marks(arena, events->limit, events->newest);
+    struct event_positions *told = arena_take(arena, sizeof *told);
+    struct hunt_event *list = arena_take(arena, events->limit * sizeof *list);
+    list_said(arena, events, &marks);
+    for (uint32_t i = 0; i < marks.count; i++)
+        list[i] = *marks.list[i].event;
+    *told = events->reached;
+    *ret_answer = (struct events_answer){
+        .list = list,
+        .count = marks.count,
+        .told = told,
+        .complete = UINT64_MAX,
+        .more = !events->newest && (events->more || marks.cut),
+        .silent = *silent,
+    };
+    for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++) {
+        if (marks.cut && !events->newest)
+            end_at_last(&marks, &events->from, range, &told->through[range]);
+        if (told->through[range] < ret_answer->complete)
+            ret_answer->complete = told->through[range];
+    }
+}

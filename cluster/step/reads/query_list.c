@@ -1,0 +1,224 @@
+#include "cluster/step/reads/query_list.h"
+
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/hunt/engine_scan.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/state.h"
+
+_Static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "each line fits, if it is alone");
+
+size_t lines_bytes(uint32_t capacity)
+{
+    return 2 * (capacity * sizeof(struct list_line) + LIST_TREASURES_MAX * sizeof(uint16_t));
+}
+
+void lines_init(struct lines *lines, uint32_t capacity, void *memory)
+{
+    struct list_line *list = memory;
+    *lines = (struct lines){.capacity = capacity,
+                            .list = list,
+                            .spare = list + capacity,
+                            .through = LIST_END,
+                            .final = true};
+    lines->treasures = (uint16_t *)(void *)(list + 2 * (size_t)capacity);
+    lines->spare_treasures = lines->treasures + LIST_TREASURES_MAX;
+}
+
+static struct list_place earlier(struct list_place a, struct list_place b)
+{
+    return list_place_before(&a, &b) ? a : b;
+}
+
+/* The list ends here: what comes after `count` lines is left out, and missing. */
+static void end_at(struct lines *lines, uint32_t count)
+{
+    CHECK(count > 0);
+    lines->count = count;
+    lines->through = earlier(lines->through, lines->list[count - 1].place);
+}
+
+/* Copies the line's treasures behind those that are `used`. False: there is no room for them. */
+static bool copy_line(struct list_line *to, const struct list_line *from, uint16_t *treasures,
+                      uint32_t *used)
+{
+    const uint32_t own = from->found + (uint32_t)from->won;
+    CHECK(own <= TREASURE_NUMBERS_MAX);
+    if (own > LIST_TREASURES_MAX - *used)
+        return false;
+    *to = *from;
+    to->treasures = treasures + *used;
+    if (own > 0)
+        memcpy(treasures + *used, from->treasures, own * sizeof treasures[0]);
+    *used += own;
+    return true;
+}
+
+void lines_merge(struct lines *lines, const struct list_line *more, uint32_t count)
+{
+    struct list_line *merged = lines->spare;
+    uint16_t *treasures = lines->spare_treasures;
+    uint32_t at = 0, next = 0, made = 0, used = 0;
+    bool fits = true;
+    while (fits && made < lines->capacity && (at < lines->count || next < count)) {
+        const bool takes_more =
+            next < count &&
+            (at == lines->count || list_place_before(&more[next].place, &lines->list[at].place));
+        const struct list_line *line = takes_more ? &more[next++] : &lines->list[at++];
+        fits = copy_line(&merged[made], line, treasures, &used);
+        made += fits;
+    }
+    lines->spare = lines->list;
+    lines->spare_treasures = lines->treasures;
+    lines->list = merged;
+    lines->treasures = treasures;
+    lines->count = made;
+    if (!fits)
+        end_at(lines, made);
+}
+
+void lines_take(struct lines *lines, const struct query_reply_message *told)
+{
+    lines->through = earlier(lines->through, told->through);
+    lines->final = lines->final && told->final;
+    lines_merge(lines, told->lines, told->line_count);
+}
+
+struct list_answer lines_page(const struct lines *lines, uint32_t limit)
+{
+    struct list_answer page = {.lines = lines->list, .next = lines->through, .final = lines->final};
+    while (page.count < limit && page.count < lines->count &&
+           !list_place_before(&lines->through, &lines->list[page.count].place))
+        page.count++;
+    if (page.count == limit && limit < lines->count)
+        page.next = lines->list[limit - 1].place;
+    const struct list_place end = LIST_END;
+    page.more = list_place_before(&page.next, &end);
+    return page;
+}
+
+/* --- Reading ---------------------------------------------------------------------------------- */
+
+/* At so many records a node looks for one answer; that takes it less than a millisecond. */
+#define LOOKS_MAX (UINT32_C(1) << 16)
+_Static_assert(LOOKS_MAX >= RANGES_MAX, "each range looks at one at least");
+
+static const struct engine *engine_of(const struct cluster *cluster, uint32_t range)
+{
+    return range_state_engine(cluster->range_replicas[range]->state);
+}
+
+static void scan_range(const struct cluster *cluster, const struct query_message *ask,
+                       uint32_t range, struct engine_scan *scan)
+{
+    const struct engine *engine = engine_of(cluster, range);
+    const struct list_place *beyond = &ask->beyond;
+    scan->from = beyond->hlc + (range <= beyond->range && beyond->hlc < UINT64_MAX);
+    if (ask->kind == ASK_PLAYERS)
+        engine_scan_players(engine, ask->hunt, scan);
+    else
+        engine_scan_claims(engine, ask->hunt, ask->treasure, scan);
+}
+
+static uint32_t count_ranges(const struct cluster *cluster, const struct range_set *ranges)
+{
+    uint32_t count = 0;
+    for (uint32_t range = 0; range < cluster->range_end; range++)
+        count += range_set_has(ranges, range);
+    return count;
+}
+
+/* Where the lines stand. What they say is read when it is known which are wanted; until then `seq`
+ * is where the engine has it. */
+static void find_lines(struct cluster *cluster, const struct query_message *ask,
+                       const struct range_set *ranges, struct lines *lines)
+{
+    struct arena *arena = &cluster->arena;
+    const uint32_t count = count_ranges(cluster, ranges);
+    const uint32_t looks =
+        count > 0 ? caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / count : 0;
+    struct list_line *own = arena_take(arena, ask->limit * sizeof *own);
+    struct engine_scan rolled = {.capacity = ask->limit};
+    rolled.entries = arena_take(arena, ask->limit * sizeof *rolled.entries);
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
+        if (!range_set_has(ranges, range))
+            continue;
+        rolled.before = ask->kind == ASK_PLAYERS ? ask->before : UINT64_MAX;
+        rolled.looks = looks;
+        scan_range(cluster, ask, range, &rolled);
+        for (uint32_t i = 0; i < rolled.count; i++)
+            own[i] = (struct list_line){.place = {rolled.entries[i].hlc, range},
+                                        .seq = rolled.entries[i].at};
+        lines->through = earlier(lines->through, (struct list_place){rolled.through, RANGES_MAX});
+        lines_merge(lines, own, rolled.count);
+    }
+}
+
+static void read_players(struct cluster *cluster, const struct query_message *ask,
+                         struct lines *lines)
+{
+    struct engine_holder *holder = arena_take(&cluster->arena, sizeof *holder);
+    uint32_t used = 0;
+    for (uint32_t i = 0; i < lines->count; i++) {
+        struct list_line *line = &lines->list[i];
+        engine_read_holder(engine_of(cluster, line->place.range), line->seq, ask->before, holder);
+        const struct list_line read = {
+            .place = line->place,
+            .player = holder->player,
+            .name = holder->name,
+            .score = holder->score,
+            .banned = holder->banned,
+            .found = holder->found,
+            .won = holder->won,
+            .treasures = holder->treasures,
+        };
+        if (copy_line(line, &read, lines->treasures, &used))
+            continue;
+        end_at(lines, i);
+        return;
+    }
+}
+
+static void read_finders(const struct cluster *cluster, struct lines *lines)
+{
+    for (uint32_t i = 0; i < lines->count; i++) {
+        struct list_line *line = &lines->list[i];
+        struct engine_finder finder;
+        engine_read_finder(engine_of(cluster, line->place.range), line->seq, &finder);
+        line->player = finder.player;
+        line->name = finder.name;
+        line->seq = finder.seq;
+        line->points = finder.points;
+        line->outcome = finder.outcome;
+        line->voided = finder.voided;
+        line->log_index = finder.log_index;
+    }
+}
+
+static bool is_over(const struct cluster *cluster, const struct query_message *ask,
+                    const struct range_set *ranges)
+{
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
+        if (range_set_has(ranges, range) &&
+            !engine_is_over(engine_of(cluster, range), ask->hunt, ask->before))
+            return false;
+    }
+    return true;
+}
+
+void query_list_read(struct cluster *cluster, const struct query_message *ask,
+                     struct query_reply_message *told)
+{
+    struct lines lines;
+    lines_init(&lines, ask->limit, arena_take(&cluster->arena, lines_bytes(ask->limit)));
+    find_lines(cluster, ask, &told->ranges, &lines);
+    if (ask->kind == ASK_PLAYERS)
+        read_players(cluster, ask, &lines);
+    else
+        read_finders(cluster, &lines);
+    told->lines = lines.list;
+    told->line_count = lines.count;
+    told->through = lines.through;
+    told->final = ask->kind == ASK_PLAYERS && is_over(cluster, ask, &told->ranges);
+}

@@ -1,0 +1,322 @@
+/* One node's part of a question to all ranges: it reads what it leads, at once. */
+#include "cluster/step/reads/query_read.h"
+
+#include "cluster/base/check.h"
+#include "cluster/step/reads/stale_reads.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/reads/query_events.h"
+#include "cluster/step/reads/query_list.h"
+#include "cluster/step/reads/query_merge.h"
+#include "cluster/step/state.h"
+
+bool query_reads(const struct cluster *cluster, uint32_t range)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local == NULL || local->state == NULL)
+        return false;
+    /* Nobody leads it: what replicas know is all that there is. */
+    if (cluster_behind_since_ms(cluster, range) != 0)
+        return true;
+    if (cluster_level(cluster) >= ASK_LEVEL)
+        return group_leads(local->replica.group);
+    /* It hears from a leader: what is settled is settled here, and what is present is behind by a
+     * heartbeat at most. */
+    return cluster_range_leader(cluster, range) != 0;
+}
+
+/* What is being read, and of which ranges. */
+struct query_reading {
+    struct cluster *cluster;
+    const struct query_message *ask;
+    const struct range_set *ranges;
+};
+
+static const struct engine *engine_of(const struct query_reading *reading, uint32_t range)
+{
+    return range_state_engine(reading->cluster->range_replicas[range]->state);
+}
+
+/* The next of the ranges from `range` on; false: there is none. */
+static bool next_range(const struct query_reading *reading, uint32_t *range)
+{
+    while (*range < reading->cluster->range_end && !range_set_has(reading->ranges, *range))
+        ++*range;
+    return *range < reading->cluster->range_end;
+}
+
+static uint64_t settle_next(const struct query_reading *reading, uint32_t range)
+{
+    return range_state_settle_next(reading->cluster->range_replicas[range]->state);
+}
+
+static void read_settled(const struct query_reading *reading, struct query_reply_message *told)
+{
+    told->settled_next = UINT64_MAX;
+    for (uint32_t range = 0; next_range(reading, &range); range++) {
+        const uint64_t next = settle_next(reading, range);
+        told->settled_next = next < told->settled_next ? next : told->settled_next;
+    }
+}
+
+/* --- Awards ----------------------------------------------------------------------------------- */
+
+/* Of a range that has settled further than was asked for, later claims are left out. */
+static uint32_t keep_settled(const struct query_message *ask, uint32_t range,
+                             const struct engine_award *own, uint32_t count,
+                             struct award_winner *kept)
+{
+    uint32_t kept_count = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        if (own[i].epoch < ask->settled_next)
+            kept[kept_count++] = (struct award_winner){.range = range, .award = own[i]};
+    }
+    return kept_count;
+}
+
+/* One read gives all that can be of use, unless much of it is left out. */
+static void read_winners_of(const struct query_reading *reading, uint32_t range,
+                            struct merged_winners *winners, struct engine_award *own,
+                            struct award_winner *kept)
+{
+    const struct query_message *ask = reading->ask;
+    struct engine_award_position after = ask->after;
+    uint32_t read = ask->limit, good = 0;
+    while (read == ask->limit && good < ask->limit) {
+        read = engine_awards(engine_of(reading, range), ask->hunt, after, own, ask->limit);
+        if (read == 0)
+            return;
+        after = (struct engine_award_position){own[read - 1].treasure, own[read - 1].place};
+        const uint32_t count = keep_settled(ask, range, own, read, kept);
+        winners_merge(winners, kept, count);
+        good += count;
+    }
+}
+
+static struct merged_winners read_winners(const struct query_reading *reading)
+{
+    struct arena *arena = &reading->cluster->arena;
+    const uint32_t capacity = reading->ask->limit;
+    struct merged_winners winners = {.capacity = capacity};
+    winners.list = arena_take(arena, capacity * sizeof *winners.list);
+    winners.spare = arena_take(arena, capacity * sizeof *winners.spare);
+    struct engine_award *own = arena_take(arena, capacity * sizeof *own);
+    struct award_winner *kept = arena_take(arena, capacity * sizeof *kept);
+    for (uint32_t range = 0; next_range(reading, &range); range++)
+        read_winners_of(reading, range, &winners, own, kept);
+    return winners;
+}
+
+/* A range that has settled exactly so far; NULL: all have gone on. */
+static const struct engine *find_level(const struct query_reading *reading)
+{
+    for (uint32_t range = 0; next_range(reading, &range); range++) {
+        if (settle_next(reading, range) == reading->ask->settled_next)
+            return engine_of(reading, range);
+    }
+    return NULL;
+}
+
+/* What the cluster had awarded by then: a range that stands there knows it; else the highest place
+ * that was given here, and whoever asks takes the highest of all. */
+static uint32_t awarded_by_then(const struct query_reading *reading, const struct engine *level,
+                                uint16_t treasure)
+{
+    const struct query_message *ask = reading->ask;
+    uint32_t awarded = 0;
+    if (ask->settled_next == 0)
+        return 0;
+    if (level != NULL)
+        return engine_awarded(level, ask->hunt, treasure);
+    for (uint32_t range = 0; next_range(reading, &range); range++) {
+        const uint32_t own = engine_awarded_through(engine_of(reading, range), ask->hunt, treasure,
+                                                    ask->settled_next - 1);
+        awarded = own > awarded ? own : awarded;
+    }
+    return awarded;
+}
+
+/* A page ends at its last winner, and so before the last of a full list of ours. */
+static void read_treasures(const struct query_reading *reading, struct query_reply_message *told)
+{
+    const struct query_message *ask = reading->ask;
+    uint32_t first = 0;
+    if (!next_range(reading, &first))
+        return;
+    const struct engine *any = engine_of(reading, first), *level = find_level(reading);
+    const bool full = told->winner_count == ask->limit;
+    const uint32_t end =
+        full ? told->winners[told->winner_count - 1].award.treasure + 1U : TREASURE_NUMBERS_MAX;
+    struct treasure_report *list = arena_take(&reading->cluster->arena, end * sizeof *list);
+    for (uint32_t number = ask->after.treasure; number < end; number++) {
+        const struct treasure_report treasure = {
+            .treasure = (uint16_t)number,
+            .supply = engine_supply(any, ask->hunt, (uint16_t)number),
+            .awarded = awarded_by_then(reading, level, (uint16_t)number),
+        };
+        if (treasure.supply > 0 || treasure.awarded > 0)
+            list[told->treasure_count++] = treasure;
+    }
+    told->treasures = list;
+}
+
+static void read_awards(const struct query_reading *reading, struct query_reply_message *told)
+{
+    const struct merged_winners winners = read_winners(reading);
+    for (uint32_t i = 0; i < winners.count; i++) {
+        struct award_winner *winner = &winners.list[i];
+        (void)engine_name(engine_of(reading, winner->range), reading->ask->hunt,
+                          &winner->award.player, &winner->name);
+    }
+    told->winners = winners.list;
+    told->winner_count = winners.count;
+    read_treasures(reading, told);
+}
+
+/* --- Neighbours ------------------------------------------------------------------------------- */
+
+/* What the board says of a player of these ranges. */
+static void look_up_score(const struct query_reading *reading, struct neighbour *neighbour)
+{
+    const struct query_message *ask = reading->ask;
+    const struct engine *engine = engine_of(reading, neighbour->entry.range);
+    const struct player_id *player = &neighbour->entry.player;
+    neighbour->counted = engine_known_before(engine, ask->hunt, player, ask->before);
+    neighbour->score = engine_score_before(engine, ask->hunt, player, ask->before);
+}
+
+static void read_place(const struct query_reading *reading, struct query_reply_message *told)
+{
+    for (uint32_t range = 0; next_range(reading, &range) && !told->known; range++)
+        told->known = engine_place(engine_of(reading, range), reading->ask->hunt,
+                                   &reading->ask->player, &told->self.entry);
+    if (told->known)
+        look_up_score(reading, &told->self);
+}
+
+static struct neighbours make_neighbours(struct arena *arena, uint32_t capacity, bool above)
+{
+    struct neighbours neighbours = {.above = above, .capacity = capacity};
+    neighbours.list = arena_take(arena, capacity * sizeof *neighbours.list);
+    neighbours.spare = arena_take(arena, capacity * sizeof *neighbours.spare);
+    return neighbours;
+}
+
+/* An engine lists both sides in the board's order. */
+static void add_side(struct neighbours *side, const struct board_entry *entries, uint32_t count,
+                     struct neighbour *capacity)
+{
+    for (uint32_t i = 0; i < count; i++)
+        capacity[i] = (struct neighbour){.entry = entries[side->above ? count - 1 - i : i]};
+    neighbours_merge(side, capacity, count);
+}
+
+static void tell_side(const struct query_reading *reading, struct neighbours *side,
+                      const struct neighbour **ret_list, uint32_t *ret_count)
+{
+    for (uint32_t i = 0; i < side->count; i++)
+        look_up_score(reading, &side->list[i]);
+    *ret_list = side->list;
+    *ret_count = side->count;
+}
+
+static void read_around(const struct query_reading *reading, struct query_reply_message *told)
+{
+    struct arena *arena = &reading->cluster->arena;
+    const uint32_t limit = reading->ask->limit;
+    struct neighbours above = make_neighbours(arena, limit, true);
+    struct neighbours below = make_neighbours(arena, limit, false);
+    struct neighbour *capacity = arena_take(arena, limit * sizeof *capacity);
+    struct engine_neighbours own = {.limit = limit};
+    own.above = arena_take(arena, limit * sizeof *own.above);
+    own.below = arena_take(arena, limit * sizeof *own.below);
+    for (uint32_t range = 0; next_range(reading, &range); range++) {
+        engine_neighbours(engine_of(reading, range), reading->ask->hunt, &reading->ask->place,
+                          &own);
+        add_side(&above, own.above, own.above_count, capacity);
+        add_side(&below, own.below, own.below_count, capacity);
+    }
+    tell_side(reading, &above, &told->above, &told->above_count);
+    tell_side(reading, &below, &told->below, &told->below_count);
+}
+
+/* --- All -------------------------------------------------------------------------------------- */
+
+/* A range that lags behind what is asked says nothing: an old leader that is cut off may not have
+ * settled yet what others have, or lack the end of an epoch that the board counts. Where nobody
+ * else could be asked, below ASK_LEVEL or without a leader, a replica says what it knows. */
+static bool has_come_so_far(const struct cluster *cluster, const struct query_message *ask,
+                            uint32_t range)
+{
+    const struct range_state *state = cluster->range_replicas[range]->state;
+    switch (ask->kind) {
+    case ASK_SETTLED:
+        return true;
+    case ASK_AWARDS:
+        return range_state_settle_next(state) >= ask->settled_next;
+    case ASK_PLACE:
+    case ASK_AROUND:
+    case ASK_PLAYERS:
+    case ASK_FINDERS:
+    case ASK_EVENTS:
+        return cluster_level(cluster) < ASK_LEVEL || cluster_behind_since_ms(cluster, range) != 0 ||
+               epoch_start(range_state_open_epoch(state), cluster_settings(cluster)->epoch_ms) >=
+                   ask->before;
+    }
+    UNREACHABLE();
+}
+
+/* A sender that has missed a hunt's deletion must not pass an empty answer off as that of the hunt
+ * which has the id now. */
+static bool is_of_ended_hunt(const struct range_replica *local, const struct query_message *ask)
+{
+    return ask->kind != ASK_SETTLED && range_state_hunt_ended(local->state, ask->hunt);
+}
+
+/* What has happened each replica can tell: it may lag behind its leader, and says how far it is. */
+static bool speaks_for(const struct cluster *cluster, const struct query_message *ask,
+                       uint32_t range)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    const bool reads = ask->kind == ASK_EVENTS ? local != NULL && local->state != NULL
+                                               : query_reads(cluster, range);
+    return reads && !is_of_ended_hunt(local, ask) && has_come_so_far(cluster, ask, range);
+}
+
+void query_read(struct cluster *cluster, const struct query_message *ask,
+                struct query_reply_message *ret_told)
+{
+    CHECK(ask->limit >= 1);
+    CHECK(ask->limit <= ASK_LIMIT_MAX);
+    *ret_told = (struct query_reply_message){.number = ask->number, .kind = ask->kind};
+    const struct query_reading reading = {
+        .cluster = cluster, .ask = ask, .ranges = &ret_told->ranges};
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
+        if (!range_set_has(&ask->ranges, range) || !speaks_for(cluster, ask, range))
+            continue;
+        range_set_add(&ret_told->ranges, range);
+        ret_told->behind_since_ms =
+            stale_reads_earlier(ret_told->behind_since_ms, cluster_behind_since_ms(cluster, range));
+    }
+    switch (ask->kind) {
+    case ASK_SETTLED:
+        read_settled(&reading, ret_told);
+        return;
+    case ASK_AWARDS:
+        read_awards(&reading, ret_told);
+        return;
+    case ASK_PLACE:
+        read_place(&reading, ret_told);
+        return;
+    case ASK_AROUND:
+        read_around(&reading, ret_told);
+        return;
+    case ASK_PLAYERS:
+    case ASK_FINDERS:
+        query_list_read(cluster, ask, ret_told);
+        return;
+    case ASK_EVENTS:
+        query_events_read(cluster, ask, ret_told);
+        return;
+    }
+    UNREACHABLE();
+}

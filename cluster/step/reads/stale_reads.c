@@ -1,0 +1,146 @@
+/* A range without a leader takes no claims, and it may stay so: then what its replicas know is all
+ * there is. They answer once it has lasted longer than any change of leaders, and name the moment
+ * up to which they knew everything. The same is tracked for the system state (hunt_numbers.h). */
+#include "cluster/step/reads/stale_reads.h"
+
+#include "cluster/base/hlc.h"
+#include "cluster/raft/group.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/system.h"
+#include "cluster/step/nodes/system_copy.h"
+
+/* No change of leaders takes so long. */
+#define STALE_AFTER_MS 3000
+
+/* A follower believes in its leader for up to two election time-outs after the last word. */
+#define BELIEF_MS (3 * GROUP_ELECTION_MS)
+
+/* A node whose link to the system group has come back needs this long to catch up with it. */
+#define CATCH_UP_MS 1000
+
+/* The process was paused, so all that it believes about leaders may be old. */
+static bool was_paused(const struct cluster *cluster)
+{
+    const uint64_t tick_ms = cluster->stale_reads.tick_ms;
+    return tick_ms != 0 && cluster_now_ms(cluster) - tick_ms >= STALE_AFTER_MS &&
+           system_state_members(cluster->system) > 1;
+}
+
+static bool reaches_system_quorum(const struct cluster *cluster)
+{
+    const struct placed *placed =
+        &system_state_placement(cluster->system)->groups[cluster_settings(cluster)->ranges];
+    uint32_t reached = 0;
+    for (uint32_t i = 0; i < placed->count; i++)
+        reached += !membership_gone(cluster, placed->list[i].node);
+    return 2 * reached > placed->count;
+}
+
+/* A node without a system replica is not told that its copy is current: it only gets no newer one.
+ * The first copy after a boot is current. */
+static bool follows_system(const struct cluster *cluster)
+{
+    const struct stale_reads *stale_reads = &cluster->stale_reads;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (was_paused(cluster) || now_ms < stale_reads->pause_due_ms ||
+        (now_ms < stale_reads->quorum_due_ms && !system_leads(cluster)))
+        return false;
+    if (system_is_ours(cluster))
+        return cluster_system_read(cluster);
+    return stale_reads->system_ms == 0 || !system_copy_coming(cluster);
+}
+
+static void watch_system(struct cluster *cluster)
+{
+    struct stale_reads *stale_reads = &cluster->stale_reads;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (follows_system(cluster))
+        stale_reads->system_ms = now_ms;
+    if (was_paused(cluster))
+        stale_reads->pause_due_ms = now_ms + CATCH_UP_MS;
+    if (stale_reads->system_ms != 0 && !reaches_system_quorum(cluster))
+        stale_reads->quorum_due_ms = now_ms + CATCH_UP_MS;
+}
+
+void stale_reads_tick(struct cluster *cluster)
+{
+    struct stale_reads *stale_reads = &cluster->stale_reads;
+    const struct settings *settings = cluster_settings(cluster);
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (stale_reads->since_ms == 0)
+        stale_reads->since_ms = now_ms;
+    if (settings == NULL)
+        return;
+    watch_system(cluster);
+    for (uint32_t range = 0; range < settings->ranges; range++) {
+        if (cluster_range_live_leader(cluster, range) == 0)
+            continue;
+        if (stale_reads_cut_off(cluster, range))
+            stale_reads->reconnected_ms = now_ms;
+        stale_reads->led[range] = (struct led){now_ms, cluster->now.physical_us};
+    }
+    stale_reads->tick_ms = now_ms;
+}
+
+bool stale_reads_system_within(const struct cluster *cluster, uint64_t ms)
+{
+    const uint64_t system_ms = cluster->stale_reads.system_ms;
+    return (system_ms != 0 && cluster_now_ms(cluster) - system_ms < ms) || follows_system(cluster);
+}
+
+bool stale_reads_cut_off(const struct cluster *cluster, uint32_t range)
+{
+    const uint64_t led_ms = cluster->stale_reads.led[range].ms;
+    return led_ms == 0 || cluster_now_ms(cluster) - led_ms >= STALE_AFTER_MS;
+}
+
+bool stale_reads_reconnected(const struct cluster *cluster)
+{
+    const uint64_t reconnected_ms = cluster->stale_reads.reconnected_ms;
+    return was_paused(cluster) ||
+           (reconnected_ms != 0 && cluster_now_ms(cluster) - reconnected_ms < STALE_AFTER_MS);
+}
+
+/* Not in this start: then the last stamp that was applied tells, or the newest board. */
+static uint64_t last_known_ms(const struct cluster *cluster, uint32_t range)
+{
+    const struct led *led = &cluster->stale_reads.led[range];
+    if (led->us > 0)
+        return led->us / 1000 - BELIEF_MS;
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    const uint64_t stamp =
+        local != NULL && local->state != NULL ? range_state_last_hlc(local->state) : 0;
+    uint64_t epoch;
+    if (stamp > 0)
+        return hlc_us(stamp) / 1000;
+    if (cluster->boards.merge == NULL || !merge_complete(cluster->boards.merge, &epoch))
+        return 1;
+    return hlc_us(epoch_start(epoch + 1, cluster_settings(cluster)->epoch_ms)) / 1000;
+}
+
+uint64_t cluster_behind_since_ms(const struct cluster *cluster, uint32_t range)
+{
+    const struct stale_reads *stale_reads = &cluster->stale_reads;
+    const uint64_t seen_ms =
+        stale_reads->led[range].ms > 0 ? stale_reads->led[range].ms : stale_reads->since_ms;
+    /* Who takes no part knows nothing of the others. */
+    if (!cluster->started || seen_ms == 0 || cluster_now_ms(cluster) < seen_ms + STALE_AFTER_MS)
+        return 0;
+    return last_known_ms(cluster, range);
+}
+
+uint64_t stale_reads_earlier(uint64_t a, uint64_t b)
+{
+    return b == 0 || (a != 0 && a < b) ? a : b;
+}
+
+uint64_t cluster_all_behind_since_ms(const struct cluster *cluster)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    uint64_t earliest = 0;
+    for (uint32_t range = 0; settings != NULL && range < settings->ranges; range++)
+        earliest = stale_reads_earlier(earliest, cluster_behind_since_ms(cluster, range));
+    return earliest;
+}

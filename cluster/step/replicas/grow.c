@@ -1,0 +1,354 @@
+/* Growing: nodes that join get replicas, replicas become voters, leaders spread, and a node that
+ * stops hands over what it leads.
+ *
+ *   JOIN   a member asks, any node passes it on, the system group's leader logs it (join.c)
+ *   PLACE, LEAVE, LEAD
+ *          it also logs where replicas shall be, and which one shall lead (planning.c); a node that
+ *          is to have one makes it, empty, when it hears of it
+ *   CHANGE each group's leader makes its configuration what is placed, step by step
+ *          (system/reshape.h); what becomes of a replica that is out is in moves.c */
+#include "cluster/step/replicas/grow.h"
+
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/step/nodes/clocks.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/replicas/moves.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/system.h"
+#include "cluster/system/reshape.h"
+
+/* A transfer that came to nothing is not tried again at once. */
+#define SPREAD_AGAIN_MS 5000
+/* Another replica counts as there when it answered so lately: three heartbeats. */
+#define HEARD_MS (3 * GROUP_HEARTBEAT_MS)
+
+/* A node that stops waits so long for others to take over. */
+#define HAND_OVER_MS 2000
+
+static uint32_t place_of(const struct cluster *cluster, uint32_t group)
+{
+    return group == GROUP_SYSTEM ? cluster_settings(cluster)->ranges : group;
+}
+
+/* --- Replicas of this node -------------------------------------------------------------------- */
+
+static enum status make_replica(struct cluster *cluster, uint32_t group, uint64_t number)
+{
+    const enum status added = groups_add(cluster, group, number);
+    if (added != STATUS_OK)
+        return added;
+    cluster_note(cluster, NOTE_INFO, "this node holds a replica of %s now (number %llu)",
+                 cluster_group_name(cluster, group), (unsigned long long)number);
+    if (group != GROUP_SYSTEM) {
+        struct range_replica *local = cluster->range_replicas[group];
+        local->state =
+            range_state_new(cluster_settings(cluster), group, cluster->config.index_secret);
+        if (local->state == NULL)
+            return STATUS_NO_MEMORY;
+    }
+    if (group == GROUP_SYSTEM && system_replica_made(cluster) != STATUS_OK)
+        return STATUS_NO_MEMORY;
+    const struct hard_state nothing = {.replica = number};
+    const struct group_turn turn = cluster_group_turn(cluster);
+    return group_start(groups_find(cluster, group), &turn, &nothing);
+}
+
+void grow_replicas_due(struct cluster *cluster)
+{
+    cluster->growing.replicas_due = true;
+}
+
+enum status grow_make_replicas(struct cluster *cluster)
+{
+    /* Those that are gone first: another one of the group may be placed here. */
+    if (cluster_settings(cluster) == NULL || !moves_drop(cluster))
+        return STATUS_OK;
+    const struct placement *placement = system_state_placement(cluster->system);
+    for (uint32_t i = 0; i < placement->group_count; i++) {
+        const uint32_t group = i + 1 == placement->group_count ? GROUP_SYSTEM : i;
+        uint64_t number;
+        if (!placement_find(placement, i, cluster->config.node, &number) ||
+            placement_replica(placement, i, number)->leaving || groups_find(cluster, group) != NULL)
+            continue;
+        if (!cluster_has_capacity(cluster))
+            return STATUS_OK; /* the rest with the next step */
+        const enum status status = make_replica(cluster, group, number);
+        if (status != STATUS_OK)
+            return status;
+    }
+    cluster->growing.replicas_due = false;
+    return STATUS_OK;
+}
+
+/* --- Configurations: each group's leader ------------------------------------------------------ */
+
+static bool is_heard(const struct cluster *cluster, const struct group *group, uint64_t replica)
+{
+    const uint64_t heard_ms = group_heard_ms(group, replica);
+    return heard_ms != 0 && cluster_now_ms(cluster) - heard_ms <= HEARD_MS;
+}
+
+/* It is there, votes, has everything, and may trust its clock. */
+static bool can_lead(const struct cluster *cluster, const struct group *group,
+                     const struct group_view *view, const struct replica *replica)
+{
+    return replica->role == REPLICA_VOTER && replica->node != cluster->config.node &&
+           !clocks_skewed_node(cluster, replica->node) &&
+           is_heard(cluster, group, replica->number) &&
+           group_match(group, replica->number) >= view->commit_index;
+}
+
+static void hand_to(struct cluster *cluster, struct group *group, uint64_t replica)
+{
+    const struct group_turn turn = cluster_group_turn(cluster);
+    const enum status handed = group_transfer(group, &turn, replica);
+    (void)handed; /* if it comes to nothing, it is tried again */
+}
+
+static void look_at(const struct cluster *cluster, const struct group *group,
+                    const struct group_view *view, uint32_t place, struct reshape *ret_reshape)
+{
+    const struct placement *placement = system_state_placement(cluster->system);
+    *ret_reshape = (struct reshape){
+        .voters = placement_voters(cluster_settings(cluster)->replicas,
+                                   placement_staying(placement, place)),
+        .count = view->replica_count,
+        .last = view->last_replica,
+        .placed = &placement->groups[place],
+    };
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        const struct replica *replica = &view->replicas[i];
+        const uint64_t number = replica->number;
+        const struct placed_replica *placed = placement_replica(placement, place, number);
+        const bool leads = number == group_replica(group);
+        ret_reshape->list[i] = (struct reshape_replica){
+            .number = number,
+            .role = replica->role,
+            .stays = placed != NULL ? !placed->leaving : !placement_was_given(placement, number),
+            .current = leads || (is_heard(cluster, group, number) &&
+                                 group_match(group, number) >= view->commit_index),
+            .dead = membership_gone(cluster, replica->node),
+            .leads = leads,
+            .can_lead = can_lead(cluster, group, view, replica),
+        };
+    }
+}
+
+/* The configuration with the one difference that the step says. */
+static void change(struct cluster *cluster, struct group *group, const struct group_view *view,
+                   const struct placed *placed, const struct reshape_step *step)
+{
+    struct replica wanted[REPLICA_SET_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        const bool named = view->replicas[i].number == step->replica;
+        if (named && step->kind == RESHAPE_REMOVE)
+            continue;
+        wanted[count] = view->replicas[i];
+        if (named)
+            wanted[count].role = REPLICA_VOTER;
+        count++;
+    }
+    for (uint32_t i = 0; i < placed->count && step->kind == RESHAPE_ADD; i++) {
+        if (placed->list[i].number == step->replica)
+            wanted[count++] = (struct replica){
+                .number = step->replica, .node = placed->list[i].node, .role = REPLICA_LEARNER};
+    }
+    const struct group_turn turn = cluster_group_turn(cluster);
+    const enum status changed = group_change(group, &turn, wanted, count);
+    (void)changed; /* what cannot be done now is tried again with the next tick */
+}
+
+static uint32_t voters_of(const struct group_view *view)
+{
+    uint32_t voters = 0;
+    for (uint32_t i = 0; i < view->replica_count; i++)
+        voters += view->replicas[i].role == REPLICA_VOTER;
+    return voters;
+}
+
+/* Nearly always it is, and a node may lead a thousand ranges. */
+static bool is_as_placed(const struct cluster *cluster, const struct group_view *view,
+                         uint32_t place)
+{
+    const struct placement *placement = system_state_placement(cluster->system);
+    const uint32_t staying = placement_staying(placement, place);
+    if (view->replica_count != placement->groups[place].count || view->replica_count != staying)
+        return false;
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        if (placement_replica(placement, place, view->replicas[i].number) == NULL)
+            return false;
+    }
+    return voters_of(view) >= placement_voters(cluster_settings(cluster)->replicas, staying);
+}
+
+/* True: the configuration is what is placed, with as many voters as there should be. */
+static bool reconfigure(struct cluster *cluster, struct group *group, const struct group_view *view,
+                        uint32_t place)
+{
+    struct reshape reshape;
+    if (is_as_placed(cluster, view, place))
+        return true;
+    look_at(cluster, group, view, place, &reshape);
+    const struct reshape_step step = reshape_next(&reshape);
+    switch (step.kind) {
+    case RESHAPE_DONE:
+        return true;
+    case RESHAPE_WAIT:
+        return false;
+    case RESHAPE_HAND_OVER:
+        hand_to(cluster, group, step.replica);
+        return false;
+    case RESHAPE_ADD:
+    case RESHAPE_PROMOTE:
+    case RESHAPE_REMOVE:
+        change(cluster, group, view, reshape.placed, &step);
+        return false;
+    }
+    UNREACHABLE();
+}
+
+/* --- Leaders ---------------------------------------------------------------------------------- */
+
+static uint32_t member_place(const struct cluster *cluster, uint64_t node)
+{
+    uint32_t at = 0;
+    while (at < system_state_members(cluster->system) &&
+           system_state_member(cluster->system, at)->id != node)
+        at++;
+    return at;
+}
+
+/* Up to level 2 the voters lead in the order of the members' list, each a contiguous share of the
+ * ranges. */
+static const struct replica *first_in_turn(const struct cluster *cluster,
+                                           const struct group_view *view, uint32_t range)
+{
+    const uint32_t ranges = cluster_settings(cluster)->ranges;
+    const uint32_t wanted = (uint32_t)((uint64_t)range * voters_of(view) / ranges);
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        uint32_t before = 0;
+        for (uint32_t j = 0; j < view->replica_count; j++)
+            before += view->replicas[j].role == REPLICA_VOTER &&
+                      member_place(cluster, view->replicas[j].node) <
+                          member_place(cluster, view->replicas[i].node);
+        if (before == wanted && view->replicas[i].role == REPLICA_VOTER)
+            return &view->replicas[i];
+    }
+    return NULL;
+}
+
+/* The replica that shall lead a range; NULL: any. */
+static const struct replica *preferred_leader(const struct cluster *cluster,
+                                              const struct group_view *view, uint32_t range)
+{
+    if (cluster_level(cluster) < MOVES_LEVEL)
+        return first_in_turn(cluster, view, range);
+    const struct placed_replica *leader =
+        placement_leader(system_state_placement(cluster->system), range);
+    for (uint32_t i = 0; i < view->replica_count && leader != NULL; i++) {
+        if (view->replicas[i].number == leader->number)
+            return &view->replicas[i];
+    }
+    return NULL;
+}
+
+static bool is_passive(const struct cluster *cluster, uint64_t node)
+{
+    const struct member *member = system_state_find_member(cluster->system, node);
+    return member != NULL && member->member_state != MEMBER_STATE_FULL;
+}
+
+/* An operator wants this node to lead nothing: somebody else does, at once. */
+static void stand_aside(struct cluster *cluster, struct group *group, const struct group_view *view)
+{
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        const struct replica *replica = &view->replicas[i];
+        if (!is_passive(cluster, replica->node) && can_lead(cluster, group, view, replica)) {
+            hand_to(cluster, group, replica->number);
+            return;
+        }
+    }
+}
+
+static void spread(struct cluster *cluster, struct range_replica *local,
+                   const struct group_view *view)
+{
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (cluster->config.spread_after_ms == 0 || now_ms < local->spread_after_ms)
+        return;
+    const struct replica *preferred = preferred_leader(cluster, view, local->replica.number);
+    if (preferred == NULL || !can_lead(cluster, local->replica.group, view, preferred))
+        return;
+    local->spread_after_ms = now_ms + SPREAD_AGAIN_MS;
+    hand_to(cluster, local->replica.group, preferred->number);
+}
+
+void grow_lead(struct cluster *cluster, struct range_replica *local)
+{
+    local->spread_after_ms = cluster_now_ms(cluster) + cluster->config.spread_after_ms;
+}
+
+void grow_tick_group(struct cluster *cluster, const struct local_replica *replica)
+{
+    struct group *group = replica->group;
+    if (!group_leads(group) || cluster_settings(cluster) == NULL)
+        return;
+    struct group_view view;
+    group_view(group, &view);
+    if (view.transferring || cluster->stopping || clocks_skewed(cluster))
+        return;
+    const bool done = reconfigure(cluster, group, &view, place_of(cluster, replica->number));
+    if (done && is_passive(cluster, cluster->config.node))
+        stand_aside(cluster, group, &view);
+    else if (done && replica->number != GROUP_SYSTEM)
+        spread(cluster, cluster->range_replicas[replica->number], &view);
+}
+
+/* --- Stopping --------------------------------------------------------------------------------- */
+
+/* A replica that can lead the group in our place; NULL: there is none. */
+static const struct replica *successor(const struct cluster *cluster, const struct group *group,
+                                       const struct group_view *view)
+{
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        if (can_lead(cluster, group, view, &view->replicas[i]))
+            return &view->replicas[i];
+    }
+    return NULL;
+}
+
+void grow_hand_over(struct cluster *cluster, struct group *group)
+{
+    struct group_view view;
+    group_view(group, &view);
+    if (view.role != GROUP_LEADER || view.transferring)
+        return;
+    const struct replica *next = successor(cluster, group, &view);
+    if (next != NULL)
+        hand_to(cluster, group, next->number);
+}
+
+static bool leads_with_successor(const struct cluster *cluster, const struct group *group)
+{
+    if (group_role(group) != GROUP_LEADER)
+        return false;
+    struct group_view view;
+    group_view(group, &view);
+    return view.transferring || successor(cluster, group, &view) != NULL;
+}
+
+bool grow_handing_over(const struct cluster *cluster)
+{
+    if (!cluster->stopping || cluster_now_ms(cluster) - cluster->stopping_ms >= HAND_OVER_MS)
+        return false;
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica != NULL && leads_with_successor(cluster, replica->group))
+            return true;
+    }
+    return false;
+}

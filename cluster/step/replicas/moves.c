@@ -1,0 +1,242 @@
+/* How a replica goes. Its group's leader has taken it out (grow.c), and what is said here follows:
+ *
+ *   LEFT   each group's leader tells the system group's which listed replicas are out for ever
+ *   GONE   that one logs it
+ *   DROP   the node that holds such a replica deletes all of it, in one write, when it hears of it
+ *
+ * A replica that has voted must not come back empty under its number. So the write that deletes it
+ * also says as of which entry of the system group's log that was: a node that starts again reads
+ * that log from further back, or is told of an older state, and makes no replica by it. */
+#include "cluster/step/replicas/moves.h"
+
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "cluster/step/replicas/grow.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/system.h"
+#include "cluster/system/reshape.h"
+
+/* What is out is told again until it is logged. */
+#define TELL_MS 200
+
+/* Elections take less, also several. */
+#define LOST_MS 2000
+
+static uint32_t place_of(const struct cluster *cluster, uint32_t group)
+{
+    return group == GROUP_SYSTEM ? cluster_settings(cluster)->ranges : group;
+}
+
+bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, uint64_t what,
+               uint64_t *ret_index)
+{
+    uint8_t body[PLACE_BYTES];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    place_encode(group, what, &writer);
+    CHECK(writer_ok(&writer));
+    const struct record record = {
+        .kind = kind,
+        .body = body,
+        .body_bytes = writer.used,
+    };
+    return groups_propose(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
+}
+
+/* --- A group's leader ------------------------------------------------------------------------- */
+
+static void tell(struct cluster *cluster, uint32_t group, uint64_t replica)
+{
+    const struct left_message left = {.group = group, .replica = replica};
+    const uint64_t leader = cluster_system_leader(cluster);
+    if (system_leads(cluster))
+        moves_received(cluster, &left);
+    else if (leader != 0 && leader != cluster->config.node)
+        cluster_send(cluster, leader, &(struct message){.kind = MESSAGE_LEFT, .left = left});
+}
+
+static void tell_of_group(struct cluster *cluster, const struct local_replica *replica)
+{
+    if (!group_leads(replica->group) || group_changing(replica->group))
+        return;
+    const struct placement *placement = system_state_placement(cluster->system);
+    const struct placed *placed = &placement->groups[place_of(cluster, replica->number)];
+    struct group_view view;
+    group_view(replica->group, &view);
+    for (uint32_t i = 0; i < placed->count && cluster_has_capacity(cluster); i++) {
+        const uint64_t number = placed->list[i].number;
+        if (reshape_is_out(&view, number))
+            tell(cluster, replica->number, number);
+    }
+}
+
+void moves_tick(struct cluster *cluster)
+{
+    struct moves *moves = &cluster->moves;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    const struct local_replica *system = cluster->system_replica;
+    const bool led = system != NULL && group_leader_node(system->group) != 0;
+    if (system == NULL || (led && cluster_settings(cluster) != NULL) || moves->led_ms == 0)
+        moves->led_ms = now_ms;
+    if (cluster_settings(cluster) == NULL || cluster_level(cluster) < MOVES_LEVEL ||
+        now_ms < moves->tell_ms)
+        return;
+    moves->tell_ms = now_ms + TELL_MS;
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        if (replica != NULL)
+            tell_of_group(cluster, replica);
+    }
+}
+
+/* --- The system group's leader ---------------------------------------------------------------- */
+
+static bool is_logged(const struct moves *moves, uint64_t replica)
+{
+    for (uint32_t i = 0; i < moves->gone_count; i++) {
+        if (moves->gone[i] == replica)
+            return true;
+    }
+    return false;
+}
+
+void moves_received(struct cluster *cluster, const struct left_message *message)
+{
+    struct moves *moves = &cluster->moves;
+    const struct settings *settings = cluster_settings(cluster);
+    const struct local_replica *system = cluster->system_replica;
+    if (settings == NULL || system == NULL || !group_leads(system->group) ||
+        cluster_level(cluster) < MOVES_LEVEL ||
+        (message->group >= settings->ranges && message->group != GROUP_SYSTEM))
+        return;
+    if (moves->gone_index <= group_applied(system->group))
+        moves->gone_count = 0;
+    const uint32_t place = place_of(cluster, message->group);
+    if (placement_replica(system_state_placement(cluster->system), place, message->replica) ==
+            NULL ||
+        is_logged(moves, message->replica) ||
+        moves->gone_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE))
+        return;
+    if (moves_log(cluster, RECORD_GONE, message->group, message->replica, &moves->gone_index))
+        moves->gone[moves->gone_count++] = message->replica;
+}
+
+/* --- The node that held it -------------------------------------------------------------------- */
+
+/* Nobody waits for the replica, and nothing is being done with its state. */
+static bool let_go(struct cluster *cluster, const struct local_replica *replica)
+{
+    const struct snapshot_file *file = &cluster->snapshot_file;
+    const bool system = replica->number == GROUP_SYSTEM;
+    const struct range_replica *local = system ? NULL : cluster->range_replicas[replica->number];
+    if (system ? !rollout_finished(cluster)
+               : !actions_finished(&local->actions) || local->waiting != NULL)
+        return false;
+    /* The answer would be taken for one to the next replica's question. */
+    if (group_reads(replica->group))
+        return false;
+    const bool written = file->phase != SNAPSHOT_IDLE && file->group == replica->number;
+    if (written && file->phase == SNAPSHOT_STORING)
+        return false;
+    if (written)
+        snapshot_file_give_up(cluster, "the replica is gone");
+    snapshot_send_end_group(cluster, replica->number);
+    return true;
+}
+
+static void write_drop(struct cluster *cluster, uint32_t group)
+{
+    struct moves *moves = &cluster->moves;
+    struct effect *drop = effects_add(cluster->effects, EFFECT_DROP);
+    drop->group = group;
+    drop->ticket = cluster->ticket;
+    struct effect *remember = effects_add(cluster->effects, EFFECT_REMEMBER);
+    remember->remember.what = REMEMBER_DROPPED;
+    remember->remember.index = system_known_index(cluster);
+    moves->dropped_index = remember->remember.index;
+    moves->dropped_ticket = cluster->ticket;
+}
+
+static bool drop(struct cluster *cluster, struct local_replica *replica)
+{
+    struct moves *moves = &cluster->moves;
+    const uint32_t number = replica->number;
+    if (!cluster_has_capacity(cluster) || cluster->page_answered ||
+        moves->buried_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE) ||
+        moves->buried_system != NULL || !let_go(cluster, replica))
+        return false;
+    cluster_note(cluster, NOTE_INFO, "this node holds no replica of %s any more (number %llu)",
+                 cluster_group_name(cluster, number),
+                 (unsigned long long)group_replica(replica->group));
+    write_drop(cluster, number);
+    if (number == GROUP_SYSTEM) {
+        system_replica_dropped(cluster);
+        moves->buried_system = replica;
+        return true;
+    }
+    moves->buried[moves->buried_count++] = cluster->range_replicas[number];
+    cluster->range_replicas[number] = NULL;
+    return true;
+}
+
+static bool is_gone(const struct cluster *cluster, const struct local_replica *replica)
+{
+    const struct placement *placement = system_state_placement(cluster->system);
+    const uint64_t number = group_replica(replica->group);
+    return placement_was_given(placement, number) &&
+           placement_replica(placement, place_of(cluster, replica->number), number) == NULL;
+}
+
+bool moves_drop(struct cluster *cluster)
+{
+    const struct moves *moves = &cluster->moves;
+    bool all = true;
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        struct local_replica *replica = groups_at(cluster, i);
+        if (replica != NULL && is_gone(cluster, replica) && !drop(cluster, replica))
+            all = false;
+    }
+    return all && system_known_index(cluster) >= moves->dropped_index &&
+           cluster->persisted_ticket >= moves->dropped_ticket;
+}
+
+void moves_turn_end(struct cluster *cluster)
+{
+    struct moves *moves = &cluster->moves;
+    while (moves->buried_count > 0)
+        groups_free_range(moves->buried[--moves->buried_count]);
+    groups_free_system(moves->buried_system);
+    moves->buried_system = NULL;
+}
+
+void moves_begin(struct cluster *cluster)
+{
+    cluster->moves.dropped_index = cluster->config.directory.dropped_index;
+}
+
+/* --- One that nobody speaks to any more ------------------------------------------------------- */
+
+/* After a start the level may not be known; but before anything of it was written, the directory
+ * was marked. A replica that was still empty at the start hears its leader, but has no address at
+ * which to answer it, whatever the level. */
+bool moves_lost(const struct cluster *cluster)
+{
+    const struct moves *moves = &cluster->moves;
+    return cluster->system_replica != NULL &&
+           (cluster->levels.marked >= MOVES_LEVEL || cluster_settings(cluster) == NULL) &&
+           moves->led_ms != 0 && cluster_now_ms(cluster) - moves->led_ms >= LOST_MS;
+}
+
+uint64_t moves_whom_to_ask(const struct cluster *cluster)
+{
+    const uint32_t members = system_state_members(cluster->system);
+    const uint32_t turn = (uint32_t)(cluster_now_ms(cluster) / JOIN_ASK_MS);
+    for (uint32_t i = 0; i < members; i++) {
+        const uint64_t node = system_state_member(cluster->system, (turn + i) % members)->id;
+        if (node != cluster->config.node && !membership_gone(cluster, node))
+            return node;
+    }
+    return 0;
+}

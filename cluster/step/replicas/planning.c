@@ -1,0 +1,306 @@
+/* Planning: the system group's leader looks at who is there, and logs the next steps until replicas
+ * and leaders are where they should be.
+ *
+ *   PLACE  one more replica of a group, on a node
+ *   LEAVE  from level 3 on: one of them shall go
+ *   LEAD   from level 3 on: one of them shall lead
+ *
+ * system/plan.h decides which. A replica on a node that is gone for long counts for nothing:
+ * another node gets one more. Up to level 2 the old one stays beside it.
+ *
+ * Where something should move and does not for long, the log says what it waits for. */
+#include "cluster/step/replicas/planning.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/replicas/moves.h"
+#include "cluster/step/state.h"
+#include "cluster/step/nodes/system.h"
+#include "cluster/system/plan.h"
+
+/* Records of one tick. */
+#define STEPS_AT_ONCE 64
+/* Where nothing was to be done, the plan is looked at again after so long. */
+#define PLAN_MS 100
+
+/* No change of leaders takes so long: a range that nobody has led since cannot move. */
+#define UNLED_MS 3000
+
+/* Moves that wait for so long are told, and told again. */
+#define WAITS_MS       10000
+#define WAITS_AGAIN_MS 60000
+
+static bool log_step(struct cluster *cluster, const struct plan_step *step)
+{
+    static const enum record_kind kinds[] = {
+        [PLAN_PLACE] = RECORD_PLACE,
+        [PLAN_LEAVE] = RECORD_LEAVE,
+        [PLAN_LEAD] = RECORD_LEAD,
+    };
+    const uint32_t ranges = cluster_settings(cluster)->ranges;
+    const uint32_t group = step->place == ranges ? GROUP_SYSTEM : step->place;
+    uint64_t *index = &cluster->planning.index;
+    return moves_log(cluster, kinds[step->kind], group, step->what, index) &&
+           (step->leaves == 0 || moves_log(cluster, RECORD_LEAVE, group, step->leaves, index));
+}
+
+/* How long a node has been gone, as this leader has seen it. */
+static struct absence *absence_of(struct cluster *cluster, uint64_t node)
+{
+    struct absence *absences = cluster->planning.absences;
+    struct absence *free = NULL;
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        if (absences[i].node == node)
+            return &absences[i];
+        if (free == NULL && (absences[i].node == 0 ||
+                             system_state_find_member(cluster->system, absences[i].node) == NULL))
+            free = &absences[i];
+    }
+    CHECK(free != NULL);
+    return free;
+}
+
+static bool is_over(const struct cluster *cluster, const struct absence *absence)
+{
+    return cluster_now_ms(cluster) - absence->since_ms >=
+           cluster_settings(cluster)->replace_after_ms;
+}
+
+/* Tells it how the node is, and asks whether it has been gone for too long. */
+static bool is_absent(struct cluster *cluster, uint64_t node, bool away)
+{
+    struct absence *absence = absence_of(cluster, node);
+    if (!away) {
+        if (absence->node == node)
+            *absence = (struct absence){0};
+        return false;
+    }
+    if (absence->node != node)
+        *absence = (struct absence){.node = node, .since_ms = cluster_now_ms(cluster)};
+    return is_over(cluster, absence);
+}
+
+/* The first member of the same zone, counted from 1; 0: it names none. */
+static uint32_t zone_number(const struct cluster *cluster, const struct member *member)
+{
+    uint32_t at = 0;
+    if (member->zone.text[0] == '\0')
+        return 0;
+    while (!name_equal(&system_state_member(cluster->system, at)->zone, &member->zone))
+        at++;
+    return at + 1;
+}
+
+/* Leaders say so themselves; what answers to claims have told may be old. */
+static bool is_unled(struct cluster *cluster, uint32_t range)
+{
+    uint64_t term;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    uint64_t *led_ms = &cluster->planning.led_ms[range];
+    if (membership_hint(cluster, range) != 0 || cluster_leads(cluster, range, &term))
+        *led_ms = now_ms;
+    return now_ms - *led_ms >= UNLED_MS;
+}
+
+/* The members that replicas may be placed on, those that have been gone for too long, and the
+ * ranges that cannot change. */
+static void look_around(struct cluster *cluster, struct plan_nodes *nodes)
+{
+    *nodes = (struct plan_nodes){0};
+    for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++)
+        nodes->unled[range] = is_unled(cluster, range);
+    for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
+        const struct member *member = system_state_member(cluster->system, i);
+        if (system_state_left_out(cluster->system, member->id))
+            continue;
+        const bool away = membership_gone(cluster, member->id);
+        nodes->list[nodes->count++] = (struct plan_node){
+            .id = member->id,
+            .zone = zone_number(cluster, member),
+            .away = away,
+            .absent = is_absent(cluster, member->id, away),
+            .drains = member->member_state == MEMBER_STATE_DRAINING,
+            .passive = member->member_state == MEMBER_STATE_PASSIVE,
+        };
+    }
+}
+
+/* Up to level 2, and where a group has one voter only, nothing leaves: there is only more. */
+static bool next_place(const struct placement *placement, const struct plan_nodes *nodes,
+                       uint32_t replicas, struct plan_step *ret_step)
+{
+    uint64_t present[NODES_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < nodes->count; i++) {
+        if (!nodes->list[i].absent)
+            present[count++] = nodes->list[i].id;
+    }
+    struct placement_step step;
+    if (count == 0 ||
+        !placement_next(placement, present, count, placement_copies(replicas, count), &step))
+        return false;
+    *ret_step = (struct plan_step){.kind = PLAN_PLACE, .place = step.place, .what = step.node};
+    return true;
+}
+
+static bool next_step(const struct cluster *cluster, const struct placement *placement,
+                      const struct plan_nodes *nodes, struct plan_step *ret_step)
+{
+    const uint32_t replicas = cluster_settings(cluster)->replicas;
+    const bool moves = cluster_level(cluster) >= MOVES_LEVEL && replicas >= MOVED_REPLICAS_MIN;
+    return moves ? plan_next(placement, nodes, replicas, ret_step)
+                 : next_place(placement, nodes, replicas, ret_step);
+}
+
+/* As the state will be when the step is applied. */
+static void note_step(struct placement *planned, const struct plan_step *step)
+{
+    uint64_t number;
+    bool noted = false;
+    if (step->kind == PLAN_PLACE)
+        noted = placement_put(planned, step->place, step->what, &number) == STATUS_OK &&
+                (step->leaves == 0 || placement_leave(planned, step->place, step->leaves));
+    else if (step->kind == PLAN_LEAVE)
+        noted = placement_leave(planned, step->place, step->what);
+    else
+        noted = placement_lead(planned, step->place, step->what);
+    CHECK(noted);
+}
+
+/* --- What it waits for ------------------------------------------------------------------------ */
+
+static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
+{
+    const struct member *member = system_state_find_member(cluster->system, wait->node);
+    const char *name = member != NULL ? member->name.text : "that is unknown here";
+    const uint32_t ranges = cluster_settings(cluster)->ranges;
+    const uint32_t group = wait->place == ranges ? GROUP_SYSTEM : wait->place;
+    char *text = cluster->planning.waits_for;
+    const size_t capacity = sizeof cluster->planning.waits_for;
+    switch (wait->obstacle) {
+    case PLAN_FREE:
+        text[0] = '\0';
+        return;
+    case PLAN_AWAY:
+        (void)snprintf(text, capacity,
+                       "replicas are to move, and wait for node %s: it is away, and may come back",
+                       name);
+        return;
+    case PLAN_BUSY:
+        (void)snprintf(text, capacity,
+                       "replicas are to move, and wait for others that do not arrive, first for %s",
+                       cluster_group_name(cluster, group));
+        return;
+    case PLAN_UNLED:
+        (void)snprintf(text, capacity, "replicas of %s are to move, and wait until it has a leader",
+                       cluster_group_name(cluster, group));
+        return;
+    case PLAN_OVERLOADED:
+        (void)snprintf(text, capacity,
+                       "node %s drains, and waits for other nodes that can hold its replicas",
+                       name);
+        return;
+    }
+    UNREACHABLE();
+}
+
+/* Grows with each replica that is placed, and changes with each that is gone. */
+static uint64_t count_changes(const struct placement *placement)
+{
+    uint64_t changes = placement->next_number * 2;
+    for (uint32_t place = 0; place < placement->group_count; place++)
+        changes -= placement->groups[place].count;
+    return changes;
+}
+
+/* There is nothing to log. */
+static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
+{
+    struct planning *planning = &cluster->planning;
+    const struct placement *placement = system_state_placement(cluster->system);
+    const uint32_t replicas = cluster_settings(cluster)->replicas;
+    const uint64_t now_ms = cluster_now_ms(cluster), seen = count_changes(placement);
+    planning->next_ms = now_ms + PLAN_MS;
+    if (planning->seen != seen || planning->tell_ms == 0) {
+        planning->seen = seen;
+        planning->tell_ms = planning->look_ms = now_ms + WAITS_MS;
+        planning->waits_for[0] = '\0';
+    }
+    if (now_ms < planning->look_ms || cluster_level(cluster) < MOVES_LEVEL ||
+        replicas < MOVED_REPLICAS_MIN)
+        return;
+    struct plan_wait found;
+    plan_waits(placement, nodes, replicas, &found);
+    /* The last moves of a plan hold up no others, and may stand still all the same. */
+    for (uint32_t place = 0; found.obstacle == PLAN_FREE && place < placement->group_count;
+         place++) {
+        if (placement_staying(placement, place) < placement->groups[place].count)
+            found = (struct plan_wait){.obstacle = PLAN_BUSY, .place = place};
+    }
+    describe_wait(cluster, &found);
+    planning->look_ms = now_ms + (found.obstacle == PLAN_FREE ? WAITS_MS : PLAN_MS);
+    if (found.obstacle == PLAN_FREE || now_ms < planning->tell_ms)
+        return;
+    planning->tell_ms = now_ms + WAITS_AGAIN_MS;
+    cluster_note(cluster, NOTE_WARNING, "%s", planning->waits_for);
+}
+
+/* --- All of it -------------------------------------------------------------------------------- */
+
+/* Nodes may have been back while another one led, and ranges may have been led: it counts from now
+ * on. */
+static bool plans(struct cluster *cluster)
+{
+    struct planning *planning = &cluster->planning;
+    const bool leads = cluster_settings(cluster) != NULL && system_leads(cluster);
+    if (leads && !planning->leads) {
+        memset(planning->absences, 0, sizeof planning->absences);
+        for (uint32_t range = 0; range < RANGES_MAX; range++)
+            planning->led_ms[range] = cluster_now_ms(cluster);
+        planning->tell_ms = 0;
+    }
+    if (!leads)
+        planning->waits_for[0] = '\0';
+    planning->leads = leads;
+    return leads;
+}
+
+void planning_tick(struct cluster *cluster)
+{
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (!plans(cluster) || now_ms < cluster->planning.next_ms)
+        return;
+    struct plan_nodes nodes;
+    look_around(cluster, &nodes);
+    /* What was logged last must show before more is planned. */
+    if (cluster->planning.index > group_applied(cluster->system_replica->group))
+        return;
+    const struct placement *present = system_state_placement(cluster->system);
+    struct plan_step step;
+    if (!next_step(cluster, present, &nodes, &step)) {
+        wait(cluster, &nodes);
+        return;
+    }
+    struct placement *planned = arena_take(&cluster->arena, sizeof *planned);
+    *planned = *present;
+    for (uint32_t i = 0; i < caps_or(cluster->config.caps.plan_steps, STEPS_AT_ONCE) &&
+                         cluster_has_capacity(cluster);
+         i++) {
+        if (!next_step(cluster, planned, &nodes, &step) || !log_step(cluster, &step))
+            return;
+        note_step(planned, &step);
+    }
+}
+
+bool planning_given_up(const struct cluster *cluster, uint64_t node)
+{
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        const struct absence *absence = &cluster->planning.absences[i];
+        if (absence->node == node)
+            return is_over(cluster, absence);
+    }
+    return false;
+}

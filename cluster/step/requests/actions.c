@@ -1,0 +1,382 @@
+/* From an action to its entry in the log, and back to its reply.
+ *
+ * A range's leader gathers actions into a batch; EVENT_FLUSH turns each batch into one entry. Who
+ * waits for an entry stands in a flight, in log order. When the entry is applied in the term it was
+ * made in, its results are the replies; when leadership is lost first, nothing is known of them,
+ * and the client asks again with the same seq. */
+#include "cluster/step/requests/actions.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "cluster/step/requests/forward.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/hunts/settle.h"
+#include "cluster/step/state.h"
+
+/* Actions of one range that may wait at a time, gathered and in the log. */
+#define WAITING_MAX (8 * ENTRY_ACTIONS_MAX)
+
+void actions_reply(struct cluster *cluster, struct origin origin, const struct result *result)
+{
+    CHECK(origin.node == 0);
+    struct reply *reply = arena_take(&cluster->arena, sizeof *reply);
+    *reply = (struct reply){.token = origin.token, .place = origin.place, .result = *result};
+    struct effect *effect = NULL;
+    /* Neighbours in memory share an effect: a refused request is one piece, not a thousand. */
+    if (cluster->effects->count > 0) {
+        struct effect *last = &cluster->effects->list[cluster->effects->count - 1];
+        if (last->kind == EFFECT_REPLY && last->reply.replies + last->reply.count == reply)
+            effect = last;
+    }
+    if (effect == NULL) {
+        effect = effects_add(cluster->effects, EFFECT_REPLY);
+        effect->reply.replies = reply;
+    }
+    effect->reply.count++;
+}
+
+/* Makes room for one more action; false: no memory. */
+static bool batch_grow(struct batch *batch)
+{
+    if (batch->count == batch->count_max) {
+        const uint32_t count_max = batch->count_max == 0 ? 64 : 2 * batch->count_max;
+        struct action_key *keys = realloc(batch->keys, count_max * sizeof *keys);
+        if (keys == NULL)
+            return false;
+        batch->keys = keys;
+        struct origin *origins = realloc(batch->origins, count_max * sizeof *origins);
+        if (origins == NULL)
+            return false;
+        batch->origins = origins;
+        batch->count_max = count_max;
+    }
+    if (batch->capacity - batch->used < ACTION_BYTES_MAX) {
+        const size_t capacity = batch->capacity == 0 ? 4096 : 2 * batch->capacity;
+        uint8_t *bytes = realloc(batch->bytes, capacity);
+        if (bytes == NULL)
+            return false;
+        batch->bytes = bytes;
+        batch->capacity = capacity;
+    }
+    return true;
+}
+
+/* A reaction stands in the log with the hunt's own spelling of its emoji, since all replicas judge
+ * by the bytes. One that the hunt does not have stays as it came. */
+static void spell_emoji(const struct range_replica *local, struct action *action)
+{
+    if (action->kind != ACTION_REACTION)
+        return;
+    uint32_t version;
+    const struct definition *definition =
+        engine_definition(range_state_engine(local->state), action->hunt, &version);
+    if (definition == NULL)
+        return;
+    const struct emoji *alike = NULL;
+    for (uint32_t i = 0; i < definition->emoji_count; i++) {
+        if (emoji_equal(&definition->emoji[i], &action->emoji))
+            return;
+        if (alike == NULL && emoji_alike(&definition->emoji[i], &action->emoji))
+            alike = &definition->emoji[i];
+    }
+    if (alike != NULL)
+        action->emoji = *alike;
+}
+
+static void batch_add(struct batch *batch, const struct action *action, struct origin origin)
+{
+    struct writer writer;
+    writer_init(&writer, batch->bytes + batch->used, batch->capacity - batch->used);
+    action_encode(action, &writer);
+    CHECK(writer_ok(&writer));
+    batch->used += writer.used;
+    batch->keys[batch->count] = (struct action_key){.player = action->player, .seq = action->seq};
+    batch->origins[batch->count] = origin;
+    batch->count++;
+}
+
+static uint32_t range_of(const struct cluster *cluster, const struct action *action)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    CHECK(settings != NULL);
+    return hash_range(hash_player(&action->player), settings->ranges);
+}
+
+/* How far the range's log was judged. */
+static struct moment applied_moment(const struct cluster *cluster,
+                                    const struct range_replica *local)
+{
+    const uint64_t hlc = range_state_last_hlc(local->state);
+    return (struct moment){
+        .hlc = hlc,
+        .epoch = epoch_of(hlc, cluster_settings(cluster)->epoch_ms),
+        .log_index = group_applied(local->replica.group),
+        .rules = range_state_rules(local->state),
+    };
+}
+
+/* Who plays with a token must have the present one. It is looked at before anything else and not
+ * when the action is judged: who leads has applied all that was answered. */
+static bool has_old_token(const struct engine *engine, const struct action *action,
+                          struct result *ret_refusal)
+{
+    if (action->generation == 0 ||
+        action->generation == engine_generation(engine, action->hunt, &action->player))
+        return false;
+    *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_INVALID);
+    ret_refusal->why = WHY_TOKEN;
+    return true;
+}
+
+/* What is known before it stands in the log; false: nothing against it. */
+static bool refuse(struct cluster *cluster, const struct range_replica *local,
+                   const struct action *action, struct result *ret_refusal)
+{
+    const struct engine *engine = range_state_engine(local->state);
+    const struct moment moment = applied_moment(cluster, local);
+    if (has_old_token(engine, action, ret_refusal))
+        return true;
+    if (engine_guards_seq(engine, action, &moment, ret_refusal)) {
+        /* Until the earlier epochs are closed, the engine may not have the moment's version. */
+        if (range_state_open_epoch(local->state) < moment.epoch)
+            *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
+        return true;
+    }
+    enum outcome outcome = OUTCOME_NONE;
+    if (!engine_has_capacity(engine, action->hunt, &action->player))
+        outcome = OUTCOME_FULL;
+    else if ((action->kind == ACTION_REACTION && engine_ledger_full(engine)) ||
+             !settle_admits(cluster, local, action))
+        outcome = OUTCOME_UNAVAILABLE;
+    *ret_refusal = result_refused(&action->player, action->seq, outcome);
+    return outcome != OUTCOME_NONE;
+}
+
+enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
+                                    struct origin origin, struct result *ret_refusal)
+{
+    if (cluster_settings(cluster) == NULL)
+        return TAKEN_ELSEWHERE;
+    /* Not yet in the log, and to no other node. */
+    if (code_given(&action->code) && cluster_level(cluster) < CODES_LEVEL) {
+        *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
+        return TAKEN_REFUSED;
+    }
+    const uint32_t range = range_of(cluster, action);
+    struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local == NULL || local->state == NULL || !group_leads(local->replica.group) ||
+        cluster->stopping)
+        return TAKEN_ELSEWHERE;
+    if (refuse(cluster, local, action, ret_refusal))
+        return TAKEN_REFUSED;
+
+    struct batch *batch = &local->actions.batch;
+    const struct caps *caps = &cluster->config.caps;
+    const uint32_t entry_max = caps_or(caps->entry_actions, ENTRY_ACTIONS_MAX);
+    if (batch->count == entry_max)
+        actions_flush(cluster, local);
+    if (batch->count == entry_max ||
+        local->actions.in_flight + batch->count >= caps_or(caps->waiting_actions, WAITING_MAX) ||
+        !batch_grow(batch)) {
+        *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
+        return TAKEN_REFUSED;
+    }
+    struct action logged = *action;
+    spell_emoji(local, &logged);
+    batch_add(batch, &logged, origin);
+    return TAKEN;
+}
+
+/* One of our clients' actions: into our own batch, or on its way to the leader of its range. */
+static void take(struct cluster *cluster, const struct action *action, struct origin origin)
+{
+    struct result refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
+    const enum taken_actions taken = actions_take_one(cluster, action, origin, &refusal);
+    if (taken == TAKEN)
+        return;
+    /* A node that stops takes nothing new. */
+    if (taken == TAKEN_REFUSED || cluster->stopping || !cluster->started ||
+        cluster_settings(cluster) == NULL ||
+        !forward_take(cluster, range_of(cluster, action), action, origin))
+        actions_reply(cluster, origin, &refusal);
+}
+
+void actions_take(struct cluster *cluster, const struct cluster_event *event)
+{
+    CHECK(event->actions.count <= ACTIONS_PER_REQUEST_MAX);
+    for (uint32_t i = 0; i < event->actions.count; i++) {
+        const struct origin origin = {.token = event->actions.token, .place = i};
+        take(cluster, &event->actions.list[i], origin);
+    }
+}
+
+static bool must_hold(const struct cluster *cluster, const struct range_replica *local,
+                      uint64_t stamp, uint32_t count)
+{
+    const uint64_t promise = rollout_promise(local);
+    if (promise == PROMISE_NONE)
+        return false;
+    const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
+    const uint64_t last = range_state_last_hlc(local->state);
+    const uint64_t first = stamp > last ? stamp : hlc_add(last, 1);
+    return epoch_of(hlc_add(first, count), epoch_ms) > promise;
+}
+
+bool actions_must_hold(struct cluster *cluster, const struct range_replica *local, uint32_t count)
+{
+    return must_hold(cluster, local, hlc_now(&cluster->hlc, cluster->now.physical_us), count);
+}
+
+/* The batch's keys and origins go over to the flight. NULL: no memory. */
+static struct flight *make_flight(const struct batch *batch)
+{
+    const size_t keys = batch->count * sizeof(struct action_key);
+    const size_t origins = batch->count * sizeof(struct origin);
+    struct flight *flight = malloc(sizeof *flight + origins + keys);
+    if (flight == NULL)
+        return NULL;
+    *flight = (struct flight){.count = batch->count};
+    flight->origins = (struct origin *)(void *)(flight + 1);
+    flight->keys = (struct action_key *)(void *)(flight->origins + batch->count);
+    memcpy(flight->origins, batch->origins, origins);
+    memcpy(flight->keys, batch->keys, keys);
+    return flight;
+}
+
+void actions_flush(struct cluster *cluster, struct range_replica *local)
+{
+    struct batch *batch = &local->actions.batch;
+    if (batch->count == 0 || local->state == NULL || !group_leads(local->replica.group))
+        return;
+    const uint64_t stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
+    if (must_hold(cluster, local, stamp, batch->count))
+        return;
+    struct flight *flight = make_flight(batch);
+    if (flight == NULL)
+        return;
+    const struct record record = {
+        .kind = RECORD_ACTIONS,
+        .stamp = stamp,
+        .count = batch->count,
+        .body = batch->bytes,
+        .body_bytes = batch->used,
+    };
+    if (groups_propose(cluster, local->replica.group, &record, &flight->index) != STATUS_OK) {
+        /* Full, or handing over: they stay gathered until the next flush. */
+        free(flight);
+        return;
+    }
+    flight->term = group_term(local->replica.group);
+    *local->actions.flights_end = flight;
+    local->actions.flights_end = &flight->next;
+    local->actions.in_flight += flight->count;
+    batch->count = 0;
+    batch->used = 0;
+}
+
+/* Those of this node's own requests. */
+static void reply_to_requests(struct cluster *cluster, const struct flight *flight,
+                              const struct result *results)
+{
+    struct reply *replies = arena_take(&cluster->arena, flight->count * sizeof *replies);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < flight->count; i++) {
+        if (flight->origins[i].node != 0)
+            continue;
+        struct reply *reply = &replies[count++];
+        reply->token = flight->origins[i].token;
+        reply->place = flight->origins[i].place;
+        reply->result = results != NULL ? results[i]
+                                        : result_refused(&flight->keys[i].player,
+                                                         flight->keys[i].seq, OUTCOME_UNAVAILABLE);
+    }
+    if (count == 0)
+        return;
+    struct effect *effect = effects_add(cluster->effects, EFFECT_REPLY);
+    effect->reply.replies = replies;
+    effect->reply.count = count;
+}
+
+static void reply_to_flight(struct cluster *cluster, const struct flight *flight,
+                            const struct result *results)
+{
+    reply_to_requests(cluster, flight, results);
+    forward_answer(cluster, flight, results);
+}
+
+static struct flight *pop_flight(struct range_actions *actions)
+{
+    struct flight *flight = actions->flights;
+    actions->flights = flight->next;
+    if (actions->flights == NULL)
+        actions->flights_end = &actions->flights;
+    actions->in_flight -= flight->count;
+    return flight;
+}
+
+void actions_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
+                     uint64_t term, const struct range_applied *applied)
+{
+    while (local->actions.flights != NULL && local->actions.flights->index <= index) {
+        struct flight *flight = pop_flight(&local->actions);
+        const bool ours =
+            flight->index == index && flight->term == term && applied->count == flight->count;
+        membership_count_actions(cluster, flight->count);
+        reply_to_flight(cluster, flight, ours ? applied->results : NULL);
+        free(flight);
+        if (!effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
+            break;
+    }
+}
+
+/* Gathered actions that were never put into the log are as unknown to their clients as others. */
+static void drop_batch(struct cluster *cluster, struct range_replica *local)
+{
+    struct batch *batch = &local->actions.batch;
+    if (batch->count == 0)
+        return;
+    const struct flight flight = {
+        .count = batch->count, .keys = batch->keys, .origins = batch->origins};
+    reply_to_flight(cluster, &flight, NULL);
+    batch->count = 0;
+    batch->used = 0;
+}
+
+void actions_check_term(struct cluster *cluster, struct range_replica *local)
+{
+    const bool leads = group_role(local->replica.group) == GROUP_LEADER;
+    const uint64_t term = group_term(local->replica.group);
+    while (local->actions.flights != NULL && (!leads || local->actions.flights->term != term)) {
+        if (!cluster_has_capacity(cluster))
+            return;
+        struct flight *flight = pop_flight(&local->actions);
+        reply_to_flight(cluster, flight, NULL);
+        free(flight);
+    }
+    if (!leads && cluster_has_capacity(cluster))
+        drop_batch(cluster, local);
+}
+
+void actions_init(struct range_actions *actions)
+{
+    *actions = (struct range_actions){.flights_end = &actions->flights};
+}
+
+bool actions_finished(const struct range_actions *actions)
+{
+    return actions->flights == NULL && actions->batch.count == 0;
+}
+
+void actions_free(struct range_actions *actions)
+{
+    while (actions->flights != NULL)
+        free(pop_flight(actions));
+    free(actions->batch.bytes);
+    free(actions->batch.keys);
+    free(actions->batch.origins);
+}

@@ -1,0 +1,126 @@
+/* Who leads: as far as this node's replicas, answers of others (router.h) and membership's hints
+ * tell. Any of it may be old; a node that is asked in vain says who leads, as far as it knows. */
+#include "cluster/step/requests/leaders.h"
+
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/nodes/join.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/requests/router.h"
+#include "cluster/step/state.h"
+
+/* The newest leader that is known; *ret_term is its term, which may not be the newest. */
+static uint64_t newest_leader(const struct cluster *cluster, uint32_t range, uint64_t *ret_term)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    const uint64_t heard = router_term(&cluster->router, range);
+    if (local != NULL) {
+        const uint64_t node = group_leader_node(local->replica.group);
+        *ret_term = group_term(local->replica.group);
+        /* A replica of ours hears of elections first. */
+        if (node != 0 && *ret_term >= heard)
+            return node;
+    }
+    *ret_term = heard;
+    /* Others may still think that we lead, and we know better. */
+    const uint64_t told = router_leader(&cluster->router, range);
+    return told != cluster->config.node ? told : 0;
+}
+
+uint64_t cluster_range_leader(const struct cluster *cluster, uint32_t range)
+{
+    uint64_t term;
+    return newest_leader(cluster, range, &term);
+}
+
+uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    const uint64_t leader = local != NULL ? group_leader_node(local->replica.group) : 0;
+    return leader != 0 && !membership_gone(cluster, leader) ? leader
+                                                            : membership_hint(cluster, range);
+}
+
+/* The node that leads the range, else one that holds a replica of it, another one from time to
+ * time. */
+static uint64_t find_holder(const struct cluster *cluster, uint32_t range)
+{
+    const uint64_t leader = cluster_range_leader(cluster, range);
+    if (leader != 0 && !membership_gone(cluster, leader))
+        return leader;
+    const uint32_t turn = (uint32_t)(cluster_now_ms(cluster) / LEADERS_TURN_MS);
+    /* What is said of leaders may be old: every other time those are asked who must know. */
+    const uint64_t hinted = turn % 2 == 0 ? membership_hint(cluster, range) : 0;
+    if (hinted != 0)
+        return hinted;
+    const struct placed *placed = &system_state_placement(cluster->system)->groups[range];
+    if (placed->count == 0)
+        return 0;
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const uint64_t node = placed->list[(turn / 2 + i) % placed->count].node;
+        if (!membership_gone(cluster, node))
+            return node;
+    }
+    return placed->list[turn / 2 % placed->count].node;
+}
+
+/* A replica that was taken out of its group hears nothing any more, and its node may not know that
+ * yet: then whoever says that it leads is asked, as it is between elections. */
+uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range)
+{
+    if (cluster_range_replica(cluster, range) == NULL)
+        return find_holder(cluster, range);
+    const uint64_t leader = cluster_range_leader(cluster, range);
+    return leader != 0 ? leader : membership_hint(cluster, range);
+}
+
+void leaders_tell(const struct cluster *cluster, uint32_t range, struct forwarded_result *answer)
+{
+    answer->leader.node = cluster_range_leader(cluster, range);
+    answer->leader.term = router_term(&cluster->router, range);
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local != NULL && group_term(local->replica.group) >= answer->leader.term)
+        answer->leader.term = group_term(local->replica.group);
+    /* Ourselves, when we have been elected and cannot take anything yet. */
+    if (answer->leader.node == 0)
+        answer->leader.term = 0;
+}
+
+uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range)
+{
+    /* Without a replica here only answers to claims tell who leads, and there may have been none
+     * since that changed. Leaders say so themselves. */
+    const bool here = groups_find(cluster, range) != NULL;
+    if (here && cluster_behind_since_ms(cluster, range) != 0)
+        return cluster->config.node;
+    const uint64_t hinted = here ? 0 : membership_hint(cluster, range);
+    return hinted != 0 ? hinted : find_holder(cluster, range);
+}
+
+uint64_t cluster_range_term(const struct cluster *cluster, uint32_t range)
+{
+    uint64_t term;
+    (void)newest_leader(cluster, range, &term);
+    return term;
+}
+
+uint64_t cluster_system_leader(const struct cluster *cluster)
+{
+    if (cluster->system_replica != NULL) {
+        struct group_view view;
+        group_view(cluster->system_replica->group, &view);
+        if (view.leader_node != 0)
+            return view.leader_node;
+    }
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL)
+        return 0;
+    const struct placed *placed =
+        &system_state_placement(cluster->system)->groups[settings->ranges];
+    const uint32_t turn = (uint32_t)(cluster_now_ms(cluster) / JOIN_ASK_MS);
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const uint64_t node = placed->list[(turn + i) % placed->count].node;
+        if (node != cluster->config.node)
+            return node;
+    }
+    return 0;
+}

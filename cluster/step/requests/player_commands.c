@@ -1,0 +1,370 @@
+/* What is done to players by hand, from any node into the log of the player's range, and back.
+ *
+ *                 this node leads --> [ logged ] -- applied --> answered
+ *                 |                     |
+ *   taken -> [ waiting ] <-- it is lost, or must not be stamped yet
+ *                 |   ^
+ *                 |   '--- another leads, or no answer in RESEND_MS
+ *                 another node leads --> [ sent ] -- done there --> answered
+ *
+ * Twice is the same as once, so it is sent again like an action; after HOLD_MS nothing is known of
+ * it. A node that gets one from another node logs it or says who leads; it passes nothing on. There
+ * are few of them, so one list will do. */
+#include "cluster/step/requests/player_commands.h"
+
+#include <stdlib.h>
+
+#include "cluster/base/bytes.h"
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "cluster/base/hlc.h"
+#include "cluster/step/requests/join_quota.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/requests/leaders.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/reads/query.h"
+#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/state.h"
+
+/* At a time; one more is refused at once. */
+#define PLAYER_COMMANDS_MAX 256
+
+/* As actions wait for a leader: an election, and one more. */
+#define HOLD_MS   3000
+#define RESEND_MS 1000
+
+struct waiting_player_command {
+    struct waiting_player_command *next;
+    struct player_command command;
+    uint32_t range;
+    uint64_t requester; /* the node that passed it on; 0: it is a request of ours */
+    uint64_t number;    /* the asker's; or the request's token */
+    uint64_t deadline_ms, not_before_ms;
+    uint64_t node, sent_ms, sent_number; /* where it was sent; 0: it was not */
+    uint64_t index, term;                /* in the log of the range; 0: it is not there */
+};
+
+/* --- Answers ---------------------------------------------------------------------------------- */
+
+static void forget(struct cluster *cluster, struct waiting_player_command *waiting)
+{
+    struct waiting_player_command **link = &cluster->player_commands.first;
+    while (*link != waiting)
+        link = &(*link)->next;
+    *link = waiting->next;
+    cluster->player_commands.count--;
+    free(waiting);
+}
+
+static void reply(struct cluster *cluster, uint64_t token, enum status status,
+                  const struct player_command_result *done)
+{
+    struct query_reply *answer = query_new_reply(cluster, status);
+    if (done != NULL)
+        answer->done = *done;
+    query_answer(cluster, token, answer);
+}
+
+static void tell(struct cluster *cluster, uint64_t node,
+                 const struct player_command_result_message *what)
+{
+    struct player_command_result_message *message = arena_take(&cluster->arena, sizeof *message);
+    *message = *what;
+    cluster_send(
+        cluster, node,
+        &(struct message){.kind = MESSAGE_PLAYER_COMMAND_RESULT, .player_command_result = message});
+}
+
+/* It cannot be done here; who leads, as far as is known. */
+static void tell_leader(struct cluster *cluster, uint64_t node, uint64_t number, uint32_t range)
+{
+    struct forwarded_result hint = {.judged = false};
+    leaders_tell(cluster, range, &hint);
+    tell(cluster, node,
+         &(struct player_command_result_message){
+             .number = number, .leader = hint.leader.node, .leader_term = hint.leader.term});
+}
+
+/* Another token is asked for in two steps, each of which may come twice: which one he has, and that
+ * he is to have the next. One that comes late changes nothing then. */
+static bool asks_first(struct player_command *command, const struct player_command_result *done)
+{
+    struct reader reader;
+    reader_init(&reader, command->body, command->bytes);
+    if (command->kind != RECORD_RENEW || done->status != STATUS_OK || take_u16(&reader) != 0)
+        return false;
+    /* The first one is the key's. */
+    const uint16_t present = done->generation > 0 ? done->generation : 1;
+    struct writer writer;
+    writer_init(&writer, command->body, RENEW_BYTES);
+    put_u16(&writer, present < UINT16_MAX ? (uint16_t)(present + 1) : present);
+    return true;
+}
+
+static void finish(struct cluster *cluster, struct waiting_player_command *waiting,
+                   const struct player_command_result *done)
+{
+    if (waiting->requester == 0 && asks_first(&waiting->command, done)) {
+        waiting->node = 0;
+        waiting->index = 0;
+        return;
+    }
+    if (waiting->requester == 0)
+        reply(cluster, waiting->number, STATUS_OK, done);
+    else
+        tell(cluster, waiting->requester,
+             &(struct player_command_result_message){
+                 .number = waiting->number, .known = true, .done = *done});
+    forget(cluster, waiting);
+}
+
+static void give_up(struct cluster *cluster, struct waiting_player_command *waiting)
+{
+    if (waiting->requester == 0)
+        reply(cluster, waiting->number, STATUS_NOT_LEADER, NULL);
+    else
+        tell_leader(cluster, waiting->requester, waiting->number, waiting->range);
+    forget(cluster, waiting);
+}
+
+/* --- Into the log ----------------------------------------------------------------------------- */
+
+static bool leads(const struct cluster *cluster, uint32_t range)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    return local != NULL && local->state != NULL && group_leads(local->replica.group);
+}
+
+/* The epoch that the stamp falls in may not open yet. */
+static bool must_hold(const struct cluster *cluster, const struct range_replica *local,
+                      uint64_t stamp)
+{
+    const uint64_t promise = rollout_promise(local);
+    const uint64_t last = hlc_add(range_state_last_hlc(local->state), 1);
+    return promise != PROMISE_NONE &&
+           epoch_of(stamp > last ? stamp : last, cluster_settings(cluster)->epoch_ms) > promise;
+}
+
+/* Whether it may be logged; else it waits, or was answered. */
+static bool may_log(struct cluster *cluster, struct range_replica *local,
+                    struct waiting_player_command *waiting)
+{
+    struct player_command *command = &waiting->command;
+    const struct engine *engine = range_state_engine(local->state);
+    /* The sender resolved the hunt id before it learned of the deletion; the client retries. */
+    if (range_state_hunt_ended(local->state, command->hunt)) {
+        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_NOT_LEADER});
+        return false;
+    }
+    enum join_quota quota = JOIN_QUOTA_GRANTED;
+    if (command->kind == RECORD_ENTER)
+        quota = join_quota_check(cluster, local, command);
+    if (command->generation != 0 &&
+        command->generation != engine_generation(engine, command->hunt, &command->player))
+        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_CONFLICT});
+    else if (quota == JOIN_QUOTA_EXHAUSTED)
+        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_TOO_LARGE});
+    else
+        return quota == JOIN_QUOTA_GRANTED &&
+               cluster_level(cluster) >= player_command_body_level(command);
+    return false;
+}
+
+/* What finds no room waits for the next tick. */
+static void put_into_log(struct cluster *cluster, struct waiting_player_command *waiting)
+{
+    struct range_replica *local = cluster_range_replica(cluster, waiting->range);
+    const struct player_command *command = &waiting->command;
+    if (!may_log(cluster, local, waiting))
+        return;
+    const struct record record = {
+        .kind = command->kind,
+        .stamp = hlc_now(&cluster->hlc, cluster->now.physical_us),
+        .hunt = command->hunt,
+        .player = command->player,
+        .body = command->body,
+        .body_bytes = command->bytes,
+    };
+    uint64_t index;
+    if (must_hold(cluster, local, record.stamp) ||
+        groups_propose(cluster, local->replica.group, &record, &index) != STATUS_OK)
+        return;
+    waiting->index = index;
+    waiting->term = group_term(local->replica.group);
+}
+
+void player_commands_applied(struct cluster *cluster, const struct range_replica *local,
+                             uint64_t index, uint64_t term, const struct range_applied *applied)
+{
+    struct waiting_player_command *waiting = cluster->player_commands.first;
+    while (waiting != NULL) {
+        struct waiting_player_command *next = waiting->next;
+        if (waiting->range == local->replica.number && waiting->index != 0 &&
+            waiting->index <= index) {
+            const bool ours = waiting->index == index && waiting->term == term && !applied->ignored;
+            waiting->index = 0;
+            /* Others had the last places: perhaps there are more. */
+            if (ours && applied->done.status != STATUS_TOO_LARGE)
+                finish(cluster, waiting, &applied->done);
+        }
+        waiting = next;
+    }
+}
+
+/* --- To the node that leads ------------------------------------------------------------------- */
+
+static void send_on(struct cluster *cluster, struct waiting_player_command *waiting, uint64_t node)
+{
+    struct player_command_message *message = arena_take(&cluster->arena, sizeof *message);
+    /* An answer to an earlier start of this node finds nobody. */
+    waiting->sent_number = cluster->config.self.boot << 32 | ++cluster->player_commands.last_number;
+    waiting->node = node;
+    waiting->sent_ms = cluster_now_ms(cluster);
+    *message = (struct player_command_message){.number = waiting->sent_number,
+                                               .command = waiting->command};
+    cluster_send(cluster, node,
+                 &(struct message){.kind = MESSAGE_PLAYER_COMMAND, .command = message});
+}
+
+/* It is neither in a log nor at another node. */
+static void go_on(struct cluster *cluster, struct waiting_player_command *waiting)
+{
+    if (leads(cluster, waiting->range)) {
+        put_into_log(cluster, waiting);
+        return;
+    }
+    if (waiting->requester != 0) {
+        give_up(cluster, waiting);
+        return;
+    }
+    const uint64_t node = leaders_to_ask(cluster, waiting->range);
+    if (node != 0 && node != cluster->config.node && !membership_gone(cluster, node) &&
+        cluster_now_ms(cluster) >= waiting->not_before_ms)
+        send_on(cluster, waiting, node);
+}
+
+/* Whoever has it is silent, or does not lead any more. */
+static void take_back(struct cluster *cluster, struct waiting_player_command *waiting)
+{
+    const uint64_t leader = cluster_range_leader(cluster, waiting->range);
+    const bool silent = cluster_now_ms(cluster) - waiting->sent_ms >= RESEND_MS ||
+                        membership_gone(cluster, waiting->node);
+    if (silent)
+        router_forget(&cluster->router, waiting->range, waiting->node);
+    if (silent || (leader != 0 && leader != waiting->node))
+        waiting->node = 0;
+}
+
+void player_commands_tick(struct cluster *cluster)
+{
+    struct waiting_player_command *waiting = cluster->player_commands.first;
+    while (waiting != NULL && cluster_has_capacity(cluster)) {
+        struct waiting_player_command *next = waiting->next;
+        if (waiting->node != 0)
+            take_back(cluster, waiting);
+        if (cluster_now_ms(cluster) >= waiting->deadline_ms)
+            give_up(cluster, waiting);
+        else if (waiting->node == 0 && waiting->index == 0)
+            go_on(cluster, waiting);
+        waiting = next;
+    }
+}
+
+void player_commands_answered(struct cluster *cluster, uint64_t node,
+                              const struct player_command_result_message *message)
+{
+    struct waiting_player_command *waiting = cluster->player_commands.first;
+    while (waiting != NULL &&
+           (waiting->node != node || node == 0 || waiting->sent_number != message->number))
+        waiting = waiting->next;
+    if (waiting == NULL)
+        return;
+    if (message->known) {
+        finish(cluster, waiting, &message->done);
+        return;
+    }
+    router_forget(&cluster->router, waiting->range, node);
+    if (message->leader != node)
+        router_learn(&cluster->router, waiting->range, message->leader, message->leader_term);
+    waiting->node = 0;
+    waiting->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;
+}
+
+/* --- Taking ----------------------------------------------------------------------------------- */
+
+/* NULL: too many wait, or no memory. */
+static struct waiting_player_command *add(struct cluster *cluster,
+                                          const struct player_command *command)
+{
+    if (cluster->player_commands.count >=
+        caps_or(cluster->config.caps.player_commands, PLAYER_COMMANDS_MAX))
+        return NULL;
+    struct waiting_player_command *waiting = calloc(1, sizeof *waiting);
+    if (waiting == NULL)
+        return NULL;
+    waiting->command = *command;
+    waiting->range = hash_range(hash_player(&command->player), cluster_settings(cluster)->ranges);
+    waiting->deadline_ms = cluster_now_ms(cluster) + HOLD_MS;
+    waiting->next = cluster->player_commands.first;
+    cluster->player_commands.first = waiting;
+    cluster->player_commands.count++;
+    return waiting;
+}
+
+void player_commands_take(struct cluster *cluster, const struct cluster_event *event)
+{
+    const uint64_t token = event->command.token;
+    CHECK(is_player_command(event->command.what->kind));
+    CHECK(event->command.what->bytes <= PLAYER_COMMAND_BYTES_MAX);
+    if (cluster->stopping || !cluster->started || cluster_settings(cluster) == NULL) {
+        reply(cluster, token, STATUS_NOT_LEADER, NULL);
+        return;
+    }
+    if (cluster_level(cluster) < player_command_level(event->command.what->kind)) {
+        reply(cluster, token, STATUS_UNSUPPORTED, NULL);
+        return;
+    }
+    struct waiting_player_command *waiting = add(cluster, event->command.what);
+    if (waiting == NULL) {
+        reply(cluster, token, STATUS_FULL, NULL);
+        return;
+    }
+    waiting->number = token;
+    go_on(cluster, waiting);
+}
+
+/* It was sent again while the first one is under way here. */
+static bool is_known(const struct cluster *cluster, uint64_t node, uint64_t number)
+{
+    const struct waiting_player_command *waiting = cluster->player_commands.first;
+    while (waiting != NULL && (waiting->requester != node || waiting->number != number))
+        waiting = waiting->next;
+    return waiting != NULL;
+}
+
+void player_commands_received(struct cluster *cluster, uint64_t node,
+                              const struct player_command_message *message)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    if (node == 0 || settings == NULL ||
+        cluster_level(cluster) < player_command_level(message->command.kind) ||
+        is_known(cluster, node, message->number))
+        return;
+    const uint32_t range = hash_range(hash_player(&message->command.player), settings->ranges);
+    if (!leads(cluster, range) || cluster->stopping) {
+        tell_leader(cluster, node, message->number, range);
+        return;
+    }
+    struct waiting_player_command *waiting = add(cluster, &message->command);
+    if (waiting == NULL)
+        return;
+    waiting->requester = node;
+    waiting->number = message->number;
+    go_on(cluster, waiting);
+}
+
+void player_commands_free(struct cluster *cluster)
+{
+    while (cluster->player_commands.first != NULL)
+        forget(cluster, cluster->player_commands.first);
+}

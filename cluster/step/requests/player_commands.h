@@ -1,0 +1,33 @@
+/* cluster/step/requests/player_commands.h -- What is done to players by hand
+ * (values/player_command.h): from any node into the log of the player's range, and back. */
+#ifndef CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
+#define CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/values/message.h"
+
+struct cluster;
+struct cluster_event;
+struct range_applied;
+struct range_replica;
+struct waiting_player_command;
+
+struct player_commands {
+    struct waiting_player_command *first; /* in no order */
+    uint32_t count;
+    uint64_t last_number;
+};
+
+void player_commands_take(struct cluster *cluster, const struct cluster_event *event);
+void player_commands_received(struct cluster *cluster, uint64_t node,
+                              const struct player_command_message *message);
+void player_commands_answered(struct cluster *cluster, uint64_t node,
+                              const struct player_command_result_message *message);
+void player_commands_applied(struct cluster *cluster, const struct range_replica *local,
+                             uint64_t index, uint64_t term, const struct range_applied *applied);
+void player_commands_tick(struct cluster *cluster);
+void player_commands_free(struct cluster *cluster);
+
+#endif

@@ -1,0 +1,72 @@
+#include "cluster/step/snapshots/backup.h"
+
+#include "cluster/ranges/range_backup.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/snapshots/snapshots.h"
+#include "cluster/step/state.h"
+
+/* Log behind the last snapshot, times what makes one due, or what usually does: then the backup has
+ * lasted too long. */
+#define LOG_FACTOR 4
+
+void backup_hold(struct cluster *cluster)
+{
+    cluster->backup.until_us = cluster->now.monotonic_us + UINT64_C(1000) * CLUSTER_BACKUP_MS;
+}
+
+/* By the newest stamp that is known here, or by our clock; that of who has seen it end may be
+ * ahead.
+ */
+static bool is_over(const struct cluster *cluster, uint64_t epoch, uint32_t epoch_ms)
+{
+    const uint64_t now = hlc_from_us(cluster->now.physical_us + HLC_MAX_OFFSET_US);
+    return epoch < epoch_of(now > cluster->hlc.last ? now : cluster->hlc.last, epoch_ms);
+}
+
+/* One of the future would hide all backups that are taken until then. */
+void backup_taken(struct cluster *cluster, const struct cluster_event *event)
+{
+    const uint64_t token = event->backed_up.token;
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings == NULL)
+        rollout_refuse(cluster, token, STATUS_NOT_LEADER);
+    else if (cluster_level(cluster) < BACKUP_LEVEL)
+        rollout_refuse(cluster, token, STATUS_UNSUPPORTED);
+    else if (!is_over(cluster, event->backed_up.epoch, settings->epoch_ms))
+        rollout_refuse(cluster, token, STATUS_INVALID);
+    else
+        rollout_propose(cluster, token,
+                        &(struct record){.kind = RECORD_BACKUP, .epoch = event->backed_up.epoch});
+}
+
+bool backup_holds(const struct cluster *cluster, uint64_t bytes, uint64_t least)
+{
+    const uint64_t due = least > SNAPSHOT_LOG_BYTES ? least : SNAPSHOT_LOG_BYTES;
+    return cluster->now.monotonic_us < cluster->backup.until_us && bytes / LOG_FACTOR < due;
+}
+
+bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoch,
+                    struct cluster_backup *ret_backup)
+{
+    const struct local_replica *replica = groups_replica(cluster, group);
+    if (replica == NULL || !group_started(replica->group) || snapshots_store(cluster, group))
+        return false;
+    struct cluster_backup backup = {
+        .through = group_applied(replica->group),
+        .leads = group_role(replica->group) == GROUP_LEADER,
+    };
+    if (group_durable(replica->group) < backup.through)
+        return false;
+    if (group != GROUP_SYSTEM && epoch != 0) {
+        const struct range_state *state = cluster_range_state(cluster, group);
+        if (state == NULL || range_state_open_epoch(state) <= epoch)
+            return false;
+        /* It was sent here meanwhile, or taken after all: nobody can go back from it. */
+        if (replica->snapshot.epoch > epoch)
+            return false;
+        backup.boards_known = range_backup_boards(state, epoch, &backup.boards);
+    }
+    *ret_backup = backup;
+    return true;
+}

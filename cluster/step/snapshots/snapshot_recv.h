@@ -1,0 +1,34 @@
+/* cluster/step/snapshots/snapshot_recv.h -- A snapshot that a leader sends us. */
+#ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_RECV_H
+#define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_RECV_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/base/status.h"
+#include "cluster/step/snapshots/state_reader.h"
+#include "cluster/values/message.h"
+
+struct cluster;
+
+/* What was read of the snapshot that is being received: its file is the snapshot_file. */
+struct snapshot_recv {
+    uint64_t node; /* the sender */
+    uint64_t raft_term;
+    uint64_t heard_ms;
+    struct state_reader reader;
+    struct read_state state; /* once all is read */
+};
+
+void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
+                         const struct snapshot_message *message);
+void snapshot_recv_tick(struct cluster *cluster);
+
+/* Of the snapshot_file: more chunks are written; it is stored, so our state and the group's log
+ * become what it says, if it is useful still; and it is over, stored or not. */
+void snapshot_recv_written(struct cluster *cluster);
+bool snapshot_recv_useful(const struct cluster *cluster);
+MUST_USE enum status snapshot_recv_stored(struct cluster *cluster, uint64_t bytes);
+void snapshot_recv_ended(struct cluster *cluster);
+
+#endif

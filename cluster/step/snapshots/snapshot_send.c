@@ -1,0 +1,311 @@
+/* Sending a snapshot to a replica that needs entries which are gone.
+ *
+ * The group's leader cuts its state as it is now and sends it in chunks, one stream at a time on a
+ * node. A few chunks are on their way and are kept until the receiver has taken them: what is lost
+ * is sent again from there. A chunk a turn is the most, so that no heartbeat waits behind bulk.
+ *
+ *   begin       the first chunk goes out, again and again, until the receiver takes it, or says
+ *               that it cannot now: then it is another replica's turn
+ *   taken       further chunks follow, SNAPSHOT_SEND_WINDOW ahead
+ *   all taken   the receiver stores it and begins anew there; its log then says so, which ends the
+ *               stream
+ *   given up    our leadership or term is over, the receiver has lost what it had, or nothing moves
+ *
+ * While it lasts the group takes no snapshot of its own: the log behind the cut stays for the
+ * receiver. That is bounded in time by what moves, and in bytes by LOG_FACTOR. */
+#include "cluster/step/snapshots/snapshot_send.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/snapshots/snapshots.h"
+#include "cluster/step/state.h"
+#include "cluster/step/snapshots/state_writer.h"
+
+/* What is not taken is sent again after a timeout between these. It follows the pace of the
+ * receiver, or a slow link would fill with duplicates. */
+#define AGAIN_MS     250
+#define AGAIN_MS_MAX 2000
+/* A receiver that takes nothing for so long is given up, and it is another one's turn. */
+#define PATIENCE_MS 10000
+/* Nothing is begun for so long then: the group may take a snapshot of its own. */
+#define PAUSE_MS 2000
+/* Only to a replica that was heard of so lately. */
+#define HEARD_MS 1000
+/* Log behind the last snapshot, times what makes one due: then the stream has lasted too long. */
+#define LOG_FACTOR 4
+
+static void forget_chunks(struct snapshot_send *send, uint32_t through)
+{
+    for (; send->taken < through; send->taken++) {
+        struct snapshot_send_chunk *chunk = &send->window[send->taken % SNAPSHOT_SEND_WINDOW];
+        free(chunk->data);
+        *chunk = (struct snapshot_send_chunk){0};
+    }
+}
+
+/* Nothing is copied for it any more. */
+static void end_cut(struct cluster *cluster)
+{
+    struct snapshot_send *send = &cluster->snapshot_send;
+    if (send->writer == NULL)
+        return;
+    state_writer_end(cluster, send->group, send->writer);
+    send->writer = NULL;
+}
+
+static void end(struct cluster *cluster)
+{
+    struct snapshot_send *send = &cluster->snapshot_send;
+    end_cut(cluster);
+    forget_chunks(send, send->made);
+    *send = (struct snapshot_send){.in_turn = send->in_turn, .rotation = send->rotation};
+}
+
+static void give_up(struct cluster *cluster, const char *why)
+{
+    const struct snapshot_send *send = &cluster->snapshot_send;
+    cluster_note(cluster, NOTE_WARNING, "snapshot of %s for replica %llu given up: %s",
+                 cluster_group_name(cluster, send->group), (unsigned long long)send->replica, why);
+    end(cluster);
+}
+
+bool snapshot_send_cuts(const struct cluster *cluster, uint32_t group)
+{
+    return cluster->snapshot_send.writer != NULL && cluster->snapshot_send.group == group;
+}
+
+bool snapshot_send_holds(struct cluster *cluster, uint32_t group, uint64_t bytes, uint64_t least)
+{
+    if (!cluster->snapshot_send.active || cluster->snapshot_send.group != group)
+        return false;
+    if (bytes / LOG_FACTOR < least)
+        return true;
+    give_up(cluster, "too much log waits for it");
+    return false;
+}
+
+void snapshot_send_end_group(struct cluster *cluster, uint32_t group)
+{
+    if (cluster->snapshot_send.active && cluster->snapshot_send.group == group)
+        end(cluster);
+}
+
+void snapshot_send_free(struct cluster *cluster)
+{
+    end(cluster);
+}
+
+/* --- Beginning -------------------------------------------------------------------------------- */
+
+/* A replica of the group that waits for a snapshot, where several do one after the other; NULL:
+ * none, or it cannot be had now. */
+static const struct replica *who_waits(const struct cluster *cluster,
+                                       const struct local_replica *ours, struct group_view *view)
+{
+    const struct group *group = ours->group;
+    /* One that cannot commit yet sends it too: the receiver may be the voter that it lacks. */
+    if (group_role(group) != GROUP_LEADER || snapshots_cuts(cluster, ours->number) ||
+        !state_writer_possible(cluster, ours))
+        return NULL;
+    group_view(group, view);
+    /* Entries may be applied before our own disk has them. */
+    if (view->durable_index < view->applied_index)
+        return NULL;
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        const uint32_t at = (cluster->snapshot_send.rotation.begun + i) % view->replica_count;
+        const struct replica *replica = &view->replicas[at];
+        const uint64_t heard_ms = group_heard_ms(group, replica->number);
+        if (group_stranded(group, replica->number) && heard_ms != 0 &&
+            cluster_now_ms(cluster) - heard_ms <= HEARD_MS)
+            return replica;
+    }
+    return NULL;
+}
+
+static void begin(struct cluster *cluster, const struct local_replica *ours,
+                  const struct replica *replica)
+{
+    struct snapshot_send *send = &cluster->snapshot_send;
+    struct group_base base;
+    struct snapshot_writer *writer;
+    const enum status status = state_writer_begin(cluster, ours, &base, &writer);
+    if (status != STATUS_OK) {
+        cluster_note(cluster, NOTE_WARNING, "no memory to send a snapshot of %s",
+                     cluster_group_name(cluster, ours->number));
+        return;
+    }
+    *send = (struct snapshot_send){
+        .active = true,
+        .group = ours->number,
+        .replica = replica->number,
+        .node = replica->node,
+        .term = group_term(ours->group),
+        .base = base,
+        .writer = writer,
+        .moved_ms = cluster_now_ms(cluster),
+        .timeout_ms = AGAIN_MS,
+        .in_turn = send->in_turn,
+        .rotation = send->rotation,
+    };
+}
+
+static bool begin_for(struct cluster *cluster, const struct local_replica *ours)
+{
+    struct group_view view;
+    const struct replica *replica = ours != NULL ? who_waits(cluster, ours, &view) : NULL;
+    if (replica == NULL)
+        return false;
+    cluster->snapshot_send.rotation.begun++;
+    cluster->snapshot_send.rotation.was_system = ours->number == GROUP_SYSTEM;
+    begin(cluster, ours, replica);
+    return true;
+}
+
+/* The ranges in turn, and before each of them the system group: the cluster's settings come with
+ * its snapshot, and who lacks them can read no range's. */
+static void look_for_one(struct cluster *cluster)
+{
+    struct snapshot_send_rotation *rotation = &cluster->snapshot_send.rotation;
+    if (!rotation->was_system && begin_for(cluster, cluster->system_replica))
+        return;
+    for (uint32_t i = 0; i < cluster->range_end; i++) {
+        const uint32_t range = (rotation->range + i) % cluster->range_end;
+        if (begin_for(cluster, groups_at(cluster, range))) {
+            rotation->range = range + 1;
+            return;
+        }
+    }
+    (void)begin_for(cluster, cluster->system_replica);
+}
+
+/* --- While it lasts --------------------------------------------------------------------------- */
+
+static bool leads_still(const struct cluster *cluster)
+{
+    const struct group *group = groups_find(cluster, cluster->snapshot_send.group);
+    return group_role(group) == GROUP_LEADER && group_term(group) == cluster->snapshot_send.term;
+}
+
+static void set_timeout(struct snapshot_send *send, uint64_t ms)
+{
+    send->timeout_ms = ms < AGAIN_MS ? AGAIN_MS : ms > AGAIN_MS_MAX ? AGAIN_MS_MAX : ms;
+}
+
+void snapshot_send_tick(struct cluster *cluster)
+{
+    struct snapshot_send *send = &cluster->snapshot_send;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (send->active && (!leads_still(cluster) || cluster->stopping))
+        end(cluster);
+    if (send->active &&
+        group_match(groups_find(cluster, send->group), send->replica) >= send->base.index) {
+        groups_replica(cluster, send->group)->snapshot.sent = true;
+        end(cluster); /* the receiver has it, or what is in it */
+    }
+    if (send->active && now_ms - send->moved_ms >= PATIENCE_MS) {
+        send->rotation.after_ms = now_ms + PAUSE_MS;
+        give_up(cluster, "it is not taken");
+    }
+    if (send->active && send->sent > send->taken && now_ms - send->sent_ms >= send->timeout_ms &&
+        now_ms - send->moved_ms >= send->timeout_ms) {
+        send->sent = send->taken;
+        set_timeout(send, 2 * send->timeout_ms);
+    }
+    if (!send->active && !cluster->stopping && now_ms >= send->rotation.after_ms)
+        look_for_one(cluster);
+}
+
+/* False: there was no memory. */
+static bool make_chunk(struct cluster *cluster)
+{
+    struct snapshot_send *send = &cluster->snapshot_send;
+    uint8_t *space = arena_take(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
+    const uint32_t bytes = snapshot_next(send->writer, space);
+    uint8_t *data = bytes > 0 ? malloc(bytes) : NULL;
+    if (data == NULL)
+        return false;
+    memcpy(data, space, bytes);
+    const bool last = snapshot_ended(send->writer);
+    send->window[send->made % SNAPSHOT_SEND_WINDOW] =
+        (struct snapshot_send_chunk){.data = data, .bytes = bytes, .last = last};
+    send->made++;
+    if (last)
+        end_cut(cluster);
+    return true;
+}
+
+static void send_chunk(struct cluster *cluster)
+{
+    struct snapshot_send *send = &cluster->snapshot_send;
+    const struct snapshot_send_chunk *chunk = &send->window[send->sent % SNAPSHOT_SEND_WINDOW];
+    uint8_t *copy = arena_take(&cluster->arena, chunk->bytes);
+    memcpy(copy, chunk->data, chunk->bytes);
+    const struct message message = {
+        .kind = MESSAGE_SNAPSHOT,
+        .snapshot = {.group = send->group,
+                     .to = send->replica,
+                     .from_node = cluster->config.node,
+                     .raft_term = send->term,
+                     .index = send->base.index,
+                     .term = send->base.term,
+                     .chunk = send->sent,
+                     .last = chunk->last,
+                     .data = copy,
+                     .bytes = chunk->bytes},
+    };
+    cluster_send(cluster, send->node, &message);
+    send->sent++;
+    send->sent_ms = cluster_now_ms(cluster);
+    send->in_turn = true;
+}
+
+void snapshot_send_work(struct cluster *cluster)
+{
+    struct snapshot_send *send = &cluster->snapshot_send;
+    /* What a page names may only be freed in a later turn. */
+    if (!send->active || send->in_turn || cluster->page_answered || !cluster_has_capacity(cluster))
+        return;
+    const uint32_t ahead =
+        send->taken == 0 ? 1
+                         : caps_or(cluster->config.caps.snapshot_send_window, SNAPSHOT_SEND_WINDOW);
+    if (send->sent == send->made && send->writer != NULL && send->made < send->taken + ahead &&
+        !make_chunk(cluster)) {
+        give_up(cluster, "no memory");
+        return;
+    }
+    if (send->sent < send->made)
+        send_chunk(cluster);
+}
+
+void snapshot_send_acked(struct cluster *cluster, uint64_t node,
+                         const struct snapshot_taken_message *message)
+{
+    struct snapshot_send *send = &cluster->snapshot_send;
+    if (!send->active || message->group != send->group || node != send->node ||
+        message->from != send->replica || message->index != send->base.index ||
+        message->chunks > send->made)
+        return;
+    if (message->chunks == 0 && send->taken > 0) {
+        give_up(cluster, "the receiver has lost it");
+        return;
+    }
+    if (message->chunks == 0) {
+        send->rotation.after_ms = cluster_now_ms(cluster) + AGAIN_MS;
+        end(cluster);
+        return;
+    }
+    if (message->chunks <= send->taken)
+        return;
+    forget_chunks(send, message->chunks);
+    if (send->sent < send->taken)
+        send->sent = send->taken;
+    set_timeout(send, 3 * (cluster_now_ms(cluster) - send->moved_ms));
+    send->moved_ms = cluster_now_ms(cluster);
+}
+
+void snapshot_send_turn_end(struct cluster *cluster)
+{
+    cluster->snapshot_send.in_turn = false;
+}

@@ -1,0 +1,225 @@
+/* Snapshots of this node's own groups.
+ *
+ * A group takes one when the log behind its last one is long enough to be worth it: as long as the
+ * configuration says, or as that snapshot was, so that what is written for snapshots is no more
+ * than what is written for the log; and, where the configuration wants that, when its last one is
+ * old. One at a time on a node, the groups in turn. The state is kept as it was by copies of what
+ * changes (base/cut.h); each step writes at most a chunk of it, so no step is longer for a snapshot
+ * than that takes. */
+#include "cluster/step/snapshots/snapshots.h"
+
+#include <string.h>
+
+#include "cluster/step/snapshots/backup.h"
+#include "cluster/step/replicas/groups.h"
+#include "cluster/step/snapshots/snapshot_file.h"
+#include "cluster/step/state.h"
+#include "cluster/step/snapshots/state_writer.h"
+#include "cluster/step/snapshots/snapshot_send.h"
+
+/* A turn hands out at most so many chunks. */
+#define TURN_CHUNKS_MAX 2
+
+static uint64_t bytes_behind(const struct local_replica *replica)
+{
+    return group_applied_bytes(replica->group) - replica->snapshot.log_mark;
+}
+
+/* How old the last one is, or the log. A range's log says it by its epochs, after a restart too: by
+ * our clock each entry of a log that is far behind it would make another one due. The system group,
+ * whose state is small, rather takes one more after a restart. */
+static uint64_t age_us(const struct cluster *cluster, const struct local_replica *replica)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    const struct range_state *range = cluster_range_state(cluster, replica->number);
+    uint64_t since_us = replica->snapshot.stored_us;
+    uint64_t now_us = cluster->now.physical_us;
+    if (range != NULL && settings != NULL) {
+        const uint64_t epoch = replica->snapshot.epoch;
+        since_us =
+            hlc_us(epoch_start(epoch != 0 ? epoch : settings->first_epoch, settings->epoch_ms));
+        now_us = hlc_us(epoch_start(range_state_open_epoch(range), settings->epoch_ms));
+    }
+    return now_us > since_us ? now_us - since_us : 0;
+}
+
+/* Who was sent a later state has no log below it. Ours is archived with the next snapshot, so that
+ * one comes soon: whoever begins with that replica's state looks for the log there. */
+static bool is_old(const struct cluster *cluster, const struct local_replica *replica)
+{
+    return cluster->config.snapshot_us != 0 &&
+           (replica->snapshot.sent || age_us(cluster, replica) >= cluster->config.snapshot_us);
+}
+
+static bool is_due(struct cluster *cluster, const struct local_replica *replica)
+{
+    const struct group *group = replica->group;
+    const uint64_t least = replica->snapshot.bytes > cluster->config.snapshot_bytes
+                               ? replica->snapshot.bytes
+                               : cluster->config.snapshot_bytes;
+    const uint64_t bytes = bytes_behind(replica);
+    return (bytes >= least || is_old(cluster, replica)) &&
+           group_applied(group) > group_base_index(group) && !group_broken(group) &&
+           !snapshot_send_holds(cluster, replica->number, bytes, least) &&
+           !backup_holds(cluster, bytes, least);
+}
+
+/* --- Cutting ---------------------------------------------------------------------------------- */
+
+static void begin(struct cluster *cluster, const struct local_replica *replica)
+{
+    struct snapshot_schedule *snapshots = &cluster->snapshots;
+    struct group_base base;
+    const enum status status = state_writer_begin(cluster, replica, &base, &snapshots->writer);
+    if (status != STATUS_OK) {
+        snapshots->writer = NULL;
+        cluster_note(cluster, NOTE_WARNING, "no memory for a snapshot of %s",
+                     cluster_group_name(cluster, replica->number));
+        snapshot_file_rest(cluster);
+        return;
+    }
+    snapshots->log_mark = group_applied_bytes(replica->group);
+    const struct range_state *range = cluster_range_state(cluster, replica->number);
+    snapshots->epoch = range != NULL ? range_state_open_epoch(range) : 0;
+    snapshot_file_begin(cluster, SNAPSHOT_OF_OURS, replica->number, &base);
+}
+
+/* The groups in turn: the system group stands behind the last range. */
+void snapshots_tick(struct cluster *cluster)
+{
+    struct snapshot_schedule *snapshots = &cluster->snapshots;
+    if (!snapshot_file_free(cluster) || cluster->config.snapshot_bytes == 0 || cluster->stopping ||
+        !effects_capacity(cluster->effects, 4))
+        return;
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const uint32_t place = (snapshots->place + i) % (cluster->range_end + 1);
+        const struct local_replica *replica = groups_at(cluster, place);
+        if (replica == NULL || !state_writer_possible(cluster, replica) ||
+            !is_due(cluster, replica))
+            continue;
+        snapshots->place = place + 1;
+        begin(cluster, replica);
+        return;
+    }
+}
+
+bool snapshots_cuts(const struct cluster *cluster, uint32_t group)
+{
+    return cluster->snapshots.writer != NULL && cluster->snapshot_file.group == group;
+}
+
+bool snapshots_store(const struct cluster *cluster, uint32_t group)
+{
+    return cluster->snapshot_file.phase != SNAPSHOT_IDLE && cluster->snapshot_file.group == group;
+}
+
+/* Nothing is copied for it any more. */
+static void end_cut(struct cluster *cluster)
+{
+    struct snapshot_schedule *snapshots = &cluster->snapshots;
+    if (snapshots->writer != NULL)
+        state_writer_end(cluster, cluster->snapshot_file.group, snapshots->writer);
+    snapshots->writer = NULL;
+}
+
+/* One more chunk, when there is room for it on all sides. */
+static void write_chunk(struct cluster *cluster)
+{
+    struct snapshot_schedule *snapshots = &cluster->snapshots;
+    if (!snapshot_file_has_capacity(cluster) || snapshots->turn_chunks >= TURN_CHUNKS_MAX)
+        return;
+    uint8_t *chunk = arena_take(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
+    const uint32_t bytes = snapshot_next(snapshots->writer, chunk);
+    if (snapshot_failed(snapshots->writer)) {
+        snapshot_file_give_up(cluster, "no memory");
+    } else if (bytes == 0) {
+        end_cut(cluster);
+    } else {
+        snapshot_file_chunk(cluster, chunk, bytes);
+        snapshots->turn_chunks++;
+    }
+}
+
+/* All chunks are out: it is committed when our own disk has the log up to its index, for entries
+ * may be applied before. */
+static void commit(struct cluster *cluster)
+{
+    const struct snapshot_file *file = &cluster->snapshot_file;
+    const struct group *group = groups_find(cluster, file->group);
+    if (group_broken(group))
+        snapshot_file_give_up(cluster, "the group is broken");
+    else if (group_durable(group) >= file->base.index)
+        snapshot_file_commit(cluster);
+}
+
+void snapshots_work(struct cluster *cluster)
+{
+    /* What a page names may only be freed in a later turn. */
+    if (!snapshot_file_takes(cluster, SNAPSHOT_OF_OURS) || cluster->page_answered ||
+        !cluster_has_capacity(cluster))
+        return;
+    if (cluster->snapshots.writer != NULL)
+        write_chunk(cluster);
+    if (cluster->snapshots.writer == NULL && snapshot_file_takes(cluster, SNAPSHOT_OF_OURS))
+        commit(cluster);
+}
+
+void snapshots_turn_end(struct cluster *cluster)
+{
+    cluster->snapshots.turn_chunks = 0;
+}
+
+/* --- The end ---------------------------------------------------------------------------------- */
+
+void snapshots_mark(const struct cluster *cluster, struct local_replica *replica,
+                    const struct snapshot_mark *mark)
+{
+    replica->snapshot = *mark;
+    replica->snapshot.stored_us = cluster->now.physical_us;
+}
+
+void snapshots_stored(struct cluster *cluster, uint64_t bytes)
+{
+    const struct snapshot_file *file = &cluster->snapshot_file;
+    struct local_replica *replica = groups_replica(cluster, file->group);
+    snapshots_mark(cluster, replica,
+                   &(struct snapshot_mark){.bytes = bytes,
+                                           .log_mark = cluster->snapshots.log_mark,
+                                           .epoch = cluster->snapshots.epoch});
+    const struct group_turn turn = cluster_group_turn(cluster);
+    if (!group_broken(replica->group))
+        group_compact(replica->group, &turn, &file->base);
+}
+
+void snapshots_ended(struct cluster *cluster)
+{
+    end_cut(cluster);
+}
+
+/* --- Reading ---------------------------------------------------------------------------------- */
+
+bool cluster_snapshot(const struct cluster *cluster, uint32_t group,
+                      struct cluster_snapshot *ret_snapshot)
+{
+    const struct local_replica *replica = groups_replica(cluster, group);
+    if (replica == NULL)
+        return false;
+    *ret_snapshot = (struct cluster_snapshot){
+        .index = group_base_index(replica->group),
+        .bytes = replica->snapshot.bytes,
+        .stored_us = replica->snapshot.stored_us,
+        .log_bytes = bytes_behind(replica),
+        .under_way = snapshots_store(cluster, group) || snapshot_send_cuts(cluster, group),
+    };
+    return true;
+}
+
+uint64_t cluster_log_bytes(const struct cluster *cluster)
+{
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = groups_at(cluster, i);
+        bytes += replica != NULL ? bytes_behind(replica) : 0;
+    }
+    return bytes;
+}
