@@ -28,17 +28,17 @@ function(cairn_soak)
 endfunction()
 
 # What tests of all kinds use.
-cairn_library(cairn_test SYSTEM LINKS PkgConfig::CMOCKA SOURCES tests/lib/capture.c tests/lib/folder.c)
-cairn_library(cairn_engine_checks LINKS cairn_cluster SOURCES tests/lib/engine_checks.c)
-cairn_library(cairn_certificates SYSTEM LINKS cairn_test PkgConfig::OPENSSL SOURCES tests/lib/certificates.c)
-cairn_library(cairn_scratch SYSTEM LINKS cairn_test cairn_node SOURCES tests/lib/scratch.c)
+cairn_library(cairn_test SYSTEM LINKS PkgConfig::CMOCKA SOURCES lib/capture.c lib/folder.c)
+cairn_library(cairn_engine_checks LINKS cairn_cluster SOURCES lib/engine_checks.c)
+cairn_library(cairn_certificates SYSTEM LINKS cairn_test PkgConfig::OPENSSL SOURCES lib/certificates.c)
+cairn_library(cairn_scratch SYSTEM LINKS cairn_test cairn_node SOURCES lib/scratch.c)
 
 # A cmocka program tests/FOLDER/test_NAME.c, for the three functions below.
 function(cairn_cmocka_test folder name timeout_s libs)
-    set(file "tests/${folder}/test_${name}.c")
-    set_property(GLOBAL APPEND PROPERTY CAIRN_LISTED ${file})
+    set(file "${folder}/test_${name}.c")
+    cairn_listed(${file})
     set(test "${folder}_${name}")
-    add_executable(${test} "${PROJECT_SOURCE_DIR}/${file}")
+    add_executable(${test} ${file})
     target_link_options(${test} PRIVATE "$<${CAIRN_LTO}:-fno-lto>")
     set_target_properties(${test} PROPERTIES OUTPUT_NAME "test_${folder}_${name}")
     target_link_libraries(${test} PRIVATE cairn_flags ${libs} cairn_test)
@@ -52,12 +52,12 @@ function(cairn_unit_test name)
     cairn_cmocka_test(unit ${name} 20 "${ARGN}")
 endfunction()
 
-# cairn_sim_test(NAME LIBS...): tests/sim/test_NAME.c, whole groups or nodes in simulated time.
+# cairn_sim_test(NAME LIBS...): sim/test_NAME.c, whole groups or nodes in simulated time.
 function(cairn_sim_test name)
     cairn_cmocka_test(sim ${name} 300 "cairn_sim;${ARGN}")
 endfunction()
 
-# cairn_integration_test(NAME LIBS...): tests/integration/test_NAME.c, real processes and sockets;
+# cairn_integration_test(NAME LIBS...): integration/test_NAME.c, real processes and sockets;
 # programs are found in $CAIRN_BIN.
 function(cairn_integration_test name)
     cairn_cmocka_test(integration ${name} 240 "${ARGN}")
@@ -73,7 +73,7 @@ endfunction()
 cairn_unit_test(action cairn_cluster)
 cairn_unit_test(actions cairn_node)
 cairn_unit_test(admission cairn_node)
-cairn_unit_test(against cairn_against)
+cairn_unit_test(against cairn_replay)
 cairn_unit_test(allocations cairn_node)
 # The same under another allocator, which a sanitizer does not tolerate.
 if(NOT CAIRN_SANITIZE)
@@ -92,7 +92,7 @@ cairn_unit_test(board cairn_cluster)
 cairn_unit_test(certificate cairn_certificates cairn_node)
 cairn_unit_test(clock cairn_node)
 cairn_unit_test(closer cairn_node)
-cairn_unit_test(csv_file cairn_tables)
+cairn_unit_test(csv_file cairn_ctl)
 cairn_unit_test(codes cairn_node)
 cairn_unit_test(config cairn_node)
 cairn_unit_test(configuration_page cairn_node)
@@ -131,7 +131,7 @@ cairn_unit_test(hunt_summary cairn_node)
 cairn_unit_test(identity cairn_scratch)
 cairn_unit_test(import cairn_import)
 cairn_unit_test(import_words cairn_import)
-cairn_unit_test(joined cairn_replay_parts)
+cairn_unit_test(joined cairn_replay)
 cairn_unit_test(json_actions cairn_node)
 cairn_unit_test(key_ring cairn_node)
 cairn_unit_test(ledger cairn_cluster)
@@ -217,7 +217,7 @@ cairn_unit_test(tail cairn_cluster)
 cairn_unit_test(tap_pool cairn_cluster)
 cairn_unit_test(terms cairn_cluster)
 cairn_unit_test(unfinished cairn_node)
-cairn_unit_test(watch cairn_watch cairn_cluster)
+cairn_unit_test(watch cairn_ctl)
 cairn_unit_test(what_if cairn_cluster)
 
 # --- Simulator ----------------------------------------------------------------------------------
@@ -225,57 +225,57 @@ cairn_unit_test(what_if cairn_cluster)
 cairn_library(cairn_sim SYSTEM
     LINKS cairn_engine_checks cairn_proto m
     SOURCES
-        tests/sim/disk.c
-        tests/sim/disk_snapshot.c
-        tests/sim/generate.c
-        tests/sim/group_disk.c
-        tests/sim/group_checker.c
-        tests/sim/group_world.c
-        tests/sim/history.c
-        tests/sim/mail.c
-        tests/sim/exchange.c
-        tests/sim/members_report.c
-        tests/sim/members_world.c
-        tests/sim/model.c
-        tests/sim/model_board.c
-        tests/sim/model_player_commands.c
-        tests/sim/model_distance.c
-        tests/sim/model_correct.c
-        tests/sim/model_judge.c
-        tests/sim/model_lines.c
-        tests/sim/model_pause.c
-        tests/sim/model_ended.c
-        tests/sim/model_seq.c
-        tests/sim/model_wide.c
-        tests/sim/range_play.c
-        tests/sim/recover_disks.c
-        tests/sim/rig.c
-        tests/sim/world.c
-        tests/sim/world_caps.c
-        tests/sim/world_check.c
-        tests/sim/delays.c
-        tests/sim/world_snapshot.c
-        tests/sim/world_clients.c
-        tests/sim/world_player_commands.c
-        tests/sim/world_corrections.c
-        tests/sim/world_events.c
-        tests/sim/world_hunts.c
-        tests/sim/world_directories.c
-        tests/sim/world_faults.c
-        tests/sim/world_levels.c
-        tests/sim/world_lies.c
-        tests/sim/world_links.c
-        tests/sim/world_moves.c
-        tests/sim/world_hunt_commands.c
-        tests/sim/world_outages.c
-        tests/sim/world_thief.c
-        tests/sim/world_net.c
-        tests/sim/world_node.c
-        tests/sim/world_play.c
-        tests/sim/world_what_if.c)
+        sim/disk.c
+        sim/disk_snapshot.c
+        sim/generate.c
+        sim/group_disk.c
+        sim/group_checker.c
+        sim/group_world.c
+        sim/history.c
+        sim/mail.c
+        sim/exchange.c
+        sim/members_report.c
+        sim/members_world.c
+        sim/model.c
+        sim/model_board.c
+        sim/model_player_commands.c
+        sim/model_distance.c
+        sim/model_correct.c
+        sim/model_judge.c
+        sim/model_lines.c
+        sim/model_pause.c
+        sim/model_ended.c
+        sim/model_seq.c
+        sim/model_wide.c
+        sim/range_play.c
+        sim/recover_disks.c
+        sim/rig.c
+        sim/world.c
+        sim/world_caps.c
+        sim/world_check.c
+        sim/delays.c
+        sim/world_snapshot.c
+        sim/world_clients.c
+        sim/world_player_commands.c
+        sim/world_corrections.c
+        sim/world_events.c
+        sim/world_hunts.c
+        sim/world_directories.c
+        sim/world_faults.c
+        sim/world_levels.c
+        sim/world_lies.c
+        sim/world_links.c
+        sim/world_moves.c
+        sim/world_hunt_commands.c
+        sim/world_outages.c
+        sim/world_thief.c
+        sim/world_net.c
+        sim/world_node.c
+        sim/world_play.c
+        sim/world_what_if.c)
 
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
-cairn_program(cairn-sim LINKS cairn_sim cairn_option Threads::Threads SOURCES tests/sim/main.c)
+cairn_program(cairn-sim LINKS cairn_sim cairn_option Threads::Threads SOURCES sim/main.c)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/tests")
 
 add_test(NAME sim_first_seeds COMMAND cairn-sim --seed 1 --seeds 20)
@@ -355,19 +355,19 @@ add_custom_target(programs DEPENDS cairnd cairnctl cairn-replay cairn-load cairn
 cairn_library(cairn_process SYSTEM
     LINKS cairn_cluster cairn_test PkgConfig::JANSSON
     SOURCES
-        tests/lib/process.c
-        tests/lib/process_aged.c
-        tests/lib/process_http.c
-        tests/lib/process_players.c
-        tests/lib/process_load.c
-        tests/lib/process_single.c
-        tests/lib/process_compare.c
-        tests/lib/process_cluster.c
-        tests/lib/process_fleet.c
-        tests/lib/process_gold.c
-        tests/lib/process_network.c
-        tests/lib/process_trio.c
-        tests/lib/process_state.c)
+        lib/process.c
+        lib/process_aged.c
+        lib/process_http.c
+        lib/process_players.c
+        lib/process_load.c
+        lib/process_single.c
+        lib/process_compare.c
+        lib/process_cluster.c
+        lib/process_fleet.c
+        lib/process_gold.c
+        lib/process_network.c
+        lib/process_trio.c
+        lib/process_state.c)
 
 cairn_integration_test(bad_clients cairn_process)
 cairn_integration_test(bad_input cairn_process cairn_bad)
@@ -421,7 +421,7 @@ cairn_integration_test(store_space cairn_scratch)
 
 # Two dozen nodes take the whole machine, and more than that under a sanitizer.
 if(CAIRN_SANITIZE)
-    set_property(GLOBAL APPEND PROPERTY CAIRN_LISTED tests/integration/test_cluster_large.c)
+    cairn_listed(integration/test_cluster_large.c)
 else()
     cairn_integration_test(cluster_large cairn_process)
     set_tests_properties(integration_cluster_large PROPERTIES RUN_SERIAL ON)
@@ -447,10 +447,10 @@ endif()
 # beside this one in simulated worlds. Sanitizers see one build only.
 set(first_release f6ad2cb)
 set(level_5_release bb513f9)
-set(first_sources tests/integration/test_upgrade.c tests/integration/test_upgrade_five.c tests/mixed/actor.c
-    tests/mixed/world.c)
+set(first_sources integration/test_upgrade.c integration/test_upgrade_five.c mixed/actor.c
+    mixed/world.c)
 if(CAIRN_SANITIZE)
-    set_property(GLOBAL APPEND PROPERTY CAIRN_LISTED ${first_sources})
+    cairn_listed(${first_sources})
 else()
     set(earlier "${PROJECT_BINARY_DIR}/earlier/${first_release}")
     add_test(NAME integration_first_release
@@ -482,7 +482,7 @@ else()
         VERBATIM)
     cairn_program(mixed
         LINKS cairn_sim cairn_proto
-        SOURCES tests/mixed/actor.c tests/mixed/world.c)
+        SOURCES mixed/actor.c mixed/world.c)
     target_sources(mixed PRIVATE "${first_core}")
     set_target_properties(mixed PROPERTIES EXCLUDE_FROM_ALL ON)
     add_test(NAME integration_mixed
@@ -493,7 +493,7 @@ endif()
 
 # --- Fuzzing ------------------------------------------------------------------------------------
 
-# cairn_fuzz_target(NAME LIBS...): tests/fuzz/fuzz_NAME.c, with the seeds of tests/fuzz/corpus/NAME,
+# cairn_fuzz_target(NAME LIBS...): fuzz/fuzz_NAME.c, with the seeds of tests/fuzz/corpus/NAME,
 # those that seeds.c writes under that name, and tests/fuzz/NAME.dict where there is one. In the
 # preset `fuzz` libFuzzer runs it for CAIRN_FUZZ_SECONDS, and keeps what it learned and what it
 # found under build/fuzz/fuzz; everywhere else the test replays the seeds. One more target is one
@@ -502,8 +502,8 @@ set(CAIRN_FUZZ_SECONDS 30 CACHE STRING "How long a fuzz test runs")
 set(CAIRN_FUZZ_MEGABYTES 1024)
 string(FIND "${CAIRN_SANITIZE}" "fuzzer" with_fuzzer)
 
-cairn_library(cairn_fuzz LINKS cairn_node SOURCES tests/fuzz/replay.c)
-cairn_program(fuzz_seeds LINKS cairn_node SOURCES tests/fuzz/seeds.c)
+cairn_library(cairn_fuzz LINKS cairn_node SOURCES fuzz/replay.c)
+cairn_program(fuzz_seeds LINKS cairn_node SOURCES fuzz/seeds.c)
 add_custom_target(fuzzers DEPENDS fuzz_seeds)
 file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/fuzz/seeds")
 add_test(NAME fuzz_seeds COMMAND fuzz_seeds "${PROJECT_BINARY_DIR}/fuzz/seeds")
@@ -511,10 +511,10 @@ cairn_test_properties(fuzz_seeds fuzz 60)
 set_tests_properties(fuzz_seeds PROPERTIES FIXTURES_SETUP fuzz_seeds)
 
 function(cairn_fuzz_target name)
-    set(file "tests/fuzz/fuzz_${name}.c")
+    set(file "fuzz/fuzz_${name}.c")
     set(target fuzz_${name})
-    set_property(GLOBAL APPEND PROPERTY CAIRN_LISTED ${file})
-    add_executable(${target} "${PROJECT_SOURCE_DIR}/${file}")
+    cairn_listed(${file})
+    add_executable(${target} ${file})
     target_link_libraries(${target} PRIVATE cairn_flags ${ARGN})
     target_compile_definitions(${target} PRIVATE ${CAIRN_SYSTEM_DEFINITIONS})
     set(seeds "${PROJECT_BINARY_DIR}/fuzz/seeds/${name}")
@@ -570,7 +570,7 @@ cairn_fuzz_target(summary cairn_cluster)
 cairn_fuzz_target(system_log cairn_cluster)
 # They read what whoever runs them has chosen: files of his own, servers that a bench has started.
 set(CAIRN_FUZZ_SECONDS 5)
-cairn_fuzz_target(against cairn_against)
+cairn_fuzz_target(against cairn_replay)
 cairn_fuzz_target(import cairn_import)
 cairn_fuzz_target(baseline cairn_baseline)
 cairn_fuzz_target(relay cairn_events)
@@ -774,17 +774,4 @@ if(mypy)
     cairn_test_properties(style_chaos_types "style;thorough" 240)
     set_property(TEST style_chaos_types APPEND PROPERTY
         ENVIRONMENT "MYPYPATH=${PROJECT_SOURCE_DIR}/chaos/rig")
-endif()
-
-# --- Every file is in a list --------------------------------------------------------------------
-
-set(folders cluster proto node chaos tests)
-list(TRANSFORM folders PREPEND "${PROJECT_SOURCE_DIR}/")
-list(TRANSFORM folders APPEND "/*.c")
-file(GLOB_RECURSE files RELATIVE "${PROJECT_SOURCE_DIR}" CONFIGURE_DEPENDS ${folders})
-get_property(listed GLOBAL PROPERTY CAIRN_LISTED)
-list(REMOVE_ITEM files ${listed})
-if(files)
-    list(JOIN files ", " files)
-    message(FATAL_ERROR "In no list of CMakeLists.txt or tests/CMakeLists.txt: ${files}")
 endif()

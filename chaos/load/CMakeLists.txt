@@ -1,0 +1,17 @@
+cairn_library(cairn_load SYSTEM
+    LINKS cairn_node
+    SOURCES
+        follow.c
+        load.c
+        load_hunt.c
+        load_leaders.c
+        load_players.c
+        load_print.c
+        load_requests.c
+        load_route.c
+        load_setup.c
+        load_upstreams.c
+        load_wire.c)
+
+cairn_program(cairn-load LTO LINKS cairn_load cairn_option SOURCES load_main.c)
+cairn_program(cairn-follow LINKS cairn_load cairn_option SOURCES follow_main.c)

@@ -1,0 +1,15 @@
+# The core: pure C17, without I/O, clocks or threads.
+cairn_library(cairn_cluster LINKS raft)
+
+add_subdirectory(base)
+add_subdirectory(values)
+add_subdirectory(members)
+add_subdirectory(hunt)
+add_subdirectory(epochs)
+add_subdirectory(raft)
+add_subdirectory(snapshot)
+add_subdirectory(system)
+add_subdirectory(ranges)
+add_subdirectory(step)
+add_subdirectory(recovery)
+add_subdirectory(replay)

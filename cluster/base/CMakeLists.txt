@@ -1,0 +1,11 @@
+cairn_sources(cairn_cluster
+    arena.c
+    bytes.c
+    check.c
+    cut.c
+    hash.c
+    hlc.c
+    ids.c
+    rng.c
+    status.c
+    table.c)

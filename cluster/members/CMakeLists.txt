@@ -1,0 +1,10 @@
+cairn_sources(cairn_cluster
+    members.c
+    members_merge.c
+    members_news.c
+    members_probe.c
+    members_read.c
+    members_roster.c
+    members_suspect.c
+    members_sync.c
+    skew.c)

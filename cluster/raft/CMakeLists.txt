@@ -1,0 +1,17 @@
+cairn_sources(cairn_cluster
+    flow.c
+    group_adopt.c
+    group_apply.c
+    group_base.c
+    group_compact.c
+    group_durable.c
+    group_follower.c
+    group_life.c
+    group_propose.c
+    group_raft.c
+    group_receive.c
+    group_send.c
+    outbox.c
+    replica_set.c
+    tail.c
+    terms.c)

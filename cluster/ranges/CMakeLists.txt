@@ -1,0 +1,14 @@
+cairn_sources(cairn_cluster
+    range_backup.c
+    range_ended.c
+    range_frozen.c
+    range_kept.c
+    range_ledger.c
+    range_pauses.c
+    range_player_commands.c
+    range_recover.c
+    range_restore.c
+    range_snapshot.c
+    range_state.c
+    range_summary.c
+    settling.c)

@@ -1,0 +1,10 @@
+cairn_sources(cairn_cluster
+    recovery.c
+    recovery_boards.c
+    recovery_choose.c
+    recovery_conflicts.c
+    recovery_deleted.c
+    recovery_hunts.c
+    recovery_pauses.c
+    recovery_settle.c
+    recovery_supplies.c)

@@ -1,0 +1,10 @@
+cairn_sources(cairn_cluster
+    follow.c
+    what_if.c
+    what_if_answers.c
+    what_if_begin.c
+    what_if_hand.c
+    what_if_lane.c
+    what_if_report.c
+    what_if_settle.c
+    what_if_text.c)

@@ -1,0 +1,10 @@
+cairn_sources(cairn_cluster
+    cluster.c
+    state.c)
+
+add_subdirectory(requests)
+add_subdirectory(reads)
+add_subdirectory(hunts)
+add_subdirectory(nodes)
+add_subdirectory(replicas)
+add_subdirectory(snapshots)

@@ -1,0 +1,9 @@
+cairn_sources(cairn_cluster
+    epochs.c
+    exchange.c
+    frozen.c
+    hunt_commands.c
+    pausing.c
+    rollout.c
+    settle.c
+    summary_parts.c)

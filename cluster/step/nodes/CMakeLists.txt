@@ -1,0 +1,17 @@
+cairn_sources(cairn_cluster
+    clocks.c
+    health.c
+    inquiry.c
+    join.c
+    last_addresses.c
+    level.c
+    links.c
+    member_states.c
+    membership.c
+    secret.c
+    stalls.c
+    start.c
+    starting.c
+    system.c
+    system_copy.c
+    watermark.c)

@@ -1,0 +1,9 @@
+cairn_sources(cairn_cluster
+    query.c
+    query_as_of.c
+    query_events.c
+    query_list.c
+    query_merge.c
+    query_read.c
+    scatter.c
+    stale_reads.c)

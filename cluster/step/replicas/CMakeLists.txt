@@ -1,0 +1,7 @@
+cairn_sources(cairn_cluster
+    groups.c
+    grow.c
+    moves.c
+    planning.c
+    quiesce.c
+    restore.c)

@@ -1,0 +1,9 @@
+cairn_sources(cairn_cluster
+    actions.c
+    corrections.c
+    forward.c
+    hunt_numbers.c
+    join_quota.c
+    leaders.c
+    player_commands.c
+    router.c)

@@ -1,0 +1,9 @@
+cairn_sources(cairn_cluster
+    hunt_command.c
+    hunt_quota.c
+    placement.c
+    plan.c
+    reshape.c
+    system_recover.c
+    system_snapshot.c
+    system_state.c)

@@ -1,0 +1,11 @@
+cairn_sources(cairn_cluster
+    action.c
+    code.c
+    correction.c
+    effects.c
+    gossip.c
+    hunt_event.c
+    player_command.c
+    record.c
+    result.c
+    settings.c)

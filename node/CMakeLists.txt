@@ -1,0 +1,25 @@
+# Everything that cairnd does beside the core. The folders of the first group add their sources to it.
+cairn_library(cairn_node SYSTEM
+    LINKS cairn_proto cairn_description cairn_site PkgConfig::JANSSON PkgConfig::ROCKSDB PkgConfig::LIBEVENT
+          PkgConfig::OPENSSL PkgConfig::YAML PkgConfig::UTF8PROC PkgConfig::ZLIB http_parser nng::nng
+          Threads::Threads m)
+
+add_subdirectory(base)
+add_subdirectory(hunts)
+add_subdirectory(http)
+add_subdirectory(store)
+add_subdirectory(peers)
+add_subdirectory(config)
+add_subdirectory(turn)
+add_subdirectory(recover)
+add_subdirectory(backup)
+add_subdirectory(feed)
+add_subdirectory(routes)
+
+cairn_program(cairnd LTO LINKS cairn_node cairn_option SOURCES main.c)
+
+# The other programs.
+add_subdirectory(import)
+add_subdirectory(ctl)
+add_subdirectory(replay)
+add_subdirectory(relay)

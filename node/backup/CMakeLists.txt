@@ -1,0 +1,5 @@
+cairn_sources(cairn_node
+    backup_file.c
+    backup_log.c
+    backup_read.c
+    restore.c)

@@ -1,0 +1,30 @@
+cairn_library(cairn_ctl SYSTEM
+    LINKS cairn_import PkgConfig::QRENCODE
+    SOURCES
+        backup_command.c
+        client.c
+        cluster_commands.c
+        code_sheet.c
+        codes_command.c
+        correction_commands.c
+        csv_file.c
+        events_command.c
+        export_command.c
+        first_command.c
+        hunt_commands.c
+        import_command.c
+        input.c
+        level_command.c
+        node_commands.c
+        pages.c
+        pause_commands.c
+        player_commands.c
+        print.c
+        screen.c
+        stamp_text.c
+        status_command.c
+        traffic.c
+        verify_command.c
+        watch_command.c)
+
+cairn_program(cairnctl LINKS cairn_ctl cairn_option SOURCES main.c)

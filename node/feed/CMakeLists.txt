@@ -1,0 +1,9 @@
+cairn_sources(cairn_node
+    bundle.c
+    feed.c
+    feed_pages.c
+    feeds.c
+    place.c
+    reader.c
+    readers.c
+    stream_text.c)

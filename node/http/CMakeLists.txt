@@ -1,0 +1,22 @@
+cairn_sources(cairn_node
+    gzip.c
+    handshakes.c
+    http.c
+    http_chunks.c
+    http_client.c
+    http_connection.c
+    http_cors.c
+    http_head.c
+    http_input.c
+    http_inside.c
+    http_last.c
+    http_option.c
+    http_received.c
+    http_reply.c
+    http_request.c
+    http_secure.c
+    http_socket.c
+    http_stream.c
+    http_target.c
+    http_trust.c
+    proxy.c)

@@ -1,0 +1,12 @@
+cairn_sources(cairn_node
+    event_cursor.c
+    event_json.c
+    hunt_file.c
+    hunt_file_fault.c
+    hunt_file_notes.c
+    hunt_file_scalar.c
+    hunt_file_section.c
+    hunt_json.c
+    hunt_summary.c
+    joiners.c
+    player_name.c)

@@ -1,0 +1,21 @@
+cairn_sources(cairn_node
+    bulk.c
+    closer.c
+    drop_log.c
+    endpoint.c
+    key_ring.c
+    lookup.c
+    peer_conn.c
+    peer_listener.c
+    peers.c
+    peers_queue.c
+    peers_send.c
+    peers_watch.c
+    peers_where.c
+    rpc.c
+    rpc_client.c
+    rpc_http.c
+    rpc_payload.c
+    rpc_server.c
+    seeds.c
+    sp.c)

@@ -1,0 +1,31 @@
+# The parts that need no client library.
+cairn_library(cairn_events SYSTEM
+    LINKS cairn_node
+    SOURCES
+        delivery.c
+        event.c
+        place.c
+        place_file.c
+        sse.c
+        time_text.c
+        webhook_sign.c)
+
+set(sources
+    feed.c
+    jetstream.c
+    main.c
+    postgres.c
+    relay.c
+    sink.c
+    stall_log.c
+    stop.c
+    webhook.c
+    webhook_call.c)
+if(CURL_FOUND AND PQ_FOUND AND NATS_FOUND)
+    cairn_program(cairn-relay
+        LINKS cairn_events cairn_option PkgConfig::CURL PkgConfig::PQ PkgConfig::NATS
+        SOURCES ${sources})
+else()
+    message(STATUS "cairn-relay is not built: libcurl, libpq or libnats is missing")
+    cairn_listed(${sources})
+endif()

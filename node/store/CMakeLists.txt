@@ -1,0 +1,22 @@
+cairn_sources(cairn_node
+    archive.c
+    archive_file.c
+    archive_folder.c
+    archive_old.c
+    archive_segment.c
+    disk_space.c
+    paced.c
+    snapshot_file.c
+    snapshots.c
+    snapshots_files.c
+    snapshots_worker.c
+    store_fill.c
+    store_format.c
+    store_framing.c
+    store_measure.c
+    store_open.c
+    store_pace.c
+    store_parts.c
+    store_read.c
+    store_recovery.c
+    store_write.c)

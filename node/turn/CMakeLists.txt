@@ -1,0 +1,18 @@
+cairn_sources(cairn_node
+    admission.c
+    alarms.c
+    contacts.c
+    identity.c
+    inbox.c
+    metrics.c
+    node.c
+    node_alarms.c
+    node_open.c
+    node_peers.c
+    node_requests.c
+    node_restore.c
+    node_snapshots.c
+    node_turn.c
+    pace.c
+    rejoin.c
+    restore_marker.c)
