@@ -107,7 +107,7 @@ static void start(struct world *world)
     moves_draw(world);
     caps_draw(world);
     outages_draw(world);
-    orders_draw(world);
+    hunt_commands_draw(world);
     directories_draw(world);
     organiser_draw(world);
     corrections_draw(world);
@@ -152,7 +152,7 @@ static uint64_t next_moment(const struct world *world)
     next = earliest(next, earliest(organiser_next_us(world), follower_next_us(world)));
     if (!world->quiet) {
         next = earliest(next, directories_next_us(world));
-        next = earliest(next, earliest(orders_next_us(world), corrections_next_us(world)));
+        next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
         next = earliest(next, hunts_next_us(world));
     }
     if (!world->quiet && !directories_hold(world)) {
@@ -176,7 +176,7 @@ static void advance(struct world *world)
         directories_wake(world);
     moves_wake(world);
     if (!world->quiet) {
-        orders_wake(world);
+        hunt_commands_wake(world);
         hunts_wake(world);
     }
     if (!world->quiet && !directories_hold(world)) {

@@ -205,7 +205,7 @@ static void take_result(struct world *world, struct request *request, uint32_t a
         return;
     }
     /* Its seq is not used up: some send it again until the hunt goes on. */
-    if (result->why == WHY_PAUSED && orders_insist(world)) {
+    if (result->why == WHY_PAUSED && hunt_commands_insist(world)) {
         remember(world, action, result);
         return;
     }

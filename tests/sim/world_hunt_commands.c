@@ -12,7 +12,7 @@ static void schedule(struct world *world)
         world->now_us + rng_between(&hunt_commands->rng, 1, 2 * hunt_commands->every_us);
 }
 
-void commands_draw(struct world *world)
+void hunt_commands_draw(struct world *world)
 {
     struct world_hunt_commands *hunt_commands = &world->hunt_commands;
     rng_init(&hunt_commands->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1515);
@@ -57,7 +57,7 @@ static void command(struct world *world, struct node *node)
     node_event(world, node, &event);
 }
 
-void commands_wake(struct world *world)
+void hunt_commands_wake(struct world *world)
 {
     if (world->now_us < world->hunt_commands.next_us)
         return;
@@ -67,12 +67,12 @@ void commands_wake(struct world *world)
         command(world, node);
 }
 
-uint64_t commands_next_us(const struct world *world)
+uint64_t hunt_commands_next_us(const struct world *world)
 {
     return world->hunt_commands.next_us;
 }
 
-bool commands_insist(struct world *world)
+bool hunt_commands_insist(struct world *world)
 {
     return !world->quiet && rng_chance(&world->hunt_commands.rng, 1, 2);
 }

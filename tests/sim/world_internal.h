@@ -467,11 +467,11 @@ bool moves_left_out(const struct world *world, const struct node *node);
 bool moves_done(struct world *world);
 
 /* world_hunt_commands.c */
-void orders_draw(struct world *world);
-void orders_wake(struct world *world);
-uint64_t orders_next_us(const struct world *world);
+void hunt_commands_draw(struct world *world);
+void hunt_commands_wake(struct world *world);
+uint64_t hunt_commands_next_us(const struct world *world);
 /* Whether a player sends this again, who was told that the hunt is paused. */
-bool orders_insist(struct world *world);
+bool hunt_commands_insist(struct world *world);
 
 /* world_clients.c */
 void clients_start(struct world *world);
