@@ -3,6 +3,7 @@
 FROM debian:bookworm-slim AS build
 WORKDIR /src
 COPY dev .
+COPY scripts/ scripts/
 RUN ./dev install build
 COPY . .
 RUN ./dev package

@@ -1,0 +1,290 @@
+# shellcheck shell=bash
+# Installs dependencies on Debian 12 or later. Sourced by ./dev.
+
+BUILD_PACKAGES=(gcc libc6-dev binutils cmake ninja-build pkg-config
+    libraft-dev librocksdb-dev libnng-dev libevent-dev libhttp-parser-dev libjansson-dev
+    libyaml-dev liblz4-dev libxxhash-dev libprotobuf-c-dev protobuf-c-compiler
+    libsodium-dev libssl-dev zlib1g-dev libcsv-dev libexpat1-dev libutf8proc-dev libcmocka-dev
+    libqrencode-dev libcurl4-openssl-dev libpq-dev libnats-dev
+    help2man dpkg-dev file)
+
+LINT_PACKAGES=(clang-format clang-tidy flake8 mypy node-typescript nodejs shellcheck python3 python3-yaml git)
+
+# Fault injection by cairn-chaos.
+CHAOS_PACKAGES=(python3 iproute2 nftables iptables libfaketime strace e2fsprogs mount util-linux)
+
+# libcyaml-dev builds the first release, which the tests upgrade. redis-tools contains the server
+# too, and unlike redis-server does not start it.
+TEST_PACKAGES=(ccache clang libclang-rt-dev lld curl libcyaml-dev libjemalloc2 protobuf-compiler
+    python3-jsonschema python3-lz4 python3-protobuf python3-cryptography
+    chromium openssl lua5.1 redis-tools)
+
+# Reads QR codes back. Debian 13 renamed it.
+if grep -qs '^VERSION_ID="1[3-9]"' /etc/os-release; then
+    TEST_PACKAGES+=(libzbar0t64)
+else
+    TEST_PACKAGES+=(libzbar0)
+fi
+
+PACKAGING_PACKAGES=(debootstrap lintian)
+
+# CMakeLists.txt explains the minimum for libraft. The one for libevent has eight security fixes.
+declare -A AT_LEAST=([libraft-dev]=0.22.1 [libevent-dev]=2.1.12-stable-8+deb12u1)
+
+# Prints the given packages that are missing or too old. A bare chroot has no /dev/fd, so this file
+# avoids process substitution.
+missing_packages() {
+    local -A have=()
+    local name state version
+    while read -r name state version; do
+        if [[ $state == ?i* ]]; then have[$name]=$version; fi
+    done <<<"$(dpkg-query -W -f '${Package} ${db:Status-Abbrev} ${Version}\n' "$@" 2>/dev/null)"
+    for name in "$@"; do
+        if [[ -z ${have[$name]-} ]]; then
+            say "$name"
+        elif [[ -n ${AT_LEAST[$name]-} ]] &&
+            ! dpkg --compare-versions "${have[$name]}" ge "${AT_LEAST[$name]}"; then
+            say "$name"
+        fi
+    done
+}
+
+as_root() {
+    if [[ $(id -u) == 0 ]]; then
+        "$@"
+    elif command -v sudo >/dev/null; then
+        sudo -- "$@"
+    else
+        die "needs root or sudo to run: $*"
+    fi
+}
+
+apt_get() {
+    as_root env DEBIAN_FRONTEND=noninteractive apt-get -q -o Dpkg::Use-Pty=0 -o Acquire::Retries=3 \
+        -o DPkg::Lock::Timeout=300 "$@" </dev/null
+}
+
+# The newest version of a package in the machine's apt sources, regardless of their priorities.
+newest_offered() {
+    apt-cache madison "$1" 2>/dev/null | awk '{ print $3 }' | {
+        local newest='' version
+        while read -r version; do
+            if [[ -z $newest ]] || dpkg --compare-versions "$version" gt "$newest"; then
+                newest=$version
+            fi
+        done
+        say "$newest"
+    }
+}
+
+# Prints the first stanza of a deb822 file that carries the release itself, with another suite and
+# a suffix on its URI. The key and options are kept.
+derived_stanza() { # codename suite appendix file
+    awk -v codename="$1" -v suite="$2" -v appendix="$3" '
+        function flush_stanza() {
+            if (wanted && !disabled && !done) { printf "%s", text; done = 1 }
+            text = ""; wanted = 0; disabled = 0
+        }
+        /^[ \t]*$/ { flush_stanza(); next }
+        /^#/ { next }
+        tolower($1) == "types:" { text = text "Types: deb\n"; next }
+        tolower($1) == "uris:" {
+            text = text "URIs:"
+            for (i = 2; i <= NF; i++) { sub(/\/$/, "", $i); text = text " " $i appendix }
+            text = text "\n"
+            next
+        }
+        tolower($1) == "suites:" {
+            for (i = 2; i <= NF; i++) if ($i == codename) wanted = 1
+            text = text "Suites: " suite "\n"
+            next
+        }
+        tolower($1) == "components:" { text = text "Components: main\n"; next }
+        tolower($1) == "enabled:" && tolower($2) == "no" { disabled = 1 }
+        { text = text $0 "\n" }
+        END { flush_stanza() }' "$4"
+}
+
+# The same for the one-line format: deb [options] address suite components.
+derived_line() { # codename suite appendix file
+    awk -v codename="$1" -v suite="$2" -v appendix="$3" '
+        $1 != "deb" { next }
+        {
+            at = 2
+            if ($2 ~ /^\[/) {
+                while ($at !~ /\]$/ && at < NF) at++
+                at++
+            }
+            if ($(at + 1) != codename || !/[ \t]main([ \t]|$)/) next
+            sub(/\/$/, "", $at)
+            line = $1
+            for (i = 2; i <= at; i++) line = line " " $i
+            print line appendix " " suite " main"
+            exit
+        }' "$4"
+}
+
+# Adds another suite of the release, derived from the machine's own apt source, so that no host is
+# named here and a local mirror or proxy is used.
+add_suite() { # backports|security appendix-to-the-address
+    local codename suite file text target
+    # shellcheck source=/dev/null
+    codename=$(. /etc/os-release && printf '%s' "${VERSION_CODENAME-}")
+    [[ -n $codename ]] || die "cannot add $1: /etc/os-release has no VERSION_CODENAME"
+    suite=$codename-$1
+    for file in /etc/apt/sources.list.d/debian.sources /etc/apt/sources.list \
+        /etc/apt/sources.list.d/*.sources /etc/apt/sources.list.d/*.list; do
+        [[ -r $file ]] || continue
+        if [[ $file == *.sources ]]; then
+            text=$(derived_stanza "$codename" "$suite" "$2" "$file")
+            target=/etc/apt/sources.list.d/cairn-$1.sources
+        else
+            text=$(derived_line "$codename" "$suite" "$2" "$file")
+            target=/etc/apt/sources.list.d/cairn-$1.list
+        fi
+        [[ -n $text ]] || continue
+        say "adding $suite, derived from $file"
+        printf '%s\n' "$text" | as_root tee "$target" >/dev/null
+        if ! apt_get update; then
+            as_root rm -f "$target"
+            die "$suite is not available from the source in $file; add it to /etc/apt yourself"
+        fi
+        return
+    done
+    die "no source of $codename in /etc/apt to derive $suite from"
+}
+
+is_offered() { # package
+    dpkg --compare-versions "$(newest_offered "$1")" ge "${AT_LEAST[$1]}"
+}
+
+# Prints the apt-get arguments for the newest version of a package. Backports have a lower priority
+# than the release, so the library that belongs to the headers must be named too.
+with_version() { # package
+    local version
+    version=$(newest_offered "$1")
+    say "$1=$version"
+    if [[ $1 == libraft-dev ]]; then
+        apt-cache show "$1=$version" | sed -n 's/^Depends:.*\(libraft[0-9]*\) (= \([^)]*\)).*/\1=\2/p'
+    fi
+}
+
+install_missing() { # packages
+    if ! command -v dpkg-query >/dev/null; then
+        say "not a Debian system: nothing installed; CMake will report what is missing"
+        return
+    fi
+    local missing wanted=() name pinned
+    missing=$(missing_packages "$@")
+    [[ -n $missing ]] || return 0
+    say "installing ${missing//$'\n'/ }"
+    apt_get update
+    for name in $missing; do
+        if [[ -z ${AT_LEAST[$name]-} ]]; then
+            wanted+=("$name")
+            continue
+        fi
+        if ! is_offered "$name"; then
+            case $name in
+            libraft-dev) add_suite backports '' ;;
+            libevent-dev) add_suite security -security ;;
+            esac
+        fi
+        is_offered "$name" || die "$name ${AT_LEAST[$name]} or newer is required, but no apt source offers it"
+        for pinned in $(with_version "$name"); do wanted+=("$pinned"); done
+    done
+    apt_get install -y --no-install-recommends "${wanted[@]}"
+    missing=$(missing_packages "$@")
+    [[ -z $missing ]] || die "still missing or too old: ${missing//$'\n'/ }"
+}
+
+has_program() { command -v "$1" >/dev/null || [[ -x build/tools/$1 ]]; }
+
+# Extracts one program from a package whose installation would start a server.
+extract_program() { # program folder package
+    local folder
+    if has_program "$1"; then return; fi
+    if [[ -z $(newest_offered "$3") ]]; then apt_get update; fi
+    say "extracting $1 from the Debian package $3"
+    mkdir -p build/tools
+    folder=$(mktemp -d)
+    (cd "$folder" && apt-get -q -o Acquire::Retries=3 -o APT::Sandbox::User=root download "$3") ||
+        die "cannot download the package $3"
+    dpkg-deb --fsys-tarfile "$folder/$3"_*.deb |
+        tar -x -C "$folder" --strip-components=3 ".$2/$1"
+    mv "$folder/$1" "build/tools/$1"
+    rm -rf "$folder"
+}
+
+# The npm packages of tests/browser/package-lock.json: test tools, ESLint, and the sources of the
+# pages' vendored files. The build needs none of them.
+get_browser_tools() {
+    local tools=build/browser
+    if cmp -s tests/browser/package-lock.json $tools/installed; then return; fi
+    if ! command -v npm >/dev/null; then install_missing npm; fi
+    say "installing the packages of tests/browser/package-lock.json"
+    mkdir -p $tools
+    cp tests/browser/package.json tests/browser/package-lock.json $tools/
+    if (cd $tools && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error); then
+        cp tests/browser/package-lock.json $tools/installed
+    else
+        say "npm failed: the browser tests will be skipped"
+    fi
+}
+
+dev_pages() {
+    [[ "$*" == update ]] || die "pages takes 'update'"
+    command -v npm >/dev/null || install_missing nodejs npm
+    # Keep the registry's address out of the lock file.
+    (cd tests/browser && npm update --package-lock-only --omit-lockfile-registry-resolved \
+        --ignore-scripts --no-audit --no-fund)
+    get_browser_tools
+    cmp -s tests/browser/package-lock.json build/browser/installed || die "nothing was fetched"
+    python3 -B tests/style/vendor "$PWD" --update build/browser/node_modules
+}
+
+# promtool checks the metrics and alerts. It has its own package since Debian 13.
+get_promtool() {
+    local package=promtool
+    if has_program promtool; then return; fi
+    if [[ -z $(newest_offered prometheus) ]]; then apt_get update; fi
+    if [[ -z $(newest_offered promtool) ]]; then package=prometheus; fi
+    extract_program promtool /usr/bin "$package"
+}
+
+# The relay's test starts its own server, so keep the package from creating and running one.
+install_postgresql() (
+    folder=/etc/postgresql-common/createcluster.d
+    [[ -n $(missing_packages postgresql) ]] || exit 0
+    # Always undo this, so that a later installation creates its database.
+    trap 'as_root rm -f "$folder/cairn-dev.conf"' EXIT
+    as_root mkdir -p "$folder"
+    say 'create_main_cluster = false' | as_root tee "$folder/cairn-dev.conf" >/dev/null
+    install_missing postgresql
+)
+
+install_lint_tools() {
+    install_missing "${BUILD_PACKAGES[@]}" "${LINT_PACKAGES[@]}"
+    get_browser_tools
+}
+
+install_test_tools() {
+    install_missing "${BUILD_PACKAGES[@]}" "${LINT_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${CHAOS_PACKAGES[@]}"
+    get_browser_tools
+    if command -v dpkg-query >/dev/null; then
+        get_promtool
+        extract_program nats-server /usr/sbin nats-server
+        install_postgresql
+    fi
+}
+
+dev_install() {
+    case "${1-}" in
+    '')
+        install_test_tools
+        install_missing "${PACKAGING_PACKAGES[@]}"
+        ;;
+    build) install_missing "${BUILD_PACKAGES[@]}" ;;
+    *) die "install takes 'build' or nothing" ;;
+    esac
+}

@@ -1,0 +1,61 @@
+# shellcheck shell=bash
+# Counts passed, failed and skipped tests over several ctest runs. Sourced by ./dev.
+
+PASSED=0
+FAILURES=()
+SKIPS=()
+
+# The end of each failed test's output. The summary repeats it, because CI shows only the end of a log.
+FAILURE_OUTPUT=
+
+# Adds the results of one ctest run. A cmocka case that skips itself counts as a skip of its own,
+# although ctest reports its program as passed.
+tally_ctest() { # preset exit-code ctest-output LastTest.log
+    local before=${#FAILURES[@]} result name
+    while read -r result name; do
+        case $result in
+        passed) PASSED=$((PASSED + 1)) ;;
+        skipped) SKIPS+=("$name ($1)") ;;
+        failed) FAILURES+=("$name ($1)") ;;
+        esac
+    done <<<"$(
+        awk '/^ *[0-9]+\/[0-9]+ +Test +#[0-9]+: / {
+            print (/ Passed +[0-9.]+ sec$/ ? "passed" : /\*\*\*Skipped/ ? "skipped" : "failed"), $4
+        }' "$3"
+        if [[ -f $4 ]]; then
+            awk '/^[0-9]+\/[0-9]+ Test: / { test = $3 }
+                 /^\[  SKIPPED \] [a-z_][a-z0-9_]*$/ && !seen[test, $4]++ { print "skipped", test ":" $4 }' "$4"
+        fi
+    )"
+    if (($2 != 0 && ${#FAILURES[@]} == before)); then FAILURES+=("ctest ($1)"); fi
+    FAILURE_OUTPUT+=$(awk '
+        function flush(    i) {
+            for (i = count > 20 ? count - 20 : 0; i < count; i++) print substr(lines[i], 1, 300)
+            count = failed = 0
+        }
+        /^ *[0-9]+\/[0-9]+ +Test +#|^ +Start +[0-9]+: |% tests passed/ {
+            flush()
+            if (/ Test +#.*\*\*\*/ && !/\*\*\*Skipped/) { failed = 1; print "\n" $0 }
+            next
+        }
+        failed && NF && !/^\[ +(RUN|OK) +\]/ { lines[count++] = $0 }
+        END { flush() }' "$3")
+}
+
+# Runs a command, and counts it as one test.
+tally_command() { # command...
+    say "$*"
+    if "$@"; then
+        PASSED=$((PASSED + 1))
+    else
+        FAILURES+=("$*")
+    fi
+}
+
+tally_summary() {
+    local name
+    say "$FAILURE_OUTPUT"
+    for name in "${SKIPS[@]}"; do say "skipped: $name"; done
+    for name in "${FAILURES[@]}"; do say "failed: $name"; done
+    say "$PASSED passed, ${#FAILURES[@]} failed, ${#SKIPS[@]} skipped"
+}

@@ -1,0 +1,16 @@
+foreach(name IN ITEMS scale versus moves)
+    cairn_python_test(unit_bench_${name} unit 60 bench/test_${name}.py)
+endforeach()
+
+# The benchmarks in their shortest form: they must measure everything, however slow the result.
+function(cairn_bench_test name)
+    cairn_python_test(integration_${name} integration 240 bench/bench.py ${ARGN}
+        --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/${name}" NEEDS programs)
+endfunction()
+cairn_bench_test(bench smoke)
+cairn_bench_test(bench_cluster cluster-smoke)
+cairn_bench_test(bench_scale scale-smoke)
+set_property(TEST integration_bench_scale PROPERTY SKIP_REGULAR_EXPRESSION "nodes cannot be held")
+
+# Fails if memory grows without an explanation.
+cairn_bench_test(soak soak 1 --players 5000 --growth-max 2)

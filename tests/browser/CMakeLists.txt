@@ -1,0 +1,5 @@
+cairn_test(unit_play_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules.js")
+cairn_test(unit_screen_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/screen_rules.js")
+cairn_test(integration_browser integration 240
+    COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js" NEEDS cairnd cairnctl)
+cairn_slow_tests(integration_browser 90)

@@ -1,0 +1,6 @@
+foreach(name IN ITEMS judge judge_hand organiser scenario)
+    cairn_python_test(unit_chaos_${name} unit 120 chaos/test_${name}.py)
+endforeach()
+cairn_python_test(chaos_leftovers chaos 60 chaos/test_disk.py)
+cairn_python_test(chaos_short chaos 240 ../chaos/rig/cairn-chaos run "${PROJECT_SOURCE_DIR}/chaos/scenarios/short"
+    --seed 1 --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/chaos" NEEDS programs)

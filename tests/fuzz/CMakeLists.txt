@@ -1,0 +1,68 @@
+set(CAIRN_FUZZ_SECONDS 30 CACHE STRING "How long a fuzz test runs")
+set(work "${PROJECT_BINARY_DIR}/fuzz")
+
+cairn_library(cairn_fuzz LINKS cairn_node SOURCES replay.c)
+cairn_test_program(fuzz_seeds seeds.c cairn_node)
+add_custom_target(fuzzers DEPENDS fuzz_seeds)
+file(MAKE_DIRECTORY "${work}/seeds")
+cairn_test(fuzz_seeds fuzz 60 COMMAND fuzz_seeds "${work}/seeds" NEEDS fuzz_seeds)
+set_tests_properties(fuzz_seeds PROPERTIES FIXTURES_SETUP fuzz_seeds)
+
+# cairn_fuzz_target(NAME LIBS...): fuzz_NAME.c, seeded from corpus/NAME and by seeds.c, with the dictionary NAME.dict if
+# there is one. In the preset `fuzz`, libFuzzer runs it and keeps its corpus and findings in build/fuzz/fuzz. In the
+# other presets the test replays the seeds.
+function(cairn_fuzz_target name)
+    set(target fuzz_${name})
+    set(seeds "${work}/seeds/${name}")
+    if(IS_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}")
+        list(APPEND seeds "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}")
+    endif()
+    cairn_test_program(${target} ${target}.c ${ARGN})
+    if(NOT CAIRN_SANITIZE MATCHES "fuzzer")
+        target_link_libraries(${target} PRIVATE cairn_fuzz)
+        cairn_test(${target} unit 60 COMMAND ${target} ${seeds} NEEDS ${target} fuzz_seeds)
+    else()
+        set_source_files_properties(${target}.c PROPERTIES COMPILE_OPTIONS -O1)
+        target_link_options(${target} PRIVATE -fsanitize=fuzzer)
+        file(MAKE_DIRECTORY "${work}/learned/${name}" "${work}/found" "${work}/seeds/${name}")
+        if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${name}.dict")
+            list(PREPEND seeds "-dict=${CMAKE_CURRENT_SOURCE_DIR}/${name}.dict")
+        endif()
+        math(EXPR timeout_s "${CAIRN_FUZZ_SECONDS} + 60")
+        cairn_test(${target} fuzz ${timeout_s}
+            COMMAND ${target} -max_total_time=${CAIRN_FUZZ_SECONDS} -rss_limit_mb=1024 -max_len=8192 -timeout=10
+                    -error_exitcode=1 -print_final_stats=1 "-artifact_prefix=${work}/found/${name}-"
+                    "${work}/learned/${name}" ${seeds}
+            NEEDS ${target} fuzz_seeds)
+        # Large blocks are allocated and freed for every input, so keep their shadow memory mapped.
+        set_property(TEST ${target} APPEND PROPERTY ENVIRONMENT
+            "ASAN_OPTIONS=clear_shadow_mmap_threshold=16777216:quarantine_size_mb=4")
+        add_dependencies(fuzzers ${target})
+    endif()
+    set_tests_properties(${target} PROPERTIES FIXTURES_REQUIRED fuzz_seeds)
+endfunction()
+
+cairn_fuzz_target(against cairn_replay)
+cairn_fuzz_target(archive_file cairn_node)
+cairn_fuzz_target(backup_file cairn_node)
+cairn_fuzz_target(baseline cairn_baseline)
+cairn_fuzz_target(envelope cairn_proto)
+cairn_fuzz_target(frame_lz4 cairn_proto)
+cairn_fuzz_target(gossip cairn_proto)
+cairn_fuzz_target(http cairn_node)
+cairn_fuzz_target(hunt_file cairn_node)
+cairn_fuzz_target(import cairn_import)
+cairn_fuzz_target(json_actions cairn_node)
+cairn_fuzz_target(peer_message cairn_proto)
+cairn_fuzz_target(player_token cairn_proto)
+cairn_fuzz_target(proof cairn_proto)
+cairn_fuzz_target(protobuf_actions cairn_proto)
+cairn_fuzz_target(range_log cairn_engine_checks)
+cairn_fuzz_target(relay cairn_events)
+cairn_fuzz_target(rpc cairn_node)
+cairn_fuzz_target(settle cairn_cluster)
+cairn_fuzz_target(snapshot cairn_engine_checks)
+cairn_fuzz_target(snapshot_file cairn_node)
+cairn_fuzz_target(sp cairn_node)
+cairn_fuzz_target(summary cairn_cluster)
+cairn_fuzz_target(system_log cairn_cluster)

@@ -1,0 +1,120 @@
+# Real processes and sockets. Programs are found in $CAIRN_BIN.
+set(node_programs cairnd cairnctl cairn-load)
+set(all_programs ${node_programs} cairn-follow cairn-bench cairn-attack cairn-replay)
+if(TARGET cairn-relay)
+    list(APPEND all_programs cairn-relay)
+endif()
+
+# cairn_integration_test(NAME LIBS...): test_NAME.c.
+function(cairn_integration_test name)
+    cairn_cmocka_test(integration ${name} 240 ${ARGN})
+    add_dependencies(integration_${name} ${node_programs})
+endfunction()
+
+cairn_integration_test(bad_clients cairn_process)
+cairn_integration_test(bad_input cairn_process cairn_bad)
+cairn_integration_test(cluster_aged cairn_process)
+cairn_integration_test(cluster_behind cairn_process)
+cairn_integration_test(cluster_hunts cairn_process)
+cairn_integration_test(cluster_kill cairn_process)
+cairn_integration_test(cluster_moves cairn_process)
+cairn_integration_test(cluster_names cairn_process)
+cairn_integration_test(cluster_parted cairn_process)
+cairn_integration_test(cluster_pause cairn_process)
+cairn_integration_test(cluster_peers cairn_process)
+cairn_integration_test(cluster_ranges cairn_process)
+cairn_integration_test(cluster_return cairn_process)
+cairn_integration_test(cluster_rpc cairn_process)
+cairn_integration_test(cluster_stale cairn_process)
+cairn_integration_test(cluster_status cairn_process)
+cairn_integration_test(cluster_used cairn_process)
+cairn_integration_test(directories cairn_process cairn_scratch)
+cairn_integration_test(disk_errors cairn_process cairn_scratch)
+cairn_integration_test(disk_full cairn_process m)
+cairn_integration_test(engine_bench PkgConfig::JANSSON)
+cairn_integration_test(kill cairn_process)
+cairn_integration_test(limits cairn_process cairn_bad)
+cairn_integration_test(metrics cairn_process m)
+cairn_integration_test(node cairn_process cairn_scratch)
+cairn_integration_test(operating cairn_process)
+cairn_integration_test(overload cairn_process)
+cairn_integration_test(peers cairn_node)
+cairn_integration_test(peers_messages cairn_node)
+cairn_integration_test(peers_names cairn_node)
+cairn_integration_test(power cairn_process)
+cairn_integration_test(promtool cairn_process)
+cairn_integration_test(record cairn_process m)
+cairn_integration_test(recover cairn_process)
+cairn_integration_test(recover_stale cairn_process)
+cairn_integration_test(snapshot_damage cairn_process)
+cairn_integration_test(snapshot_kill cairn_process cairn_node Threads::Threads)
+cairn_integration_test(stop cairn_process)
+cairn_integration_test(store_flip cairn_scratch)
+cairn_integration_test(store_space cairn_scratch)
+cairn_integration_test(tls cairn_process cairn_certificates cairn_node)
+cairn_integration_test(tool_limits cairn_node)
+cairn_integration_test(tools cairn_node)
+cairn_integration_test(transport cairn_node)
+
+foreach(name IN ITEMS bad_clients engine_bench tls tool_limits tools)
+    add_dependencies(integration_${name} ${all_programs})
+endforeach()
+
+# It opens the store a hundred thousand times: a minute on a quiet machine, many on a busy one.
+set_tests_properties(integration_store_flip PROPERTIES TIMEOUT 2400)
+
+cairn_python_test(integration_contract integration 240 integration/test_contract.py NEEDS ${node_programs})
+foreach(name IN ITEMS against backup backup_command clients codes description events_live import late monitoring proof
+                      results stored_data what_if)
+    cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS ${all_programs})
+endforeach()
+
+# A sanitizer checks the tool; a whole cluster under one would only be slow.
+if(NOT CAIRN_SANITIZE)
+    set(with_cluster cluster)
+endif()
+cairn_python_test(integration_replay integration 240 integration/test_replay.py ${with_cluster} NEEDS ${all_programs})
+if(TARGET cairn-relay)
+    cairn_python_test(integration_relay integration 240 integration/test_relay.py ${with_cluster} NEEDS ${all_programs})
+endif()
+
+# Tests in which threads and nodes interact, for ThreadSanitizer.
+foreach(name IN ITEMS recover cluster_behind cluster_hunts cluster_kill cluster_parted cluster_pause cluster_peers
+                      cluster_rpc cluster_return disk_errors kill node overload peers peers_messages peers_names
+                      snapshot_kill stop transport)
+    set_property(TEST integration_${name} APPEND PROPERTY LABELS threads)
+endforeach()
+
+if(CAIRN_SANITIZE)
+    cairn_listed(test_cluster_large.c test_upgrade.c test_upgrade_five.c)
+else()
+    # Two dozen nodes need the whole machine.
+    cairn_integration_test(cluster_large cairn_process)
+    set_tests_properties(integration_cluster_large PROPERTIES RUN_SERIAL ON)
+
+    # Earlier releases are built from this repository's history, and upgraded.
+    set(earlier "${PROJECT_BINARY_DIR}/earlier")
+    function(cairn_earlier_release name commit)
+        cairn_test(integration_${name} integration 600
+            COMMAND "${PROJECT_SOURCE_DIR}/tests/earlier/build" "${PROJECT_SOURCE_DIR}" ${commit} "${earlier}/${commit}")
+        set_tests_properties(integration_${name} PROPERTIES FIXTURES_SETUP ${name})
+    endfunction()
+    cairn_earlier_release(first_release f6ad2cb)
+    cairn_earlier_release(level_5_release bb513f9)
+
+    cairn_integration_test(upgrade cairn_process)
+    cairn_integration_test(upgrade_five cairn_process)
+    set_tests_properties(integration_upgrade PROPERTIES FIXTURES_REQUIRED first_release)
+    set_tests_properties(integration_upgrade_five PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")
+    set_property(TEST integration_upgrade integration_upgrade_five APPEND PROPERTY ENVIRONMENT
+        "CAIRN_FIRST_RELEASE=${earlier}/f6ad2cb/bin/cairnd" "CAIRN_LEVEL_5_RELEASE=${earlier}/bb513f9/bin/cairnd")
+endif()
+
+cairn_slow_tests(
+    integration_level_5_release 400 integration_first_release 300 integration_store_flip 200
+    integration_upgrade_five 190 integration_contract 150 integration_upgrade 130 integration_cluster_aged 120
+    integration_cluster_kill 100 integration_relay 80 integration_tools 60 integration_cluster_behind 60
+    integration_cluster_pause 55 integration_power 45 integration_backup 45 integration_cluster_peers 45
+    integration_clients 40 integration_cluster_parted 40 integration_peers 35 integration_stop 35
+    integration_stored_data 30 integration_kill 30 integration_description 30 integration_cluster_hunts 25
+    integration_cluster_return 25 integration_cluster_ranges 25 integration_snapshot_kill 20)

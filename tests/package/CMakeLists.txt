@@ -1,0 +1,11 @@
+# The package on a bare Debian tree, which is made once for all presets, and an installation from a plain clone.
+set(machines "${PROJECT_SOURCE_DIR}/build/package")
+cairn_test(package_tree package 300 COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tree" "${machines}")
+cairn_test(package_made package 120
+    COMMAND "${PROJECT_SOURCE_DIR}/packaging/debian/build" "${PROJECT_BINARY_DIR}" NEEDS installed)
+set_tests_properties(package_tree package_made PROPERTIES FIXTURES_SETUP package)
+cairn_python_test(package_installed package 240 package/test_package.py "${machines}" "${PROJECT_BINARY_DIR}/package"
+    NEEDS installed)
+set_tests_properties(package_installed PROPERTIES FIXTURES_REQUIRED package)
+cairn_test(package_clone package 240
+    COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_clone" "${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/clone")
