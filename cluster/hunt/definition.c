@@ -96,12 +96,19 @@ static bool has_code(const struct definition *definition)
 
 uint32_t definition_rules(const struct definition *definition)
 {
-    if (code_given(&definition->join.code) || definition->tells_finds || has_code(definition))
-        return 4;
-    if (definition->has_frozen_at || definition->resumes != 0 || definition->ends ||
-        has_delay(definition))
-        return 3;
-    return definition->player_timing ? 2 : RULES_FIRST;
+    if (code_given(&definition->join.code))
+        return LEVEL_TOKENS;
+    if (definition->tells_finds)
+        return LEVEL_EVENTS;
+    if (has_code(definition))
+        return LEVEL_CODES;
+    if (definition->has_frozen_at)
+        return LEVEL_FROZEN_BOARDS;
+    if (definition->resumes != 0 || definition->ends)
+        return LEVEL_HUNT_COMMANDS;
+    if (has_delay(definition))
+        return LEVEL_DECAY_DELAY;
+    return definition->player_timing ? LEVEL_PLAYER_TIMING : RULES_FIRST;
 }
 
 struct definition_news definition_news(const struct definition *definition)
@@ -169,7 +176,7 @@ static void check_return(const struct treasure *treasure, bool was_limited, uint
                          uint32_t rules, struct definition_faults *faults)
 {
     char field[48];
-    if (rules > RULES_FIRST) {
+    if (rules >= LEVEL_TREASURES_KEPT) {
         check_limit(was_limited, treasure, at, faults);
         return;
     }

@@ -277,7 +277,7 @@ static enum status carry_out(const struct engine_correct_work *work)
 void engine_correct(struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected)
 {
-    CHECK(engine->rules >= 3);
+    CHECK(engine->rules >= LEVEL_CORRECTIONS);
     const struct engine_correct_work work = {
         .engine = engine,
         .asked = correction,

@@ -2,6 +2,7 @@
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_INTERNAL_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_INTERNAL_H
 
+#include "cluster/values/levels.h"
 #include "cluster/hunt/awards.h"
 #include "cluster/hunt/claims.h"
 #include "cluster/hunt/corrections.h"

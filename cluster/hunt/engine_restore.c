@@ -85,7 +85,7 @@ static bool take_treasures(struct reader *reader, struct hunt_state *hunt, uint3
         if (!take_name(reader, &hunt->names[i]))
             return false;
         hunt->awarded[i] = take_u32(reader);
-        hunt->returned[i] = rules >= 3 ? take_u32(reader) : 0;
+        hunt->returned[i] = rules >= LEVEL_CORRECTIONS ? take_u32(reader) : 0;
         hunt->awards[i].first = take_u32(reader);
         hunt->awards[i].last = take_u32(reader);
         hunt->first_epoch_plus_1[i] = take_u64(reader);
@@ -243,8 +243,9 @@ static bool take_tag(struct reader *reader, struct names *tags, uint32_t slot)
 
 static uint8_t known_flags(uint32_t rules)
 {
-    return (uint8_t)(FLAG_BUCKET | FLAG_PLACE | (rules >= 2 ? FLAG_AGAIN : 0) |
-                     (rules >= 3 ? FLAG_NAME : 0) | (rules >= 4 ? FLAG_TOKEN | FLAG_TAG : 0));
+    return (uint8_t)(FLAG_BUCKET | FLAG_PLACE | (rules >= LEVEL_SEQ_RECOVERY ? FLAG_AGAIN : 0) |
+                     (rules >= LEVEL_PLAYER_COMMANDS ? FLAG_NAME : 0) |
+                     (rules >= LEVEL_TOKENS ? FLAG_TOKEN | FLAG_TAG : 0));
 }
 
 static bool take_generation(struct reader *reader, struct hunt_state *hunt, struct player *player)

@@ -62,8 +62,9 @@ static bool take_place(const struct engine *engine, const struct pending_view *v
                        uint32_t *ret_at)
 {
     const uint16_t treasure = view->receipt->treasure;
-    const uint32_t left =
-        engine->rules >= 3 ? view->hunt->supply[treasure] : hunt_state_left(view->hunt, treasure);
+    const uint32_t left = engine->rules >= LEVEL_CORRECTIONS
+                              ? view->hunt->supply[treasure]
+                              : hunt_state_left(view->hunt, treasure);
     struct candidate_count *candidates = &view->hunt->candidates[treasure];
     if (candidates->count >= left)
         return false;
@@ -179,7 +180,7 @@ struct settle_position {
 static void enter_decision(struct engine *engine, struct settle_position *place,
                            enum decision_kind kind, uint32_t of)
 {
-    if (engine->rules < 3)
+    if (engine->rules < LEVEL_DECISIONS)
         return;
     const struct decision decision = {
         .hlc = place->hlc++, .log_index = place->log_index, .of = of, .kind = (uint8_t)kind};
@@ -321,7 +322,7 @@ static void enter_settled(struct engine *engine, uint64_t last_hlc, uint64_t log
 
 uint64_t engine_raise(struct engine *engine, uint32_t rules, uint64_t last_hlc, uint64_t log_index)
 {
-    const bool begins = engine->rules < 3 && rules >= 3;
+    const bool begins = engine->rules < LEVEL_DECISIONS && rules >= LEVEL_DECISIONS;
     engine->rules = rules;
     /* At the end of all stamps, where only a broken leader goes, none is left for them. */
     if (begins && last_hlc < UINT64_MAX - engine->receipts.count)

@@ -20,7 +20,7 @@ static const uint32_t block_elements[ENGINE_LISTS] = {
 
 unsigned engine_lists(uint32_t rules)
 {
-    return rules >= 3 ? ENGINE_LISTS : ENGINE_DECISIONS;
+    return rules >= LEVEL_CORRECTIONS ? ENGINE_LISTS : ENGINE_DECISIONS;
 }
 
 static const struct cut *cut_of(const struct engine *engine, enum engine_list list)
@@ -131,7 +131,7 @@ void engine_put_head(const struct engine *engine, struct writer *writer)
     put_u32(writer, engine->awards.count);
     put_u32(writer, engine->received.count);
     put_u32(writer, engine->given.count);
-    if (engine->rules < 3)
+    if (engine->rules < LEVEL_CORRECTIONS)
         return;
     put_u32(writer, engine->decisions.count);
     put_u32(writer, engine->corrections.count);
@@ -153,7 +153,8 @@ size_t engine_hunt_bytes(const struct engine *engine, uint16_t hunt)
     for (uint16_t i = 0; i < known->emoji_count; i++)
         bytes += 1U + known->emoji[i].length;
     for (uint16_t i = 0; i < known->names_count; i++)
-        bytes += 1 + strlen(known->names[i].text) + 4 + 4 + 4 + 8 + (engine->rules >= 3 ? 4 : 0);
+        bytes += 1 + strlen(known->names[i].text) + 4 + 4 + 4 + 8 +
+                 (engine->rules >= LEVEL_CORRECTIONS ? 4 : 0);
     return bytes;
 }
 
@@ -170,7 +171,7 @@ void engine_put_hunt(const struct engine *engine, uint16_t hunt, struct writer *
     for (uint16_t i = 0; i < known->names_count; i++) {
         put_text(writer, known->names[i].text, strlen(known->names[i].text));
         put_u32(writer, known->awarded[i]);
-        if (engine->rules >= 3)
+        if (engine->rules >= LEVEL_CORRECTIONS)
             put_u32(writer, known->returned[i]);
         put_u32(writer, known->awards[i].first);
         put_u32(writer, known->awards[i].last);

@@ -3,6 +3,7 @@
 #include <stddef.h>
 
 #include "cluster/base/check.h"
+#include "cluster/values/levels.h"
 
 _Static_assert((WINDOW_SEQS & (WINDOW_SEQS - 1)) == 0, "the ring's size is a power of two");
 _Static_assert(sizeof(struct window_entry) == 20, "the entry is packed");
@@ -66,7 +67,7 @@ bool window_forgot(const struct window *window, uint32_t seq)
 
 static bool is_spent(const struct window *window, uint32_t rules)
 {
-    return rules >= 2 && SEQ_MAX - window->highest < SEQ_STEP_MAX;
+    return rules >= LEVEL_SEQ_RECOVERY && SEQ_MAX - window->highest < SEQ_STEP_MAX;
 }
 
 uint32_t window_last(const struct window *window, uint32_t rules)

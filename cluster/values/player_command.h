@@ -17,10 +17,6 @@
 #include "cluster/base/status.h"
 #include "cluster/values/record.h"
 
-/* From this level on; what concerns tokens: from the other one. */
-#define PLAYER_COMMANDS_LEVEL 3
-#define TOKENS_LEVEL          4
-
 #define PLAYER_COMMAND_BYTES_MAX 512
 
 struct player_command {

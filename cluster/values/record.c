@@ -39,35 +39,36 @@ static unsigned record_parts(unsigned kind, uint32_t rules)
     case RECORD_SETTLE:
         return HAS_BODY;
     case RECORD_LEVEL:
-        return rules >= 2 ? HAS_BODY : 0;
+        return rules >= LEVEL_UPGRADES ? HAS_BODY : 0;
     case RECORD_LEAVE:
     case RECORD_GONE:
     case RECORD_LEAD:
     case RECORD_MEMBER_STATE:
-        return rules >= 3 ? HAS_BODY : 0;
+        return rules >= LEVEL_MOVES ? HAS_BODY : 0;
     case RECORD_PAUSED:
     case RECORD_PAUSE:
     case RECORD_RESUME:
     case RECORD_MESSAGE:
-        return rules >= 3 ? HAS_HUNT | HAS_BODY : 0;
+        return rules >= LEVEL_HUNT_COMMANDS ? HAS_HUNT | HAS_BODY : 0;
     case RECORD_DELETE:
     case RECORD_FREE:
-        return rules >= 3 ? HAS_HUNT : 0;
+        return rules >= LEVEL_HUNT_COMMANDS ? HAS_HUNT : 0;
     case RECORD_NAME:
     case RECORD_ERASE:
+        return rules >= LEVEL_PLAYER_COMMANDS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
     case RECORD_BAN:
     case RECORD_ADJUST:
     case RECORD_VOID:
-        return rules >= 3 ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
+        return rules >= LEVEL_CORRECTIONS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
     case RECORD_BACKUP:
-        return rules >= 3 ? HAS_EPOCH : 0;
+        return rules >= LEVEL_BACKUP_TIME ? HAS_EPOCH : 0;
     case RECORD_ENTER:
     case RECORD_RENEW:
-        return rules >= 4 ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
+        return rules >= LEVEL_TOKENS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
     case RECORD_SECRET:
-        return rules >= 4 ? HAS_BODY : 0;
+        return rules >= LEVEL_TOKENS ? HAS_BODY : 0;
     case RECORD_JOIN_QUOTA:
-        return rules >= 4 ? HAS_HUNT | HAS_BODY : 0;
+        return rules >= LEVEL_TOKENS ? HAS_HUNT | HAS_BODY : 0;
     default:
         return 0;
     }

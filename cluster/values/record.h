@@ -26,10 +26,7 @@
 
 #include "cluster/base/ids.h"
 #include "cluster/base/status.h"
-
-/* What a log begins with, and the newest that this program knows. */
-#define RULES_FIRST  1
-#define RULES_NEWEST 6
+#include "cluster/values/levels.h"
 
 #define RECORD_HEADER_BYTES 24
 #define RECORD_NO_EPOCH     UINT64_MAX

@@ -1,0 +1,58 @@
+/* cluster/values/levels.h -- The cluster level that each feature requires.
+ *
+ * A level is a cluster-wide version of the log, disk and peer formats (docs/releases.md#levels).
+ * An older program skips records that it does not know, so a feature stays off until the cluster
+ * has reached its level. State machines compare these values with their `rules` (record.h), all
+ * other code with cluster_level(). A value never changes once it has been released. */
+#ifndef CAIRN_CLUSTER_VALUES_LEVELS_H
+#define CAIRN_CLUSTER_VALUES_LEVELS_H
+
+/* The level at which every log starts, and the highest that this program supports. */
+#define RULES_FIRST  1
+#define RULES_NEWEST 6
+
+/* Level 2. */
+#define LEVEL_UPGRADES       2 /* RECORD_LEVEL; members that an upgrade left out */
+#define LEVEL_PLAYER_TIMING  2 /* `timing: player` */
+#define LEVEL_TREASURES_KEPT 2 /* a treasure that one version omits can return later */
+#define LEVEL_SEQ_RECOVERY   2 /* protection against an accidentally huge `seq` */
+
+/* Level 3. */
+#define LEVEL_MOVES           3 /* replica moves, member states, zones */
+#define LEVEL_HUNT_COMMANDS   3 /* pause, resume, messages, deletion of hunts */
+#define LEVEL_FROZEN_BOARDS   3 /* `frozen_at` */
+#define LEVEL_DECAY_DELAY     3 /* `decay.delay_ms` */
+#define LEVEL_CORRECTIONS     3 /* bans, adjustments, voids; returned awards */
+#define LEVEL_DECISIONS       3 /* settlement results get their own stamps */
+#define LEVEL_PLAYER_COMMANDS 3 /* names and erasure */
+#define LEVEL_SCATTER         3 /* scatter queries from any node */
+#define LEVEL_LISTS           3 /* lists of players and finders */
+#define LEVEL_BACKUP_TIME     3 /* the time of the last backup */
+
+/* Level 4. */
+#define LEVEL_TOKENS         4 /* `join`, join quotas, player tokens, the cluster secret */
+#define LEVEL_PROOFS         4 /* proofs of winners, signed receipts */
+#define LEVEL_CODES          4 /* treasures and claims with a `code` */
+#define LEVEL_EVENTS         4 /* the event feed, `public: [finds]` */
+#define LEVEL_PUBLIC_ADDRESS 4 /* members advertise `http.public` */
+
+/* Level 5. */
+#define LEVEL_WAL_PREALLOCATION 5 /* the write-ahead log is preallocated */
+
+/* Level 6. */
+#define LEVEL_SUMMARY_PARTS 6 /* epoch summaries are sent in chunks */
+
+/* Deprecated aliases. */
+#define PLAYER_COMMANDS_LEVEL 3
+#define TOKENS_LEVEL          4
+#define HUNT_COMMANDS_LEVEL   3
+#define MOVES_LEVEL           3
+#define BACKUP_LEVEL          3
+#define CORRECTIONS_LEVEL     3
+#define PUBLIC_LEVEL          4
+#define CODES_LEVEL           4
+#define EVENTS_LEVEL          4
+#define ASK_LEVEL             3
+#define SUMMARY_PARTS_LEVEL   6
+
+#endif
