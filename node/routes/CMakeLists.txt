@@ -1,8 +1,10 @@
 cairn_sources(cairn_node
+    auth.c
     body_reader.c
     json_actions.c
     json_correction.c
     page_cache.c
+    params.c
     proof_gather.c
     proof_text.c
     proofs.c

@@ -8,7 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/base/loop.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/reply.h"
 
 /* What a replica of this node has not heard yet is asked for again so soon, and so often. */
 #define AGAIN_US  UINT64_C(50000)

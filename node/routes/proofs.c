@@ -20,7 +20,7 @@
 #include "node/base/loop.h"
 #include "node/routes/proof_gather.h"
 #include "node/routes/proof_text.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/reply.h"
 #include "node/routes/signer.h"
 
 /* So many lists are brought up to date at a time; the others wait. */

@@ -1,74 +1,157 @@
 #include "node/routes/routes.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "node/routes/routes_internal.h"
+#include "cluster/values/levels.h"
+#include "node/routes/auth.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
-#define READ_ONLY "GET, HEAD, OPTIONS"
+#define LEVEL_AUDIT 4
 
-/* The busiest first. */
+/* clang-format off */
+#define NEEDS_CORRECTIONS   {LEVEL_CORRECTIONS, "correcting a player", .deferred = true}
+#define NEEDS_HUNT_COMMANDS {LEVEL_HUNT_COMMANDS, "this operation", .deferred = false}
+#define NEEDS_LISTS         {LEVEL_LISTS, "listing players or finders", .deferred = true}
+#define NEEDS_MOVES         {LEVEL_MOVES, "moving replicas", .deferred = true}
+#define NEEDS_PROOFS        {LEVEL_PROOFS, "a signed proof", .deferred = true}
+
+/* Searched in order, so the busiest routes come first. */
 static const struct http_route table[] = {
-    {"/hunt", "POST, OPTIONS", .post = {routes_post_hunt, {0}}},
-    {"/v1/hunts/{hunt}/claims", "POST, OPTIONS", .post = {routes_post_claims, {0}}},
-    {"/v1/hunts/{hunt}/players/{player}", "GET, HEAD, DELETE, OPTIONS",
-     .get = {routes_get_player, {"consistent"}}, .remove = {routes_erase_player, {0}}},
-    {"/v1/hunts/{hunt}/players/{player}/actions/{seq}", READ_ONLY,
-     .get = {routes_get_receipt, {0}}},
-    {"/v1/hunts/{hunt}/players/{player}/actions/{seq}/proof", READ_ONLY,
-     .get = {routes_get_signed, {0}}},
-    {"/v1/hunts/{hunt}/players/{player}/name", "PUT, OPTIONS", .put = {routes_put_name, {0}}},
-    {"/v1/hunts/{hunt}/join", "POST, OPTIONS", .post = {routes_join_hunt, {0}}},
-    {"/v1/hunts/{hunt}/players/{player}/token", "PUT, OPTIONS", .put = {routes_renew_token, {0}}},
-    {"/v1/hunts/{hunt}/players/{player}/ban", "PUT, DELETE, OPTIONS",
-     .put = {routes_ban_player, {0}}, .remove = {routes_unban_player, {0}}},
-    {"/v1/hunts/{hunt}/players/{player}/corrections", READ_ONLY,
-     .get = {routes_get_done, {"consistent"}}},
-    {"/v1/hunts/{hunt}/players/{player}/adjustments/{key}", "PUT, DELETE, OPTIONS",
-     .put = {routes_put_adjustment, {0}}, .remove = {routes_delete_adjustment, {0}}},
-    {"/v1/hunts/{hunt}/players/{player}/actions/{seq}/void", "PUT, OPTIONS",
-     .put = {routes_void_claim, {0}}},
-    {"/v1/hunts/{hunt}/leaderboard", READ_ONLY,
-     .get = {routes_get_leaderboard, {"limit", "cursor", "epoch"}}},
-    {"/v1/hunts/{hunt}/leaderboard/around/{player}", READ_ONLY,
-     .get = {routes_get_around, {"limit"}}},
-    {"/v1/hunts/{hunt}/awards", READ_ONLY,
-     .get = {routes_get_awards, {"limit", "cursor", "epoch"}}},
-    {"/v1/hunts/{hunt}/proof", READ_ONLY, .get = {routes_get_proof, {0}}},
-    {"/v1/hunts/{hunt}/proof/key", READ_ONLY, .get = {routes_get_proof_key, {0}}},
-    {"/v1/hunts/{hunt}/events", READ_ONLY,
-     .get = {routes_get_events, {"types", "limit", "cursor", "wait_ms"}}},
-    {"/v1/hunts/{hunt}/players", READ_ONLY, .get = {routes_get_players, {"limit", "cursor"}}},
-    {"/v1/hunts/{hunt}/treasures/{treasure}/finders", READ_ONLY,
-     .get = {routes_get_finders, {"limit", "cursor"}}},
-    {"/v1/hunts/{hunt}", "GET, HEAD, PUT, DELETE, OPTIONS", .get = {routes_get_hunt, {"version"}},
-     .put = {routes_put_hunt, {"dry_run", "understood"}}, .remove = {routes_delete_hunt, {0}}},
-    {"/v1/hunts/{hunt}/message", "PUT, DELETE, OPTIONS", .put = {routes_put_message, {0}},
-     .remove = {routes_delete_message, {0}}},
-    {"/v1/hunts/{hunt}/pause", "PUT, DELETE, OPTIONS", .put = {routes_pause_hunt, {0}},
-     .remove = {routes_resume_hunt, {"extend"}}},
-    {"/v1/hunts", READ_ONLY, .get = {routes_get_hunts, {0}}},
-    {"/v1/epochs/{epoch}", READ_ONLY, .get = {routes_get_epoch, {0}}},
-    {"/v1/cluster", READ_ONLY, .get = {routes_get_cluster, {0}}},
-    {"/v1/cluster/level", READ_ONLY, .get = {routes_get_level, {0}}},
-    {"/v1/cluster/level/raise", "POST, OPTIONS", .post = {routes_raise_level, {"without"}}},
-    {"/v1/cluster/level/hold", "POST, OPTIONS", .post = {routes_hold_level, {"minutes"}}},
-    {"/v1/cluster/level/release", "POST, OPTIONS", .post = {routes_release_level, {0}}},
-    {"/v1/cluster/nodes/{name}/drain", "POST, DELETE, OPTIONS",
-     .post = {routes_drain_node, {"force"}}, .remove = {routes_keep_node, {0}}},
-    {"/v1/cluster/nodes/{name}", "DELETE, OPTIONS", .remove = {routes_remove_node, {0}}},
-    {"/v1/backup", "GET, HEAD, POST, OPTIONS", .get = {routes_get_backup, {"node", "epoch"}},
-     .post = {routes_note_backup, {"epoch"}}},
-    {"/v1/backup/{group}", READ_ONLY,
-     .get = {routes_get_backup_chunk, {"node", "snapshot", "at", "through"}}},
-    {"/v1/openapi.yaml", READ_ONLY, .get = {routes_get_description, {0}}},
-    {"/healthz", READ_ONLY, .get = {routes_get_health, {0}}, .any_query = true},
-    {"/readyz", READ_ONLY, .get = {routes_get_ready, {0}}, .any_query = true},
-    {"/metrics", READ_ONLY, .get = {routes_get_metrics, {0}}, .any_query = true},
+    {"/hunt",
+     .post = {routes_post_hunt, .access = ACCESS_ACTIONS, .sheds = true}},
+    {"/v1/hunts/{hunt}/claims",
+     .post = {routes_post_claims, .access = ACCESS_ACTIONS, .sheds = true}},
+    {"/v1/hunts/{hunt}/players/{player}",
+     .get = {routes_get_player, .access = ACCESS_PLAYER_PAGE, .owner = OWNER_PLAYER, .sheds = true,
+             .parameters = {"consistent"}},
+     .remove = {routes_erase_player, .access = ACCESS_ADMIN,
+                .level = {LEVEL_PLAYER_COMMANDS, "erasing a player", .deferred = true},
+                .sheds = true}},
+    {"/v1/hunts/{hunt}/players/{player}/actions/{seq}",
+     .get = {routes_get_receipt, .access = ACCESS_RECEIPT, .owner = OWNER_PLAYER, .sheds = true}},
+    {"/v1/hunts/{hunt}/players/{player}/actions/{seq}/proof",
+     .get = {routes_get_signed, .access = ACCESS_RECEIPT, .owner = OWNER_PLAYER,
+             .level = NEEDS_PROOFS, .sheds = true}},
+    {"/v1/hunts/{hunt}/players/{player}/name",
+     .put = {routes_put_name, .access = ACCESS_SELF_OR_BACKEND,
+             .level = {LEVEL_PLAYER_COMMANDS, "naming a player", .deferred = true}, .sheds = true}},
+    {"/v1/hunts/{hunt}/join",
+     .post = {routes_join_hunt, .access = ACCESS_JOIN_CODE, .sheds = true}},
+    {"/v1/hunts/{hunt}/players/{player}/token",
+     .put = {routes_renew_token, .access = ACCESS_ADMIN,
+             .level = {LEVEL_TOKENS, "a player token", .deferred = true}, .sheds = true}},
+    {"/v1/hunts/{hunt}/players/{player}/ban",
+     .put = {routes_ban_player, .access = ACCESS_ADMIN, .owner = OWNER_PLAYER,
+             .level = NEEDS_CORRECTIONS},
+     .remove = {routes_unban_player, .access = ACCESS_ADMIN, .owner = OWNER_PLAYER,
+                .level = NEEDS_CORRECTIONS}},
+    {"/v1/hunts/{hunt}/players/{player}/corrections",
+     .get = {routes_get_done, .access = ACCESS_ADMIN, .owner = OWNER_PLAYER,
+             .level = {LEVEL_AUDIT, "listing corrections", .deferred = true}, .sheds = true,
+             .parameters = {"consistent"}}},
+    {"/v1/hunts/{hunt}/players/{player}/adjustments/{key}",
+     .put = {routes_put_adjustment, .access = ACCESS_ADMIN, .owner = OWNER_PLAYER,
+             .level = NEEDS_CORRECTIONS},
+     .remove = {routes_delete_adjustment, .access = ACCESS_ADMIN, .owner = OWNER_PLAYER,
+                .level = NEEDS_CORRECTIONS}},
+    {"/v1/hunts/{hunt}/players/{player}/actions/{seq}/void",
+     .put = {routes_void_claim, .access = ACCESS_ADMIN, .owner = OWNER_PLAYER,
+             .level = NEEDS_CORRECTIONS}},
+    {"/v1/hunts/{hunt}/leaderboard",
+     .get = {routes_get_leaderboard, .access = ACCESS_UNTIL_FROZEN, .sheds = true,
+             .parameters = {"limit", "cursor", "epoch"}}},
+    {"/v1/hunts/{hunt}/leaderboard/around/{player}",
+     .get = {routes_get_around, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
+             .sheds = true, .parameters = {"limit"}}},
+    {"/v1/hunts/{hunt}/awards",
+     .get = {routes_get_awards, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
+             .sheds = true, .parameters = {"limit", "cursor", "epoch"}}},
+    {"/v1/hunts/{hunt}/proof",
+     .get = {routes_get_proof, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
+             .level = NEEDS_PROOFS, .sheds = true}},
+    {"/v1/hunts/{hunt}/proof/key",
+     .get = {routes_get_proof_key, .access = ACCESS_PUBLIC, .level = NEEDS_PROOFS, .sheds = true}},
+    /* The handler sheds load itself, after it has checked that it can serve a stream. */
+    {"/v1/hunts/{hunt}/events",
+     .get = {routes_get_events, .access = ACCESS_EVENTS, .owner = OWNER_ALL_RANGES,
+             .level = {LEVEL_EVENTS, "the event feed", .deferred = true},
+             .parameters = {"types", "limit", "cursor", "wait_ms"}}},
+    {"/v1/hunts/{hunt}/players",
+     .get = {routes_get_players, .access = ACCESS_BACKEND, .owner = OWNER_ALL_RANGES,
+             .level = NEEDS_LISTS, .sheds = true, .parameters = {"limit", "cursor"}}},
+    {"/v1/hunts/{hunt}/treasures/{treasure}/finders",
+     .get = {routes_get_finders, .access = ACCESS_BACKEND, .owner = OWNER_ALL_RANGES,
+             .level = NEEDS_LISTS, .sheds = true, .parameters = {"limit", "cursor"}}},
+    {"/v1/hunts/{hunt}",
+     .get = {routes_get_hunt, .access = ACCESS_ADMIN, .parameters = {"version"}},
+     .put = {routes_put_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+             .parameters = {"dry_run", "understood"}},
+     .remove = {routes_delete_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true}},
+    {"/v1/hunts/{hunt}/message",
+     .put = {routes_put_message, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+             .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true},
+     .remove = {routes_delete_message, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true}},
+    {"/v1/hunts/{hunt}/pause",
+     .put = {routes_pause_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+             .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true},
+     .remove = {routes_resume_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true, .parameters = {"extend"},
+                .early_flag = "extend"}},
+    {"/v1/hunts",
+     .get = {routes_get_hunts, .access = ACCESS_PUBLIC, .needs_cluster = true}},
+    {"/v1/epochs/{epoch}",
+     .get = {routes_get_epoch, .access = ACCESS_UNTIL_FROZEN, .needs_cluster = true}},
+    {"/v1/cluster",
+     .get = {routes_get_cluster, .access = ACCESS_PUBLIC, .needs_cluster = true}},
+    {"/v1/cluster/level",
+     .get = {routes_get_level, .access = ACCESS_PUBLIC, .needs_cluster = true}},
+    {"/v1/cluster/level/raise",
+     .post = {routes_raise_level, .access = ACCESS_ADMIN, .needs_cluster = true,
+              .parameters = {"without"}}},
+    {"/v1/cluster/level/hold",
+     .post = {routes_hold_level, .access = ACCESS_ADMIN, .needs_cluster = true,
+              .parameters = {"minutes"}}},
+    {"/v1/cluster/level/release",
+     .post = {routes_release_level, .access = ACCESS_ADMIN, .needs_cluster = true}},
+    {"/v1/cluster/nodes/{name}/drain",
+     .post = {routes_drain_node, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+              .level = NEEDS_MOVES, .parameters = {"force"}, .early_flag = "force"},
+     .remove = {routes_keep_node, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_MOVES}},
+    {"/v1/cluster/nodes/{name}",
+     .remove = {routes_remove_node, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_MOVES}},
+    {"/v1/backup",
+     .get = {routes_get_backup, .access = ACCESS_ADMIN, .needs_cluster = true,
+             .parameters = {"node", "epoch"}},
+     .post = {routes_note_backup, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+              .level = {LEVEL_BACKUP_TIME, "recording a backup", .deferred = true},
+              .needs_cluster = true, .parameters = {"epoch"}}},
+    {"/v1/backup/{group}",
+     .get = {routes_get_backup_chunk, .access = ACCESS_ADMIN, .needs_cluster = true,
+             .parameters = {"node", "snapshot", "at", "through"}}},
+    {"/v1/openapi.yaml",
+     .get = {routes_get_description, .access = ACCESS_PUBLIC}},
+    {"/healthz",
+     .get = {routes_get_health, .access = ACCESS_PUBLIC},
+     .any_query = true},
+    {"/readyz",
+     .get = {routes_get_ready, .access = ACCESS_PUBLIC},
+     .any_query = true},
+    {"/metrics",
+     .get = {routes_get_metrics, .access = ACCESS_PUBLIC},
+     .any_query = true},
 };
+/* clang-format on */
 
-/* What browsers open is no part of what programs are told of: it may change with each release. */
-static const struct http_route site = {"/", READ_ONLY, .get = {routes_get_site, {0}},
+/* The web pages are not part of the API, and may change with any release. */
+static const struct http_route site = {"/", .get = {routes_get_site, .access = ACCESS_PUBLIC},
                                        .any_query = true};
 
 const struct http_route *routes_table(size_t *ret_count)
@@ -107,7 +190,7 @@ static const struct http_route *find_route(const struct http_path *path)
     return NULL;
 }
 
-static const struct route_method *find_method(const struct http_route *route, enum http_verb verb)
+const struct route_method *routes_find_method(const struct http_route *route, enum http_verb verb)
 {
     const struct route_method *method = NULL;
     if (verb == HTTP_VERB_GET || verb == HTTP_VERB_HEAD)
@@ -118,7 +201,8 @@ static const struct route_method *find_method(const struct http_route *route, en
         method = &route->put;
     else if (verb == HTTP_VERB_DELETE)
         method = &route->remove;
-    return method != NULL && method->handle != NULL ? method : NULL;
+    return method != NULL && method->handle != NULL && method->access != ACCESS_UNSET ? method
+                                                                                      : NULL;
 }
 
 static size_t find_parameter(const struct route_method *method, const char *name)
@@ -155,9 +239,23 @@ static bool check_query(struct http_request *request, const struct route_method 
     return false;
 }
 
+#define ALLOW_ALL "GET, HEAD, POST, PUT, DELETE, OPTIONS"
+
+/* Writes the value of the route's Allow header into `text`, and returns `text`. */
+static const char *list_methods(char text[sizeof ALLOW_ALL], const struct http_route *route)
+{
+    (void)snprintf(text, sizeof ALLOW_ALL, "%s%s%s%sOPTIONS",
+                   routes_find_method(route, HTTP_VERB_GET) != NULL ? "GET, HEAD, " : "",
+                   routes_find_method(route, HTTP_VERB_POST) != NULL ? "POST, " : "",
+                   routes_find_method(route, HTTP_VERB_PUT) != NULL ? "PUT, " : "",
+                   routes_find_method(route, HTTP_VERB_DELETE) != NULL ? "DELETE, " : "");
+    return text;
+}
+
 static void refuse_method(struct http_request *request, const struct http_route *route)
 {
-    const struct http_header allow = {"Allow", route->allow};
+    char methods[sizeof ALLOW_ALL];
+    const struct http_header allow = {"Allow", list_methods(methods, route)};
     http_reply_problem(request, &(struct http_problem){.status = 405,
                                                        .code = "method_not_allowed",
                                                        .detail = "the path has other methods",
@@ -193,12 +291,26 @@ static bool is_too_late(const struct http_request *request)
     return (verb == HTTP_VERB_PUT || verb == HTTP_VERB_DELETE) && http_request_is_overdue(request);
 }
 
+/* Applies the row, in the order that table.h documents. Returns false once it has replied. */
+static bool admit(const struct call *call)
+{
+    const struct route_method *method = call->method;
+    const bool access_first = method->access == ACCESS_ACTIONS;
+    bool flag;
+    return (method->early_flag == NULL || routes_flag_parameter(call, method->early_flag, &flag)) &&
+           (!access_first || routes_authorize(call, method->access)) &&
+           (!method->sheds || routes_admit_load(call)) &&
+           (access_first || routes_authorize(call, method->access)) &&
+           (!method->needs_cluster || routes_settings(call) != NULL) &&
+           (method->level.deferred || routes_admit_level(call));
+}
+
 void routes_handle(struct http_request *request, void *context)
 {
     struct http_path path;
     CHECK(context != NULL);
     if (strcmp(http_request_path(request), "*") == 0) {
-        reply_options(request, "GET, HEAD, POST, PUT, DELETE, OPTIONS");
+        reply_options(request, ALLOW_ALL);
         return;
     }
     const enum status status = http_path_segments(&path, http_request_path(request));
@@ -215,10 +327,11 @@ void routes_handle(struct http_request *request, void *context)
         return;
     }
     if (http_request_verb(request) == HTTP_VERB_OPTIONS) {
-        reply_options(request, route->allow);
+        char methods[sizeof ALLOW_ALL];
+        reply_options(request, list_methods(methods, route));
         return;
     }
-    const struct route_method *method = find_method(route, http_request_verb(request));
+    const struct route_method *method = routes_find_method(route, http_request_verb(request));
     if (method == NULL) {
         refuse_method(request, route);
         return;
@@ -227,6 +340,8 @@ void routes_handle(struct http_request *request, void *context)
         routes_refuse(request, 503, "overloaded", NULL, "it waited too long, and is not done");
         return;
     }
-    if (route->any_query || check_query(request, method))
-        method->handle(&(struct call){.routes = context, .request = request, .path = &path});
+    const struct call call = {
+        .routes = context, .request = request, .path = &path, .method = method};
+    if ((route->any_query || check_query(request, method)) && admit(&call))
+        method->handle(&call);
 }

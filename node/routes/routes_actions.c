@@ -6,7 +6,11 @@
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
 #include "node/routes/json_actions.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/auth.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 #include "node/routes/routes_wire.h"
 #include "node/turn/metrics.h"
 
@@ -92,14 +96,14 @@ static const struct definition *any_definition(const struct hunt *hunt)
 /* Whether an older node would have to read a code. */
 static bool refuses_codes(const struct call *call, const struct request_actions *actions)
 {
-    if (cluster_level(node_cluster(call->routes->node)) >= CODES_LEVEL)
+    if (cluster_level(node_cluster(call->routes->node)) >= LEVEL_CODES)
         return false;
     for (uint32_t i = 0; i < actions->count; i++) {
         if (!code_given(&actions->list[i].code))
             continue;
         char field[32];
         (void)snprintf(field, sizeof field, "claims[%u].code", (unsigned)i);
-        routes_refuse_level(call, field, "`code`", CODES_LEVEL);
+        routes_refuse_level(call, field, "`code`", LEVEL_CODES);
         return true;
     }
     return false;
@@ -120,12 +124,6 @@ static bool read_actions(const struct call *call, const struct wire_request *wir
     if (refused)
         free(ret_actions->list);
     return !refused;
-}
-
-/* Cheap refusals, before anything of the body is looked at. */
-static bool admit(const struct call *call)
-{
-    return routes_admit_backend(call) && routes_admit_load(call) && routes_admit_growth(call);
 }
 
 static bool admit_writes(const struct call *call, const struct request_actions *actions)
@@ -241,7 +239,7 @@ static void post_actions(const struct call *call, bool names_hunt)
     struct node *node = call->routes->node;
     struct wire_request wire;
     struct request_actions actions;
-    if (!admit(call))
+    if (!routes_admit_growth(call))
         return;
     const uint64_t begun_us = node_monotonic_us(node);
     const bool opened = routes_wire_open(call, names_hunt, &wire);
@@ -312,20 +310,18 @@ static void get_receipt(const struct call *call, bool is_signed)
     const struct number_rule rule = {"seq", SEQ_MIN, SEQ_MAX};
     struct query query = {.kind = QUERY_RECEIPT};
     uint64_t seq = 0;
-    if (!routes_admit_load(call))
-        return;
     if (!routes_path_player(call, 4, &query.player) ||
         !routes_number(call, &rule, call->path->segments[6], &seq))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || (is_signed && !routes_can_prove(call)) ||
+    if (hunt == NULL || !routes_admit_level(call) ||
         !routes_take_own(call, hunt, &query.player, &query.generation))
         return;
     if (query.generation == 0 && hunt_entrance(hunt) != NULL && !routes_sees_all(call)) {
         routes_challenge(call->request, "this is for the player himself, with his token");
         return;
     }
-    if (routes_forward(call, routes_player_node(call, &query.player)))
+    if (routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

@@ -4,10 +4,10 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
-#include "node/routes/routes_internal.h"
-
-/* Older nodes would not know the path. */
-#define LEVEL 4
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 /* As events are called. */
 static const char *const types[CORRECTION_KINDS] = {
@@ -106,19 +106,13 @@ static void done_read(void *context, const struct query_reply *reply)
 void routes_get_done(const struct call *call)
 {
     struct query query = {.kind = QUERY_DONE};
-    if (!routes_admit_load(call) || !routes_admit_admin(call) ||
-        !routes_path_player(call, 4, &query.player) ||
+    if (!routes_path_player(call, 4, &query.player) ||
         !routes_flag_parameter(call, "consistent", &query.consistent))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL)
+    if (hunt == NULL || !routes_admit_level(call) || routes_forward_to_owner(call))
         return;
-    if (cluster_level(node_cluster(call->routes->node)) < LEVEL) {
-        routes_refuse_level(call, NULL, "The list of corrections", LEVEL);
-        return;
-    }
-    struct waiting *waiting =
-        routes_forward(call, routes_player_node(call, &query.player)) ? NULL : routes_wait(call);
+    struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
         return;
     query.hunt = hunt->number;

@@ -3,7 +3,11 @@
 
 #include "cluster/base/check.h"
 #include "node/routes/routes_cursor.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/auth.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 _Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page can be asked for");
 
@@ -68,10 +72,8 @@ static void write_next(struct json_text *text, uint16_t hunt, const struct award
 static void reply_awards(const struct waiting *waiting, const struct query_reply *reply)
 {
     const struct awards_answer *awards = &reply->awards;
-    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
-    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
-    CHECK(hunt != NULL);
     json_text_object(&text);
     json_text_key(&text, "hunt");
     json_text_string(&text, hunt->name.text);
@@ -123,10 +125,7 @@ static bool take_cursor(const struct call *call, const struct hunt *hunt, struct
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
     struct award_cursor cursor;
-    const enum status status =
-        http_query_get(text, sizeof text, http_request_query(call->request), "cursor");
-    CHECK(status == STATUS_OK || status == STATUS_NOT_FOUND);
-    if (status == STATUS_NOT_FOUND)
+    if (!routes_text_parameter(call, "cursor", text))
         return true;
     if (award_cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != hunt->number ||
         (query->pinned && cursor.epoch != query->epoch)) {
@@ -160,8 +159,6 @@ static bool take_frozen(const struct call *call, const struct hunt *hunt, struct
 void routes_get_awards(const struct call *call)
 {
     struct query query = {.kind = QUERY_AWARDS, .limit = ROUTES_LIMIT_DEFAULT};
-    if (!routes_admit_load(call))
-        return;
     if (!routes_limit_parameter(call, &query.limit))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
@@ -170,7 +167,7 @@ void routes_get_awards(const struct call *call)
     const bool dated = query.pinned;
     const bool named = take_cursor(call, hunt, &query);
     const char *field = dated ? "epoch" : query.pinned ? "cursor" : NULL;
-    if (!named || !take_frozen(call, hunt, &query) || routes_forward(call, routes_whole_node(call)))
+    if (!named || !take_frozen(call, hunt, &query) || routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

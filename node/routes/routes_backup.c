@@ -10,7 +10,10 @@
 #include "cluster/raft/group.h"
 #include "cluster/ranges/range_state.h"
 #include "node/backup/backup_log.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 /* Of a snapshot's file, in one answer. */
 #define CHUNK_BYTES ((size_t)1 << 20)
@@ -18,14 +21,11 @@
 #define SYSTEM_NAME "system"
 
 /* An administrator asks this node. False: it was refused, or another node answers. */
-static bool admit(const struct call *call)
+static bool is_addressed(const struct call *call)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES] = "";
     struct name name;
-    if (!routes_admit_admin(call) || routes_settings(call) == NULL)
-        return false;
-    if (http_request_is_inside(call->request) ||
-        http_query_get(text, sizeof text, http_request_query(call->request), "node") != STATUS_OK)
+    if (http_request_is_inside(call->request) || !routes_text_parameter(call, "node", text))
         return true;
     const struct member *member = name_set(&name, text, strlen(text)) == STATUS_OK
                                       ? routes_find_member(call->routes, &name)
@@ -107,7 +107,7 @@ void routes_get_backup(const struct call *call)
     const struct number_rule rule = {"epoch", 1, UINT64_MAX - 1};
     struct node *node = call->routes->node;
     uint64_t epoch = 0;
-    if (!admit(call) || !routes_number_parameter(call, &rule, &epoch, NULL))
+    if (!is_addressed(call) || !routes_number_parameter(call, &rule, &epoch, NULL))
         return;
     if (!node_hold_backup(node)) {
         routes_refuse(call->request, 503, "overloaded", NULL, "the node is busy");
@@ -172,24 +172,13 @@ void routes_note_backup(const struct call *call)
     const struct number_rule rule = {"epoch", 1, UINT64_MAX - 1};
     uint64_t epoch = 0;
     bool given = false;
-    if (!routes_admit_admin(call) || routes_settings(call) == NULL ||
-        !routes_number_parameter(call, &rule, &epoch, &given))
+    if (!routes_number_parameter(call, &rule, &epoch, &given) || !routes_body_is_empty(call))
         return;
-    if (http_request_body_bytes(call->request) > 0) {
-        routes_refuse(call->request, 400, "malformed", NULL, "this takes no body");
-        return;
-    }
     if (!given) {
         routes_refuse(call->request, 400, "missing_field", "epoch", "the last one that is in it");
         return;
     }
-    if (cluster_level(node_cluster(call->routes->node)) < BACKUP_LEVEL) {
-        routes_refuse(call->request, 501, "not_supported", NULL,
-                      "backups are noted from level 3 on, which comes when all nodes run this "
-                      "program");
-        return;
-    }
-    if (routes_forward(call, routes_system_node(call)))
+    if (!routes_admit_level_brief(call, NULL) || routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting != NULL)
@@ -290,7 +279,7 @@ void routes_get_backup_chunk(const struct call *call)
     struct chunk_reading how = {.log = {.bytes_max = LOG_READ_BYTES_MAX}};
     struct node *node = call->routes->node;
     uint64_t at = 0;
-    if (!admit(call) || !take_group(call, &how.log.group) ||
+    if (!is_addressed(call) || !take_group(call, &how.log.group) ||
         !routes_number_parameter(call, &snapshot_rule, &how.snapshot.index, NULL) ||
         !routes_number_parameter(call, &at_rule, &at, NULL))
         return;

@@ -5,7 +5,11 @@
 #include "cluster/base/check.h"
 #include "node/http/gzip.h"
 #include "node/routes/routes_cursor.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/auth.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 #define AROUND_DEFAULT 10
 
@@ -29,10 +33,7 @@ static bool take_cursor(const struct call *call, struct board_request *wish)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
     struct cursor cursor;
-    const enum status status =
-        http_query_get(text, sizeof text, http_request_query(call->request), "cursor");
-    CHECK(status == STATUS_OK || status == STATUS_NOT_FOUND);
-    if (status == STATUS_NOT_FOUND)
+    if (!routes_text_parameter(call, "cursor", text))
         return true;
     if (cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != wish->hunt->number ||
         (wish->pinned && cursor.epoch != wish->epoch)) {
@@ -230,8 +231,6 @@ static void reply_complete(const struct call *call, const struct board_request *
 void routes_get_leaderboard(const struct call *call)
 {
     struct board_request wish = {0};
-    if (!routes_admit_load(call))
-        return;
     struct global_board *board = take_wish(call, &wish) ? find_board(call, &wish) : NULL;
     if (board == NULL)
         return;
@@ -331,8 +330,6 @@ static void around_read(void *context, const struct query_reply *reply)
 void routes_get_around(const struct call *call)
 {
     struct query query = {.kind = QUERY_AROUND, .limit = AROUND_DEFAULT};
-    if (!routes_admit_load(call))
-        return;
     if (!routes_path_player(call, 5, &query.player) || !routes_limit_parameter(call, &query.limit))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
@@ -343,7 +340,7 @@ void routes_get_around(const struct call *call)
         reply_frozen_around(call, hunt, &query, last);
         return;
     }
-    if (routes_forward(call, routes_whole_node(call)))
+    if (routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
@@ -464,7 +461,7 @@ void routes_get_epoch(const struct call *call)
 {
     const struct settings *settings = routes_settings(call);
     uint64_t epoch = 0;
-    if (settings == NULL || !take_epoch(call, &epoch))
+    if (!take_epoch(call, &epoch))
         return;
     struct global_board *board = cluster_board(node_cluster(call->routes->node), epoch);
     if (board == NULL && !may_come(call, settings, epoch))

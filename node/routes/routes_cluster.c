@@ -4,8 +4,8 @@
 
 #include <jansson.h>
 
-#include "cluster/base/check.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 static const char *member_name(const struct system_state *system, uint64_t node)
 {
@@ -331,8 +331,6 @@ static void ranges_read(void *context, const struct query_reply *reply)
 
 void routes_get_cluster(const struct call *call)
 {
-    if (routes_settings(call) == NULL)
-        return;
     struct waiting *waiting = routes_wait(call);
     if (waiting != NULL)
         node_query(call->routes->node, &(struct query){.kind = QUERY_RANGES}, ranges_read, waiting);

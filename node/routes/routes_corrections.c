@@ -7,13 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/routes/json_actions.h"
 #include "node/routes/json_correction.h"
-#include "node/routes/routes_internal.h"
-
-static const char what[] = "correcting players by hand";
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 static const char range_full[] =
     "the table of corrections of this player's range is full: its size "
@@ -23,6 +23,7 @@ static const char range_full[] =
 struct ordered {
     struct http_request *request; /* NULL: the server is closed */
     const struct routes *routes;
+    const struct route_level *level;
     struct correction correction;
 };
 
@@ -131,7 +132,7 @@ static void decided(void *context, const struct query_reply *answer)
         log_correction(ordered);
     const struct call call = {.routes = ordered->routes, .request = ordered->request};
     if (ordered->request != NULL && answer->status == STATUS_UNSUPPORTED)
-        routes_refuse_level(&call, NULL, what, CORRECTIONS_LEVEL);
+        routes_refuse_level(&call, NULL, ordered->level->feature, ordered->level->minimum);
     else if (ordered->request != NULL && answer->status == STATUS_FULL)
         routes_refuse(ordered->request, 503, "overloaded", NULL,
                       "too many corrections wait for this player's range");
@@ -173,24 +174,13 @@ static bool take_body(const struct call *call, struct correction *correction)
     return status == STATUS_OK;
 }
 
-/* The level is high enough, there is room, and this node decides; else it is answered. */
-static bool decides(const struct call *call, const struct correction *correction)
-{
-    const struct cluster *cluster = node_cluster(call->routes->node);
-    if (cluster_level(cluster) < CORRECTIONS_LEVEL) {
-        routes_refuse_level(call, NULL, what, CORRECTIONS_LEVEL);
-        return false;
-    }
-    return !routes_forward(call, routes_player_node(call, &correction->player)) &&
-           routes_admit_growth(call);
-}
-
 static void command(const struct call *call, struct correction *correction)
 {
     if (!routes_path_player(call, 4, &correction->player) || !take_body(call, correction))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !decides(call, correction))
+    if (hunt == NULL || !routes_admit_level(call) || routes_forward_to_owner(call) ||
+        !routes_admit_growth(call))
         return;
     correction->hunt = hunt->number;
     struct ordered *ordered = calloc(1, sizeof *ordered);
@@ -198,8 +188,10 @@ static void command(const struct call *call, struct correction *correction)
         routes_refuse_memory(call->request);
         return;
     }
-    *ordered = (struct ordered){
-        .request = call->request, .routes = call->routes, .correction = *correction};
+    *ordered = (struct ordered){.request = call->request,
+                                .routes = call->routes,
+                                .level = &call->method->level,
+                                .correction = *correction};
     http_request_hold(call->request, ordered, let_go);
     node_correct(call->routes->node, correction, decided, ordered);
 }
@@ -207,23 +199,19 @@ static void command(const struct call *call, struct correction *correction)
 void routes_ban_player(const struct call *call)
 {
     struct correction correction = {.kind = CORRECTION_BAN};
-    if (routes_admit_admin(call))
-        command(call, &correction);
+    command(call, &correction);
 }
 
 void routes_unban_player(const struct call *call)
 {
     struct correction correction = {.kind = CORRECTION_UNBAN};
-    if (routes_admit_admin(call))
-        command(call, &correction);
+    command(call, &correction);
 }
 
 static void command_adjustment(const struct call *call, enum correction_kind kind)
 {
     const char *key = call->path->segments[6];
     struct correction correction = {.kind = kind};
-    if (!routes_admit_admin(call))
-        return;
     if (name_set(&correction.key, key, strlen(key)) == STATUS_OK)
         command(call, &correction);
     else
@@ -246,7 +234,7 @@ void routes_void_claim(const struct call *call)
     const struct number_rule rule = {"seq", SEQ_MIN, SEQ_MAX};
     struct correction correction = {.kind = CORRECTION_VOID};
     uint64_t seq = 0;
-    if (!routes_admit_admin(call) || !routes_number(call, &rule, call->path->segments[6], &seq))
+    if (!routes_number(call, &rule, call->path->segments[6], &seq))
         return;
     correction.seq = (uint32_t)seq;
     command(call, &correction);

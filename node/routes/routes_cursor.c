@@ -7,144 +7,116 @@
 #include <sodium.h>
 
 #include "cluster/base/bounds.h"
-#include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
 #include "proto/base64.h"
 
-/* u8 version | u16 hunt | u64 epoch | u32 offset: 15 bytes, which are 20 characters of base64url
- * with none left over, so that every cursor has one form only. */
-#define CURSOR_VERSION   1
-#define CURSOR_RAW_BYTES 15
-_Static_assert(CURSOR_RAW_BYTES % 3 == 0, "no bits are left over");
-_Static_assert(CURSOR_BYTES == CURSOR_RAW_BYTES / 3 * 4 + 1, "the text fits");
-
-/* u8 version | u16 hunt | u64 epoch | u16 treasure | u32 place | u8 zero: 18 bytes, the same. */
-#define AWARD_CURSOR_RAW_BYTES 18
-_Static_assert(AWARD_CURSOR_RAW_BYTES % 3 == 0, "no bits are left over");
-_Static_assert(AWARD_CURSOR_BYTES == AWARD_CURSOR_RAW_BYTES / 3 * 4 + 1, "the text fits");
-
-/* u8 version | u16 hunt | u16 treasure | u64 epoch | u64 stamp | u16 range | u8 zero: 24 bytes. */
-#define LIST_CURSOR_RAW_BYTES 24
-_Static_assert(LIST_CURSOR_RAW_BYTES % 3 == 0, "no bits are left over");
-_Static_assert(LIST_CURSOR_BYTES == LIST_CURSOR_RAW_BYTES / 3 * 4 + 1, "the text fits");
+/* A cursor is a version byte and little-endian fields, in base64url:
+ *
+ *   board   u8 version | u16 hunt | u64 epoch | u32 offset
+ *   awards  u8 version | u16 hunt | u64 epoch | u16 treasure | u32 place | u8 zero
+ *   list    u8 version | u16 hunt | u16 treasure | u64 epoch | u64 stamp | u16 range | u8 zero
+ *
+ * Each length is a multiple of 3 bytes, so no bits are left over and a cursor has only one
+ * encoding. */
+#define CURSOR_VERSION 1
+#define FIELDS_MAX     6
+#define RAW_BYTES_MAX  24
+#define BASE64         sodium_base64_VARIANT_URLSAFE_NO_PADDING
 _Static_assert(RANGES_MAX <= UINT16_MAX, "a range's number fits");
 
-static void write_text(char *text, size_t text_bytes, const struct writer *writer)
+struct cursor_layout {
+    size_t text_bytes;          /* including the NUL */
+    uint8_t widths[FIELDS_MAX]; /* of the fields after the version, in bytes; 0 if unused */
+};
+
+static const struct cursor_layout board = {CURSOR_BYTES, {2, 8, 4}};
+static const struct cursor_layout awards = {AWARD_CURSOR_BYTES, {2, 8, 2, 4, 1}};
+static const struct cursor_layout list = {LIST_CURSOR_BYTES, {2, 2, 8, 8, 2, 1}};
+
+static void encode(char *text, const struct cursor_layout *layout,
+                   const uint64_t fields[FIELDS_MAX])
 {
-    CHECK(writer_ok(writer));
-    CHECK(writer->used == writer->capacity);
-    (void)sodium_bin2base64(text, text_bytes, writer->data, writer->used,
-                            sodium_base64_VARIANT_URLSAFE_NO_PADDING);
+    uint8_t raw[RAW_BYTES_MAX] = {CURSOR_VERSION};
+    size_t used = 1;
+    for (size_t i = 0; i < FIELDS_MAX; i++) {
+        for (unsigned byte = 0; byte < layout->widths[i]; byte++)
+            raw[used++] = (uint8_t)(fields[i] >> 8 * byte);
+    }
+    CHECK(used * 4 == (layout->text_bytes - 1) * 3);
+    (void)sodium_bin2base64(text, layout->text_bytes, raw, used, BASE64);
 }
 
-/* False: it is not the text of so many bytes. */
-static bool read_text(uint8_t *raw, size_t raw_bytes, const char *text)
+/* Returns false if the text has the wrong length, alphabet or version. */
+static bool decode(uint64_t fields[FIELDS_MAX], const struct cursor_layout *layout,
+                   const char *text)
 {
-    size_t bytes = 0;
-    return strlen(text) == raw_bytes / 3 * 4 &&
-           base64_read(raw, raw_bytes, text, strlen(text), sodium_base64_VARIANT_URLSAFE_NO_PADDING,
-                       &bytes) &&
-           bytes == raw_bytes;
+    uint8_t raw[RAW_BYTES_MAX];
+    const size_t length = strlen(text);
+    size_t bytes = 0, used = 1;
+    if (length != layout->text_bytes - 1 ||
+        !base64_read(raw, sizeof raw, text, length, BASE64, &bytes) || bytes * 4 != length * 3 ||
+        raw[0] != CURSOR_VERSION)
+        return false;
+    for (size_t i = 0; i < FIELDS_MAX; i++) {
+        fields[i] = 0;
+        for (unsigned byte = 0; byte < layout->widths[i]; byte++)
+            fields[i] |= (uint64_t)raw[used++] << 8 * byte;
+    }
+    return true;
 }
 
 void cursor_format(char text[CURSOR_BYTES], const struct cursor *cursor)
 {
-    uint8_t raw[CURSOR_RAW_BYTES];
-    struct writer writer;
-    writer_init(&writer, raw, sizeof raw);
-    put_u8(&writer, CURSOR_VERSION);
-    put_u16(&writer, cursor->hunt);
-    put_u64(&writer, cursor->epoch);
-    put_u32(&writer, cursor->offset);
-    write_text(text, CURSOR_BYTES, &writer);
+    encode(text, &board, (uint64_t[FIELDS_MAX]){cursor->hunt, cursor->epoch, cursor->offset});
 }
 
 enum status cursor_parse(struct cursor *ret_cursor, const char *text)
 {
-    uint8_t raw[CURSOR_RAW_BYTES];
-    if (!read_text(raw, sizeof raw, text))
+    uint64_t at[FIELDS_MAX];
+    if (!decode(at, &board, text))
         return STATUS_INVALID;
-    struct reader reader;
-    reader_init(&reader, raw, sizeof raw);
-    const uint8_t version = take_u8(&reader);
-    struct cursor cursor;
-    cursor.hunt = take_u16(&reader);
-    cursor.epoch = take_u64(&reader);
-    cursor.offset = take_u32(&reader);
-    if (version != CURSOR_VERSION || cursor.hunt >= HUNTS_MAX || cursor.offset == 0 ||
-        cursor.offset > BOARD_TOP)
-        return STATUS_INVALID;
-    *ret_cursor = cursor;
-    return STATUS_OK;
+    *ret_cursor =
+        (struct cursor){.hunt = (uint16_t)at[0], .epoch = at[1], .offset = (uint32_t)at[2]};
+    const bool valid =
+        ret_cursor->hunt < HUNTS_MAX && ret_cursor->offset > 0 && ret_cursor->offset <= BOARD_TOP;
+    return valid ? STATUS_OK : STATUS_INVALID;
 }
 
 void award_cursor_format(char text[AWARD_CURSOR_BYTES], const struct award_cursor *cursor)
 {
-    uint8_t raw[AWARD_CURSOR_RAW_BYTES];
-    struct writer writer;
-    writer_init(&writer, raw, sizeof raw);
-    put_u8(&writer, CURSOR_VERSION);
-    put_u16(&writer, cursor->hunt);
-    put_u64(&writer, cursor->epoch);
-    put_u16(&writer, cursor->treasure);
-    put_u32(&writer, cursor->place);
-    put_u8(&writer, 0);
-    write_text(text, AWARD_CURSOR_BYTES, &writer);
+    encode(text, &awards,
+           (uint64_t[FIELDS_MAX]){cursor->hunt, cursor->epoch, cursor->treasure, cursor->place});
 }
 
 enum status award_cursor_parse(struct award_cursor *ret_cursor, const char *text)
 {
-    uint8_t raw[AWARD_CURSOR_RAW_BYTES];
-    if (!read_text(raw, sizeof raw, text))
+    uint64_t at[FIELDS_MAX];
+    if (!decode(at, &awards, text) || at[4] != 0)
         return STATUS_INVALID;
-    struct reader reader;
-    reader_init(&reader, raw, sizeof raw);
-    const uint8_t version = take_u8(&reader);
-    struct award_cursor cursor;
-    cursor.hunt = take_u16(&reader);
-    cursor.epoch = take_u64(&reader);
-    cursor.treasure = take_u16(&reader);
-    cursor.place = take_u32(&reader);
-    const uint8_t zero = take_u8(&reader);
-    if (version != CURSOR_VERSION || zero != 0 || cursor.hunt >= HUNTS_MAX ||
-        cursor.treasure >= TREASURE_NUMBERS_MAX || cursor.place == 0)
-        return STATUS_INVALID;
-    *ret_cursor = cursor;
-    return STATUS_OK;
+    *ret_cursor = (struct award_cursor){.hunt = (uint16_t)at[0],
+                                        .epoch = at[1],
+                                        .treasure = (uint16_t)at[2],
+                                        .place = (uint32_t)at[3]};
+    const bool valid = ret_cursor->hunt < HUNTS_MAX &&
+                       ret_cursor->treasure < TREASURE_NUMBERS_MAX && ret_cursor->place > 0;
+    return valid ? STATUS_OK : STATUS_INVALID;
 }
 
 void list_cursor_format(char text[LIST_CURSOR_BYTES], const struct list_cursor *cursor)
 {
-    uint8_t raw[LIST_CURSOR_RAW_BYTES];
-    struct writer writer;
-    writer_init(&writer, raw, sizeof raw);
-    put_u8(&writer, CURSOR_VERSION);
-    put_u16(&writer, cursor->hunt);
-    put_u16(&writer, cursor->treasure);
-    put_u64(&writer, cursor->epoch);
-    put_u64(&writer, cursor->place.hlc);
-    put_u16(&writer, (uint16_t)cursor->place.range);
-    put_u8(&writer, 0);
-    write_text(text, LIST_CURSOR_BYTES, &writer);
+    encode(text, &list,
+           (uint64_t[FIELDS_MAX]){cursor->hunt, cursor->treasure, cursor->epoch, cursor->place.hlc,
+                                  cursor->place.range});
 }
 
 enum status list_cursor_parse(struct list_cursor *ret_cursor, const char *text)
 {
-    uint8_t raw[LIST_CURSOR_RAW_BYTES];
-    if (!read_text(raw, sizeof raw, text))
+    uint64_t at[FIELDS_MAX];
+    if (!decode(at, &list, text) || at[5] != 0)
         return STATUS_INVALID;
-    struct reader reader;
-    reader_init(&reader, raw, sizeof raw);
-    const uint8_t version = take_u8(&reader);
-    struct list_cursor cursor;
-    cursor.hunt = take_u16(&reader);
-    cursor.treasure = take_u16(&reader);
-    cursor.epoch = take_u64(&reader);
-    cursor.place.hlc = take_u64(&reader);
-    cursor.place.range = take_u16(&reader);
-    const uint8_t zero = take_u8(&reader);
-    if (version != CURSOR_VERSION || zero != 0 || cursor.place.range > RANGES_MAX)
-        return STATUS_INVALID;
-    *ret_cursor = cursor;
-    return STATUS_OK;
+    *ret_cursor = (struct list_cursor){.hunt = (uint16_t)at[0],
+                                       .treasure = (uint16_t)at[1],
+                                       .epoch = at[2],
+                                       .place = {.hlc = at[3], .range = (uint32_t)at[4]}};
+    return ret_cursor->place.range <= RANGES_MAX ? STATUS_OK : STATUS_INVALID;
 }

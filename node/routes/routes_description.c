@@ -1,7 +1,8 @@
 /* GET /v1/openapi.yaml: what this file's neighbours do, for programs. */
 #include "cluster/base/hash.h"
 #include "node/routes/description.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 void routes_get_description(const struct call *call)
 {

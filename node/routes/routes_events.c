@@ -5,10 +5,14 @@
 
 #include <jansson.h>
 
-#include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/base/clock.h"
 #include "node/feed/feeds.h"
+#include "node/routes/auth.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 /* --- Who may ---------------------------------------------------------------------------------- */
 
@@ -44,7 +48,7 @@ bool routes_admit_events(const struct call *call, const struct hunt *hunt,
         routes_challenge(call->request, "a back end's token is needed, or the administrator's");
         return false;
     }
-    return routes_admit_reader(call);
+    return routes_authorize(call, ACCESS_BACKEND);
 }
 
 /* --- What is asked for ------------------------------------------------------------------------ */
@@ -53,10 +57,7 @@ bool routes_admit_events(const struct call *call, const struct hunt *hunt,
 static bool take_types(const struct call *call, uint32_t *types)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
-    const enum status status =
-        http_query_get(text, sizeof text, http_request_query(call->request), "types");
-    CHECK(status == STATUS_OK || status == STATUS_NOT_FOUND);
-    if (status == STATUS_NOT_FOUND)
+    if (!routes_text_parameter(call, "types", text))
         return true;
     uint32_t wanted = 0;
     for (const char *at = text;; at++) {
@@ -124,25 +125,14 @@ static bool take_cursor(const struct call *call, struct events_wish *wish)
     const char *last = http_request_header(call->request, "Last-Event-ID");
     if (last != NULL && last[0] != '\0' && routes_wants_stream(call))
         return routes_events_cursor(call, last, wish);
-    const enum status status =
-        http_query_get(text, sizeof text, http_request_query(call->request), "cursor");
-    CHECK(status == STATUS_OK || status == STATUS_NOT_FOUND);
-    return status == STATUS_NOT_FOUND || routes_events_cursor(call, text, wish);
-}
-
-static bool check_level(const struct call *call)
-{
-    if (cluster_level(node_cluster(call->routes->node)) >= EVENTS_LEVEL)
-        return true;
-    routes_refuse_level(call, NULL, "the feed of events", EVENTS_LEVEL);
-    return false;
+    return !routes_text_parameter(call, "cursor", text) || routes_events_cursor(call, text, wish);
 }
 
 bool routes_events_wish(const struct call *call, struct events_wish *ret_wish)
 {
     const struct hunt *hunt = routes_admit_load(call) ? routes_path_hunt(call) : NULL;
     struct events_wish wish = {.limit = ROUTES_LIMIT_DEFAULT};
-    if (hunt == NULL || !routes_admit_events(call, hunt, &wish.access) || !check_level(call))
+    if (hunt == NULL || !routes_admit_events(call, hunt, &wish.access) || !routes_admit_level(call))
         return false;
     wish.hunt = hunt->number;
     wish.types = event_view_types(wish.access.view);
@@ -407,7 +397,7 @@ void routes_get_events(const struct call *call)
         routes_stream_events(call, &wish);
         return;
     }
-    if (routes_forward(call, routes_whole_node(call)))
+    if (routes_forward_to_owner(call))
         return;
     struct reading_events *reading = malloc(sizeof *reading);
     if (reading == NULL) {

@@ -8,6 +8,7 @@
 
 #include "node/hunts/event_cursor.h"
 #include "node/hunts/event_json.h"
+#include "node/base/json_text.h"
 #include "node/routes/routes_internal.h"
 
 /* What somebody may see. */

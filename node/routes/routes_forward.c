@@ -16,12 +16,16 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/hunt_numbers.h"
 #include "node/base/address.h"
 #include "node/base/loop.h"
 #include "node/peers/rpc.h"
 #include "node/peers/rpc_http.h"
 #include "node/routes/routes.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/auth.h"
+#include "node/routes/forward.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 #include "node/turn/metrics.h"
 
 /* So long one attempt to read may take. A change has the time of both: its leader gives up after as
@@ -73,12 +77,16 @@ static uint64_t unless_own(const struct call *call, uint64_t node)
     return node != node_id(call->routes->node) ? node : 0;
 }
 
-uint64_t routes_player_node(const struct call *call, const struct player_id *player)
+static uint64_t player_node(const struct call *call)
 {
+    const char *text = call->path->segments[4];
+    struct player_id player;
+    const enum status status = player_id_parse(&player, text, strlen(text));
+    CHECK(status == STATUS_OK); /* the handler has validated it */
     const struct settings *settings = system_state_settings(cluster_system(core_of(call)));
     if (settings == NULL)
         return 0;
-    const uint32_t range = hash_range(hash_player(player), settings->ranges);
+    const uint32_t range = hash_range(hash_player(&player), settings->ranges);
     return unless_own(call, cluster_range_holder(core_of(call), range));
 }
 
@@ -87,7 +95,7 @@ uint64_t routes_system_node(const struct call *call)
     return unless_own(call, cluster_system_leader(core_of(call)));
 }
 
-uint64_t routes_whole_node(const struct call *call)
+static uint64_t whole_node(const struct call *call)
 {
     const struct forwarder *forwarder = call->routes->forwarder;
     const uint64_t but = forwarder->again == call->request ? forwarder->lost_by : 0;
@@ -242,6 +250,30 @@ bool routes_forward(const struct call *call, uint64_t node)
     }
     ask(call, node);
     return true;
+}
+
+bool routes_forward_to_owner(const struct call *call)
+{
+    switch (call->method->owner) {
+    case OWNER_ANY:
+        return false;
+    case OWNER_PLAYER:
+        return routes_forward(call, player_node(call));
+    case OWNER_SYSTEM:
+        return routes_forward(call, routes_system_node(call));
+    case OWNER_ALL_RANGES:
+        return routes_forward(call, whole_node(call));
+    }
+    UNREACHABLE();
+}
+
+void routes_refuse_unknown_hunt(const struct call *call)
+{
+    const uint64_t node = routes_system_node(call);
+    if (node == 0 && cluster_system_read(node_cluster(call->routes->node)))
+        routes_refuse(call->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
+    else if (node == 0 || !routes_forward(call, node))
+        routes_refuse_leaderless(call->request);
 }
 
 /* --- Answering others ------------------------------------------------------------------------- */

@@ -1,7 +1,7 @@
 /* Hunts whose boards are frozen: from a moment on only organisers and back ends see how it goes on,
  * until a version reveals it. */
 #include "cluster/base/hlc.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/auth.h"
 
 bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *ret_last)
 {

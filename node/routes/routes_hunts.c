@@ -10,7 +10,10 @@
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_json.h"
 #include "node/hunts/hunt_summary.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 /* Of a definition that can be read; with that many, the rest is only counted. */
 #define CHECKED_FAULTS_MAX 200
@@ -451,12 +454,10 @@ void routes_put_hunt(const struct call *call)
 {
     struct hunt_reading how = {.file = {.text = http_request_body(call->request),
                                         .size = http_request_body_bytes(call->request)}};
-    if (routes_admit_admin(call) && routes_hunt_name(call, &how.name) &&
-        routes_flag_parameter(call, "dry_run", &how.dry_run) &&
+    if (routes_hunt_name(call, &how.name) && routes_flag_parameter(call, "dry_run", &how.dry_run) &&
         routes_flag_parameter(call, "understood", &how.wants_all) &&
         take_format(call, &how.file.format) && routes_body_is_plain(call) &&
-        routes_settings(call) != NULL &&
-        (how.dry_run || !routes_forward(call, routes_system_node(call))))
+        routes_settings(call) != NULL && (how.dry_run || !routes_forward_to_owner(call)))
         open_file(call, &how);
 }
 
@@ -484,8 +485,6 @@ static const struct hunt_version *find_version(const struct call *call, const st
 
 void routes_get_hunt(const struct call *call)
 {
-    if (!routes_admit_admin(call))
-        return;
     const struct hunt *hunt = routes_path_hunt(call);
     const struct hunt_version *version = hunt != NULL ? find_version(call, hunt) : NULL;
     if (version == NULL)
@@ -563,8 +562,6 @@ static void write_hunt(struct json_text *text, const struct call *call, const st
 void routes_get_hunts(const struct call *call)
 {
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
-    if (routes_settings(call) == NULL)
-        return;
     struct json_text text = {0};
     json_text_object(&text);
     json_text_key(&text, "hunts");

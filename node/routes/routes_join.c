@@ -9,7 +9,10 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
 #include "node/hunts/player_name.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/auth.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 /* In a second, on one node. No entrance is as wide, and a code that is guessed at this rate lasts:
  * ten letters for thousands of years, and five for seven hours. */
@@ -17,7 +20,7 @@
 
 static bool admit_joins(const struct call *call)
 {
-    struct under_way *now = call->routes->under_way;
+    struct join_rate *now = call->routes->join_rate;
     const uint64_t second = node_monotonic_us(call->routes->node) / 1000000;
     if (now->second != second)
         now->joins = 0;
@@ -93,7 +96,7 @@ static bool take_members(const struct call *call, const json_t *body,
 
 static bool take_request(const struct call *call, struct join_request *ret_request)
 {
-    json_t *body = routes_take_object(call, "who comes in says so as application/json");
+    json_t *body = routes_take_object(call);
     const bool taken = body != NULL && take_members(call, body, ret_request);
     json_decref(body);
     return taken;
@@ -196,7 +199,7 @@ static const struct player_keys *open_entrance(const struct call *call, const st
 void routes_join_hunt(const struct call *call)
 {
     struct join_request wanted = {.key = ""};
-    if (!routes_admit_load(call) || !admit_joins(call) || !take_request(call, &wanted))
+    if (!admit_joins(call) || !take_request(call, &wanted))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
     const struct player_keys *keys = hunt != NULL ? open_entrance(call, hunt, &wanted.code) : NULL;
@@ -246,13 +249,10 @@ static void renewed(void *context, const struct query_reply *reply)
 void routes_renew_token(const struct call *call)
 {
     struct player_command command = {.kind = RECORD_RENEW, .bytes = RENEW_BYTES};
-    if (!routes_admit_load(call) || !routes_admit_admin(call) ||
-        !routes_path_player(call, 4, &command.player) || routes_settings(call) == NULL)
+    if (!routes_path_player(call, 4, &command.player) || routes_settings(call) == NULL)
         return;
     if (routes_player_keys(call) == NULL) {
-        if (cluster_level(node_cluster(call->routes->node)) < TOKENS_LEVEL)
-            routes_refuse_level(call, NULL, "A player's token", TOKENS_LEVEL);
-        else
+        if (routes_admit_level(call))
             routes_refuse(call->request, 503, "not_ready", NULL, "the cluster has no secret yet");
         return;
     }

@@ -6,7 +6,9 @@
 #include <jansson.h>
 
 #include "cluster/base/check.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 /* A year: who wants longer leaves the minutes out. */
 #define HOLD_MINUTES_MAX 525600
@@ -71,16 +73,24 @@ void routes_write_level(struct json_text *text, const struct cluster *cluster)
     json_text_object_end(text);
 }
 
+#define DETAIL_BYTES 192
+
+static void describe_shortfall(char detail[DETAIL_BYTES], const char *what, uint32_t needed,
+                               uint32_t level)
+{
+    (void)snprintf(detail, DETAIL_BYTES,
+                   "%s is known from level %u on, and the cluster's is %u: it rises when all nodes "
+                   "run this program",
+                   what, needed, level);
+}
+
 void routes_refuse_level(const struct call *call, const char *field, const char *what,
                          uint32_t needed)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
     struct json_text text = {0};
-    char detail[160];
-    (void)snprintf(detail, sizeof detail,
-                   "%s is known from level %u on, and the cluster's is %u: it rises when all nodes "
-                   "run this program",
-                   what, needed, cluster_level(cluster));
+    char detail[DETAIL_BYTES];
+    describe_shortfall(detail, what, needed, cluster_level(cluster));
     json_text_object(&text);
     json_text_key(&text, "level");
     routes_write_level(&text, cluster);
@@ -95,40 +105,45 @@ void routes_refuse_level(const struct call *call, const char *field, const char 
     json_decref(members);
 }
 
-static void reply_level(const struct call *call)
+bool routes_admit_level(const struct call *call)
+{
+    const struct route_level *needed = &call->method->level;
+    if (cluster_level(node_cluster(call->routes->node)) >= needed->minimum)
+        return true;
+    routes_refuse_level(call, NULL, needed->feature, needed->minimum);
+    return false;
+}
+
+bool routes_admit_level_brief(const struct call *call, const char *field)
+{
+    const struct route_level *needed = &call->method->level;
+    const uint32_t level = cluster_level(node_cluster(call->routes->node));
+    char detail[DETAIL_BYTES];
+    if (level >= needed->minimum)
+        return true;
+    describe_shortfall(detail, needed->feature, needed->minimum, level);
+    routes_refuse(call->request, 501, "not_supported", field, detail);
+    return false;
+}
+
+void routes_get_level(const struct call *call)
 {
     struct json_text text = {0};
     routes_write_level(&text, node_cluster(call->routes->node));
     routes_reply(call->request, &text);
 }
 
-void routes_get_level(const struct call *call)
-{
-    if (routes_settings(call) != NULL)
-        reply_level(call);
-}
-
-static bool admit_command(const struct call *call)
-{
-    if (!routes_admit_admin(call) || routes_settings(call) == NULL)
-        return false;
-    if (http_request_body_bytes(call->request) == 0)
-        return true;
-    routes_refuse(call->request, 400, "malformed", NULL, "this takes no body");
-    return false;
-}
-
 static void give_command(const struct call *call, const struct level_command *command)
 {
     if (node_level_command(call->routes->node, command))
-        reply_level(call);
+        routes_get_level(call);
     else
         routes_refuse(call->request, 503, "unavailable", NULL, "the node is busy: ask again");
 }
 
 void routes_release_level(const struct call *call)
 {
-    if (admit_command(call))
+    if (routes_body_is_empty(call))
         give_command(call, &(struct level_command){.wish = LEVEL_WAIT});
 }
 
@@ -136,7 +151,7 @@ void routes_hold_level(const struct call *call)
 {
     const struct number_rule rule = {"minutes", 1, HOLD_MINUTES_MAX};
     uint64_t minutes = 0;
-    if (!admit_command(call) || !routes_number_parameter(call, &rule, &minutes, NULL))
+    if (!routes_body_is_empty(call) || !routes_number_parameter(call, &rule, &minutes, NULL))
         return;
     const struct now now = node_now(call->routes->node);
     give_command(call, &(struct level_command){
@@ -192,14 +207,12 @@ static bool take_without(const struct call *call, const char *names, struct leve
 void routes_raise_level(const struct call *call)
 {
     struct cluster_level_view view;
-    if (!admit_command(call))
+    if (!routes_body_is_empty(call))
         return;
     cluster_level_view(node_cluster(call->routes->node), &view);
     struct level_command command = {.wish = LEVEL_RAISE, .level = view.next};
     char without[HTTP_PARAMETER_VALUE_BYTES] = "";
-    const enum status given =
-        http_query_get(without, sizeof without, http_request_query(call->request), "without");
-    CHECK(given == STATUS_OK || given == STATUS_NOT_FOUND);
+    (void)routes_text_parameter(call, "without", without);
     if (view.next == 0)
         routes_refuse(call->request, 409, "newest_level", NULL,
                       "this node's program knows no higher level");

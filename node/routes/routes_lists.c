@@ -2,29 +2,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/routes/routes_cursor.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 /* Nobody but who asked may keep it. */
 #define CACHE_PRIVATE "private, no-cache"
-
-/* From this level on nodes ask each other for them. */
-#define LISTS_LEVEL 3
-
-static void write_names(struct json_text *text, const char *key, const struct hunt *hunt,
-                        const uint16_t *numbers, uint16_t count)
-{
-    json_text_key(text, key);
-    json_text_array(text);
-    for (uint16_t i = 0; i < count; i++) {
-        /* The ranges may be ahead of what this node has heard from the system group. */
-        if (numbers[i] < hunt->names.count)
-            json_text_string(text, hunt->names.names[numbers[i]].text);
-    }
-    json_text_array_end(text);
-}
 
 static void write_player(struct json_text *text, const struct hunt *hunt,
                          const struct list_line *line)
@@ -37,8 +23,8 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
     json_text_quoted_signed(text, line->score);
     json_text_key(text, "rank");
     json_text_number(text, line->rank);
-    write_names(text, "found", hunt, line->treasures, line->found);
-    write_names(text, "won", hunt, line->treasures + line->found, line->won);
+    routes_write_treasures(text, "found", hunt, line->treasures, line->found);
+    routes_write_treasures(text, "won", hunt, line->treasures + line->found, line->won);
     routes_write_flag(text, "banned", line->banned);
     json_text_object_end(text);
 }
@@ -84,10 +70,8 @@ static void write_next(struct json_text *text, const struct waiting *waiting,
 static void reply_players(const struct waiting *waiting, const struct query_reply *reply)
 {
     const struct list_answer *list = &reply->list;
-    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
-    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
-    CHECK(hunt != NULL);
     json_text_object(&text);
     json_text_key(&text, "hunt");
     json_text_string(&text, hunt->name.text);
@@ -142,10 +126,7 @@ static bool take_cursor(const struct call *call, uint16_t treasure, struct query
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
     struct list_cursor cursor;
-    const enum status status =
-        http_query_get(text, sizeof text, http_request_query(call->request), "cursor");
-    CHECK(status == STATUS_OK || status == STATUS_NOT_FOUND);
-    if (status == STATUS_NOT_FOUND)
+    if (!routes_text_parameter(call, "cursor", text))
         return true;
     if (list_cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != query->hunt ||
         cursor.treasure != treasure) {
@@ -161,7 +142,7 @@ static bool take_cursor(const struct call *call, uint16_t treasure, struct query
 
 static void ask(const struct call *call, struct query *query, uint16_t treasure)
 {
-    if (!take_cursor(call, treasure, query) || routes_forward(call, routes_whole_node(call)))
+    if (!take_cursor(call, treasure, query) || routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
@@ -171,30 +152,19 @@ static void ask(const struct call *call, struct query *query, uint16_t treasure)
     node_query(call->routes->node, query, list_read, waiting);
 }
 
-/* Older programs cannot be asked. */
-static bool refuse_level(const struct call *call)
-{
-    const uint32_t level = cluster_level(node_cluster(call->routes->node));
-    if (level >= LISTS_LEVEL)
-        return false;
-    routes_refuse(call->request, 501, "not_supported", NULL,
-                  "lists of players and finders are there from level 3 on: the cluster's level "
-                  "rises when all nodes run this program");
-    return true;
-}
-
-/* Who asks may read lists, and nodes can be asked for them. */
-static bool take_wish(const struct call *call, struct query *query)
+/* Sets the query's limit and returns the path's hunt, or NULL once the request is answered. */
+static const struct hunt *take_request(const struct call *call, struct query *query)
 {
     query->limit = ROUTES_LIMIT_DEFAULT;
-    return routes_admit_load(call) && routes_admit_reader(call) && !refuse_level(call) &&
-           routes_limit_parameter(call, &query->limit);
+    if (!routes_admit_level_brief(call, NULL) || !routes_limit_parameter(call, &query->limit))
+        return NULL;
+    return routes_path_hunt(call);
 }
 
 void routes_get_players(const struct call *call)
 {
     struct query query = {.kind = QUERY_PLAYERS};
-    const struct hunt *hunt = take_wish(call, &query) ? routes_path_hunt(call) : NULL;
+    const struct hunt *hunt = take_request(call, &query);
     if (hunt == NULL)
         return;
     query.hunt = hunt->number;
@@ -225,7 +195,7 @@ static bool find_treasure(const struct call *call, const struct hunt *hunt, uint
 void routes_get_finders(const struct call *call)
 {
     struct query query = {.kind = QUERY_FINDERS};
-    const struct hunt *hunt = take_wish(call, &query) ? routes_path_hunt(call) : NULL;
+    const struct hunt *hunt = take_request(call, &query);
     if (hunt == NULL || !find_treasure(call, hunt, &query.treasure))
         return;
     query.hunt = hunt->number;

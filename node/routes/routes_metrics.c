@@ -12,7 +12,8 @@
 #include "node/feed/feeds.h"
 #include "node/peers/peers.h"
 #include "node/routes/routes.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 #include "node/store/store.h"
 #include "node/turn/metrics.h"
 
@@ -287,7 +288,7 @@ static void write_moves(const struct metrics_response *page, const struct settin
     gauge(page, "cairn_replicas_joining", joining,
           "Replicas of ranges held here that are to vote and do not yet.");
     gauge(page, "cairn_replicas_leaving", leaving, "Replicas that their ranges shall do without.");
-    if (cluster_level(cluster) >= BACKUP_LEVEL)
+    if (cluster_level(cluster) >= LEVEL_BACKUP_TIME)
         gauge_seconds(page, "cairn_last_backup_seconds",
                       routes_last_backup_ms(page->call->routes) * 1000,
                       "Until when the newest whole backup has everything, since 1970 UTC; 0: none "

@@ -8,7 +8,10 @@
 
 #include "cluster/base/hash.h"
 #include "node/hunts/player_name.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/auth.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 #include "proto/proof_line.h"
 
 void routes_refuse_player_command(struct http_request *request, enum status status)
@@ -60,7 +63,7 @@ static bool take_member(const struct call *call, const json_t *body, struct play
 
 static bool take_name(const struct call *call, struct player_name *ret_name)
 {
-    json_t *body = routes_take_object(call, "a name comes as application/json");
+    json_t *body = routes_take_object(call);
     const bool taken = body != NULL && take_member(call, body, ret_name);
     json_decref(body);
     return taken;
@@ -110,15 +113,10 @@ static void named(void *context, const struct query_reply *reply)
 }
 
 /* The hunt, where `what` can be done to a player of it; NULL: answered. */
-static const struct hunt *find_hunt(const struct call *call, const char *what,
-                                    const struct player_id *player)
+static const struct hunt *find_hunt(const struct call *call, const struct player_id *player)
 {
-    if (routes_settings(call) == NULL)
+    if (routes_settings(call) == NULL || !routes_admit_level(call))
         return NULL;
-    if (cluster_level(node_cluster(call->routes->node)) < PLAYER_COMMANDS_LEVEL) {
-        routes_refuse_level(call, NULL, what, PLAYER_COMMANDS_LEVEL);
-        return NULL;
-    }
     const struct hunt *hunt = routes_path_hunt(call);
     return hunt != NULL && routes_admit_growth(call) && routes_admit_write(call, player) ? hunt
                                                                                          : NULL;
@@ -128,10 +126,9 @@ void routes_put_name(const struct call *call)
 {
     struct player_command command = {.kind = RECORD_NAME};
     struct player_name name;
-    if (!routes_admit_load(call) || (!routes_is_player(call) && !routes_admit_reader(call)) ||
-        !routes_path_player(call, 4, &command.player) || !take_name(call, &name))
+    if (!routes_path_player(call, 4, &command.player) || !take_name(call, &name))
         return;
-    const struct hunt *hunt = find_hunt(call, "A player's name", &command.player);
+    const struct hunt *hunt = find_hunt(call, &command.player);
     if (hunt == NULL || !routes_take_own(call, hunt, &command.player, &command.generation))
         return;
     if (routes_is_player(call) && command.generation == 0) {
@@ -200,10 +197,9 @@ static struct player_id draw_other(const struct player_id *player, uint32_t rang
 void routes_erase_player(const struct call *call)
 {
     struct player_command command = {.kind = RECORD_ERASE};
-    if (!routes_admit_load(call) || !routes_admit_admin(call) ||
-        !routes_path_player(call, 4, &command.player))
+    if (!routes_path_player(call, 4, &command.player))
         return;
-    const struct hunt *hunt = find_hunt(call, "Erasing a player", &command.player);
+    const struct hunt *hunt = find_hunt(call, &command.player);
     uint8_t tag[PROOF_TAG_BYTES];
     const bool tagged = hunt != NULL && routes_player_tag(call, hunt, &command.player, tag);
     struct waiting *waiting = hunt != NULL ? routes_wait(call) : NULL;

@@ -5,7 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/routes/routes_internal.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 static const struct system_state *system_of(const struct routes *routes)
 {
@@ -28,21 +31,15 @@ static void refuse_unknown(struct http_request *request)
 }
 
 /* An administrator asks, without a body, and names a node; false: he was refused. */
-static bool admit(const struct call *call, struct name *ret_name)
+static bool take_node(const struct call *call, struct name *ret_name)
 {
     const char *text = call->path->segments[3];
-    if (!routes_admit_admin(call))
-        return false;
     if (name_set(ret_name, text, strlen(text)) != STATUS_OK) {
         routes_refuse(call->request, 400, "malformed", "name",
                       "a node's name has 1 to 63 characters of a-z 0-9 -");
         return false;
     }
-    if (http_request_body_bytes(call->request) > 0) {
-        routes_refuse(call->request, 400, "malformed", NULL, "this takes no body");
-        return false;
-    }
-    return routes_settings(call) != NULL;
+    return routes_body_is_empty(call) && routes_settings(call) != NULL;
 }
 
 /* --- What came of it -------------------------------------------------------------------------- */
@@ -150,22 +147,6 @@ static void decided(void *context, const struct effect *defined)
 
 /* --- Orders ----------------------------------------------------------------------------------- */
 
-/* Older nodes could not follow. */
-static bool refuse_level(const struct call *call)
-{
-    const uint32_t level = cluster_level(node_cluster(call->routes->node));
-    char detail[160];
-    if (level >= MOVES_LEVEL)
-        return false;
-    (void)snprintf(
-        detail, sizeof detail,
-        "replicas move from level %u on, and the cluster's is %u: it rises when all nodes "
-        "run this program",
-        (unsigned)MOVES_LEVEL, level);
-    routes_refuse(call->request, 501, "not_supported", "name", detail);
-    return true;
-}
-
 /* Its only node has nobody to take over; and it is alive, since it answers. */
 static bool refuse_only(const struct call *call, enum member_state member_state)
 {
@@ -179,15 +160,15 @@ static bool refuse_only(const struct call *call, enum member_state member_state)
 static void command(const struct call *call, enum member_state member_state, bool forced)
 {
     struct name name;
-    if (!admit(call, &name))
+    if (!take_node(call, &name))
         return;
     const struct member *member = routes_find_member(call->routes, &name);
-    const uint64_t leader = routes_system_node(call);
-    if (member == NULL && leader == 0) {
+    if (member == NULL && routes_system_node(call) == 0) {
         refuse_unknown(call->request);
         return;
     }
-    if (refuse_level(call) || refuse_only(call, member_state) || routes_forward(call, leader))
+    if (!routes_admit_level_brief(call, "name") || refuse_only(call, member_state) ||
+        routes_forward_to_owner(call))
         return;
     if (member == NULL) {
         refuse_unknown(call->request);

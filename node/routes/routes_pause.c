@@ -9,7 +9,10 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/base/log.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 /* Of `reason` and `by`. */
 #define TEXT_BYTES_MAX 200
@@ -57,23 +60,11 @@ static bool take_said(const struct call *call, struct pause_body *said)
 /* The body may be left out. What it has is to be freed in any case. */
 static bool read_said(const struct call *call, struct pause_body *ret_said)
 {
-    const size_t bytes = http_request_body_bytes(call->request);
     *ret_said = (struct pause_body){0};
-    if (bytes == 0)
+    if (http_request_body_bytes(call->request) == 0)
         return true;
-    if (!http_request_is_type(call->request, "application/json")) {
-        routes_refuse(call->request, 415, "unsupported_type", NULL,
-                      "this comes as application/json");
-        return false;
-    }
-    if (!routes_body_is_plain(call))
-        return false;
-    ret_said->body =
-        json_loadb(http_request_body(call->request), bytes, JSON_REJECT_DUPLICATES, NULL);
-    if (json_is_object(ret_said->body))
-        return take_said(call, ret_said);
-    routes_refuse(call->request, 400, "malformed", NULL, "the body must be a JSON object");
-    return false;
+    ret_said->body = routes_take_object(call);
+    return ret_said->body != NULL && take_said(call, ret_said);
 }
 
 static void put_text(struct writer *writer, const char *text)
@@ -84,11 +75,6 @@ static void put_text(struct writer *writer, const char *text)
 }
 
 /* --- Answering -------------------------------------------------------------------------------- */
-
-static const struct hunt *hunt_of(const struct waiting *waiting)
-{
-    return system_state_hunt(cluster_system(node_cluster(waiting->routes->node)), waiting->hunt);
-}
 
 static void begin_reply(struct json_text *text, const struct hunt *hunt, bool paused)
 {
@@ -123,7 +109,7 @@ static void reply_resumed(const struct call *call, const struct hunt *hunt)
 
 static void reply_paused(const struct waiting *waiting, const struct effect *defined)
 {
-    const struct hunt *hunt = hunt_of(waiting);
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
     begin_reply(&text, hunt, true);
     json_text_key(&text, "since_ms");
@@ -151,7 +137,7 @@ static void resumed(void *context, const struct effect *defined)
     const struct call call = {.routes = waiting->routes, .request = waiting->request};
     const enum status status = defined->defined.status;
     if (waiting->request != NULL && (status == STATUS_OK || status == STATUS_INVALID))
-        reply_resumed(&call, hunt_of(waiting));
+        reply_resumed(&call, routes_waiting_hunt(waiting));
     else if (waiting->request != NULL)
         routes_refuse_defined(waiting->request, defined);
     free(waiting);
@@ -159,24 +145,11 @@ static void resumed(void *context, const struct effect *defined)
 
 /* --- Orders ----------------------------------------------------------------------------------- */
 
-/* False: answered. */
-static bool admit_commands(const struct call *call)
-{
-    if (!routes_admit_admin(call) || routes_settings(call) == NULL)
-        return false;
-    if (cluster_level(node_cluster(call->routes->node)) >= HUNT_COMMANDS_LEVEL)
-        return true;
-    routes_refuse_level(call, NULL, "This", HUNT_COMMANDS_LEVEL);
-    return false;
-}
-
 /* An administrator's order for a hunt that is there, on the node that takes it. NULL: answered. */
-static const struct hunt *admit(const struct call *call)
+static const struct hunt *take_hunt(const struct call *call)
 {
-    const struct hunt *hunt = admit_commands(call) ? routes_path_hunt(call) : NULL;
-    if (hunt == NULL)
-        return NULL;
-    if (routes_forward(call, routes_system_node(call)))
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || routes_forward_to_owner(call))
         return NULL;
     if (hunt_newest_active(hunt) != NULL)
         return routes_admit_growth(call) ? hunt : NULL;
@@ -203,7 +176,7 @@ static void command(const struct call *call, const struct hunt *hunt,
 
 void routes_pause_hunt(const struct call *call)
 {
-    const struct hunt *hunt = admit(call);
+    const struct hunt *hunt = take_hunt(call);
     uint8_t logged[2 * (1 + TEXT_BYTES_MAX)];
     struct pause_body said;
     if (hunt == NULL)
@@ -231,7 +204,7 @@ void routes_resume_hunt(const struct call *call)
     struct hunt_command given = {.kind = HUNT_RESUME};
     if (!routes_flag_parameter(call, "extend", &given.extends))
         return;
-    const struct hunt *hunt = admit(call);
+    const struct hunt *hunt = take_hunt(call);
     if (hunt == NULL)
         return;
     const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
@@ -247,7 +220,7 @@ void routes_resume_hunt(const struct call *call)
 
 static void reply_message(const struct waiting *waiting)
 {
-    const struct hunt *hunt = hunt_of(waiting);
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
     json_text_object(&text);
     json_text_key(&text, "hunt");
@@ -273,9 +246,7 @@ static const char *find_text(const struct call *call, const json_t *body)
 {
     const json_t *value = json_object_get(body, "text");
     const char *text = json_string_value(value);
-    if (!json_is_object(body))
-        routes_refuse(call->request, 400, "malformed", NULL, "the body must be a JSON object");
-    else if (json_object_size(body) > (value != NULL ? 1 : 0))
+    if (json_object_size(body) > (value != NULL ? 1 : 0))
         routes_refuse(call->request, 400, "unknown_field", NULL, "the only member is text");
     else if (value == NULL)
         routes_refuse(call->request, 400, "missing_field", "text", "is missing");
@@ -291,18 +262,10 @@ static const char *find_text(const struct call *call, const json_t *body)
 
 void routes_put_message(const struct call *call)
 {
-    const struct hunt *hunt = admit(call);
-    if (hunt == NULL)
+    const struct hunt *hunt = take_hunt(call);
+    json_t *body = hunt != NULL ? routes_take_object(call) : NULL;
+    if (body == NULL)
         return;
-    if (!http_request_is_type(call->request, "application/json")) {
-        routes_refuse(call->request, 415, "unsupported_type", NULL,
-                      "this comes as application/json");
-        return;
-    }
-    if (!routes_body_is_plain(call))
-        return;
-    json_t *body = json_loadb(http_request_body(call->request),
-                              http_request_body_bytes(call->request), JSON_REJECT_DUPLICATES, NULL);
     const char *text = find_text(call, body);
     if (text != NULL)
         command(call, hunt,
@@ -314,7 +277,7 @@ void routes_put_message(const struct call *call)
 
 void routes_delete_message(const struct call *call)
 {
-    const struct hunt *hunt = admit(call);
+    const struct hunt *hunt = take_hunt(call);
     if (hunt != NULL)
         command(call, hunt, &(struct hunt_command){.kind = HUNT_TELL}, told);
 }
@@ -331,7 +294,7 @@ static void deleted(void *context, const struct effect *defined)
         struct json_text text = {0};
         json_text_object(&text);
         json_text_key(&text, "hunt");
-        json_text_string(&text, hunt_of(waiting)->name.text);
+        json_text_string(&text, routes_waiting_hunt(waiting)->name.text);
         json_text_key(&text, "deleted");
         json_text_bool(&text, true);
         json_text_key(&text, "ends_ms");
@@ -346,13 +309,11 @@ static void deleted(void *context, const struct effect *defined)
 
 void routes_delete_hunt(const struct call *call)
 {
-    if (!admit_commands(call))
-        return;
     const struct hunt *hunt = system_state_find_hunt(
         cluster_system(node_cluster(call->routes->node)), call->path->segments[2]);
     if (hunt == NULL || !hunt_cancelled(hunt))
-        hunt = admit(call);
-    else if (routes_forward(call, routes_system_node(call)) || !routes_admit_growth(call))
+        hunt = take_hunt(call);
+    else if (routes_forward_to_owner(call) || !routes_admit_growth(call))
         return;
     if (hunt != NULL)
         command(call, hunt, &(struct hunt_command){.kind = HUNT_DELETE}, deleted);

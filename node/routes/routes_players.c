@@ -2,20 +2,11 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
-#include "node/routes/routes_internal.h"
-
-/* Treasures by number; the hunt's names know all that any version ever had. */
-static void write_treasures(struct json_text *text, const char *key, const struct hunt *hunt,
-                            const uint16_t *numbers, uint16_t count)
-{
-    json_text_key(text, key);
-    json_text_array(text);
-    for (uint16_t i = 0; i < count; i++) {
-        if (numbers[i] < hunt->names.count)
-            json_text_string(text, hunt->names.names[numbers[i]].text);
-    }
-    json_text_array_end(text);
-}
+#include "node/routes/auth.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 static void write_place(struct json_text *text, enum plane plane, const struct treasure *treasure)
 {
@@ -117,11 +108,9 @@ static void write_head(struct json_text *text, const struct waiting *waiting,
 static void reply_page(const struct waiting *waiting, const struct query_reply *reply)
 {
     const struct player_answer *answer = &reply->player;
-    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
-    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
     const struct player_page *page = &answer->page;
     struct json_text text = {0};
-    CHECK(hunt != NULL);
     json_text_object(&text);
     write_head(&text, waiting, reply);
     if (waiting->brief) {
@@ -131,10 +120,10 @@ static void reply_page(const struct waiting *waiting, const struct query_reply *
         routes_reply_cached(waiting->request, &text, ROUTES_CACHE_CHECKED);
         return;
     }
-    write_treasures(&text, "found", hunt, page->found, page->found_count);
-    write_treasures(&text, "pending", hunt, page->pending, page->pending_count);
-    write_treasures(&text, "won", hunt, page->won, page->won_count);
-    write_treasures(&text, "lost", hunt, page->lost, page->lost_count);
+    routes_write_treasures(&text, "found", hunt, page->found, page->found_count);
+    routes_write_treasures(&text, "pending", hunt, page->pending, page->pending_count);
+    routes_write_treasures(&text, "won", hunt, page->won, page->won_count);
+    routes_write_treasures(&text, "lost", hunt, page->lost, page->lost_count);
     write_open(&text, answer);
     json_text_key(&text, "last_seq");
     json_text_quoted(&text, page->last_seq);
@@ -164,14 +153,12 @@ static void page_read(void *context, const struct query_reply *reply)
 void routes_get_player(const struct call *call)
 {
     struct query query = {.kind = QUERY_PLAYER};
-    if (!routes_admit_load(call))
-        return;
     if (!routes_path_player(call, 4, &query.player) ||
         !routes_flag_parameter(call, "consistent", &query.consistent))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || !routes_take_own(call, hunt, &query.player, &query.generation) ||
-        routes_forward(call, routes_player_node(call, &query.player)))
+        routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

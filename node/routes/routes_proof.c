@@ -5,18 +5,14 @@
 
 #include "cluster/base/hash.h"
 #include "node/routes/proofs.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/auth.h"
+#include "node/routes/forward.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 #include "proto/proof_list.h"
 
 /* --- Name and keys ---------------------------------------------------------------------------- */
-
-bool routes_can_prove(const struct call *call)
-{
-    if (cluster_level(node_cluster(call->routes->node)) >= TOKENS_LEVEL)
-        return true;
-    routes_refuse_level(call, NULL, "what a hunt proves", TOKENS_LEVEL);
-    return false;
-}
 
 /* Of this hunt. False: nothing can have been won. */
 static bool name_proof(const struct routes *routes, const struct hunt *hunt,
@@ -34,7 +30,7 @@ static bool name_proof(const struct routes *routes, const struct hunt *hunt,
 static const struct proof_keys *open_proof(const struct call *call, const struct hunt *hunt,
                                            struct proof_name *ret_name)
 {
-    if (routes_settings(call) == NULL || !routes_can_prove(call))
+    if (!routes_admit_level(call))
         return NULL;
     const struct proof_keys *keys = proofs_keys(call->routes->proofs);
     if (keys != NULL && name_proof(call->routes, hunt, ret_name))
@@ -49,7 +45,7 @@ bool routes_player_tag(const struct call *call, const struct hunt *hunt,
 {
     const struct proof_keys *keys = proofs_keys(call->routes->proofs);
     struct proof_name name;
-    if (cluster_level(node_cluster(call->routes->node)) < TOKENS_LEVEL || keys == NULL ||
+    if (cluster_level(node_cluster(call->routes->node)) < LEVEL_PROOFS || keys == NULL ||
         !name_proof(call->routes, hunt, &name))
         return false;
     proof_tag(ret_tag, keys, &name, player);
@@ -68,7 +64,7 @@ void routes_reply_note(struct http_request *request, const char *text, size_t by
 
 void routes_get_proof_key(const struct call *call)
 {
-    const struct hunt *hunt = routes_admit_load(call) ? routes_path_hunt(call) : NULL;
+    const struct hunt *hunt = routes_path_hunt(call);
     char text[PROOF_KEY_TEXT_BYTES + 1];
     struct proof_key key;
     const struct proof_keys *keys = hunt != NULL ? open_proof(call, hunt, &key.name) : NULL;
@@ -83,10 +79,9 @@ void routes_get_proof_key(const struct call *call)
 
 void routes_get_proof(const struct call *call)
 {
-    const struct hunt *hunt = routes_admit_load(call) ? routes_path_hunt(call) : NULL;
+    const struct hunt *hunt = routes_path_hunt(call);
     struct proof_wish wish = {0};
-    if (hunt == NULL || open_proof(call, hunt, &wish.name) == NULL ||
-        routes_forward(call, routes_whole_node(call)))
+    if (hunt == NULL || open_proof(call, hunt, &wish.name) == NULL || routes_forward_to_owner(call))
         return;
     wish.hunt = hunt->number;
     /* What is known of a frozen hunt is what its last board counts, as with awards. */

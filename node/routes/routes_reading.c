@@ -1,7 +1,7 @@
 /* Large bodies are read on a thread of their own: what one takes, everybody else would wait for. */
 #include "cluster/base/check.h"
 #include "node/routes/routes.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/reply.h"
 #include "node/turn/metrics.h"
 
 /* So many large bodies may wait. */

@@ -3,10 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "node/http/gzip.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/reply.h"
 
 /* Smaller bodies fit into one packet with their head, coded or not. */
 #define GZIP_BYTES_MIN 1024
@@ -190,4 +192,111 @@ void routes_reply_cached(struct http_request *request, struct json_text *text,
                          const char *cache_control)
 {
     reply_json(request, text, true, cache_control);
+}
+
+/* --- Problems --------------------------------------------------------------------------------- */
+
+void routes_refuse(struct http_request *request, int status, const char *code, const char *field,
+                   const char *detail)
+{
+    http_reply_problem(
+        request,
+        &(struct http_problem){.status = status, .code = code, .field = field, .detail = detail});
+}
+
+void routes_refuse_leaderless(struct http_request *request)
+{
+    routes_refuse(request, 503, "no_leader", NULL, "no leader can be asked now");
+}
+
+void routes_refuse_ranges(struct http_request *request, const struct http_problem *problem,
+                          const uint32_t *missing, uint32_t count)
+{
+    struct http_problem named = *problem;
+    json_t *ranges = json_array();
+    for (uint32_t i = 0; i < count; i++)
+        (void)json_array_append_new(ranges, json_integer(missing[i]));
+    json_t *members = ranges != NULL ? json_pack("{s:o}", "missing_ranges", ranges) : NULL;
+    named.members = members;
+    http_reply_problem(request, &named);
+    json_decref(members);
+}
+
+void routes_refuse_unanswered(struct http_request *request, const struct query_reply *reply)
+{
+    const struct http_problem silent = {
+        .status = 503, .code = "no_leader", .detail = "these ranges have no leader that answers"};
+    if (reply->status == STATUS_FULL)
+        routes_refuse(request, 503, "overloaded", NULL, "too many questions to all ranges wait");
+    else if (reply->status == STATUS_NOT_LEADER && reply->missing.count > 0)
+        routes_refuse_ranges(request, &silent, reply->missing.list, reply->missing.count);
+    else
+        routes_refuse_leaderless(request);
+}
+
+void routes_refuse_memory(struct http_request *request)
+{
+    routes_refuse(request, 503, "no_memory", NULL, "this node is short of memory");
+}
+
+void routes_refuse_stale(struct http_request *request)
+{
+    routes_refuse(request, 503, "unavailable", NULL,
+                  "this node's view of the hunt may be out of date; it is safe to retry");
+}
+
+/* --- JSON members ----------------------------------------------------------------------------- */
+
+void routes_write_flag(struct json_text *text, const char *key, bool flag)
+{
+    if (!flag)
+        return;
+    json_text_key(text, key);
+    json_text_bool(text, true);
+}
+
+void routes_write_numbers(struct json_text *text, const char *key, const uint32_t *numbers,
+                          uint32_t count)
+{
+    json_text_key(text, key);
+    json_text_array(text);
+    for (uint32_t i = 0; i < count; i++)
+        json_text_number(text, numbers[i]);
+    json_text_array_end(text);
+}
+
+void routes_write_treasures(struct json_text *text, const char *key, const struct hunt *hunt,
+                            const uint16_t *numbers, uint16_t count)
+{
+    json_text_key(text, key);
+    json_text_array(text);
+    for (uint16_t i = 0; i < count; i++) {
+        if (numbers[i] < hunt->names.count)
+            json_text_string(text, hunt->names.names[numbers[i]].text);
+    }
+    json_text_array_end(text);
+}
+
+void routes_write_settled(struct json_text *text, bool settled, uint64_t epoch)
+{
+    if (!settled)
+        return;
+    json_text_key(text, "settled_through_epoch");
+    json_text_quoted(text, epoch);
+}
+
+void routes_write_name(struct json_text *text, const char *name)
+{
+    if (name == NULL || name[0] == '\0')
+        return;
+    json_text_key(text, "name");
+    json_text_string(text, name);
+}
+
+void routes_write_behind(struct json_text *text, uint64_t since_ms)
+{
+    if (since_ms == 0)
+        return;
+    json_text_key(text, "behind_since_ms");
+    json_text_number(text, since_ms);
 }

@@ -14,7 +14,8 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "node/http/gzip.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/reply.h"
+#include "node/routes/table.h"
 #include "node/routes/site.h"
 
 /* The only one that may look after pages which do not lie beside it. */

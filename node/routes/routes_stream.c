@@ -2,13 +2,13 @@
  * the feeds (node/feed/) need to know of the cluster. */
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "node/base/loop.h"
 #include "node/feed/feeds.h"
 #include "node/http/http_stream.h"
 #include "node/routes/routes.h"
 #include "node/routes/routes_events.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/forward.h"
+#include "node/routes/reply.h"
 
 #define STREAM_TYPE "text/event-stream"
 

@@ -1,11 +1,12 @@
 /* Players who come with a token of their own, and what they may do. Any node checks that the
  * cluster wrote it; that it is still the player's, the leader of his range does. */
 #include <string.h>
-#include <strings.h>
 
 #include <stdio.h>
 
-#include "node/routes/routes_internal.h"
+#include "node/routes/auth.h"
+#include "node/routes/forward.h"
+#include "node/routes/reply.h"
 
 const struct player_keys *routes_player_keys(const struct call *call)
 {
@@ -22,12 +23,9 @@ const struct player_keys *routes_player_keys(const struct call *call)
 /* NULL: the request comes without one. */
 static const char *token_of(const struct http_request *request)
 {
-    static const char scheme[] = "Bearer ";
-    const char *text = http_request_header(request, "Authorization");
-    if (text == NULL || strncasecmp(text, scheme, sizeof scheme - 1) != 0)
+    const char *text = routes_bearer(request);
+    if (text == NULL)
         return NULL;
-    text += sizeof scheme - 1;
-    text += strspn(text, " ");
     return strncmp(text, PLAYER_TOKEN_PREFIX, sizeof PLAYER_TOKEN_PREFIX - 1) == 0 ? text : NULL;
 }
 
@@ -52,7 +50,8 @@ static void refuse_other_number(const struct call *call)
         routes_refuse_leaderless(call->request);
 }
 
-bool routes_take_token(const struct call *call, const struct hunt *hunt,
+/* Verifies that the request has a player token that this cluster issued for this hunt. */
+static bool take_token(const struct call *call, const struct hunt *hunt,
                        struct player_token *ret_token)
 {
     const char *text = token_of(call->request);
@@ -78,7 +77,7 @@ bool routes_take_own(const struct call *call, const struct hunt *hunt,
     *ret_generation = 0;
     if (!routes_is_player(call))
         return true;
-    if (!routes_take_token(call, hunt, &token))
+    if (!take_token(call, hunt, &token))
         return false;
     if (player_id_equal(&token.player, player))
         *ret_generation = token.generation;
@@ -108,7 +107,7 @@ bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
     if (!routes_is_player(call) && (open || routes_sees_all(call)))
         return true;
     struct player_token token;
-    if (!routes_take_token(call, hunt, &token))
+    if (!take_token(call, hunt, &token))
         return false;
     for (uint32_t i = 0; i < actions->count; i++) {
         if (!player_id_equal(&actions->list[i].player, &token.player)) {

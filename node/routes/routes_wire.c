@@ -6,6 +6,7 @@
 
 #include "cluster/base/check.h"
 #include "proto/frame_lz4.h"
+#include "node/routes/reply.h"
 
 /* What the room keeps between requests; the largest of them and their answers need less. */
 #define SCRATCH_BYTES_KEPT ((size_t)1 << 20)

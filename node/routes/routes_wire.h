@@ -10,6 +10,7 @@
 
 #include "cluster/base/arena.h"
 #include "node/routes/json_actions.h"
+#include "node/base/json_text.h"
 #include "node/routes/routes_internal.h"
 #include "proto/actions.h"
 

@@ -5,7 +5,7 @@
 
 #include <sodium.h>
 
-#include "node/routes/routes_internal.h"
+#include "node/routes/reply.h"
 
 /* So many are signed in two milliseconds, and answered in half a one. */
 #define ROUND_MAX 64

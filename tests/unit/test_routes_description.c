@@ -13,7 +13,7 @@
 #include "tests/unit/routes_talk.h"
 
 #include "node/routes/description.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/table.h"
 
 #define PATH "/v1/openapi.yaml"
 
@@ -182,21 +182,175 @@ static void everything_described_is_a_route(void **state)
     }
 }
 
-static void the_methods_allowed_are_those_that_are_handled(void **state)
+/* --- Access ----------------------------------------------------------------------------------- */
+
+#define HARBOUR                                                                                    \
+    "hunt: harbour\nplane: flat\ntreasures:\n  - {id: bell, at: {x: 0, y: 0}, radius: 10, "        \
+    "points: 1}\n"
+#define ADMIN_TOKEN   "admin-0123456789abcdef"
+#define BACKEND_TOKEN "backend-0123456789abcdef"
+
+/* For each rule: the schemes that openapi.yaml lists, and the status that a caller gets without a
+ * token and with the back-end token (0: not denied). Both tokens are configured, and the hunt has
+ * no `join`, no public finds and no freeze. */
+static const struct expected_access {
+    const char *schemes;
+    int anonymous, backend;
+} expected_access[] = {
+    [ACCESS_PUBLIC] = {"", 0, 0},
+    [ACCESS_ADMIN] = {"admin ", 401, 403},
+    [ACCESS_BACKEND] = {"backend admin ", 401, 0},
+    [ACCESS_ACTIONS] = {"player backend admin ", 401, 0},
+    [ACCESS_SELF_OR_BACKEND] = {"player backend admin ", 401, 0},
+    [ACCESS_PLAYER_PAGE] = {"player backend admin ", 0, 0},
+    [ACCESS_RECEIPT] = {"player backend admin ", 0, 0},
+    [ACCESS_JOIN_CODE] = {"", 0, 0},
+    [ACCESS_EVENTS] = {"backend admin ", 401, 0},
+    [ACCESS_UNTIL_FROZEN] = {"", 0, 0},
+};
+
+struct table_row {
+    const char *pattern;
+    const char *verb, *key; /* in HTTP, and in openapi.yaml */
+    const struct route_method *method;
+};
+
+/* Calls `check` for every row that has a handler. Fails if a row has no access rule. */
+static void for_each_row(struct stage *stage,
+                         void (*check)(struct stage *, const struct table_row *))
 {
     size_t count;
     const struct http_route *table = routes_table(&count);
-    (void)state;
     for (size_t i = 0; i < count; i++) {
-        char expected[64];
-        (void)snprintf(expected, sizeof expected, "%s%s%s%sOPTIONS",
-                       table[i].get.handle != NULL ? "GET, HEAD, " : "",
-                       table[i].post.handle != NULL ? "POST, " : "",
-                       table[i].put.handle != NULL ? "PUT, " : "",
-                       table[i].remove.handle != NULL ? "DELETE, " : "");
-        assert_string_equal(table[i].allow, expected);
+        const struct table_row rows[] = {{table[i].pattern, "GET", "get", &table[i].get},
+                                         {table[i].pattern, "POST", "post", &table[i].post},
+                                         {table[i].pattern, "PUT", "put", &table[i].put},
+                                         {table[i].pattern, "DELETE", "delete", &table[i].remove}};
+        for (const struct table_row *row = rows; row < rows + 4; row++) {
+            if (row->method->handle == NULL)
+                continue;
+            if (row->method->access == ACCESS_UNSET)
+                fail_msg("%s %s has no .access", row->verb, row->pattern);
+            assert_in_range(row->method->access, 1,
+                            sizeof expected_access / sizeof expected_access[0] - 1);
+            check(stage, row);
+        }
     }
 }
+
+static void check_described_access(struct stage *stage, const struct table_row *row)
+{
+    char schemes[64] = "";
+    const yaml_node_t *operation = child(child(child(root(), "paths"), row->pattern), row->key);
+    const yaml_node_t *security = find(operation, "security", strlen("security"));
+    (void)stage;
+    for (const yaml_node_item_t *item = security != NULL ? security->data.sequence.items.start
+                                                         : NULL;
+         item != NULL && item < security->data.sequence.items.top; item++) {
+        const yaml_node_t *option = yaml_document_get_node(&document, *item);
+        if (option->data.mapping.pairs.start < option->data.mapping.pairs.top)
+            (void)snprintf(schemes + strlen(schemes), sizeof schemes - strlen(schemes), "%s ",
+                           text_at(option->data.mapping.pairs.start->key));
+    }
+    if (strcmp(schemes, expected_access[row->method->access].schemes) != 0)
+        fail_msg("%s %s: openapi.yaml lists [%s], which does not match .access", row->verb,
+                 row->pattern, schemes);
+    if (row->method->level.minimum != 0)
+        (void)child(child(operation, "responses"), "501");
+}
+
+static void every_row_has_the_access_that_is_described(void **state)
+{
+    (void)state;
+    for_each_row(NULL, check_described_access);
+}
+
+/* Sends a request without a body to the pattern, with its placeholders filled in. */
+static void call_row(struct stage *stage, const struct table_row *row, const char *hunt,
+                     const char *headers)
+{
+    char path[256] = "";
+    for (const char *at = row->pattern; *at == '/'; at += 1 + strcspn(at + 1, "/")) {
+        const char *text = strncmp(at, "/{hunt}", 7) == 0 ? hunt
+                           : strncmp(at, "/{player}", 9) == 0
+                               ? "00000000-0000-4000-8000-000000000001"
+                           : strncmp(at, "/{group}", 8) == 0 ? "none"
+                           : at[1] == '{'                    ? "1"
+                                                             : at + 1;
+        (void)snprintf(path + strlen(path), sizeof path - strlen(path), "/%.*s",
+                       (int)strcspn(text, "/"), text);
+    }
+    stage_call(stage,
+               &(struct asking){.method = row->verb,
+                                .path = path,
+                                .headers = headers,
+                                .type = "application/json",
+                                .body = ""},
+               &reply);
+}
+
+static void assert_denial(const struct table_row *row, const char *caller, int expected)
+{
+    const int denial = reply.status == 401 || reply.status == 403 ? reply.status : 0;
+    if (denial != expected || reply.status == 405 || reply.status == 411)
+        fail_msg("%s %s, %s: status %d", row->verb, row->pattern, caller, reply.status);
+}
+
+static void check_enforced_access(struct stage *stage, const struct table_row *row)
+{
+    const struct expected_access *expected = &expected_access[row->method->access];
+    call_row(stage, row, "harbour", NULL);
+    assert_denial(row, "no token", expected->anonymous);
+    call_row(stage, row, "harbour", "Authorization: Bearer wrong\r\n");
+    assert_denial(row, "wrong token", expected->anonymous);
+    call_row(stage, row, "harbour", "Authorization: Bearer " BACKEND_TOKEN "\r\n");
+    assert_denial(row, "back end", expected->backend);
+    /* An unknown hunt, so that the real one is not paused or deleted. */
+    call_row(stage, row, "unknown", "Authorization: Bearer " ADMIN_TOKEN "\r\n");
+    assert_denial(row, "admin", 0);
+}
+
+static void every_row_enforces_its_access(void **state)
+{
+    struct stage *stage = *state;
+    play_harbour(stage, HARBOUR);
+    stage->routes->admin = (struct token){strdup(ADMIN_TOKEN), strlen(ADMIN_TOKEN)};
+    stage->routes->backend = (struct token){strdup(BACKEND_TOKEN), strlen(BACKEND_TOKEN)};
+    for_each_row(stage, check_enforced_access);
+}
+
+static void a_row_without_access_is_not_routed(void **state)
+{
+    const struct http_route route = {"/", .get = {.handle = routes_get_health},
+                                     .put = {routes_get_health, .access = ACCESS_PUBLIC}};
+    (void)state;
+    assert_null(routes_find_method(&route, HTTP_VERB_GET));
+    assert_null(routes_find_method(&route, HTTP_VERB_HEAD));
+    assert_ptr_equal(routes_find_method(&route, HTTP_VERB_PUT), &route.put);
+}
+
+static void check_allowed(struct stage *stage, const struct table_row *row)
+{
+    char expected[80];
+    const yaml_node_t *path = child(child(root(), "paths"), row->pattern);
+    (void)snprintf(expected, sizeof expected, "\r\nAllow: %s%s%s%sOPTIONS",
+                   find(path, "get", 3) != NULL ? "GET, HEAD, " : "",
+                   find(path, "post", 4) != NULL ? "POST, " : "",
+                   find(path, "put", 3) != NULL ? "PUT, " : "",
+                   find(path, "delete", 6) != NULL ? "DELETE, " : "");
+    call_row(stage, &(struct table_row){.pattern = row->pattern, .verb = "OPTIONS"}, "harbour",
+             NULL);
+    assert_non_null(strstr(reply.head, expected));
+}
+
+static void the_methods_allowed_are_those_that_are_described(void **state)
+{
+    (void)load(state);
+    for_each_row(*state, check_allowed);
+    (void)unload(state);
+}
+
+/* --- The document ----------------------------------------------------------------------------- */
 
 static void it_is_of_this_version(void **state)
 {
@@ -258,7 +412,11 @@ int main(void)
     const struct CMUnitTest tests[] = {
         READING(every_route_is_described),
         READING(everything_described_is_a_route),
-        cmocka_unit_test(the_methods_allowed_are_those_that_are_handled),
+        READING(every_row_has_the_access_that_is_described),
+        cmocka_unit_test_setup_teardown(every_row_enforces_its_access, open_stage, close_stage),
+        cmocka_unit_test(a_row_without_access_is_not_routed),
+        cmocka_unit_test_setup_teardown(the_methods_allowed_are_those_that_are_described,
+                                        open_stage, close_stage),
         READING(it_is_of_this_version),
         READING(it_holds_the_protobuf_schema),
         cmocka_unit_test_setup_teardown(it_is_served_as_it_is_written, open_stage, close_stage),

@@ -15,6 +15,8 @@
 #include "cluster/base/hlc.h"
 #include "cluster/values/settings.h"
 #include "node/peers/rpc.h"
+#include "node/routes/forward.h"
+#include "node/routes/reply.h"
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 

@@ -1,0 +1,155 @@
+#include "node/routes/auth.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include <sodium.h>
+
+#include "cluster/base/check.h"
+#include "node/peers/rpc_http.h"
+#include "node/routes/reply.h"
+
+const char *routes_bearer(const struct http_request *request)
+{
+    static const char scheme[] = "Bearer ";
+    const char *text = http_request_header(request, "Authorization");
+    if (text == NULL || strncasecmp(text, scheme, sizeof scheme - 1) != 0)
+        return NULL;
+    text += sizeof scheme - 1;
+    return text + strspn(text, " ");
+}
+
+static bool has_token(const struct http_request *request, const struct token *token)
+{
+    const char *text = routes_bearer(request);
+    return text != NULL && token->text != NULL && strlen(text) == token->bytes &&
+           sodium_memcmp(text, token->text, token->bytes) == 0;
+}
+
+void routes_challenge(struct http_request *request, const char *detail)
+{
+    const struct http_header header = {"WWW-Authenticate",
+                                       http_request_header(request, "Authorization") == NULL
+                                           ? "Bearer"
+                                           : "Bearer error=\"invalid_token\""};
+    http_reply_problem(request, &(struct http_problem){.status = 401,
+                                                       .code = "unauthorized",
+                                                       .detail = detail,
+                                                       .headers = &header,
+                                                       .headers_count = 1});
+}
+
+/* Why a request without a token is not taken for one of this machine's own; NULL: it is. Behind a
+ * proxy the whole world comes from loopback, and a name that somebody leads there (DNS rebinding)
+ * makes a browser on this machine speak for his page. */
+static const char *refusal_of_loopback(const struct http_request *request)
+{
+    if (!http_request_is_loopback(request))
+        return "no token is set on this node, so this is taken from loopback only";
+    if (http_request_is_forwarded(request))
+        return "a proxy has passed this on, and without a token only this machine's own requests "
+               "are taken: set http.admin_token_file";
+    if (!http_request_names_loopback(request))
+        return "no token is set on this node, so this is taken only when it is asked for as "
+               "localhost or a loopback address";
+    return NULL;
+}
+
+/* A browser on this machine speaks for whatever page is open in it. It names the page's origin, and
+ * "*" in http.cors says only that anybody may read. */
+static bool admit_loopback(struct http_request *request)
+{
+    const char *refusal = refusal_of_loopback(request);
+    if (refusal != NULL)
+        routes_refuse(request, 403, "loopback_only", NULL, refusal);
+    else if (http_request_header(request, "Origin") != NULL &&
+             !http_request_origin_listed(request) && !http_request_origin_is_own(request))
+        routes_refuse(request, 403, "foreign_origin", NULL,
+                      "no token is set on this node, and http.cors does not name this origin");
+    else
+        return true;
+    return false;
+}
+
+static bool admit_admin(const struct call *call)
+{
+    const struct routes *routes = call->routes;
+    if (http_request_is_inside(call->request))
+        return true; /* the node that took it has seen to that */
+    if (has_token(call->request, &routes->admin))
+        return true;
+    if (has_token(call->request, &routes->backend) || routes_is_player(call)) {
+        routes_refuse(call->request, 403, "admin_only", NULL,
+                      "a back end's or a player's token is not enough: this is for administrators");
+        return false;
+    }
+    if (routes->admin.text == NULL)
+        return admit_loopback(call->request);
+    routes_challenge(call->request, "the administrator's token is needed");
+    return false;
+}
+
+static bool admit_submitter(const struct call *call)
+{
+    const struct routes *routes = call->routes;
+    if (routes->backend.text == NULL || http_request_is_inside(call->request) ||
+        has_token(call->request, &routes->backend) || has_token(call->request, &routes->admin) ||
+        routes_is_player(call))
+        return true;
+    routes_challenge(call->request, "a back end's token is needed");
+    return false;
+}
+
+static bool admit_backend(const struct call *call)
+{
+    const struct routes *routes = call->routes;
+    if (has_token(call->request, &routes->backend))
+        return true;
+    if (routes_is_player(call)) {
+        routes_challenge(call->request, "a player's token is not enough");
+        return false;
+    }
+    if (routes->admin.text == NULL || http_request_is_inside(call->request) ||
+        has_token(call->request, &routes->admin))
+        return admit_admin(call);
+    routes_challenge(call->request, "a back end's token is needed, or the administrator's");
+    return false;
+}
+
+bool routes_authorize(const struct call *call, enum route_access access)
+{
+    switch (access) {
+    case ACCESS_ADMIN:
+        return admit_admin(call);
+    case ACCESS_BACKEND:
+        return admit_backend(call);
+    case ACCESS_ACTIONS:
+        return admit_submitter(call);
+    case ACCESS_SELF_OR_BACKEND:
+        return routes_is_player(call) || admit_backend(call);
+    case ACCESS_PUBLIC:
+    case ACCESS_PLAYER_PAGE:
+    case ACCESS_RECEIPT:
+    case ACCESS_JOIN_CODE:
+    case ACCESS_EVENTS:
+    case ACCESS_UNTIL_FROZEN:
+        return true;
+    case ACCESS_UNSET:
+        break;
+    }
+    UNREACHABLE();
+}
+
+bool routes_sees_all(const struct call *call)
+{
+    struct http_request *request = call->request;
+    const struct routes *routes = call->routes;
+    if (http_request_is_inside(request))
+        return http_request_header(request, RPC_SEES_ALL) != NULL;
+    if (has_token(request, &routes->admin) || has_token(request, &routes->backend))
+        return true;
+    return routes->admin.text == NULL && !routes_is_player(call) &&
+           refusal_of_loopback(request) == NULL &&
+           (http_request_header(request, "Origin") == NULL || http_request_origin_listed(request) ||
+            http_request_origin_is_own(request));
+}

@@ -1,0 +1,80 @@
+/* node/routes/auth.h -- Authentication and access rules of the HTTP API.
+ *
+ * A function that checks access replies 401 or 403 and returns false if it denies the call. */
+#ifndef CAIRN_NODE_ROUTES_AUTH_H
+#define CAIRN_NODE_ROUTES_AUTH_H
+
+#include "node/routes/routes_internal.h"
+#include "proto/request.h"
+
+/* The rule that says who may call a method. "Trusted" means routes_sees_all(). */
+enum route_access {
+    ACCESS_UNSET, /* a bug: the method is not routed */
+
+    /* The dispatcher enforces these completely. */
+
+    ACCESS_PUBLIC,
+    /* The admin token, or this machine's own requests if no admin token is configured. */
+    ACCESS_ADMIN,
+    /* The back-end token, or ACCESS_ADMIN. */
+    ACCESS_BACKEND,
+
+    /* These depend on the hunt or the body, so the handler completes them as described. */
+
+    /* Any kind of token, or none if no back-end token is configured. routes_admit_actions() then
+     * verifies a player token and matches it against each action. */
+    ACCESS_ACTIONS,
+    /* ACCESS_BACKEND, or a player token, which routes_take_own() must match to the path. */
+    ACCESS_SELF_OR_BACKEND,
+    /* Public, but a player token must be valid (routes_take_own()). In a hunt with `join`, only the
+     * player and trusted callers see more than the board shows. */
+    ACCESS_PLAYER_PAGE,
+    /* Like ACCESS_PLAYER_PAGE, but in a hunt with `join` other callers get 401. */
+    ACCESS_RECEIPT,
+    /* Anyone whose body has the hunt's join code. */
+    ACCESS_JOIN_CODE,
+    /* ACCESS_BACKEND, but anyone may read finds if the hunt says so (routes_admit_events()). */
+    ACCESS_EVENTS,
+    /* Public, but only trusted callers see past the moment of a freeze (routes_frozen()). */
+    ACCESS_UNTIL_FROZEN,
+};
+
+/* Enforces the part of the rule that needs only the request's headers. */
+bool routes_authorize(const struct call *call, enum route_access access);
+/* Returns true if the caller is trusted: it has the admin or back-end token, or it is local and no
+ * admin token is configured. Never replies. */
+bool routes_sees_all(const struct call *call);
+/* Replies 401 with a WWW-Authenticate challenge. */
+void routes_challenge(struct http_request *request, const char *detail);
+/* Returns the request's bearer token, or NULL. */
+const char *routes_bearer(const struct http_request *request);
+
+/* --- Player tokens (routes_tokens.c) ---------------------------------------------------------- */
+
+/* Returns NULL until the cluster has a secret. */
+const struct player_keys *routes_player_keys(const struct call *call);
+/* Returns true if the bearer token has a player token's prefix. Does not verify it. */
+bool routes_is_player(const struct call *call);
+/* Verifies the player token, if there is one. Sets *ret_generation to its generation if it is this
+ * player's, and to 0 otherwise. The range's leader checks that the generation is current. */
+bool routes_take_own(const struct call *call, const struct hunt *hunt,
+                     const struct player_id *player, uint16_t *ret_generation);
+/* Checks that the caller may submit all of these actions, and stores the player token's generation
+ * in each. */
+bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
+                          const struct request_actions *actions);
+/* Replies 401: the player token is invalid or revoked. */
+void routes_refuse_token(struct http_request *request);
+
+/* --- Frozen boards (routes_frozen.c) ---------------------------------------------------------- */
+
+/* Returns true, and the last epoch whose board the caller may see, if a freeze limits the caller.
+ */
+bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *ret_last);
+/* Returns the first stamp that is hidden from the caller, or 0 if the caller is trusted or the
+ * freeze has not begun. */
+uint64_t routes_frozen_since(const struct call *call, const struct hunt *hunt);
+/* Replies with an uncacheable 403. */
+void routes_refuse_frozen(struct http_request *request);
+
+#endif

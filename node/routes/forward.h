@@ -1,0 +1,31 @@
+/* node/routes/forward.h -- Forwarding of HTTP requests to the node that can answer them. */
+#ifndef CAIRN_NODE_ROUTES_FORWARD_H
+#define CAIRN_NODE_ROUTES_FORWARD_H
+
+#include "node/routes/routes_internal.h"
+
+/* The node that answers a method. */
+enum route_owner {
+    OWNER_ANY,        /* the receiving node; the core routes claims and player commands itself */
+    OWNER_PLAYER,     /* the leader of the range of the path's player (fifth segment) */
+    OWNER_SYSTEM,     /* the leader of the system group */
+    OWNER_ALL_RANGES, /* a node that can run a scatter query */
+};
+
+/* Forwards the request to `node`. Returns false, and the caller keeps the request, if `node` is 0
+ * or unreachable, or if the request may not be forwarded again. */
+bool routes_forward(const struct call *call, uint64_t node);
+/* Like routes_forward(), to the owner that the row names. Returns false if that is this node. */
+bool routes_forward_to_owner(const struct call *call);
+/* Returns the system group's leader, or 0 if it is unknown or this node. */
+uint64_t routes_system_node(const struct call *call);
+/* Handles a hunt that this node does not know. It may just have been created through another node,
+ * so the request goes to the system group's leader, which replies 404 if there is none. */
+void routes_refuse_unknown_hunt(const struct call *call);
+
+/* Returns NULL if out of memory. */
+struct forwarder *routes_forwarder_new(struct routes *routes);
+/* Accepts NULL. */
+void routes_forwarder_free(struct forwarder *forwarder);
+
+#endif
