@@ -9,6 +9,7 @@ cairn_sources(cairn_node
     log.c
     loop.c
     metrics_text.c
+    suggest.c
     supervisor.c
     token_file.c
     tree.c
@@ -21,3 +22,14 @@ cairn_sources(cairn_node
 
 # Option parsing that all programs share.
 cairn_library(cairn_option SYSTEM SOURCES option.c)
+
+# The commit for --version, looked up on every build.
+set(commit "${CMAKE_CURRENT_BINARY_DIR}/commit.c")
+add_custom_target(cairn_commit
+    COMMAND "${CMAKE_COMMAND}" "-DROOT=${PROJECT_SOURCE_DIR}" "-DOUTPUT=${commit}"
+            -P "${CMAKE_CURRENT_SOURCE_DIR}/version.cmake"
+    BYPRODUCTS "${commit}"
+    COMMENT "Looking up the commit"
+    VERBATIM)
+target_sources(cairn_option PRIVATE "${commit}")
+add_dependencies(cairn_option cairn_commit)

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "cluster/values/record.h"
 #include "node/base/exit_code.h"
 
 uint64_t option_number(const char *text, uint64_t low, uint64_t high, struct argp_state *state)
@@ -21,11 +22,25 @@ uint32_t option_number32(const char *text, uint32_t low, uint32_t high, struct a
     return (uint32_t)option_number(text, low, high, state);
 }
 
-void option_parse(const struct argp *argp, int count, char **arguments, void *input)
+static void print_version(FILE *stream, struct argp_state *state)
+{
+    (void)state;
+    (void)fprintf(stream, "%s (commit %s, level %d)\n", argp_program_version, option_commit,
+                  RULES_NEWEST);
+}
+
+void option_parse_with(const struct argp *argp, unsigned flags, int count, char **arguments,
+                       void *input)
 {
     argp_err_exit_status = EXIT_USAGE;
-    if (argp_parse(argp, count, arguments, 0, NULL, input) != 0)
+    argp_program_version_hook = print_version;
+    if (argp_parse(argp, count, arguments, flags, NULL, input) != 0)
         exit(EXIT_USAGE);
+}
+
+void option_parse(const struct argp *argp, int count, char **arguments, void *input)
+{
+    option_parse_with(argp, 0, count, arguments, input);
 }
 
 static error_t parse_help(int key, char *text, struct argp_state *state)

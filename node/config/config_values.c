@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "node/base/suggest.h"
 #include "node/config/config_parts.h"
 
 #define GROUP_BYTES 16 /* the name of a mapping in a section */
@@ -272,6 +273,28 @@ static bool section_exists(const char *name)
     return false;
 }
 
+static struct suggestion nearest_section(const char *unknown)
+{
+    struct suggestion nearest = {.unknown = unknown};
+    for (size_t i = 0; i < CONFIG_FIELDS; i++)
+        suggestion_offer(&nearest, config_fields[i].section, strlen(config_fields[i].section));
+    return nearest;
+}
+
+/* Considers the section's keys that begin with `group`, up to the first character of `ends`. */
+static struct suggestion nearest_key(const char *unknown, const char *section, const char *group,
+                                     const char *ends)
+{
+    struct suggestion nearest = {.unknown = unknown};
+    const size_t skipped = strlen(group);
+    for (size_t i = 0; i < CONFIG_FIELDS; i++) {
+        const char *key = config_fields[i].key;
+        if (strcmp(config_fields[i].section, section) == 0 && strncmp(key, group, skipped) == 0)
+            suggestion_offer(&nearest, key + skipped, strcspn(key + skipped, ends));
+    }
+    return nearest;
+}
+
 /* It is a mapping of a section. */
 static bool group_exists(const char *section, const char *name)
 {
@@ -314,7 +337,8 @@ static bool set_from_key(struct config_making *making, const struct keys *keys,
         config_group(node->key) == 0 ? config_find(keys->section, key) : CONFIG_FIELDS;
     const bool is_group = group_exists(keys->section, key);
     if (field == CONFIG_FIELDS && !is_group)
-        config_fail_at(making, node, name, "there is no such key");
+        config_fail_at(making, node, name, "unknown key `%.40s`%s", node->key,
+                       nearest_key(node->key, keys->section, keys->group, ".").text);
     else if (tree_member(keys->map, node->key) != node)
         config_fail_at(making, node, name, "is given again, after line %u",
                        (unsigned)tree_member(keys->map, node->key)->line);
@@ -353,7 +377,8 @@ void config_set_from_file(struct config_making *making)
         return;
     for (const struct tree_node *section = root->first; section != NULL; section = section->next) {
         if (!section_exists(section->key))
-            config_fail_at(making, section, section->key, "there is no such key");
+            config_fail_at(making, section, section->key, "unknown section `%.40s`%s", section->key,
+                           nearest_section(section->key).text);
         else if (tree_member(root, section->key) != section)
             config_fail_at(making, section, section->key, "is given again, after line %u",
                            (unsigned)tree_member(root, section->key)->line);
@@ -394,8 +419,12 @@ void config_set_from_command(struct config_making *making, const char *setting)
     const size_t field = section_length < sizeof section && key_length < sizeof key
                              ? config_find(section, key)
                              : CONFIG_FIELDS;
-    if (field == CONFIG_FIELDS)
-        fail_setting(making, setting, "there is no such key");
+    if (!section_exists(section))
+        fail_setting(making, setting, "unknown section `%s`%s", section,
+                     nearest_section(section).text);
+    else if (field == CONFIG_FIELDS)
+        fail_setting(making, setting, "unknown key `%s`%s", key,
+                     nearest_key(key, section, "", "").text);
     else
         set_field(making, field, setting, key_at + key_length + 1);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "node/base/suggest.h"
 #include "node/hunts/hunt_file_scalar.h"
 
 const char *quoted(char text[QUOTED_BYTES], const char *from)
@@ -43,8 +44,20 @@ static bool is_after_comma(const struct tree_node *before, const struct tree_nod
            node->key[0] != '\0';
 }
 
-static void refuse_key(const struct section *section, const struct tree_node *before,
-                       const struct tree_node *node)
+static void reject_unknown_key(const struct section *section, const char *const *known,
+                               const struct tree_node *node)
+{
+    char shown[QUOTED_BYTES];
+    struct suggestion nearest = {.unknown = node->key};
+    /* Faults beyond the limit are only counted, so they need no suggestion. */
+    for (; *known != NULL && section->faults->count < HUNT_FAULTS_MAX; known++)
+        suggestion_offer(&nearest, *known, strlen(*known));
+    section_fault(section, node->line, node->key, "unknown key `%s`%s", quoted(shown, node->key),
+                  nearest.text);
+}
+
+static void reject_key(const struct section *section, const char *const *known,
+                       const struct tree_node *before, const struct tree_node *node)
 {
     char number[QUOTED_BYTES];
     const char *name = text_invisible(node->key);
@@ -54,7 +67,7 @@ static void refuse_key(const struct section *section, const struct tree_node *be
     else if (name != NULL)
         section_fault(section, node->line, node->key, "holds %s: type it again", name);
     else
-        section_fault(section, node->line, node->key, "is no key that belongs here");
+        reject_unknown_key(section, known, node);
 }
 
 void section_keys(const struct section *section, const char *const *known)
@@ -69,7 +82,7 @@ void section_keys(const struct section *section, const char *const *known)
             i++;
         CHECK(i < SECTION_KEYS_MAX);
         if (known[i] == NULL)
-            refuse_key(section, before, node);
+            reject_key(section, known, before, node);
         else if (first[i] != NULL)
             section_fault(section, node->line, node->key, "is given again, after line %u",
                           (unsigned)first[i]->line);
