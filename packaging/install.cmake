@@ -15,7 +15,8 @@ endif()
 
 # --- Manual pages -------------------------------------------------------------------------------
 
-# cairn_manual(PROGRAM SECTION "summary"): generated from --help and packaging/man/PROGRAM.h2m.
+# cairn_manual(PROGRAM SECTION "summary" [HELP2MAN_OPTION...]): generated from the program's help and
+# packaging/man/PROGRAM.h2m.
 find_program(CAIRN_HELP2MAN help2man)
 set(manuals)
 set(component cairn)
@@ -26,7 +27,7 @@ function(cairn_manual program section purpose)
         COMMAND "${CMAKE_COMMAND}" -E env ARGP_HELP_FMT=rmargin=200 # whole lines, for man to fill
                 "${CAIRN_HELP2MAN}" --no-info --section ${section} --name "${purpose}"
                 --manual Cairn --source "Cairn ${PROJECT_VERSION}" --include "${more}"
-                --output "${page}" "./$<TARGET_FILE_NAME:${program}>"
+                --output "${page}" ${ARGN} "./$<TARGET_FILE_NAME:${program}>"
         COMMAND gzip -9nf "${page}"
         DEPENDS ${program} "${more}"
         WORKING_DIRECTORY "$<TARGET_FILE_DIR:${program}>" # help2man passes the name to a shell unquoted
@@ -39,7 +40,7 @@ endfunction()
 if(CAIRN_HELP2MAN AND NOT CAIRN_SANITIZE)
     file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/man")
     cairn_manual(cairnd 8 "run a node of a Cairn cluster")
-    cairn_manual(cairnctl 1 "operate a Cairn cluster")
+    cairn_manual(cairnctl 1 "operate a Cairn cluster" "--help-option=help all")
     cairn_manual(cairn-replay 1 "replay the archived log of a Cairn cluster")
     cairn_manual(cairn-load 1 "generate load on a Cairn cluster")
     cairn_manual(cairn-bench 1 "benchmark Cairn's engine in isolation")

@@ -6,11 +6,13 @@ cairn_library(cairn_ctl SYSTEM
         cluster_commands.c
         code_sheet.c
         codes_command.c
+        command_table.c
         correction_commands.c
         csv_file.c
         events_command.c
         export_command.c
         first_command.c
+        help.c
         hunt_commands.c
         import_command.c
         input.c

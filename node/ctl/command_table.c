@@ -1,0 +1,158 @@
+#include "node/ctl/command_table.h"
+
+#include <string.h>
+
+#include "node/http/http_option.h"
+
+#define SHORT(option, key, name, value, doc) [CTL_##option] = {name, key, value, 0, doc, 0}
+#define LONG(option, name, value, doc)       SHORT(option, CTL_LONG_KEY + CTL_##option, name, value, doc)
+
+const struct argp_option ctl_options[] = {
+    SHORT(NODE, 'n', "node", "URL", "The node to connect to (default: " CTL_NODE_DEFAULT ")"),
+    SHORT(TOKEN_FILE, 'T', "token-file", "FILE", "Read the admin token from FILE"),
+    LONG(CA, "ca", "FILE", HTTP_OPTION_CA_DOC),
+    SHORT(JSON, 'j', "json", NULL, "Print one JSON object instead of text"),
+    /* This and -? override argp's own, which --usage lists. */
+    [CTL_HELP] = {"help", 'h', NULL, OPTION_HIDDEN, "Show this help, or that of COMMAND", 0},
+    LONG(DRY_RUN, "dry-run", NULL, "Validate the file without publishing it"),
+    LONG(HUNT, "hunt", "ID", "The hunt's id (default: the file's name)"),
+    LONG(RADIUS, "radius", "M", "Radius in metres for places without one (default: 30)"),
+    LONG(POINTS, "points", "N", "Points for places without any (default: 10)"),
+    LONG(NEW, "new", NULL, "Print the hunt as JSON, with new codes for treasures that have none"),
+    LONG(URL, "url", "URL",
+         "Print QR code cards as HTML, linking to the players' address of the cluster, such as "
+         "https://play.example.org"),
+    LONG(EXTEND, "extend", NULL, "Shift the hunt's times by the length of the pause"),
+    SHORT(LIMIT, 'l', "limit", "N", "Show at most N entries (1 to 1000)"),
+    LONG(FOLLOW, "follow", NULL, "Keep printing new events until Ctrl-C"),
+    LONG(OUT, "out", "DIR", "The directory to write to (required)"),
+    LONG(SEPARATOR, "separator", "CHAR",
+         "The field separator: comma (default), semicolon, | or tab. Spreadsheets that use a "
+         "decimal comma need a semicolon"),
+    LONG(KEY, "key", "KEY", "The public key that the organiser published (required)"),
+    LONG(REASON, "reason", "TEXT", "The reason, for the log"),
+    LONG(BY, "by", "NAME", "The person responsible, for the log"),
+    SHORT(YES, 'y', "yes", NULL, "Do not ask for confirmation"),
+    LONG(WAIT, "wait", NULL, "Show progress until the node can be stopped"),
+    LONG(FORCE, "force", NULL,
+         "If too few nodes remain to take its replicas, move only its leaderships"),
+    LONG(RATE, "rate", "MB", "Copy at most MB megabytes a second (default: 32)"),
+    LONG(VERIFY, "verify", NULL, "Instead, check FILE offline, as cairnd --restore would read it"),
+    LONG(WITHOUT, "without", "NODE[,NODE]",
+         "Exclude these dead nodes. They can rejoin only as new members"),
+    LONG(COUNT, "count", "N", "Stop after N updates (default: run until Ctrl-C)"),
+    [CTL_OPTIONS] = {.key = '?', .flags = OPTION_HIDDEN},
+    {0},
+};
+
+#define TAKES(option) CTL_BIT(CTL_##option)
+#define LOGGED        (TAKES(REASON) | TAKES(BY))
+
+const struct ctl_command_info ctl_commands[] = {
+    {"status", "", ctl_status, 0, 0, .summary = "Show the node's readiness and a cluster overview",
+     .details = "Exits with 1 if the node is not ready.", .heading = "Cluster"},
+    {"watch", "", ctl_watch, 0, 0, "Show the status live, with claim rate and latency",
+     .options = TAKES(COUNT)},
+    {"members", "", ctl_members, 0, 0, .summary = "List the cluster's nodes"},
+    {"ranges", "", ctl_ranges, 0, 0, "List the ranges with their leaders and voters",
+     .alias = "shards"},
+    {"epoch", "[N]", ctl_epoch, 0, 1, .summary = "Show the latest complete epoch, or epoch N"},
+    {"drain", "NODE", ctl_drain, 1, 1, "Move all leaders and replicas off a node",
+     .options = TAKES(WAIT) | TAKES(FORCE)},
+    {"undrain", "NODE", ctl_undrain, 1, 1,
+     .summary = "Cancel a drain, and rebalance onto the node"},
+    {"remove", "NODE", ctl_remove, 1, 1, .summary = "Remove a dead node permanently"},
+    {"backup", "FILE", ctl_backup, 1, 1, "Back up the running cluster to a new file",
+     .options = TAKES(RATE) | TAKES(VERIFY)},
+    {"level", "", ctl_level, 0, 0, "Show the feature level and what delays the next",
+     .details = "The level determines which record types nodes may write."},
+    {"level raise", "", ctl_raise_level, 0, 0, "Raise the level without waiting",
+     .options = TAKES(WITHOUT)},
+    {"level hold", "[MINUTES]", ctl_hold_level, 0, 1,
+     .summary = "Hold the level, so that nodes can be rolled back"},
+    {"level release", "", ctl_release_level, 0, 0, .summary = "Let the level rise again"},
+
+    {"hunts list", "", ctl_hunts, 0, 0, "List the hunts", .alias = "hunts", .heading = "Hunt"},
+    {"hunts get", "HUNT", ctl_get_hunt, 1, 1, .summary = "Print a hunt's definition as JSON"},
+    {"hunts put", "FILE", ctl_put_hunt, 1, 1, "Publish a new version of a hunt", TAKES(DRY_RUN),
+     .details = "FILE is read as JSON if its name ends in .json, and as YAML otherwise. If FILE "
+                "is -, standard input is read, in either format."},
+    {"hunts import", "FILE", ctl_import_hunt, 1, 1, "Convert a list of places to a hunt file",
+     TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS),
+     .details = "Reads CSV, GPX, KML or GeoJSON, and prints the hunt for review. Works offline."},
+    {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",
+     .options = TAKES(YES)},
+    {"codes", "HUNT [TREASURE,...]", ctl_codes, 1, 2, "List, generate or print treasure codes",
+     TAKES(NEW) | TAKES(URL),
+     .details = "A list of treasures requires --new, and limits the new codes to those. New codes "
+                "take effect when you publish the printed hunt."},
+    {"message", "HUNT [TEXT]", ctl_message, 1, 2,
+     .summary = "Show players a message; without TEXT, clear it"},
+    {"pause", "HUNT", ctl_pause, 1, 1, "Pause a hunt", .options = LOGGED},
+    {"resume", "HUNT", ctl_resume, 1, 1, "Resume a paused hunt", .options = TAKES(EXTEND)},
+
+    {"board", "HUNT [PLAYER]", ctl_board, 1, 2, "Show the leaderboard, or the part around PLAYER",
+     TAKES(LIMIT), "The default limit is 50, or 10 around a player.", .heading = "Result"},
+    {"awards", "HUNT", ctl_awards, 1, 1, "List the winners of limited treasures", TAKES(LIMIT),
+     .details = "The default limit is 50 winners."},
+    {"events", "HUNT", ctl_events, 1, 1, "List recent events", TAKES(LIMIT) | TAKES(FOLLOW),
+     .details = "The default limit is 50 events."},
+    {"first", "HUNT TREASURE [PLAYER PLAYER]", ctl_first, 2, 4, "Show who claimed a treasure first",
+     .details = "Compares the first two claims, or those of the given players, and reports how "
+                "certain their order is."},
+    {"export", "HUNT", ctl_export, 1, 1, "Export players, finds and awards as CSV files",
+     TAKES(OUT) | TAKES(SEPARATOR), .details = "Existing files are never overwritten."},
+    {"proof", "HUNT", ctl_proof, 1, 1, "Print the signed list of winners",
+     .details = "Redirect the list to a file. The public key goes to standard error."},
+    {"verify", "FILE...", ctl_verify, 1, CTL_WORDS_MAX,
+     "Verify lists of winners, checkpoints and receipts", TAKES(KEY),
+     .details = "Checks their signatures, and that they are consistent with each other. Works "
+                "offline."},
+
+    {"player", "HUNT PLAYER", ctl_player, 2, 2, "Show a player's score, finds and open treasures",
+     .heading = "Player"},
+    {"name", "HUNT PLAYER NAME", ctl_name, 3, 3, .summary = "Set a player's name; \"\" removes it"},
+    {"token", "HUNT PLAYER", ctl_token, 2, 2,
+     .summary = "Issue a new token, and revoke the old one"},
+    {"erase", "HUNT PLAYER", ctl_erase, 2, 2, "Anonymise a player permanently", TAKES(YES),
+     .details = "Other players keep their ranks and awards."},
+    {"ban", "HUNT PLAYER", ctl_ban, 2, 2, "Ban a player from a hunt",
+     .options = LOGGED | TAKES(YES)},
+    {"unban", "HUNT PLAYER", ctl_unban, 2, 2, "Lift a ban", .options = LOGGED},
+    {"adjust", "HUNT PLAYER KEY=POINTS", ctl_adjust, 3, 3, "Add or deduct points", LOGGED,
+     .details = "KEY names the adjustment, such as found-the-dog=20. POINTS may be negative."},
+    {"withdraw", "HUNT PLAYER KEY", ctl_withdraw, 3, 3, "Withdraw an adjustment",
+     .options = LOGGED},
+    {"void", "HUNT PLAYER SEQ", ctl_void, 3, 3, "Void a find or a win permanently",
+     .options = LOGGED | TAKES(YES)},
+    {"corrections", "HUNT PLAYER", ctl_corrections, 2, 2,
+     .summary = "List a player's corrections, with who and why"},
+    {0},
+};
+
+const char *ctl_subcommand(const struct ctl_command_info *command, const char *parent)
+{
+    const char *space = strchr(command->name, ' ');
+    const size_t length = strlen(parent);
+    return space != NULL && (size_t)(space - command->name) == length &&
+                   strncmp(command->name, parent, length) == 0
+               ? space + 1
+               : NULL;
+}
+
+const struct ctl_command_info *ctl_find_command(const char *const *words, int *ret_matched)
+{
+    const struct ctl_command_info *found = NULL;
+    for (const struct ctl_command_info *command = ctl_commands; command->name != NULL; command++) {
+        const char *second = ctl_subcommand(command, words[0]);
+        if (second != NULL && words[1] != NULL && strcmp(second, words[1]) == 0) {
+            *ret_matched = 2;
+            return command;
+        }
+        if ((strchr(command->name, ' ') == NULL && strcmp(command->name, words[0]) == 0) ||
+            (command->alias != NULL && strcmp(command->alias, words[0]) == 0))
+            found = command;
+    }
+    *ret_matched = found != NULL;
+    return found;
+}
