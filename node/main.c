@@ -82,33 +82,35 @@ enum option_key {
 };
 
 static const struct argp_option options[] = {
-    {.name = "config", .key = OPTION_CONFIG, .arg = "FILE", .doc = "The configuration (YAML)"},
+    {.name = "config", .key = OPTION_CONFIG, .arg = "FILE", .doc = "The configuration file (YAML)"},
     {.name = "set",
      .key = OPTION_SET,
      .arg = "SECTION.KEY=VALUE",
-     .doc = "Instead of what the file says; repeated, a list gets further members"},
+     .doc = "Override a key of the file. Repeat it to add items to a list"},
     {.name = "check", .key = OPTION_CHECK, .doc = "Check the configuration and exit"},
-    {.name = "print-config", .key = OPTION_PRINT, .doc = "Print the whole configuration and exit"},
+    {.name = "print-config",
+     .key = OPTION_PRINT,
+     .doc = "Print the effective configuration and exit"},
     {.name = "allow-clock-jump",
      .key = OPTION_JUMP,
-     .doc = "Start although the newest entry in the log is more than 30 days old"},
+     .doc = "Start even if the newest log entry is more than 30 days old"},
     {.name = "recover",
      .key = OPTION_RECOVER,
-     .doc = "When most nodes are lost for good: say what is left, and make a new cluster of it"},
+     .doc = "After the permanent loss of a quorum: report what survives, and create a new cluster "
+            "from it"},
     {.name = "with",
      .key = OPTION_WITH,
      .arg = "DIRECTORY",
-     .doc =
-         "With --recover: the data directory of another node that is left; repeated, of several"},
+     .doc = "With --recover: the data directory of another surviving node. May be repeated"},
     {.name = "lost",
      .key = OPTION_LOST,
      .arg = "NAMES",
-     .doc = "With --recover: the nodes that are lost, separated by commas; it goes on only if "
-            "these are the ones"},
+     .doc = "With --recover: the lost nodes, separated by commas. Recovery proceeds only if this "
+            "list is exact"},
     {.name = "restore",
      .key = OPTION_RESTORE,
      .arg = "FILE",
-     .doc = "Make a new cluster of a backup (cairnctl backup), in an empty data directory"},
+     .doc = "Create a new cluster from a backup (cairnctl backup), in an empty data directory"},
     {.name = NULL},
 };
 
@@ -147,11 +149,11 @@ static error_t on_option(int key, char *argument, struct argp_state *state)
         return 0;
     case ARGP_KEY_END:
         if (program->config_path == NULL)
-            argp_error(state, "--config FILE is needed");
+            argp_error(state, "--config FILE is required");
         if (!program->recover && (program->other_count > 0 || program->lost != NULL))
-            argp_error(state, "--with and --lost go with --recover");
+            argp_error(state, "--with and --lost require --recover");
         if (program->recover && program->restore != NULL)
-            argp_error(state, "--recover and --restore do not go together");
+            argp_error(state, "--recover cannot be combined with --restore");
         return 0;
     default:
         return ARGP_ERR_UNKNOWN;
@@ -164,16 +166,15 @@ static void parse_arguments(struct program *program, int count, char **arguments
         .options = options,
         .parser = on_option,
         .children = option_children,
-        .doc = "A node of a Cairn cluster.\v"
-               "Prints one line that begins with \"ready\" when it serves. SIGTERM stops it, a "
-               "second one at once; SIGHUP reads http.tls, log.level and log.format again.\n"
-               "Exit codes: 0 stopped, 1 failed, 2 wrong usage, 74 disk, 75 start it again, 78 "
-               "configuration.",
+        .doc = "Run a node of a Cairn cluster.\vPrints one line that begins with \"ready\" once it "
+               "is serving. SIGTERM stops it gracefully, and a second one immediately. SIGHUP "
+               "reloads http.tls, log.level and log.format.\nExit codes: 0 stopped, 1 failure, 2 "
+               "usage error, 74 disk error, 75 restart required, 78 configuration error.",
     };
     program->settings = calloc((size_t)count, sizeof *program->settings);
     program->others = calloc((size_t)count, sizeof *program->others);
     if (program->settings == NULL || program->others == NULL) {
-        (void)fputs("cairnd: no memory\n", stderr);
+        (void)fputs("cairnd: out of memory\n", stderr);
         exit(EXIT_FAILURE);
     }
     option_parse(&parser, count, arguments, program);
@@ -210,7 +211,7 @@ static void note_changed_settings(const struct program *program)
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (config_is_given(config, keys[i].given) && *keys[i].given != keys[i].valid)
             log_write(LOG_LEVEL_WARNING,
-                      "a setting is ignored: it holds for the whole cluster since it was founded",
+                      "a setting is ignored: it was fixed for the whole cluster at bootstrap",
                       LOG_FIELDS(log_text("key", keys[i].key),
                                  log_number("configured", *keys[i].given),
                                  log_number("valid", keys[i].valid)));
@@ -255,7 +256,7 @@ static void on_stop_check(void *context)
     }
     program->stop_waited_ms += STOP_CHECK_MS;
     if (program->stop_waited_ms >= STOP_MS) {
-        log_write(LOG_LEVEL_WARNING, "stopping although not everything was answered",
+        log_write(LOG_LEVEL_WARNING, "stopping with requests still unanswered",
                   LOG_FIELDS(log_number("connections", busy)));
         loop_stop(program->base);
         return;
@@ -276,7 +277,7 @@ static void on_terminate(void *context)
 {
     struct program *program = context;
     if (program->stopping) {
-        log_write(LOG_LEVEL_WARNING, "stopping at once", NULL);
+        log_write(LOG_LEVEL_WARNING, "stopping immediately", NULL);
         program->exit_code = EXIT_FAILURE;
         loop_stop(program->base);
         return;
@@ -304,7 +305,7 @@ static void renew_certificate(struct program *program, const struct config *conf
 {
     const struct certificate *former = http_server_certificate(program->http);
     struct certificate next = {.context = NULL};
-    struct certificate_fault fault = {.text = "http.tls is turned on or off by a restart"};
+    struct certificate_fault fault = {.text = "enabling or disabling http.tls requires a restart"};
     char end[CERTIFICATE_DAY_BYTES];
     if ((former == NULL) && config->http.tls.cert[0] == '\0')
         return;
@@ -314,13 +315,13 @@ static void renew_certificate(struct program *program, const struct config *conf
     const uint64_t now_s = (uint64_t)time(NULL);
     if (status == STATUS_OK && next.end_s < now_s && former->end_s >= now_s) {
         status = STATUS_INVALID;
-        (void)snprintf(fault.text, sizeof fault.text, "it has ended");
+        (void)snprintf(fault.text, sizeof fault.text, "the new certificate has expired");
     }
     if (status == STATUS_OK) {
         certificate_day(end, next.end_s);
         http_server_renew(program->http, &next);
         node_set_certificate_end(program->node, next.end_s);
-        log_write(LOG_LEVEL_INFO, "read the certificate again", LOG_FIELDS(log_text("until", end)));
+        log_write(LOG_LEVEL_INFO, "reloaded the certificate", LOG_FIELDS(log_text("until", end)));
     } else {
         log_write(LOG_LEVEL_ERROR, "the certificate stays as it was",
                   LOG_FIELDS(
@@ -345,8 +346,8 @@ static void on_hangup(void *context)
     }
     log_setup(config.log.level, config.log.format);
     log_write(LOG_LEVEL_INFO,
-              "read the configuration again; changes of other keys than http.tls, "
-              "log.level and log.format need a restart",
+              "reloaded the configuration; changes to keys other than http.tls, log.level and "
+              "log.format require a restart",
               LOG_FIELDS(log_text("level", log_level_name(config.log.level)),
                          log_text("format", log_format_name(config.log.format))));
     renew_certificate(program, &config);
@@ -374,7 +375,7 @@ static enum status start_secure_server(struct program *program, struct http_sett
     certificate_day(end, certificate.end_s);
     if (status == STATUS_OK)
         log_write(
-            LOG_LEVEL_INFO, "HTTP is HTTPS",
+            LOG_LEVEL_INFO, "TLS is enabled",
             LOG_FIELDS(log_text("certificate", config->http.tls.cert), log_text("until", end)));
     certificate_fini(&certificate);
     return status;
@@ -403,7 +404,7 @@ static bool start_http(struct program *program)
                   LOG_FIELDS(log_text("http", http_server_address(program->http))));
         return true;
     }
-    const char *why = status == STATUS_CONFLICT ? "the address is taken"
+    const char *why = status == STATUS_CONFLICT ? "the address is already in use"
                       : status == STATUS_IO     ? strerror(errno)
                                                 : status_name(status);
     log_write(LOG_LEVEL_ERROR, "cannot serve HTTP",
@@ -455,7 +456,8 @@ static void raise_descriptors(const struct config *config)
     limit.rlim_cur = limit.rlim_max < wanted ? limit.rlim_max : wanted;
     if (setrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur < wanted)
         log_write(
-            LOG_LEVEL_WARNING, "fewer descriptors than limits.connections and limits.readers need",
+            LOG_LEVEL_WARNING,
+            "the file descriptor limit is too low for limits.connections and limits.readers",
             LOG_FIELDS(log_number("descriptors", limit.rlim_cur), log_number("wanted", wanted)));
 }
 
@@ -465,7 +467,7 @@ static void run(struct program *program)
     raise_descriptors(&program->config);
     program->base = loop_new();
     if (program->base == NULL)
-        log_write(LOG_LEVEL_ERROR, "cannot make the event loop", NULL);
+        log_write(LOG_LEVEL_ERROR, "cannot create the event loop", NULL);
     else if (start_http(program) && start_node(program) && watch_signals(program)) {
         program->exit_code = EXIT_SUCCESS;
         /* Not when the node is ready: that may need other nodes, which may be started after it. */
@@ -495,14 +497,13 @@ static bool rejoin_cluster(struct program *program)
     if (!program->rejoin || program->exit_code != EXIT_SUCCESS)
         return false;
     if (rejoin_set_aside(data, (uint64_t)time(NULL), aside) != STATUS_OK) {
-        log_write(LOG_LEVEL_ERROR, "what the data directory holds cannot be moved aside",
+        log_write(LOG_LEVEL_ERROR, "cannot move the contents of the data directory aside",
                   LOG_FIELDS(log_text("data", data), log_text("why", strerror(errno))));
         program->exit_code = EXIT_DISK;
         return false;
     }
     log_write(LOG_LEVEL_WARNING,
-              "nobody needs what this directory holds: it is moved aside, and this node comes back "
-              "as a new member",
+              "the data directory is obsolete and was moved aside; rejoining as a new member",
               LOG_FIELDS(log_text("moved_to", aside)));
     program->rejoin = program->stopping = program->node_stopping = program->node_stopped = false;
     program->stop_waited_ms = 0;
@@ -557,7 +558,7 @@ int main(int argument_count, char **arguments)
     if (program.print)
         print_config(&program);
     else if (program.check)
-        (void)printf("%s: the configuration is right\n", program.config_path);
+        (void)printf("%s: the configuration is valid\n", program.config_path);
     else if (program.recover)
         recover(&program);
     else if (program.restore != NULL)

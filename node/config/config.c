@@ -27,7 +27,8 @@
     }
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-_Static_assert(RULES_NEWEST == 6, "cluster.level is the newest, unless somebody wants another");
+_Static_assert(RULES_NEWEST == 6,
+               "update the default of cluster.level, which must be the newest level");
 
 /* Sections together. docs/configuration.md has a row for each, in this order. */
 const struct config_field config_fields[CONFIG_FIELDS] = {
@@ -146,7 +147,7 @@ enum status config_parse(struct config *ret_config, const struct config_source *
     if (status == STATUS_OK || status == STATUS_NOT_FOUND)
         status = make(&making);
     if (status == STATUS_NO_MEMORY)
-        fail_whole(faults, "%.200s: no memory", source->name);
+        fail_whole(faults, "%.200s: out of memory", source->name);
     tree_free(tree);
     if (status == STATUS_OK)
         *ret_config = config;
@@ -166,13 +167,13 @@ static enum status read_file(const char *path, char **ret_text, size_t *ret_byte
     if (file != NULL)
         bytes = fread(text, 1, CONFIG_FILE_BYTES_MAX + 1, file);
     if (text == NULL) {
-        fail_whole(faults, "%.200s: no memory", path);
+        fail_whole(faults, "%.200s: out of memory", path);
         status = STATUS_NO_MEMORY;
     } else if (file == NULL || ferror(file) != 0) {
         fail_whole(faults, "%.200s: %s", path, strerror(errno));
         status = STATUS_IO;
     } else if (bytes > CONFIG_FILE_BYTES_MAX) {
-        fail_whole(faults, "%.200s: longer than 1 MiB", path);
+        fail_whole(faults, "%.200s: the file exceeds 1 MiB", path);
         status = STATUS_INVALID;
     }
     if (file != NULL)

@@ -20,12 +20,12 @@ static void check_node(struct config_making *making)
     struct name name;
     const size_t name_length = strlen(config->node.name);
     if (name_length == 0)
-        config_fail(making, FIELD(node, name), -1, "must be given");
+        config_fail(making, FIELD(node, name), -1, "is required");
     else if (name_set(&name, config->node.name, name_length) != STATUS_OK)
-        config_fail(making, FIELD(node, name), -1, "must be 1 to %d of a-z 0-9 -, is '%.80s'",
+        config_fail(making, FIELD(node, name), -1, "must be 1 to %d of a-z 0-9 -, got '%.80s'",
                     NAME_LENGTH_MAX, config->node.name);
     if (config->node.data[0] == '\0')
-        config_fail(making, FIELD(node, data), -1, "must be given");
+        config_fail(making, FIELD(node, data), -1, "is required");
 }
 
 /* A file that is named must be there and keep a secret now, not at the first request that needs it.
@@ -50,7 +50,7 @@ static void check_certificate(struct config_making *making)
         return;
     if (cert[0] == '\0' || key[0] == '\0') {
         config_fail(making, cert[0] == '\0' ? FIELD(http, tls.cert) : FIELD(http, tls.key), -1,
-                    "must be given, too: a certificate is of use with its key only");
+                    "is required: a certificate and its key must be set together");
         return;
     }
     struct certificate certificate = {.context = NULL};
@@ -75,7 +75,7 @@ static void check_tokens(struct config_making *making)
     if (admin[0] != '\0' && backend[0] != '\0' && token_file_read(tokens[0], admin) == STATUS_OK &&
         token_file_read(tokens[1], backend) == STATUS_OK && strcmp(tokens[0], tokens[1]) == 0)
         config_fail(making, FIELD(http, backend_token_file), -1,
-                    "has the administrator's token: a back end needs one of its own");
+                    "must differ from the admin token");
     sodium_memzero(tokens, sizeof tokens);
 }
 
@@ -102,10 +102,11 @@ static void check_origins(struct config_making *making)
     const struct config_list *cors = &making->config->http.cors;
     for (uint32_t i = 0; i < cors->count; i++) {
         if (strcmp(cors->items[i], "*") != 0 && !is_origin(cors->items[i]))
-            config_fail(making, FIELD(http, cors), (long)i,
-                        "must be origins like https://play.example or http://localhost:3000, or "
-                        "'*'; one is '%.80s'",
-                        cors->items[i]);
+            config_fail(
+                making, FIELD(http, cors), (long)i,
+                "must list origins such as https://play.example or http://localhost:3000, or "
+                "'*', got '%.80s'",
+                cors->items[i]);
     }
 }
 
@@ -117,7 +118,8 @@ static void check_public(struct config_making *making)
         (strlen(public) > ADDRESS_LENGTH_MAX || !is_origin(public) ||
          (strncmp(public, "https://", 8) != 0 && strncmp(public, "http://", 7) != 0)))
         config_fail(making, FIELD(http, public), -1,
-                    "must be like https://n1.example.org, without a path, is '%.80s'", public);
+                    "must be a URL such as https://n1.example.org, without a path, got '%.80s'",
+                    public);
 }
 
 static void check_http(struct config_making *making)
@@ -126,10 +128,11 @@ static void check_http(struct config_making *making)
     struct address address;
     if (address_parse(&address, config->http.listen) != STATUS_OK || !address.numeric)
         config_fail(making, FIELD(http, listen), -1,
-                    "must be like 127.0.0.1:7801 or [::1]:7801, is '%.80s'", config->http.listen);
+                    "must be an address such as 127.0.0.1:7801 or [::1]:7801, got '%.80s'",
+                    config->http.listen);
     if (config->http.threads > 0)
         config_fail(making, FIELD(http, threads), -1,
-                    "threads of its own are not supported by this version; must be 0");
+                    "must be 0: dedicated HTTP threads are not supported");
     check_public(making);
     check_origins(making);
     check_certificate(making);
@@ -142,13 +145,13 @@ static void check_advertise(struct config_making *making, const struct address *
     struct address address;
     if (advertise[0] == '\0' && listen->any)
         config_fail(making, FIELD(peer, listen), -1,
-                    "'%.80s' is every address of this machine, and others need one to reach it at: "
-                    "peer.advertise must name it",
+                    "'%.80s' is a wildcard address: set peer.advertise to the address at which "
+                    "peers reach this node",
                     making->config->peer.listen);
     else if (advertise[0] != '\0' && (address_parse_peer(&address, advertise) != STATUS_OK ||
                                       address.port == 0 || address.any))
         config_fail(making, FIELD(peer, advertise), -1,
-                    "must be like tcp://10.0.0.1:7901, is '%.80s'", advertise);
+                    "must be an address such as tcp://10.0.0.1:7901, got '%.80s'", advertise);
 }
 
 /* Loads the keys as startup does, once all their files can be read. */
@@ -171,10 +174,11 @@ static void check_peer(struct config_making *making)
     struct address address = {.loopback = true};
     if (address_parse_peer(&address, config->peer.listen) != STATUS_OK || !address.numeric)
         config_fail(making, FIELD(peer, listen), -1,
-                    "must be like tcp://127.0.0.1:7901, is '%.80s'", config->peer.listen);
+                    "must be an address such as tcp://127.0.0.1:7901, got '%.80s'",
+                    config->peer.listen);
     else if (!address.loopback && config->peer.keys.count == 0)
         config_fail(making, FIELD(peer, listen), -1,
-                    "others than this machine can reach '%.80s': peer.keys must name a key file",
+                    "other machines can reach '%.80s': peer.keys must name a key file",
                     config->peer.listen);
     check_advertise(making, &address);
     check_keys(making);
@@ -188,14 +192,13 @@ static void check_cluster(struct config_making *making)
         struct address address;
         if (address_parse_peer(&address, text) != STATUS_OK || address.port == 0)
             config_fail(making, FIELD(cluster, join), (long)i,
-                        "must be addresses like tcp://127.0.0.1:7901, one is '%.80s'", text);
+                        "must list addresses such as tcp://127.0.0.1:7901, got '%.80s'", text);
     }
     if (config->cluster.expect > 1 && config->cluster.join.count == 0)
         config_fail(making, FIELD(cluster, expect), -1,
-                    "is %u, so cluster.join must say where the other nodes are",
-                    config->cluster.expect);
+                    "is %u, so cluster.join must list the other nodes", config->cluster.expect);
     if (config->cluster.replicas % 2 == 0)
-        config_fail(making, FIELD(cluster, replicas), -1, "must be odd, is %u",
+        config_fail(making, FIELD(cluster, replicas), -1, "must be odd, got %u",
                     config->cluster.replicas);
 }
 

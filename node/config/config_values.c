@@ -127,7 +127,7 @@ static void set_number(struct config_making *making, size_t field, const char *t
     }
     if (!valid || number < about->min || number > about->max) {
         config_fail(making, field, -1,
-                    "must be a whole number from %" PRIu32 " to %" PRIu32 ", is '%.40s'",
+                    "must be a whole number from %" PRIu32 " to %" PRIu32 ", got '%.40s'",
                     about->min, about->max, text);
         return;
     }
@@ -147,16 +147,16 @@ static void set_scalar(struct config_making *making, size_t field, const char *t
         return;
     case CONFIG_FLAG:
         if (!word_truth(text, at))
-            config_fail(making, field, -1, "must be true or false, is '%.40s'", text);
+            config_fail(making, field, -1, "must be true or false, got '%.40s'", text);
         return;
     case CONFIG_LEVEL:
         if (log_level_parse(at, text) != STATUS_OK)
-            config_fail(making, field, -1, "must be debug, info, warning or error, is '%.40s'",
+            config_fail(making, field, -1, "must be debug, info, warning or error, got '%.40s'",
                         text);
         return;
     case CONFIG_FORMAT:
         if (log_format_parse(at, text) != STATUS_OK)
-            config_fail(making, field, -1, "must be text or json, is '%.40s'", text);
+            config_fail(making, field, -1, "must be text or json, got '%.40s'", text);
         return;
     case CONFIG_LIST:
         break;
@@ -176,11 +176,11 @@ static void add_item(struct config_making *making, size_t field, const char *tex
 {
     struct config_list *list = field_at(making, field);
     if (length == 0) {
-        config_fail(making, field, list->count, "has an empty member");
+        config_fail(making, field, list->count, "has an empty item");
         return;
     }
     if (list->count == CONFIG_LIST_MAX) {
-        config_fail(making, field, -1, "has more than %d members", CONFIG_LIST_MAX);
+        config_fail(making, field, -1, "has more than %d items", CONFIG_LIST_MAX);
         return;
     }
     char **items = realloc(list->items, (list->count + 1) * sizeof *items);
@@ -235,7 +235,7 @@ static void set_list_from_file(struct config_making *making, size_t field,
                                const struct tree_node *node)
 {
     if (node->kind != TREE_LIST) {
-        config_fail(making, field, -1, "must be a list, as [a, b]");
+        config_fail(making, field, -1, "must be a list, such as [a, b]");
         return;
     }
     for (const struct tree_node *item = node->first; item != NULL; item = item->next) {
@@ -340,7 +340,7 @@ static bool set_from_key(struct config_making *making, const struct keys *keys,
         config_fail_at(making, node, name, "unknown key `%.40s`%s", node->key,
                        nearest_key(node->key, keys->section, keys->group, ".").text);
     else if (tree_member(keys->map, node->key) != node)
-        config_fail_at(making, node, name, "is given again, after line %u",
+        config_fail_at(making, node, name, "duplicate key, first set on line %u",
                        (unsigned)tree_member(keys->map, node->key)->line);
     else if (is_group)
         return is_mapping(making, node, name);
@@ -380,7 +380,7 @@ void config_set_from_file(struct config_making *making)
             config_fail_at(making, section, section->key, "unknown section `%.40s`%s", section->key,
                            nearest_section(section->key).text);
         else if (tree_member(root, section->key) != section)
-            config_fail_at(making, section, section->key, "is given again, after line %u",
+            config_fail_at(making, section, section->key, "duplicate key, first set on line %u",
                            (unsigned)tree_member(root, section->key)->line);
         else
             set_from_section(making, section);

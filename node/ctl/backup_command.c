@@ -223,10 +223,10 @@ static uint32_t first_missing(const struct backup_download *backup)
 static bool lacks(struct backup_download *backup, uint32_t range)
 {
     if (backup->sources[RANGES_MAX].node == NULL)
-        return give_up(backup, "no node answers that holds the system group");
+        return give_up(backup, "no reachable node holds the system group");
     (void)snprintf(backup->why, sizeof backup->why,
-                   "range %u has not closed epoch %" PRIu64
-                   " anywhere: it has no leader, or the nodes that hold it are silent",
+                   "no replica of range %u has closed epoch %" PRIu64
+                   ": the range has no leader, or its nodes are unreachable",
                    (unsigned)range, backup->head.epoch);
     return give_up(backup, backup->why);
 }
@@ -243,7 +243,7 @@ static bool look_around(struct backup_download *backup)
     if (backup->head.epoch > 0)
         return true;
     return backup->failure.json != NULL ? false
-                                        : give_up(backup, "no node answers that holds a range");
+                                        : give_up(backup, "no reachable node holds a range");
 }
 
 /* Copying may last longer than what there is stays by itself. */
@@ -294,7 +294,7 @@ static bool written(struct backup_download *backup, enum status status)
     if (status == STATUS_OK)
         return true;
     (void)snprintf(backup->why, sizeof backup->why, "%s: %s", backup->arguments->words[0],
-                   status == STATUS_FULL ? "no room is left" : strerror(errno));
+                   status == STATUS_FULL ? "no space left on the device" : strerror(errno));
     return give_up(backup, backup->why);
 }
 
@@ -362,7 +362,7 @@ static bool copy_snapshot(struct backup_download *backup, uint32_t group, const 
         if (!get_chunk(backup, target, &data, &bytes))
             return false;
         if (bytes == 0 || bytes > source->snapshot_bytes - at)
-            return give_up(backup, "a node gave out more of a snapshot than there is");
+            return give_up(backup, "a node returned a snapshot chunk of the wrong size");
         if (!written(backup, backup_writer_bytes(&backup->file, data, bytes)))
             return false;
         at += bytes;
@@ -400,7 +400,7 @@ static bool copy_log(struct backup_download *backup, uint32_t group, const char 
             .digest = hash_bytes(data, bytes),
         };
         if (backup_log_decode(data, bytes, count_entry, &next) != STATUS_OK)
-            return give_up(backup, "a node gave out what is no log");
+            return give_up(backup, "a node returned a malformed log");
         if (!written(backup, backup_writer_part(&backup->file, &part)) ||
             !written(backup, backup_writer_bytes(&backup->file, data, bytes)))
             return false;
@@ -452,14 +452,14 @@ static json_t *describe(const char *file, const struct backup_head *head)
 
 static void show_made(const json_t *made)
 {
-    (void)printf("%s: cluster %s as it was on %s, %.1f MB\n", print_text(made, "file"),
+    (void)printf("%s: cluster %s as of %s, %.1f MB\n", print_text(made, "file"),
                  print_text(made, "cluster_id"), print_text(made, "as_of"),
                  (double)json_integer_value(json_object_get(made, "bytes")) / 1e6);
 }
 
 static void show_verified(const json_t *read)
 {
-    (void)printf("%s is whole: cluster %s as it was on %s, %lld players in %lld ranges\n",
+    (void)printf("%s is intact: cluster %s as of %s, %lld players in %lld ranges\n",
                  print_text(read, "file"), print_text(read, "cluster_id"),
                  print_text(read, "as_of"),
                  (long long)json_integer_value(json_object_get(read, "players")),
@@ -495,7 +495,7 @@ static void note_whole(struct backup_download *backup)
         json_decref(answer.json);
     }
     if (!answer.ok && answer.status != 405 && answer.status != 501) {
-        (void)fputs("The backup is whole, but the cluster does not know of it, and may warn that "
+        (void)fputs("The backup is complete, but the cluster did not record it, and may warn that "
                     "there is none: ",
                     stderr);
         print_clean(stderr, print_text(answer.json, "detail"));
@@ -507,7 +507,8 @@ static void note_whole(struct backup_download *backup)
 static bool refuse_file(struct backup_download *backup)
 {
     (void)snprintf(backup->why, sizeof backup->why, "%s: %s", backup->arguments->words[0],
-                   errno == EEXIST ? "there is a file already, and it stays" : strerror(errno));
+                   errno == EEXIST ? "the file already exists, and was not overwritten"
+                                   : strerror(errno));
     return give_up(backup, backup->why);
 }
 

@@ -72,8 +72,8 @@ static struct ctl_answer read_answer(const struct ctl *ctl, const struct http_re
     answer.json = json_loadb(response->body, response->body_bytes, 0, NULL);
     if (!json_is_object(answer.json)) {
         json_decref(answer.json);
-        (void)snprintf(detail, sizeof detail, "%s answered %d without a JSON object", ctl->url.text,
-                       response->status);
+        (void)snprintf(detail, sizeof detail, "%s returned status %d without a JSON object",
+                       ctl->url.text, response->status);
         answer.json = ctl_problem(detail).json;
         return answer;
     }
@@ -231,6 +231,6 @@ struct ctl_answer ctl_get_at(struct ctl *ctl, const char *pattern, const char *c
 {
     char target[CTL_TARGET_BYTES];
     if (!ctl_target(target, pattern, words))
-        return ctl_problem("what was given is too long");
+        return ctl_problem("the arguments are too long");
     return ctl_get(ctl, target);
 }

@@ -37,7 +37,7 @@ static void show_moves(const json_t *ranges)
             (void)json_array_append(moving, range);
     }
     if (json_array_size(moving) > 0) {
-        (void)printf("\n%zu of %zu ranges move:\n", json_array_size(moving),
+        (void)printf("\n%zu of %zu ranges are moving:\n", json_array_size(moving),
                      json_array_size(ranges));
         print_table(moving, heads, keys);
     }
@@ -116,6 +116,6 @@ int ctl_epoch(struct ctl *ctl, const struct ctl_arguments *arguments)
                                  NULL};
     struct ctl_answer answer = ctl_target(target, "/v1/epochs/{}", words)
                                    ? ctl_get(ctl, target)
-                                   : ctl_problem("the epoch's number is too long");
+                                   : ctl_problem("the epoch number is too long");
     return ctl_finish(ctl, &answer, show_epoch);
 }

@@ -66,12 +66,12 @@ static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
                                            "paused_since_ms", "message"};
     unsigned drawn = 0;
     if (!draw_codes(hunt, names, &drawn))
-        return refuse(ctl, "there is not enough memory");
+        return refuse(ctl, "out of memory");
     for (size_t i = 0; i < sizeof answered / sizeof answered[0]; i++)
         (void)json_object_del(hunt, answered[i]);
     (void)fprintf(stderr,
-                  "%u new code%s. Look through the file, and then: cairnctl hunts put FILE.json\n",
-                  drawn, drawn == 1 ? "" : "s");
+                  "%u new code%s. Review the file, then run: cairnctl hunts put FILE.json\n", drawn,
+                  drawn == 1 ? "" : "s");
     if (ctl->json) {
         print_json(hunt);
         return 0;
@@ -109,8 +109,8 @@ static int write_sheet(const struct ctl *ctl, const json_t *hunt, const char *ba
     free(text);
     return status == STATUS_OK
                ? 0
-               : refuse(ctl, status == STATUS_TOO_LARGE ? "the address is too long for a QR code"
-                                                        : "there is not enough memory");
+               : refuse(ctl, status == STATUS_TOO_LARGE ? "the URL is too long for a QR code"
+                                                        : "out of memory");
 }
 
 /* --- A list ----------------------------------------------------------------------------------- */
@@ -157,10 +157,11 @@ static int show(const struct ctl *ctl, json_t *hunt, const struct ctl_arguments 
     if (arguments->new_codes)
         return write_file(ctl, hunt, arguments->words[1]);
     if (arguments->url != NULL && !read_base(base, sizeof base, arguments->url))
-        return refuse(ctl, "--url is where players' phones find the cluster, as "
+        return refuse(ctl, "--url must be the address at which players reach the cluster, such as "
                            "https://play.example.org");
     if (count_coded(hunt) == 0)
-        return refuse(ctl, "no treasure has a code: cairnctl codes HUNT --new > FILE.json");
+        return refuse(ctl, "no treasure has a code; to generate codes, run: cairnctl codes HUNT "
+                           "--new > FILE.json");
     if (arguments->url != NULL && !ctl->json)
         return write_sheet(ctl, hunt, base);
     return show_list(ctl, hunt, arguments->url != NULL ? base : NULL);

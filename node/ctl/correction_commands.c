@@ -81,7 +81,7 @@ static bool confirm(struct ctl *ctl, const struct ctl_arguments *arguments, cons
     json_decref(page.json);
     json_decref(receipt.json);
     if (known && !isatty(STDIN_FILENO))
-        (void)fputs("\ncairnctl: nobody is there to answer: --yes\n", stderr);
+        (void)fputs("\ncairnctl: standard input is not a terminal; use --yes to confirm\n", stderr);
     else if (known && is_yes())
         return true;
     return false;
@@ -109,7 +109,7 @@ static struct ctl_answer command(struct ctl *ctl, const char *method, const char
     json_decref(body);
     if (text == NULL || !ctl_target(target, pattern, words)) {
         free(text);
-        return ctl_problem(text == NULL ? "what is said is no UTF-8" : "the words are too long");
+        return ctl_problem(text == NULL ? "the text is not UTF-8" : "the arguments are too long");
     }
     const struct ctl_request request = {.method = method,
                                         .target = target,
@@ -163,7 +163,7 @@ int ctl_adjust(struct ctl *ctl, const struct ctl_arguments *arguments)
     struct ctl_answer answer;
     if (equals == NULL || end == equals + 1 || *end != '\0' ||
         (size_t)(equals - word) >= sizeof key) {
-        answer = ctl_problem("KEY=POINTS is expected, as found-the-dog=20");
+        answer = ctl_problem("expected KEY=POINTS, such as found-the-dog=20");
         return ctl_finish(ctl, &answer, show_adjusted);
     }
     (void)snprintf(key, sizeof key, "%.*s", (int)(equals - word), word);
@@ -184,7 +184,7 @@ int ctl_withdraw(struct ctl *ctl, const struct ctl_arguments *arguments)
 static void show_void(const json_t *receipt)
 {
     print_clean(stdout, print_text(receipt, "treasure"));
-    (void)fputs(" does not count any more; the score is ", stdout);
+    (void)fputs(" is voided; the score is ", stdout);
     print_clean(stdout, print_text(receipt, "score"));
     (void)fputc('\n', stdout);
 }
@@ -192,7 +192,7 @@ static void show_void(const json_t *receipt)
 int ctl_void(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     int code;
-    if (!confirm(ctl, arguments, "Void this claim, for good?", true, &code))
+    if (!confirm(ctl, arguments, "Void this claim permanently?", true, &code))
         return code;
     struct ctl_answer answer = command(ctl, "PUT", "/v1/hunts/{}/players/{}/actions/{}/void",
                                        arguments->words, said(arguments));
@@ -219,7 +219,7 @@ static void show_corrections(const json_t *answer)
     const long long earlier = (long long)json_integer_value(json_object_get(answer, "earlier"));
     struct sheet sheet;
     if (json_array_size(list) == 0) {
-        (void)puts("nothing was done by hand");
+        (void)puts("no corrections");
         return;
     }
     sheet_init(&sheet, heads);
@@ -227,14 +227,14 @@ static void show_corrections(const json_t *answer)
         const json_t *one = json_array_get(list, i);
         sheet_time(&sheet, one);
         sheet_text(&sheet, json_is_true(json_object_get(one, "withdrawn"))
-                               ? "adjusted, withdrawn since"
+                               ? "adjusted, later withdrawn"
                                : print_text(one, "type"));
         for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
             sheet_member(&sheet, one, keys[k]);
     }
     sheet_print(&sheet);
     if (earlier > 0)
-        (void)printf("\nand %lld before these\n", earlier);
+        (void)printf("\n%lld earlier corrections are not shown\n", earlier);
 }
 
 int ctl_corrections(struct ctl *ctl, const struct ctl_arguments *arguments)

@@ -72,7 +72,7 @@ int ctl_events(struct ctl *ctl, const struct ctl_arguments *arguments)
     char path[CTL_TARGET_BYTES], target[CTL_TARGET_BYTES + CURSOR_BYTES];
     struct ctl_answer answer = {0};
     if (!ctl_target(path, "/v1/hunts/{}/events", arguments->words)) {
-        answer = ctl_problem("what was given is too long");
+        answer = ctl_problem("the arguments are too long");
         return ctl_finish(ctl, &answer, show_events);
     }
     (void)snprintf(target, sizeof target, "%s?cursor=latest&limit=%u", path,

@@ -182,7 +182,7 @@ static bool make_files(struct tables *tables, const struct ctl_arguments *argume
             tables->streams[table] = unfinished_stream(&tables->files[table]);
         if (tables->streams[table] == NULL) {
             (void)snprintf(ret_why, why_bytes, "%.400s: %s", path,
-                           errno == EEXIST ? "it is there already, and nothing is written over"
+                           errno == EEXIST ? "the file already exists, and was not overwritten"
                                            : strerror(errno));
             return false;
         }
@@ -231,7 +231,7 @@ static struct ctl_answer read_finds(struct tables *tables)
     json_t *unused;
     size_t listed = 0;
     if (list == NULL)
-        return ctl_problem("no memory");
+        return ctl_problem("out of memory");
     json_object_foreach(tables->treasures, name, unused)
     {
         (void)unused;
@@ -308,12 +308,9 @@ static void show_exported(const json_t *about)
     }
     if (json_is_true(json_object_get(about, "final")))
         return;
-    (void)printf(
-        "The hunt is not over, or not all of it is counted yet: scores and ranks are those "
-        "of epoch %s",
-        first);
+    (void)printf("The results are not final: scores and ranks are those of epoch %s", first);
     if (strcmp(first, last) != 0)
-        (void)printf(" to %s, as long as it took to read them", last);
+        (void)printf(" to %s, during which they were read", last);
     (void)puts(".");
 }
 
@@ -332,7 +329,7 @@ int ctl_export(struct ctl *ctl, const struct ctl_arguments *arguments)
         answer = ctl_problem(why);
     if (!end_files(&tables, answer.ok) && answer.ok) {
         json_decref(answer.json);
-        answer = ctl_problem("the files could not be written to their ends: is the disk full?");
+        answer = ctl_problem("cannot finish writing the files: is the disk full?");
     }
     if (answer.ok) {
         json_decref(answer.json);

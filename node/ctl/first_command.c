@@ -102,7 +102,7 @@ static void show_claim(const json_t *claim)
                  print_text(claim, "log_index"));
     const json_t *uncertain = json_object_get(claim, "uncertainty_us");
     if (uncertain != NULL)
-        (void)printf(", clock right to %.3f ms", (double)json_integer_value(uncertain) / 1000);
+        (void)printf(", clock accurate to %.3f ms", (double)json_integer_value(uncertain) / 1000);
     (void)fputc('\n', stdout);
 }
 
@@ -122,21 +122,19 @@ static void show_certainty(const json_t *about, uint64_t ahead_us)
     bool known;
     const uint64_t apart_us = clocks_apart_us(first, second, &known);
     if (json_equal(json_object_get(first, "range"), json_object_get(second, "range"))) {
-        (void)puts(
-            "Both stand in the log of the same range, one after the other: no clock has a say in "
-            "that.");
+        (void)puts("Both claims are in the log of the same range, so their order does not depend "
+                   "on any clock.");
         return;
     }
-    (void)printf(
-        "They were stamped by the clocks of two ranges' leaders, which were at most %.3f ms "
-        "apart%s.\n",
-        (double)apart_us / 1000,
-        known ? "" : " (that is the most a leader may be off; what it was is kept of winners)");
-    (void)puts(
-        ahead_us > apart_us
-            ? "That is less than what lies between the claims, so the order is certain."
-            : "That is more than what lies between the claims: nobody can tell which came in "
-              "first by a\nperfect clock, and the rule decides.");
+    (void)printf("They were stamped by the leaders of two ranges, whose clocks were at most %.3f "
+                 "ms apart%s.\n",
+                 (double)apart_us / 1000,
+                 known ? ""
+                       : " (the worst case; the actual uncertainty is recorded only for winners)");
+    (void)puts(ahead_us > apart_us
+                   ? "That is less than the time between the claims, so the order is certain."
+                   : "That is more than the time between the claims, so their true order is "
+                     "unknown and\nthe rule decides.");
 }
 
 static void show_order(const json_t *about)
@@ -148,14 +146,12 @@ static void show_order(const json_t *about)
     show_player(first);
     (void)printf(" was first, by %.3f ms.\n", (double)ahead_us / 1000);
     show_certainty(about, ahead_us);
-    (void)puts("\nThe rule: what counts is when the cluster stamped a claim, not the clock of a "
-               "phone. The "
-               "earlier\nstamp is first; of two equal ones that of the lower range, then the one "
-               "that stands "
-               "earlier in\nthe log. It was the same for everybody before anybody claimed.");
+    (void)puts("\nThe rule: claims are ordered by the cluster's timestamps, not by the phones' "
+               "clocks. The earlier\nstamp is first. Ties go to the lower range, then to the "
+               "earlier log entry. The rule is fixed in\nadvance, and is the same for everybody.");
     if (strcmp(print_text(first, "outcome"), "pending") == 0 ||
         strcmp(print_text(second, "outcome"), "pending") == 0)
-        (void)puts("\nWho wins is not settled yet: that takes until the epoch is over.");
+        (void)puts("\nThe winners are not settled until the epoch is over.");
 }
 
 static void show_first(const json_t *about)

@@ -23,7 +23,7 @@ static void show_hunts(const json_t *object)
                                        "title"};
     const json_t *hunts = json_object_get(object, "hunts");
     if (json_array_size(hunts) == 0) {
-        (void)puts("there are no hunts: cairnctl hunts put FILE");
+        (void)puts("no hunts; to add one, run: cairnctl hunts put FILE");
         return;
     }
     print_table(hunts, heads, keys);
@@ -103,8 +103,8 @@ static struct ctl_answer check_here(const struct file *file)
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
     if (hunt_file_read(&definition, &hunt_file, &faults) == STATUS_TOO_LARGE)
-        hunt_fault(&faults, 0, "", "a hunt file has at most %u bytes", HUNT_FILE_BYTES_MAX);
-    struct ctl_answer answer = ctl_problem("the file names no hunt, so it was not sent");
+        hunt_fault(&faults, 0, "", "a hunt file must not exceed %u bytes", HUNT_FILE_BYTES_MAX);
+    struct ctl_answer answer = ctl_problem("the file has no valid hunt id, so it was not sent");
     (void)json_object_set_new(answer.json, "errors", ctl_list_faults(&faults));
     hunt_faults_fini(&faults);
     definition_free(definition);
@@ -163,7 +163,7 @@ static void show_put(const json_t *object, bool dry_run)
 {
     print_clean(stdout, print_text(object, "hunt"));
     if (dry_run) {
-        (void)puts(": nothing is wrong with it; it was not put");
+        (void)puts(": valid; not published (dry run)");
     } else {
         (void)printf(": version %lld, active from epoch ",
                      (long long)json_integer_value(json_object_get(object, "version")));

@@ -101,7 +101,7 @@ static void tell(struct import_places *places, const struct definition *definiti
                   places->count == 1 ? "" : "s", places->form);
     tell_size(definition);
     if (places->left_out[0] != '\0') {
-        (void)fprintf(stderr, "%s: not taken: ", file);
+        (void)fprintf(stderr, "%s: ignored: ", file);
         print_clean(stderr, places->left_out);
         (void)fputc('\n', stderr);
     }
@@ -143,13 +143,13 @@ static int write_hunt(const struct ctl *ctl, struct import_places *places, const
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
     (void)snprintf(source, sizeof source,
-                   "From %.300s. Look through it, and then: cairnctl hunts put --dry-run FILE",
+                   "Imported from %.300s. Review it, then run: cairnctl hunts put --dry-run FILE",
                    file);
     char *yaml = hunt_yaml_write(places, hunt, source, &written.size);
     written.text = yaml;
     if (yaml == NULL || hunt_file_read(&definition, &written, &faults) != STATUS_OK) {
         (void)refuse(ctl, &faults, "the hunt",
-                     "the places make no hunt: are their texts too long?");
+                     "the places do not form a valid hunt: are their texts too long?");
     } else {
         tell(places, definition, file);
         show(ctl, definition, yaml);
@@ -166,10 +166,10 @@ static int import(const struct ctl *ctl, struct import_places *places, const str
 {
     char detail[120];
     if (places->count == 0)
-        return refuse(ctl, &places->faults, file, "there is no place in it that can be read");
+        return refuse(ctl, &places->faults, file, "the file has no readable places");
     if (places->count <= TREASURES_MAX)
         return write_hunt(ctl, places, hunt, file);
-    (void)snprintf(detail, sizeof detail, "it has %u places, and a hunt at most %d",
+    (void)snprintf(detail, sizeof detail, "the file has %u places; a hunt can have at most %d",
                    (unsigned)places->count, TREASURES_MAX);
     return refuse(ctl, &places->faults, file, detail);
 }
@@ -191,7 +191,7 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (import_read(&places, bytes, size) == STATUS_OK)
         code = import(ctl, &places, &hunt, file);
     else
-        (void)refuse(ctl, &places.faults, file, "there is not enough memory");
+        (void)refuse(ctl, &places.faults, file, "out of memory");
     places_fini(&places);
     free(bytes);
     return code;

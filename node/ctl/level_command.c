@@ -28,20 +28,21 @@ void ctl_print_level(const json_t *level)
     if (json_object_get(level, "next") != NULL)
         (void)printf("; %lld ", (long long)json_integer_value(json_object_get(level, "next")));
     if (strcmp(waits, "nodes") == 0) {
-        (void)fputs("waits for a newer program on ", stdout);
+        (void)fputs("is waiting for an upgrade of ", stdout);
         print_list(stdout, nodes);
     } else if (strcmp(waits, "rest") == 0) {
-        (void)fputs("waits, as a node was restarted lately,", stdout);
+        (void)fputs("is delayed by a recent node restart", stdout);
         print_until(level);
     } else if (strcmp(waits, "marks") == 0) {
-        (void)fputs("comes as soon as all data directories are marked", stdout);
+        (void)fputs("takes effect once all data directories are marked", stdout);
         if (json_array_size(nodes) > 0) {
             (void)fputs("; waiting for ", stdout);
             print_list(stdout, nodes);
         }
     }
     if (held) {
-        (void)fputs(strcmp(waits, "operator") == 0 ? "is held back" : "; an operator holds it back",
+        (void)fputs(strcmp(waits, "operator") == 0 ? "is on hold"
+                                                   : "; an operator has put it on hold",
                     stdout);
         print_until(level);
     }
@@ -63,7 +64,7 @@ static int command(struct ctl *ctl, const char *plain, const char *pattern, cons
     struct ctl_answer answer =
         ctl_target(target, word != NULL ? pattern : plain, words)
             ? ctl_ask(ctl, &(struct ctl_request){.method = "POST", .target = target})
-            : ctl_problem("the names are too long");
+            : ctl_problem("the arguments are too long");
     return ctl_finish(ctl, &answer, ctl_print_level);
 }
 

@@ -207,11 +207,12 @@ static int prepare(struct ctl *ctl, char token[TOKEN_BYTES], const struct option
     struct http_trust *trust;
     const enum status url = http_url_parse(&ctl->url, options->node);
     if (url != STATUS_OK) {
-        (void)fprintf(stderr,
-                      url == STATUS_NOT_FOUND
-                          ? "cairnctl: nobody knows the host of '%s'\n"
-                          : "cairnctl: '%s' is not like http://HOST:PORT or https://HOST:PORT\n",
-                      options->node);
+        (void)fprintf(
+            stderr,
+            url == STATUS_NOT_FOUND
+                ? "cairnctl: cannot resolve the host of '%s'\n"
+                : "cairnctl: invalid URL '%s': expected http://HOST:PORT or https://HOST:PORT\n",
+            options->node);
         return url == STATUS_NOT_FOUND ? EXIT_FAILURE : EXIT_USAGE;
     }
     const char *ca_file =

@@ -70,7 +70,7 @@ static void show_progress(const struct ctl *ctl, const json_t *member, long long
 static void show_drained(const json_t *member)
 {
     print_clean(stdout, print_text(member, "name"));
-    (void)puts(number_of(member, "replicas") > 0 ? " leads nothing any more, and can be stopped"
+    (void)puts(number_of(member, "replicas") > 0 ? " leads no ranges, and can be stopped"
                                                  : " is empty, and can be stopped");
 }
 
@@ -91,7 +91,7 @@ static struct ctl_answer wait_drained(struct ctl *ctl, const char *name)
             return answer;
         struct ctl_answer end = {0};
         if (answer.ok && !drains && (began || silent_s >= SILENT_S))
-            end = ctl_problem("the node does not drain any more: somebody has changed it");
+            end = ctl_problem("the node is not draining: the drain was cancelled");
         else if (drains)
             show_progress(ctl, member, said);
         if (json_is_true(json_object_get(member, "drained")))

@@ -25,7 +25,7 @@ struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const cha
 {
     char target[CTL_TARGET_BYTES], next[2 * CTL_TARGET_BYTES] = "";
     if (!ctl_target(target, pattern, words))
-        return ctl_problem("what was given is too long");
+        return ctl_problem("the arguments are too long");
     (void)snprintf(next, sizeof next, "%s?limit=1000", target);
     for (;;) {
         struct ctl_answer answer = ask_patiently(ctl, next);
@@ -35,6 +35,6 @@ struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const cha
         const int used = snprintf(next, sizeof next, "%s?limit=1000&cursor=%s", target, cursor);
         json_decref(answer.json);
         if (used < 0 || (size_t)used >= sizeof next)
-            return ctl_problem("the node gave out a cursor that is too long");
+            return ctl_problem("the node returned a cursor that is too long");
     }
 }

@@ -22,12 +22,12 @@ static void show_paused(const json_t *object)
 {
     const json_t *missing = json_object_get(object, "missing_ranges");
     print_clean(stdout, print_text(object, "hunt"));
-    (void)fputs(" is paused since ", stdout);
+    (void)fputs(" has been paused since ", stdout);
     show_time(object, "since_ms");
     (void)fputc('\n', stdout);
     if (json_array_size(missing) == 0)
         return;
-    (void)fputs("these ranges have no leader now, and will take it when they have one: ", stdout);
+    (void)fputs("these ranges have no leader, and will pause once they have one: ", stdout);
     print_list(stdout, missing);
     (void)fputc('\n', stdout);
 }
@@ -39,7 +39,7 @@ static void show_resumed(const json_t *object)
         (void)puts(" is open");
         return;
     }
-    (void)fputs(" goes on at ", stdout);
+    (void)fputs(" resumes at ", stdout);
     show_time(object, "resumes_ms");
     (void)fputc('\n', stdout);
 }
@@ -88,7 +88,7 @@ static void show_message(const json_t *object)
 {
     const char *message = print_text(object, "message");
     if (message[0] == '\0')
-        (void)puts("players are told nothing");
+        (void)puts("the message is cleared");
     else
         print_clean(stdout, message);
     if (message[0] != '\0')
@@ -114,7 +114,7 @@ int ctl_message(struct ctl *ctl, const struct ctl_arguments *arguments)
 static void show_deleted(const json_t *object)
 {
     print_clean(stdout, print_text(object, "hunt"));
-    (void)fputs(" is deleted; its last claims were judged until ", stdout);
+    (void)fputs(" is deleted; claims were judged until ", stdout);
     show_time(object, "ends_ms");
     (void)fputc('\n', stdout);
 }
@@ -123,9 +123,10 @@ static void show_deleted(const json_t *object)
 static bool is_meant(const char *hunt, const json_t *board)
 {
     char typed[128];
-    (void)fputs("This deletes ", stderr);
+    (void)fputs("This permanently deletes ", stderr);
     print_clean(stderr, hunt);
-    (void)fprintf(stderr, " for good, with %lld players and all that they found.\nType its id: ",
+    (void)fprintf(stderr,
+                  ", with %lld players and all their finds.\nType the hunt's id to confirm: ",
                   (long long)json_integer_value(json_object_get(board, "players")));
     if (fgets(typed, sizeof typed, stdin) == NULL)
         return false;

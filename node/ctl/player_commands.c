@@ -53,7 +53,7 @@ static void show_board(const json_t *board)
     print_clean(stdout, print_text(board, "state"));
     (void)printf(", %lld players", number_of(board, "players"));
     if (json_array_size(missing) > 0) {
-        (void)fputs(", without the ranges ", stdout);
+        (void)fputs(", missing ranges ", stdout);
         print_list(stdout, missing);
     }
     (void)fputs("\n\n", stdout);
@@ -67,7 +67,7 @@ static void show_around(const json_t *around)
     (void)fputs(", around ", stdout);
     print_clean(stdout, print_text(around, "player"));
     if (json_object_get(around, "rank") != NULL)
-        (void)printf(", who is %lld of %lld in epoch ", number_of(around, "rank"),
+        (void)printf(", ranked %lld of %lld in epoch ", number_of(around, "rank"),
                      number_of(around, "players"));
     else
         (void)printf(", who is not among the %lld players of epoch ", number_of(around, "players"));
@@ -82,7 +82,7 @@ static struct ctl_answer ask_list(struct ctl *ctl, const char *pattern, const ch
     char target[CTL_TARGET_BYTES];
     char limited[CTL_TARGET_BYTES + 32];
     if (!ctl_target(target, pattern, words))
-        return ctl_problem("what was given is too long");
+        return ctl_problem("the arguments are too long");
     if (limit == 0)
         return ctl_get(ctl, target);
     (void)snprintf(limited, sizeof limited, "%s?limit=%u", target, limit);
@@ -162,7 +162,8 @@ static void show_awards(const json_t *object)
     if (count_winners(awards) > 0)
         show_winners(awards);
     if (json_object_get(object, "next_cursor") != NULL)
-        (void)printf("\nand more than these %zu winners: --limit\n", count_winners(awards));
+        (void)printf("\nonly the first %zu winners are shown; use --limit for more\n",
+                     count_winners(awards));
 }
 
 int ctl_awards(struct ctl *ctl, const struct ctl_arguments *arguments)
@@ -176,8 +177,8 @@ int ctl_awards(struct ctl *ctl, const struct ctl_arguments *arguments)
 
 static void show_open(const json_t *open)
 {
-    static const char *const heads[] = {"OPEN TO HIM",        ">POINTS", ">LEFT",
-                                        ">REACTIONS MISSING", "HINT",    NULL};
+    static const char *const heads[] = {"OPEN", ">POINTS", ">LEFT", ">REACTIONS MISSING",
+                                        "HINT", NULL};
     static const char *const keys[] = {"id", "points", "supply_left", "reactions_missing", "hint"};
     (void)fputc('\n', stdout);
     print_table(open, heads, keys);
@@ -241,7 +242,7 @@ static void show_named(const json_t *object)
 {
     const char *name = print_text(object, "name");
     print_clean(stdout, print_text(object, "player"));
-    (void)fputs(name[0] != '\0' ? " is called " : " has no name any more", stdout);
+    (void)fputs(name[0] != '\0' ? " is named " : " has no name", stdout);
     print_clean(stdout, name);
     (void)fputc('\n', stdout);
 }
@@ -256,7 +257,7 @@ int ctl_name(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (body == NULL)
         answer = ctl_problem("the name is not UTF-8");
     else if (!ctl_target(target, "/v1/hunts/{}/players/{}/name", words))
-        answer = ctl_problem("what was given is too long");
+        answer = ctl_problem("the arguments are too long");
     else
         answer = ctl_ask(ctl, &(struct ctl_request){.method = "PUT",
                                                     .target = target,
@@ -276,7 +277,7 @@ static void show_token(const json_t *object)
     print_clean(stdout, print_text(object, "token"));
     (void)fputs("\nlink   ", stdout);
     print_clean(stdout, print_text(object, "link"));
-    (void)fputs("   (behind the address that players open)\n", stdout);
+    (void)fputs("   (append this to the URL that players open)\n", stdout);
 }
 
 /* What stands behind a # stays in the phone: no server's log has it. */
@@ -292,7 +293,7 @@ int ctl_token(struct ctl *ctl, const struct ctl_arguments *arguments)
     char target[CTL_TARGET_BYTES];
     struct ctl_answer answer;
     if (!ctl_target(target, "/v1/hunts/{}/players/{}/token", arguments->words))
-        answer = ctl_problem("what was given is too long");
+        answer = ctl_problem("the arguments are too long");
     else
         answer = ctl_ask(ctl, &(struct ctl_request){.method = "PUT",
                                                     .target = target,
@@ -326,11 +327,11 @@ static bool agrees(const json_t *page)
     char answer[16] = "";
     const char *name = print_text(page, "name");
     print_clean(stderr, print_text(page, "player"));
-    (void)fputs(name[0] != '\0' ? ", called " : "", stderr);
+    (void)fputs(name[0] != '\0' ? ", named " : "", stderr);
     print_clean(stderr, name);
     (void)fputs(", has ", stderr);
     print_clean(stderr, print_text(page, "score"));
-    (void)fprintf(stderr, " points and %zu awards. Erase him for good? [y/N] ",
+    (void)fprintf(stderr, " points and %zu awards. Erase this player permanently? [y/N] ",
                   json_array_size(json_object_get(page, "won")));
     return fgets(answer, sizeof answer, stdin) != NULL && (answer[0] == 'y' || answer[0] == 'Y');
 }
@@ -340,7 +341,7 @@ static struct ctl_answer erase(struct ctl *ctl, const char *const *words)
     const struct timespec second = {.tv_sec = 1};
     char target[CTL_TARGET_BYTES];
     if (!ctl_target(target, "/v1/hunts/{}/players/{}", words))
-        return ctl_problem("what was given is too long");
+        return ctl_problem("the arguments are too long");
     const struct ctl_request request = {.method = "DELETE", .target = target};
     struct ctl_answer answer = ctl_ask(ctl, &request);
     for (int s = 0; s < PENDING_S && answer.status == 409; s++) {
@@ -358,8 +359,8 @@ int ctl_erase(struct ctl *ctl, const struct ctl_arguments *arguments)
         const bool nobody = is_nobody(answer.json);
         const bool agreed = !nobody && (arguments->yes || agrees(answer.json));
         json_decref(answer.json);
-        answer = nobody    ? ctl_problem("nothing is known of this player")
-                 : !agreed ? ctl_problem("he was not erased")
+        answer = nobody    ? ctl_problem("unknown player")
+                 : !agreed ? ctl_problem("the player was not erased")
                            : erase(ctl, arguments->words);
     }
     return ctl_finish(ctl, &answer, show_erased);

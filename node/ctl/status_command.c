@@ -251,7 +251,7 @@ static void show_certificate(const json_t *status)
     if (end_ms <= 0)
         return;
     certificate_day(day, (uint64_t)end_ms / 1000);
-    show_line("https", "certificate until ", day);
+    show_line("https", "certificate valid until ", day);
     (void)fputc('\n', stdout);
 }
 
@@ -266,7 +266,7 @@ static void show_backup(const json_t *status)
     char time[32];
     if (until_ms > 0 && gmtime_r(&until_s, &utc) != NULL &&
         strftime(time, sizeof time, "%Y-%m-%d %H:%M UTC", &utc) > 0)
-        (void)printf("backup   has all until %s, %lld hours ago\n", time,
+        (void)printf("backup   as of %s, %lld hours ago\n", time,
                      now_ms > until_ms ? (now_ms - until_ms) / 3600000 : 0);
     else if (number_of(json_object_get(status, "level"), "level") >= BACKUP_LEVEL)
         (void)puts("backup   none was taken");

@@ -92,7 +92,7 @@ static bool read_file(struct verify *verify, size_t number, const char *path, ch
         return false;
     }
     if (bytes > CTL_BYTES_MAX) {
-        (void)snprintf(why, 600, "%.400s: it is larger than 256 MiB", name);
+        (void)snprintf(why, 600, "%.400s: the file exceeds 256 MiB", name);
         return false;
     }
     struct proof_reader reader = {.text = verify->texts[number],
@@ -109,10 +109,10 @@ static bool read_file(struct verify *verify, size_t number, const char *path, ch
     if (status == STATUS_NOT_FOUND && verify->count > before)
         return true;
     (void)snprintf(why, 600,
-                   status == STATUS_NO_MEMORY ? "%.400s: there is not enough memory"
-                                              : "%.400s:%" PRIu32
-                                                ": here begins neither a list of winners nor a "
-                                                "checkpoint nor a receipt, or its end is missing",
+                   status == STATUS_NO_MEMORY
+                       ? "%.400s: out of memory"
+                       : "%.400s:%" PRIu32
+                         ": expected a complete list of winners, checkpoint or receipt",
                    name, line_at(&reader));
     return false;
 }
@@ -124,30 +124,30 @@ static void say_list(struct verify *verify, const struct verify_kept *kept, enum
 {
     switch (fault) {
     case PROOF_BAD_LINE:
-        say(verify, kept, false, "line %" PRIu64 " of the list is none of a list", at);
+        say(verify, kept, false, "line %" PRIu64 " of the list is malformed", at);
         return;
     case PROOF_OTHER_COUNT:
         say(verify, kept, false,
             "%" PRIu64
-            " lines were signed, and there are not as many: some were taken out or put in",
+            " lines were signed, but the list has a different number: lines were removed or added",
             kept->document.count);
         return;
     case PROOF_OTHER_ROOT:
-        say(verify, kept, false, "these are not the lines that were signed: one was changed");
+        say(verify, kept, false, "the lines do not match the signature: at least one was changed");
         return;
     case PROOF_BAD_PLACE:
         say(verify, kept, false,
-            "line %" PRIu64 ": whoever signed this gave a place that was not next, or not by the "
-            "order of claims",
+            "line %" PRIu64
+            ": the signer awarded a place out of sequence, or against the order of claims",
             at);
         return;
     case PROOF_BAD_VOID:
         say(verify, kept, false,
-            "line %" PRIu64 ": whoever signed this took back what nobody had won, or had no more",
+            "line %" PRIu64 ": the signer voided an award that was never won, or was already void",
             at);
         return;
     default:
-        say(verify, kept, true, "a list of %" PRIu64 " lines, as it was signed",
+        say(verify, kept, true, "a list of %" PRIu64 " lines, unchanged since it was signed",
             kept->document.count);
     }
 }
@@ -185,7 +185,7 @@ static void check_list(struct verify *verify, struct verify_kept *kept)
     if (kept->document.count <= kept->document.lines.bytes) {
         lines = calloc(kept->document.count + 1, sizeof *lines);
         if (lines == NULL) {
-            say(verify, kept, false, "there is not enough memory for this list");
+            say(verify, kept, false, "out of memory for this list");
             return;
         }
         fault = proof_check_list(&kept->document, lines, &at);
@@ -225,7 +225,7 @@ static void contradict(struct verify *verify, const struct verify_kept *kept, co
         say(verify, kept, false, "%s", text);
     else
         say(verify, kept, false,
-            "%s (this is of %s: restored from an earlier backup, or rewritten)", text,
+            "%s (this is from %s: restored from an earlier backup, or rewritten)", text,
             kept->document.name.text);
 }
 
@@ -237,7 +237,7 @@ static void compare_lists(struct verify *verify, const struct verify_kept *kept)
         proof_agree(list->lines, list->document.count, kept->lines, kept->document.count);
     const uint64_t others = kept->document.count - same;
     say(verify, kept, others == 0,
-        "this is of %s: its first %" PRIu64 " lines are those of the list, which has %" PRIu64
+        "this is from %s: its first %" PRIu64 " lines match the list, which has %" PRIu64
         ", and %" PRIu64 " others follow%s",
         kept->document.name.text, same, list->document.count, others,
         others == 0 ? "" : ": restored from an earlier backup, or rewritten");
@@ -248,11 +248,11 @@ static void compare_checkpoint(struct verify *verify, const struct verify_kept *
     const struct verify_kept *list = verify->list;
     if (list == NULL)
         say(verify, kept, true,
-            "a checkpoint, well signed; without a list there is nothing to hold it against");
+            "a checkpoint with a valid signature; there is no list to compare it with");
     else if (kept->document.count > list->document.count)
         contradict(verify, kept,
-                   "this checkpoint is of more lines than the list has: the list is older, or was "
-                   "cut");
+                   "this checkpoint covers more lines than the list has: the list is older, or was "
+                   "truncated");
     else if (proof_check_older(list->lines, list->document.count, &kept->document) != PROOF_SOUND)
         contradict(verify, kept,
                    "the list was rewritten: its first %" PRIu64 " lines are not those that were "
@@ -271,7 +271,7 @@ static void compare_receipt(struct verify *verify, const struct verify_kept *kep
     uint64_t at = 0;
     if (list == NULL) {
         say(verify, kept, true,
-            "a receipt for %s, well signed; there is no list to hold it against",
+            "a receipt for %s with a valid signature; there is no list to compare it with",
             line->treasure.text);
         return;
     }
@@ -279,8 +279,7 @@ static void compare_receipt(struct verify *verify, const struct verify_kept *kep
     case PROOF_LEFT_OUT:
         contradict(
             verify, kept,
-            "this claim won %s, and the list does not have it: it was left out, or the list is "
-            "older",
+            "this claim won %s, but is not in the list: it was left out, or the list is older",
             line->treasure.text);
         return;
     case PROOF_PASSED_OVER:
@@ -291,17 +290,15 @@ static void compare_receipt(struct verify *verify, const struct verify_kept *kep
                    line->treasure.text, at);
         return;
     case PROOF_NOBODY:
-        contradict(
-            verify, kept,
-            "this claim for %s was the first, and the list goes further without a winner for it: "
-            "one was left out",
-            line->treasure.text);
+        contradict(verify, kept,
+                   "this claim for %s was the first, but the list continues without a winner for "
+                   "it: one was left out",
+                   line->treasure.text);
         return;
     case PROOF_EXCHANGED:
         contradict(verify, kept,
                    "line %" PRIu64
-                   " has the stamp of this claim for %s, and names another one: it was "
-                   "exchanged",
+                   " has the stamp of this claim for %s, but names another claim: it was replaced",
                    at, line->treasure.text);
         return;
     default:
@@ -314,12 +311,12 @@ static void compare(struct verify *verify, const struct verify_kept *kept)
 {
     const char *name = kept->document.name.text;
     if (!verify->own || !proof_name_same_hunt(&kept->document.name, &verify->key.name))
-        say(verify, kept, verify->own, "this is of %s, and says nothing of the key's own hunt",
+        say(verify, kept, verify->own, "this is from %s, and says nothing about the key's own hunt",
             name);
     else if (kept->document.receipt)
         compare_receipt(verify, kept);
     else if (kept == verify->list && !is_own(verify, kept))
-        say(verify, kept, true, "this is of %s, and there is no list of the key's own cluster",
+        say(verify, kept, true, "this is from %s, and there is no list from the key's own cluster",
             name);
     else if (kept->lines != NULL && !is_of_lists_cluster(verify, kept))
         compare_lists(verify, kept);
@@ -341,8 +338,8 @@ static void show(const json_t *answer)
         (void)fputc('\n', stdout);
     }
     (void)puts(json_is_true(json_object_get(answer, "sound"))
-                   ? "Nothing here contradicts anything else."
-                   : "This cannot all be true: see the lines with an exclamation mark.");
+                   ? "The files are consistent."
+                   : "Verification failed: see the lines with an exclamation mark.");
 }
 
 static void check_all(struct verify *verify)
@@ -367,10 +364,10 @@ static struct ctl_answer verify_files(struct verify *verify, const struct ctl_ar
 {
     char why[600];
     if (arguments->key == NULL)
-        return ctl_problem("verify needs --key KEY, the line that the organiser published");
+        return ctl_problem("verify requires --key KEY, the line that the organiser published");
     if (proof_key_read(&verify->key, arguments->key) != STATUS_OK)
-        return ctl_problem("this is no key of a hunt, or a part of it is missing: it begins with "
-                           "cairn/ and has two +");
+        return ctl_problem(
+            "invalid or incomplete key: a hunt's key begins with cairn/ and contains two + signs");
     for (size_t i = 0; i < CTL_WORDS_MAX && arguments->words[i] != NULL; i++) {
         if (!read_file(verify, i, arguments->words[i], why))
             return ctl_problem(why);
@@ -415,6 +412,6 @@ int ctl_proof(struct ctl *ctl, const struct ctl_arguments *arguments)
         json_decref(answer.json);
         return EXIT_FAILURE;
     }
-    (void)fprintf(stderr, "the key, to be published early: %s", text);
+    (void)fprintf(stderr, "the public key, to be published early: %s", text);
     return written && fflush(stdout) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }

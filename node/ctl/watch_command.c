@@ -84,12 +84,12 @@ static double number_of(const json_t *object, const char *key)
 static void show_claims(const json_t *traffic)
 {
     if (json_object_get(traffic, "claims_per_s") == NULL) {
-        (void)puts("claims   being counted");
+        (void)puts("claims   measuring");
         return;
     }
     (void)printf("claims   %.0f/s here", number_of(traffic, "claims_per_s"));
     if (json_object_get(traffic, "p50_ms") != NULL)
-        (void)printf(", 50 %% within %.3g ms, 99 %% within %.3g ms", number_of(traffic, "p50_ms"),
+        (void)printf(", p50 %.3g ms, p99 %.3g ms", number_of(traffic, "p50_ms"),
                      number_of(traffic, "p99_ms"));
     (void)fputc('\n', stdout);
 }

@@ -39,7 +39,7 @@ static void read_emoji(const struct section *section)
     struct definition *definition = section->definition;
     const struct tree_node *list = section_get_list(section, "reactions");
     if (list_length(list) > EMOJI_MAX)
-        section_fault(section, list->line, "reactions", "are %u; at most %d",
+        section_fault(section, list->line, "reactions", "has %u items; at most %d are allowed",
                       (unsigned)list_length(list), EMOJI_MAX);
     const struct tree_node *item = list != NULL ? list->first : NULL;
     for (; item != NULL && definition->emoji_count < EMOJI_MAX; item = item->next) {
@@ -52,7 +52,7 @@ static void read_emoji(const struct section *section)
         } else {
             char key[24];
             (void)snprintf(key, sizeof key, "reactions[%u]", (unsigned)definition->emoji_count);
-            section_fault(section, item->line, key, "must be a text of 1 to %d bytes",
+            section_fault(section, item->line, key, "must be a string of 1 to %d bytes",
                           EMOJI_BYTES_MAX);
         }
         definition->emoji_count++;
@@ -91,7 +91,7 @@ static void read_public(const struct section *section)
         if (word != NULL && strcmp(word, "finds") == 0)
             section->definition->tells_finds = true;
         else
-            section_fault(section, item->line, key, "must be finds");
+            section_fault(section, item->line, key, "must be `finds`");
     }
 }
 
@@ -293,7 +293,7 @@ static void read_requires(const struct section *section, const struct name_index
 {
     const struct tree_node *list = section_get_list(section, "requires");
     if (list_length(list) > REQUIRES_MAX)
-        section_fault(section, list->line, "requires", "are %u; at most %d",
+        section_fault(section, list->line, "requires", "has %u items; at most %d are allowed",
                       (unsigned)list_length(list), REQUIRES_MAX);
     const struct tree_node *item = list != NULL ? list->first : NULL;
     for (; item != NULL && treasure->requires_count < REQUIRES_MAX; item = item->next) {
@@ -350,8 +350,8 @@ static void check_hunt(const struct section *top, const struct name *hunt)
     const struct definition *definition = top->definition;
     if (hunt == NULL || definition->hunt.text[0] == '\0' || name_equal(&definition->hunt, hunt))
         return;
-    section_fault(top, tree_member(top->map, "hunt")->line, "hunt",
-                  "is %s, but the address names %s", definition->hunt.text, hunt->text);
+    section_fault(top, tree_member(top->map, "hunt")->line, "hunt", "is %s, but the URL names %s",
+                  definition->hunt.text, hunt->text);
 }
 
 /* Whether the file's own faults already say what a fault found later says: the same field on the

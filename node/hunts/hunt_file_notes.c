@@ -15,8 +15,7 @@ static void note_remark(const struct tree_node *map, const char *key, const char
         return;
     (void)snprintf(field, sizeof field, "%s%s", path, key);
     hunt_fault(notes, node->line, field,
-               "ends before the #, which begins a comment: put quotes around the text if it goes "
-               "on there");
+               "ends at the #, which starts a comment: quote the text if the # is part of it");
 }
 
 void hunt_note_remarks(const struct tree *tree, struct hunt_faults *notes)
@@ -128,9 +127,9 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
             continue;
         (void)snprintf(field, sizeof field, "treasures[%u].code", (unsigned)i);
         hunt_fault(notes, tree_line(tree, field), field,
-                   "is short enough to be found by trying: `cairnctl codes` makes safe ones");
+                   "is short enough to be guessed: `cairnctl codes` generates safe codes");
     }
     if (codes > 0 && definition->rate_claims == 0)
         hunt_fault(notes, tree_line(tree, "rate"), "rate",
-                   "is missing, so everybody may try codes without end");
+                   "is missing, so players can guess codes without limit");
 }

@@ -16,7 +16,7 @@ void hunt_note_remarks(const struct tree *tree, struct hunt_faults *notes);
 /* Which treasures lie far from the others, and would lie among them if latitude and longitude
  * changed places. */
 void hunt_find_exchanged(const struct definition *definition, bool ret_exchanged[TREASURES_MAX]);
-#define HUNT_NOTE_EXCHANGED "lies far from the others: are latitude and longitude exchanged?"
+#define HUNT_NOTE_EXCHANGED "is far from the other places: are latitude and longitude swapped?"
 
 /* The same, as notes. */
 void hunt_note_places(const struct tree *tree, const struct definition *definition,

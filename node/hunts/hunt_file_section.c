@@ -65,7 +65,7 @@ static void reject_key(const struct section *section, const char *const *known,
         section_fault(section, node->line, before->key, "needs a decimal point, not a comma: %s.%s",
                       before->word, quoted(number, node->key));
     else if (name != NULL)
-        section_fault(section, node->line, node->key, "holds %s: type it again", name);
+        section_fault(section, node->line, node->key, "contains %s: retype it", name);
     else
         reject_unknown_key(section, known, node);
 }
@@ -84,7 +84,7 @@ void section_keys(const struct section *section, const char *const *known)
         if (known[i] == NULL)
             reject_key(section, known, before, node);
         else if (first[i] != NULL)
-            section_fault(section, node->line, node->key, "is given again, after line %u",
+            section_fault(section, node->line, node->key, "duplicate key, first set on line %u",
                           (unsigned)first[i]->line);
         else
             first[i] = node;
@@ -115,7 +115,7 @@ PRINTF_LIKE(4, 5)
 static enum got refuse_value(const struct section *section, const struct tree_node *node,
                              const char *key, const char *must, ...)
 {
-    char text[sizeof((struct hunt_fault *)0)->detail - QUOTED_BYTES - sizeof ", is ''"];
+    char text[sizeof((struct hunt_fault *)0)->detail - QUOTED_BYTES - sizeof ", got ''"];
     char shown[QUOTED_BYTES];
     va_list arguments;
     va_start(arguments, must);
@@ -123,9 +123,9 @@ static enum got refuse_value(const struct section *section, const struct tree_no
     va_end(arguments);
     const char *name = node->kind == TREE_SCALAR ? text_invisible(node->word) : NULL;
     if (name != NULL)
-        section_fault(section, node->line, key, "holds %s: type it again", name);
+        section_fault(section, node->line, key, "contains %s: retype it", name);
     else if (node->kind == TREE_SCALAR && !tree_is_empty(node))
-        section_fault(section, node->line, key, "%s, is '%s'", text, quoted(shown, node->word));
+        section_fault(section, node->line, key, "%s, got '%s'", text, quoted(shown, node->word));
     else
         section_fault(section, node->line, key, "%s", text);
     return GOT_FAULT;
@@ -205,7 +205,7 @@ void section_get_degrees(const struct section *section, const char *key, int32_t
     if (node->kind == TREE_SCALAR && has_decimal_comma(node->word))
         (void)refuse_value(section, node, key, "needs a decimal point, not a comma");
     else if (node->kind != TREE_SCALAR || scalar_degrees(node->word, limit, ret_value) != STATUS_OK)
-        (void)refuse_value(section, node, key, "must be degrees from -%d to %d, as 43.6942",
+        (void)refuse_value(section, node, key, "must be degrees from -%d to %d, such as 43.6942",
                            degrees, degrees);
 }
 
@@ -219,13 +219,14 @@ enum got section_get_time(const struct section *section, const char *key, int64_
     case STATUS_OK:
         return GOT_VALUE;
     case STATUS_TOO_LARGE:
-        return refuse_value(section, node, key, "must lie in the years 1970 to 9999");
+        return refuse_value(section, node, key, "must be in the years 1970 to 9999");
     case STATUS_TRUNCATED:
         return refuse_value(section, node, key,
-                            "the zone is missing: Z for UTC, or an offset as +02:00");
+                            "needs a time zone: Z for UTC, or an offset such as +02:00");
     default:
-        return refuse_value(section, node, key,
-                            "must be a time as 2026-12-01T18:00:00Z, no finer than milliseconds");
+        return refuse_value(
+            section, node, key,
+            "must be a time such as 2026-12-01T18:00:00Z, no finer than milliseconds");
     }
 }
 
@@ -260,7 +261,7 @@ void section_get_name(const struct section *section, const char *key, struct nam
     if (node == NULL)
         return;
     if (!is_text(section, node))
-        (void)refuse_value(section, node, key, "must be a text");
+        (void)refuse_value(section, node, key, "must be a string");
     else if (name_set(ret_name, node->word, strlen(node->word)) != STATUS_OK)
         (void)refuse_value(section, node, key, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
 }
@@ -272,7 +273,7 @@ enum got section_get_code(const struct section *section, const char *key, struct
         return GOT_NOTHING;
     if (is_text(section, node) && code_set(ret_code, node->word, strlen(node->word)) == STATUS_OK)
         return GOT_VALUE;
-    return refuse_value(section, node, key, "must be a text of 1 to %d letters A-Z and digits",
+    return refuse_value(section, node, key, "must be a string of 1 to %d letters A-Z and digits",
                         CODE_LENGTH_MAX);
 }
 
@@ -283,7 +284,7 @@ enum status section_get_prose(const struct section *section, const char *key,
     if (node == NULL || (node->kind == TREE_SCALAR && node->text[0] == '\0'))
         return STATUS_OK;
     if (!is_text(section, node)) {
-        (void)refuse_value(section, node, key, "must be a text");
+        (void)refuse_value(section, node, key, "must be a string");
         return STATUS_OK;
     }
     const char *copy = definition_text(section->definition, node->text, strlen(node->text));

@@ -23,7 +23,7 @@ static const char *refusal_of(utf8proc_int32_t character)
     case UTF8PROC_CATEGORY_CN:
     case UTF8PROC_CATEGORY_CO:
     case UTF8PROC_CATEGORY_CS:
-        return "no character that is known here";
+        return "an unassigned or private-use character";
     default:
         return NULL;
     }
@@ -54,8 +54,8 @@ static bool check(const utf8proc_uint8_t *text, struct name_fault *ret_fault)
         if (joiner_is(character) && joiner_shows(&joined, character, (const char *)(text + bytes)))
             refusal = NULL;
         if (refusal != NULL) {
-            (void)snprintf(ret_fault->text, sizeof ret_fault->text, "has %s, U+%04X, at place %u",
-                           refusal, (unsigned)character, count);
+            (void)snprintf(ret_fault->text, sizeof ret_fault->text,
+                           "has %s, U+%04X, at position %u", refusal, (unsigned)character, count);
             return false;
         }
         seen = seen || can_be_seen(character);
@@ -64,9 +64,9 @@ static bool check(const utf8proc_uint8_t *text, struct name_fault *ret_fault)
     }
     if (count > PLAYER_NAME_CHARACTERS_MAX)
         (void)snprintf(ret_fault->text, sizeof ret_fault->text,
-                       "has %u characters, and may have %d", count, PLAYER_NAME_CHARACTERS_MAX);
+                       "has %u characters; the limit is %d", count, PLAYER_NAME_CHARACTERS_MAX);
     else if (!seen)
-        (void)snprintf(ret_fault->text, sizeof ret_fault->text, "has nothing that can be seen");
+        (void)snprintf(ret_fault->text, sizeof ret_fault->text, "has no visible characters");
     return count <= PLAYER_NAME_CHARACTERS_MAX && seen;
 }
 

@@ -121,15 +121,14 @@ static enum status take_row(struct import_places *places, const struct csv_rows 
     const unsigned count = filled(rows);
     if (rows->damaged) {
         hunt_fault(&places->faults, rows->line, "",
-                   "the quotes on this line have no end, or text behind it");
+                   "a quoted field is not closed, or text follows its closing quote");
         return STATUS_OK;
     }
     if (count > columns->count) {
-        hunt_fault(
-            &places->faults, rows->line, "",
-            "has %u cells for %u columns: texts with a separator in them need quotes, and so "
-            "do decimal commas between commas",
-            count, columns->count);
+        hunt_fault(&places->faults, rows->line, "",
+                   "has %u cells for %u columns: quote any cell that contains the separator, "
+                   "including a decimal comma",
+                   count, columns->count);
         return STATUS_OK;
     }
     if (count == 0)
@@ -168,10 +167,9 @@ enum status csv_read(struct import_places *places, const char *text, size_t size
         tell_left_out(places, rows, &columns);
         status = read_rows(places, rows, &columns);
     } else if (status == STATUS_NOT_FOUND) {
-        hunt_fault(
-            &places->faults, 0, "",
-            "no line names the columns: it needs name, latitude and longitude (or Name, Breite "
-            "and Länge)");
+        hunt_fault(&places->faults, 0, "",
+                   "no header row found: expected the columns name, latitude and longitude (or "
+                   "Name, Breite and Länge)");
         status = STATUS_OK;
     }
     csv_rows_close(rows);

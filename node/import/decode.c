@@ -121,7 +121,7 @@ static bool check_guess(const char *bytes, size_t size, struct hunt_faults *faul
     if (characters <= others)
         return true;
     hunt_fault(faults, line_of(bytes, first), "",
-               "this line is not UTF-8, and others are: save the file as UTF-8");
+               "this line is not UTF-8, although others are: save the file as UTF-8");
     return false;
 }
 
@@ -145,7 +145,7 @@ static enum status convert(struct decoded *decoded, const char *name, const char
     if (converted != (size_t)-1)
         return STATUS_OK;
     hunt_fault(faults, line_of(decoded->text, decoded->size), "",
-               "from here on the file is not %s: save it as UTF-8", name);
+               "invalid %s from here on: save the file as UTF-8", name);
     return STATUS_INVALID;
 }
 
@@ -182,15 +182,14 @@ static enum status fill(struct decoded *decoded, const char *bytes, size_t size,
         memcpy(decoded->text, bytes, size);
         decoded->size = utf8_prefix(bytes, size);
         if (decoded->size < size) {
-            hunt_fault(faults, line_of(bytes, decoded->size), "",
-                       "the file's UTF-8 is damaged here");
+            hunt_fault(faults, line_of(bytes, decoded->size), "", "invalid UTF-8");
             status = STATUS_INVALID;
         }
     }
     if (status != STATUS_OK)
         return status;
     if (memchr(decoded->text, '\0', decoded->size) != NULL) {
-        hunt_fault(faults, 0, "", "the file is no text");
+        hunt_fault(faults, 0, "", "this is not a text file");
         return STATUS_INVALID;
     }
     decoded->encoding = encoding.shown;

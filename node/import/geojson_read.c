@@ -90,7 +90,7 @@ static enum status read_root(struct geojson_reading *reading, const struct tree_
     }
     if (tree_member(root, "coordinates") != NULL || has_type(root, "Feature"))
         return read_one(reading, root);
-    hunt_fault(&reading->places->faults, root->line, "", "this JSON is no GeoJSON");
+    hunt_fault(&reading->places->faults, root->line, "", "this JSON is not GeoJSON");
     return STATUS_OK;
 }
 
@@ -112,7 +112,7 @@ enum status geojson_read(struct import_places *places, const char *text, size_t 
     tree_free(tree);
     if (reading.shapes > 0)
         places_leave_out(places, "%u %s", reading.shapes,
-                         reading.shapes == 1 ? "feature that is no point"
-                                             : "features that are no points");
+                         reading.shapes == 1 ? "feature that is not a point"
+                                             : "features that are not points");
     return status;
 }

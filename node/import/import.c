@@ -13,13 +13,13 @@ static const struct {
     const char *what;
 } others[] = {
     {"PK\x03\x04", "xl/", "this is an Excel workbook: save it as CSV"},
-    {"PK\x03\x04", "opendocument", "this is an OpenDocument table: save it as CSV"},
+    {"PK\x03\x04", "opendocument", "this is an OpenDocument spreadsheet: save it as CSV"},
     {"PK\x03\x04", ".kml",
      "this is a KMZ, a KML in a zip archive: unzip it, and import the .kml in it"},
-    {"PK\x03\x04", NULL, "this is a zip archive: unzip it, and import what is in it"},
+    {"PK\x03\x04", NULL, "this is a zip archive: unzip it, and import its contents"},
     {"\xd0\xcf\x11\xe0", NULL, "this is an Excel workbook: save it as CSV"},
-    {"\x1f\x8b", NULL, "this is compressed: unpack it with gunzip"},
-    {"%PDF", NULL, "this is a PDF: it needs the table that it was made of"},
+    {"\x1f\x8b", NULL, "this file is compressed: unpack it with gunzip"},
+    {"%PDF", NULL, "this is a PDF: import the original table instead"},
 };
 
 /* NULL: it may be text. */
@@ -70,7 +70,7 @@ enum status import_read(struct import_places *places, const char *bytes, size_t 
 {
     struct decoded decoded;
     const char *other =
-        size <= IMPORT_BYTES_MAX ? find_other(bytes, size) : "a file of places has at most 16 MiB";
+        size <= IMPORT_BYTES_MAX ? find_other(bytes, size) : "the file exceeds 16 MiB";
     if (other != NULL) {
         hunt_fault(&places->faults, 0, "", "%s", other);
         return STATUS_OK;

@@ -106,16 +106,17 @@ static void refuse_angle(struct places_reading *reading, enum status status, con
     char shown[QUOTED_BYTES];
     (void)quoted(shown, text);
     if (status == STATUS_CONFLICT)
-        refuse(reading,
-               "the %s '%s' has an O, which is east to some and west to others: write E or W", what,
-               shown);
+        refuse(
+            reading,
+            "the %s '%s' has an O, which means east or west depending on the language: use E or W",
+            what, shown);
     else if (status == STATUS_TOO_LARGE)
         refuse(reading,
-               "the %s '%s' is no number of degrees: has a spreadsheet lost its decimal point, or "
-               "is it of another grid?",
+               "the %s '%s' is out of range: has a spreadsheet dropped its decimal point, or is it "
+               "in another coordinate system?",
                what, shown);
     else
-        refuse(reading, "the %s '%s' is not understood", what, shown);
+        refuse(reading, "the %s '%s' cannot be parsed", what, shown);
 }
 
 static bool read_angle(struct places_reading *reading, enum heading_fields kind,
@@ -167,11 +168,11 @@ static void read_position(struct places_reading *reading)
     reading->places->commas |= angles[0].comma || angles[1].comma;
     if (abs(reading->place.latitude) > LATITUDE_MAX)
         refuse(reading, abs(reading->place.longitude) <= LATITUDE_MAX
-                            ? "latitude and longitude are exchanged"
+                            ? "latitude and longitude are swapped"
                             : "the latitude is beyond 90 degrees");
     else if (angles[0].whole && angles[1].whole)
         hunt_fault(&reading->places->notes, reading->told->line, name_of(reading, field),
-                   "lies at whole degrees: have the decimals been lost?");
+                   "has whole-degree coordinates: were the decimals lost?");
 }
 
 /* "30", "30 m", "30,0". An empty one leaves the value as it is. */
@@ -195,7 +196,7 @@ static void read_number(struct places_reading *reading, enum heading_fields kind
     if (comma != NULL)
         *comma = '.';
     if (scalar_whole(plain, &value) != STATUS_OK || value < limits.low || value > limits.high)
-        refuse(reading, "%s must be a whole number from %lld to %lld, is '%s'", names[kind],
+        refuse(reading, "%s must be a whole number from %lld to %lld, got '%s'", names[kind],
                (long long)limits.low, (long long)limits.high,
                quoted(shown, reading->told->texts[kind]));
     else
@@ -224,8 +225,8 @@ static void read_code(struct places_reading *reading)
     char shown[QUOTED_BYTES];
     const char *text = reading->told->texts[PLACE_FIELD_CODE];
     if (text[0] != '\0' && code_set(&reading->place.code, text, strlen(text)) != STATUS_OK)
-        refuse(reading, "the code must be 1 to %d letters A-Z and digits, is '%s'", CODE_LENGTH_MAX,
-               quoted(shown, text));
+        refuse(reading, "the code must be 1 to %d letters A-Z and digits, got '%s'",
+               CODE_LENGTH_MAX, quoted(shown, text));
 }
 
 /* A card that hangs anywhere. */

@@ -59,7 +59,7 @@ static void on_doctype(void *context, const char *name, const char *system_id,
 {
     (void)system_id, (void)public_id, (void)has_subset;
     stop(context, strcasecmp(name, "html") == 0 ? "this is a web page: download the file itself"
-                                                : "a DOCTYPE is not taken: delete it");
+                                                : "a DOCTYPE is not allowed: delete it");
 }
 
 /* --- What begins ------------------------------------------------------------------------------ */
@@ -160,7 +160,7 @@ static void end_place(struct xml_reading *reading)
     }
     if (reading->points > 1) {
         hunt_fault(&reading->places->faults, reading->told.line, "",
-                   "this placemark has several points: make one of each");
+                   "this placemark has several points: split it into one for each");
         return;
     }
     reading->status = places_take(reading->places, &reading->told);
@@ -222,7 +222,7 @@ static void parse(struct xml_reading *reading, const char *text, size_t size)
         hunt_fault(&reading->places->faults, line, "", "%s", reading->refusal);
     else
         hunt_fault(&reading->places->faults, line, "",
-                   "the file is damaged here, and what follows is not read: %s",
+                   "malformed XML, so the rest of the file is ignored: %s",
                    XML_ErrorString(XML_GetErrorCode(reading->parser)));
 }
 
@@ -236,8 +236,8 @@ enum status xml_read(struct import_places *places, const char *text, size_t size
     XML_ParserFree(reading.parser);
     leave_out(places, reading.routes, "route", "routes");
     leave_out(places, reading.tracks, "track", "tracks");
-    leave_out(places, reading.shapes, "placemark that is no point",
-              "placemarks that are no points");
-    leave_out(places, reading.links, "link to a file with more", "links to files with more");
+    leave_out(places, reading.shapes, "placemark that is not a point",
+              "placemarks that are not points");
+    leave_out(places, reading.links, "link to another file", "links to other files");
     return reading.status;
 }

@@ -180,8 +180,8 @@ static void what_a_code_cannot_be_is_told_at_its_line(void **state)
 {
     (void)state;
     assert_fault(HEAD "- { id: a, code: 'K7/QX', points: 1 }\n", 5, "treasures[0].code",
-                 "letters A-Z and digits, is 'K7/QX'");
-    assert_fault(HEAD "- { id: a, points: 1, code: [x] }\n", 5, "treasures[0].code", "a text");
+                 "letters A-Z and digits, got 'K7/QX'");
+    assert_fault(HEAD "- { id: a, points: 1, code: [x] }\n", 5, "treasures[0].code", "a string");
     assert_fault(HEAD "- { id: a, code: k7qxm2, points: 1 }\n"
                       "- { id: b, points: 1, code: K7QX M2 }\n",
                  6, "treasures[1].code", "the same as treasures[0].code");

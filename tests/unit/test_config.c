@@ -160,23 +160,23 @@ static void a_fault_names_file_line_column_and_field(void **state)
 {
     (void)state;
     assert_fault(MINIMAL "cluster:\n  found: true\n  rangs: 16\n",
-                 "n1.yaml:4:3: cluster.rangs: there is no such key");
-    assert_fault(MINIMAL "cloud: {}\n", "n1.yaml:2:1: cloud: there is no such key");
+                 "n1.yaml:4:3: cluster.rangs: unknown key `rangs`; did you mean `ranges`?");
+    assert_fault(MINIMAL "cloud: {}\n", "n1.yaml:2:1: cloud: unknown section `cloud`");
     assert_fault(MINIMAL "cluster: {ranges: 1025}\n",
-                 "n1.yaml:2:11: cluster.ranges: must be a whole number from 1 to 1024, is '1025'");
+                 "n1.yaml:2:11: cluster.ranges: must be a whole number from 1 to 1024, got '1025'");
     assert_fault(MINIMAL "cluster: {ranges: 5x}\n",
-                 "n1.yaml:2:11: cluster.ranges: must be a whole number from 1 to 1024, is '5x'");
+                 "n1.yaml:2:11: cluster.ranges: must be a whole number from 1 to 1024, got '5x'");
     assert_fault(MINIMAL "cluster:\n  found: maybe\n",
-                 "n1.yaml:3:3: cluster.found: must be true or false, is 'maybe'");
+                 "n1.yaml:3:3: cluster.found: must be true or false, got 'maybe'");
     assert_fault(MINIMAL "cluster:\n  ranges: 4\n  ranges: 8\n",
-                 "n1.yaml:4:3: cluster.ranges: is given again, after line 3");
+                 "n1.yaml:4:3: cluster.ranges: duplicate key, first set on line 3");
     assert_fault(MINIMAL "cluster:\n  join: here\n",
-                 "n1.yaml:3:3: cluster.join: must be a list, as [a, b]");
-    assert_fault(MINIMAL "cluster:\n  join: [\"tcp://a:1\",\n    b]\n",
-                 "n1.yaml:4:5: cluster.join: must be addresses like tcp://127.0.0.1:7901, one is "
-                 "'b'");
+                 "n1.yaml:3:3: cluster.join: must be a list, such as [a, b]");
+    assert_fault(
+        MINIMAL "cluster:\n  join: [\"tcp://a:1\",\n    b]\n",
+        "n1.yaml:4:5: cluster.join: must list addresses such as tcp://127.0.0.1:7901, got 'b'");
     assert_fault(MINIMAL "log:\n  level: loud\n",
-                 "n1.yaml:3:3: log.level: must be debug, info, warning or error, is 'loud'");
+                 "n1.yaml:3:3: log.level: must be debug, info, warning or error, got 'loud'");
 }
 
 static void every_fault_is_named_with_its_line(void **state)
@@ -184,13 +184,13 @@ static void every_fault_is_named_with_its_line(void **state)
     (void)state;
     static const char *const settings[] = {"log.level=loud", "cluster.rangs=4"};
     static const char *const sentences[] = {
-        "n1.yaml: node.data: must be given",
-        "n1.yaml:2:3: node.nme: there is no such key",
-        "n1.yaml:4:3: cluster.ranges: must be a whole number from 1 to 1024, is '0'",
-        "n1.yaml:5:3: cluster.replicas: must be odd, is 4",
-        "n1.yaml:6:1: cloud: there is no such key",
-        "--set log.level=loud: must be debug, info, warning or error, is 'loud'",
-        "--set cluster.rangs=4: there is no such key",
+        "n1.yaml: node.data: is required",
+        "n1.yaml:2:3: node.nme: unknown key `nme`; did you mean `name`?",
+        "n1.yaml:4:3: cluster.ranges: must be a whole number from 1 to 1024, got '0'",
+        "n1.yaml:5:3: cluster.replicas: must be odd, got 4",
+        "n1.yaml:6:1: cloud: unknown section `cloud`",
+        "--set log.level=loud: must be debug, info, warning or error, got 'loud'",
+        "--set cluster.rangs=4: unknown key `rangs`; did you mean `ranges`?",
     };
     struct config config;
     struct config_faults faults;
@@ -198,10 +198,11 @@ static void every_fault_is_named_with_its_line(void **state)
                        "  - 9\n  - 10\nnode: {name: n1}\n";
     assert_int_equal(parse(&config, text, settings, 2, &faults), STATUS_INVALID);
     assert_int_equal(faults.count, 9);
-    assert_string_equal(faults.list[0].text, "n1.yaml: node.name: must be given");
+    assert_string_equal(faults.list[0].text, "n1.yaml: node.name: is required");
     for (size_t i = 0; i < 5; i++)
         assert_string_equal(faults.list[i + 1].text, sentences[i]);
-    assert_string_equal(faults.list[6].text, "n1.yaml:9:1: node: is given again, after line 1");
+    assert_string_equal(faults.list[6].text,
+                        "n1.yaml:9:1: node: duplicate key, first set on line 1");
     assert_string_equal(faults.list[7].text, sentences[5]);
     assert_string_equal(faults.list[8].text, sentences[6]);
 }
@@ -217,7 +218,7 @@ static void more_faults_than_are_kept_are_counted(void **state)
     (void)snprintf(text + strlen(text), sizeof text - strlen(text), MINIMAL);
     assert_int_equal(parse(&config, text, NULL, 0, &faults), STATUS_INVALID);
     assert_int_equal(faults.count, CONFIG_FAULTS_MAX + 5);
-    assert_string_equal(faults.list[0].text, "n1.yaml:1:1: a0: there is no such key");
+    assert_string_equal(faults.list[0].text, "n1.yaml:1:1: a0: unknown section `a0`");
 }
 
 static void a_list_is_set_member_by_member(void **state)
@@ -258,20 +259,20 @@ static void sections_without_a_word_say_nothing(void **state)
 static void a_section_may_have_a_mapping(void **state)
 {
     (void)state;
-    assert_fault(MINIMAL "http: { tls: { cert: a.pem } }\n",
-                 "n1.yaml: http.tls.key: must be given, too: a certificate is of use with its key "
-                 "only");
+    assert_fault(
+        MINIMAL "http: { tls: { cert: a.pem } }\n",
+        "n1.yaml: http.tls.key: is required: a certificate and its key must be set together");
     assert_fault(MINIMAL "http: { tls: { cert: a.pem, key: /does/not/exist } }\n",
                  "n1.yaml:2:16: http.tls.cert: 'a.pem': No such file or directory");
     assert_fault(MINIMAL "http:\n  tls:\n    crt: a.pem\n",
-                 "n1.yaml:4:5: http.tls.crt: there is no such key");
+                 "n1.yaml:4:5: http.tls.crt: unknown key `crt`; did you mean `cert`?");
     assert_fault(MINIMAL "http: { tls: yes }\n",
                  "n1.yaml:2:9: http.tls: must be a mapping of keys to values");
     assert_fault(MINIMAL "http: { tls.cert: a.pem }\n",
-                 "n1.yaml:2:9: http.tls.cert: there is no such key");
-    assert_setting_fault("http.tls.key=a.key",
-                         "n1.yaml: http.tls.cert: must be given, too: a certificate is of use with "
-                         "its key only");
+                 "n1.yaml:2:9: http.tls.cert: unknown key `tls.cert`");
+    assert_setting_fault(
+        "http.tls.key=a.key",
+        "n1.yaml: http.tls.cert: is required: a certificate and its key must be set together");
     struct config config;
     assert_loads(&config, MINIMAL "http: { tls: }\n");
     assert_string_equal(config.http.tls.cert, "");
@@ -324,7 +325,7 @@ static void origins_are_as_browsers_write_them(void **state)
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         (void)snprintf(setting, sizeof setting, "http.cors=[%s]", wrong[i]);
         assert_int_equal(parse(&config, MINIMAL, settings, 1, &faults), STATUS_INVALID);
-        assert_non_null(strstr(faults.list[0].text, ": must be origins like"));
+        assert_non_null(strstr(faults.list[0].text, ": must list origins such as"));
         assert_non_null(strstr(faults.list[0].text, wrong[i]));
     }
 }
@@ -342,10 +343,10 @@ static void faults_of_syntax_have_their_place(void **state)
 static void name_and_data_must_be_given(void **state)
 {
     (void)state;
-    assert_fault("", "n1.yaml: node.name: must be given");
-    assert_fault("node: {name: n1}\n", "n1.yaml: node.data: must be given");
+    assert_fault("", "n1.yaml: node.name: is required");
+    assert_fault("node: {name: n1}\n", "n1.yaml: node.data: is required");
     assert_fault("node: {name: N1, data: x}\n",
-                 "n1.yaml:1:8: node.name: must be 1 to 63 of a-z 0-9 -, is 'N1'");
+                 "n1.yaml:1:8: node.name: must be 1 to 63 of a-z 0-9 -, got 'N1'");
 }
 
 static void numbers_are_refused_just_outside_their_range(void **state)
@@ -384,9 +385,9 @@ static void numbers_are_refused_just_outside_their_range(void **state)
 static void replicas_are_odd(void **state)
 {
     (void)state;
-    assert_setting_fault("cluster.replicas=4", "--set cluster.replicas=4: must be odd, is 4");
+    assert_setting_fault("cluster.replicas=4", "--set cluster.replicas=4: must be odd, got 4");
     assert_setting_fault("cluster.replicas=9",
-                         "--set cluster.replicas=9: must be a whole number from 1 to 7, is '9'");
+                         "--set cluster.replicas=9: must be a whole number from 1 to 7, got '9'");
 }
 
 static void settings_override_the_file_in_their_order(void **state)
@@ -431,18 +432,33 @@ static void a_list_can_be_emptied_by_a_setting(void **state)
 static void wrong_settings_are_named(void **state)
 {
     (void)state;
-    assert_setting_fault("cluster.rangs=4", "--set cluster.rangs=4: there is no such key");
+    assert_setting_fault("cluster.rangs=4",
+                         "--set cluster.rangs=4: unknown key `rangs`; did you mean `ranges`?");
     assert_setting_fault("ranges=4", "--set ranges=4: must be section.key=value");
     assert_setting_fault("cluster.ranges", "--set cluster.ranges: must be section.key=value");
     assert_setting_fault("", "--set : must be section.key=value");
-    assert_setting_fault("cluster.join=[a,,b]", "--set cluster.join=[a,,b]: has an empty member");
+    assert_setting_fault("cluster.join=[a,,b]", "--set cluster.join=[a,,b]: has an empty item");
+}
+
+static void unknown_names_suggest_the_nearest_in_their_scope(void **state)
+{
+    (void)state;
+    assert_fault(MINIMAL "clutser: {}\n",
+                 "n1.yaml:2:1: clutser: unknown section `clutser`; did you mean `cluster`?");
+    assert_fault(MINIMAL "http: {tsl: {}}\n",
+                 "n1.yaml:2:8: http.tsl: unknown key `tsl`; did you mean `tls`?");
+    assert_fault(MINIMAL "log: {rangs: 4}\n", "n1.yaml:2:7: log.rangs: unknown key `rangs`");
+    assert_setting_fault("limit.readers=4",
+                         "--set limit.readers=4: unknown section `limit`; did you mean `limits`?");
+    assert_setting_fault("http.tls.crt=a",
+                         "--set http.tls.crt=a: unknown key `tls.crt`; did you mean `tls.cert`?");
 }
 
 static void peers_beyond_loopback_need_keys(void **state)
 {
     (void)state;
     assert_setting_fault("peer.listen=tcp://0.0.0.0:7901",
-                         "--set peer.listen=tcp://0.0.0.0:7901: others than this machine can reach "
+                         "--set peer.listen=tcp://0.0.0.0:7901: other machines can reach "
                          "'tcp://0.0.0.0:7901': peer.keys must name a key file");
     char *key = secret_file(0600);
     char keys[64];
@@ -456,10 +472,10 @@ static void peers_beyond_loopback_need_keys(void **state)
     /* Others would be told to call 0.0.0.0, which is themselves. */
     assert_int_equal(parse(&config, MINIMAL, settings, 2, &faults), STATUS_INVALID);
     assert_int_equal(faults.count, 1);
-    assert_non_null(strstr(faults.list[0].text, "peer.advertise must name it"));
+    assert_non_null(strstr(faults.list[0].text, "set peer.advertise"));
     assert_setting_fault("peer.advertise=tcp://[::]:7901",
-                         "--set peer.advertise=tcp://[::]:7901: must be like tcp://10.0.0.1:7901, "
-                         "is 'tcp://[::]:7901'");
+                         "--set peer.advertise=tcp://[::]:7901: must be an address such as "
+                         "tcp://10.0.0.1:7901, got 'tcp://[::]:7901'");
     remove_file(key);
 }
 
@@ -526,9 +542,8 @@ static void expect_implies_found_and_needs_join_for_several_nodes(void **state)
     assert_int_equal(config.cluster.expect, 3);
     assert_true(config.cluster.found);
     config_fini(&config);
-    assert_setting_fault(
-        "cluster.expect=2",
-        "--set cluster.expect=2: is 2, so cluster.join must say where the other nodes are");
+    assert_setting_fault("cluster.expect=2",
+                         "--set cluster.expect=2: is 2, so cluster.join must list the other nodes");
 }
 
 static void addresses_must_be_addresses(void **state)
@@ -561,8 +576,9 @@ static void addresses_must_be_addresses(void **state)
 static void threads_are_not_supported_yet(void **state)
 {
     (void)state;
-    assert_setting_fault("http.threads=2", "--set http.threads=2: threads of its own are not "
-                                           "supported by this version; must be 0");
+    assert_setting_fault(
+        "http.threads=2",
+        "--set http.threads=2: must be 0: dedicated HTTP threads are not supported");
 }
 
 static char *print(const struct config *config)
@@ -631,6 +647,7 @@ int main(void)
         cmocka_unit_test(a_list_can_be_emptied_by_a_setting),
         cmocka_unit_test(wrong_settings_are_named),
         cmocka_unit_test(expect_implies_found_and_needs_join_for_several_nodes),
+        cmocka_unit_test(unknown_names_suggest_the_nearest_in_their_scope),
         cmocka_unit_test(peers_beyond_loopback_need_keys),
         cmocka_unit_test(keys_that_startup_would_reject_are_rejected),
         cmocka_unit_test(files_that_are_named_must_be_there_and_keep_their_secret),

@@ -248,14 +248,16 @@ static void unknown_and_double_keys_are_named(void **state)
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ncolour: red\nplane: geo\ntreasures:\n"
                     "- id: a\n  at: {x: 1, y: 2, z: 3}\n  radius: 5\n  points: 1\n  radius: 6\n"
                     "  Points: 2\n  taps: {count: 2, within_ms: 1, times: 3}\n",
-                    "3 colour: no key", "4 plane: again, after line 2",
-                    "7 treasures[0].at.z: no key", "10 treasures[0].radius: again, after line 8",
-                    "11 treasures[0].Points: no key", "12 treasures[0].taps.times: no key");
+                    "3 colour: unknown key", "4 plane: duplicate key, first set on line 2",
+                    "7 treasures[0].at.z: unknown key",
+                    "10 treasures[0].radius: duplicate key, first set on line 8",
+                    "11 treasures[0].Points: unknown key `Points`; did you mean `points`?",
+                    "12 treasures[0].taps.times: unknown key");
     ASSERT_BAD_JSON("{\"hunt\":\"h\",\"plane\":\"flat\",\n\"hunt\":\"h\",\n\"treasures\":[{\"id\":"
                     "\"a\",\"at\":{\"x\":1,\"y\":2,\n\"lat\":1},\"radius\":1,\"points\":1,\n"
                     "\"a\\u0007b\":1}]}",
-                    "2 hunt: again, after line 1", "4 treasures[0].at.lat: no key",
-                    "5 treasures[0].a?b: no key");
+                    "2 hunt: duplicate key, first set on line 1",
+                    "4 treasures[0].at.lat: unknown key", "5 treasures[0].a?b: unknown key");
 }
 
 static void a_long_unknown_key_is_cut_at_a_character(void **state)
@@ -264,8 +266,8 @@ static void a_long_unknown_key_is_cut_at_a_character(void **state)
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ntreasures: [{id: a, at: {x: 1, y: 1}, radius: 1, "
                     "points: 1}]\n123456789012345678901234567890123456789é: 1\n"
                     "12345678901234567890123456789012345678é: 1\n",
-                    "4 123456789012345678901234567890123456789: no key",
-                    "5 12345678901234567890123456789012345678: no key");
+                    "4 123456789012345678901234567890123456789: unknown key",
+                    "5 12345678901234567890123456789012345678: unknown key");
 }
 
 /* One treasure in YAML with this line for its radius. */
@@ -432,24 +434,25 @@ static void wrong_types_are_faults_of_their_field(void **state)
     (void)state;
     ASSERT_BAD_YAML("hunt: [h]\nplane: flat\ntitle: {}\nties: second\nopens_at: [1]\nrate: 5\n"
                     "reactions: fire\ntreasures: {}\n",
-                    "1 hunt: must be a text", "3 title: must be a text", "4 ties: first or shared",
-                    "5 opens_at: must be a time", "6 rate: must be a mapping",
-                    "7 reactions: must be a list", "8 treasures: must be a list");
+                    "1 hunt: must be a string", "3 title: must be a string",
+                    "4 ties: first or shared", "5 opens_at: must be a time",
+                    "6 rate: must be a mapping", "7 reactions: must be a list",
+                    "8 treasures: must be a list");
     ASSERT_BAD_YAML(
         "hunt: h\nplane: round\ntreasures:\n- id: a\n  at: [1, 2]\n  radius: 1\n"
         "  points: 1\n  shown: maybe\n  hint: [~]\n  requires: b\n  window: later\n"
         "  taps: 3\n  unlock: 5\n  decay: 1\n",
         "2 plane: flat or geo", "5 treasures[0].at: must be a mapping",
-        "8 treasures[0].shown: true or false", "9 treasures[0].hint: must be a text",
+        "8 treasures[0].shown: true or false", "9 treasures[0].hint: must be a string",
         "10 treasures[0].requires: must be a list", "11 treasures[0].window: must be a mapping",
         "12 treasures[0].taps: must be a mapping", "13 treasures[0].unlock: must be a mapping",
         "14 treasures[0].decay: must be a mapping");
     ASSERT_BAD_JSON("{\"hunt\":5,\n\"plane\":7,\n\"title\":true,\n\"treasures\":[\n7,\n{\"id\":"
                     "7,\n\"at\":{},\"radius\":1,\"points\":1,\n\"shown\":\"so\",\n\"hint\":1,\n"
                     "\"requires\":[1]}]}",
-                    "1 hunt: must be a text", "2 plane: flat or geo", "3 title: must be a text",
-                    "5 treasures[0]: must be a mapping", "6 treasures[1].id: must be a text",
-                    "8 treasures[1].shown: true or false", "9 treasures[1].hint: must be a text",
+                    "1 hunt: must be a string", "2 plane: flat or geo", "3 title: must be a string",
+                    "5 treasures[0]: must be a mapping", "6 treasures[1].id: must be a string",
+                    "8 treasures[1].shown: true or false", "9 treasures[1].hint: must be a string",
                     "10 treasures[1].requires[0]: must be the id");
     ASSERT_BAD_YAML("- a\n- b\n", "1 : must be a mapping");
     ASSERT_BAD_JSON("\"text\"", "1 : must be a mapping");
@@ -510,7 +513,7 @@ static void reactions_are_few_short_and_distinct(void **state)
                               "12345678901234567890123456789012]\n" REST,
                               HUNT_FILE_YAML));
     ASSERT_BAD_YAML("hunt: h\nreactions: [a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,q]\n" REST,
-                    "2 reactions: 17; at most 16");
+                    "2 reactions: 17 items; at most 16");
     ASSERT_BAD_YAML("hunt: h\nreactions:\n- 🔥\n- ''\n- 🔥\n- 123456789012345678901234567890123\n"
                     "- [x]\n- \"\\a\"\n" REST,
                     "4 reactions[1]: 1 to 32 bytes", "5 reactions[2]: same as reactions[0]",
@@ -534,7 +537,7 @@ static void requirements_are_faults_where_they_stand(void **state)
                     "11 treasures[0].requires[2]: itself", "12 treasures[0].requires[3]: twice",
                     "13 treasures[0].requires[4]: no treasure has the id \"Not An Id\"",
                     "24 treasures[2].requires[0]: circle", "25 treasures[3].id: treasures[2].id",
-                    "29 treasures[3].requires: 17; at most 16",
+                    "29 treasures[3].requires: 17 items; at most 16",
                     "29 treasures[3].requires[1]: twice", "29 treasures[3].requires[2]: twice",
                     "29 treasures[3].requires[3]: twice", "29 treasures[3].requires[4]: twice",
                     "29 treasures[3].requires[5]: twice", "29 treasures[3].requires[6]: twice",
@@ -584,14 +587,14 @@ static void places_belong_to_the_plane(void **state)
         "- {id: a, at: {x: 0, y: 0}, radius: 1, points: 1}\n"
         "- {id: b, at: {lat: 90.00000001, lon: 180.1}, radius: 1, points: 1}\n"
         "- {id: c, at: {lat: '1°', lon: east}, radius: 1, points: 1}\n",
-        "4 treasures[0].at.x: no key", "4 treasures[0].at.y: no key",
+        "4 treasures[0].at.x: unknown key", "4 treasures[0].at.y: unknown key",
         "4 treasures[0].at.lat: missing", "4 treasures[0].at.lon: missing",
         "5 treasures[1].at.lat: from -90 to 90", "5 treasures[1].at.lon: from -180 to 180",
         "6 treasures[2].at.lat: from -90 to 90", "6 treasures[2].at.lon: from -180 to 180");
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ntreasures:\n"
                     "- {id: a, at: {lat: 0, lon: 0}, radius: 1, points: 1}\n"
                     "- {id: b, at: {x: 0.5, y: 1}, radius: 1, points: 1}\n",
-                    "4 treasures[0].at.lat: no key", "4 treasures[0].at.lon: no key",
+                    "4 treasures[0].at.lat: unknown key", "4 treasures[0].at.lon: unknown key",
                     "4 treasures[0].at.x: missing", "4 treasures[0].at.y: missing",
                     "5 treasures[1].at.x: whole number");
 }
@@ -611,7 +614,7 @@ static void the_hunt_must_be_the_one_of_the_address(void **state)
     assert_int_equal(hunt_file_read(&definition, &file, &faults), STATUS_INVALID);
     assert_null(definition);
     assert_faults(&faults,
-                  (const char *const[]){"1 hunt: is harbour, but the address names haven", NULL});
+                  (const char *const[]){"1 hunt: is harbour, but the URL names haven", NULL});
     hunt_faults_fini(&faults);
 }
 
@@ -682,8 +685,8 @@ static void syntax_faults_end_the_reading_of_yaml(void **state)
     ASSERT_BAD_YAML("hunt: h\n? [a]\n: b\n", "2 : key must be a word");
     ASSERT_BAD_YAML("hunt: \"a\\0b\"\n", "1 : zero byte");
     ASSERT_BAD_YAML("a: [[[[[[[[1]]]]]]]]\n", "1 : nested too deeply");
-    ASSERT_BAD_YAML("a: [[[[[[[1]]]]]]]\n", "1 a: no key", "1 hunt: missing", "1 plane: missing",
-                    "1 treasures: missing");
+    ASSERT_BAD_YAML("a: [[[[[[[1]]]]]]]\n", "1 a: unknown key", "1 hunt: missing",
+                    "1 plane: missing", "1 treasures: missing");
 }
 
 static void syntax_faults_end_the_reading_of_json(void **state)
@@ -717,8 +720,8 @@ static void syntax_faults_end_the_reading_of_json(void **state)
     ASSERT_BAD_JSON("{\n'hunt': 1}", "2 : key in quotes");
     ASSERT_BAD_JSON("{\n\"hunt\": 1 // why\n}", "2 : no comments");
     ASSERT_BAD_JSON("{\"a\":[[[[[[[[1]]]]]]]]}", "1 : nested too deeply");
-    ASSERT_BAD_JSON("{\"a\":[[[[[[[1]]]]]]]}", "1 a: no key", "1 hunt: missing", "1 plane: missing",
-                    "1 treasures: missing");
+    ASSERT_BAD_JSON("{\"a\":[[[[[[[1]]]]]]]}", "1 a: unknown key", "1 hunt: missing",
+                    "1 plane: missing", "1 treasures: missing");
 }
 
 static void only_utf8_without_zeros_is_read(void **state)

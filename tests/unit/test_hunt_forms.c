@@ -118,8 +118,18 @@ static void numbers_and_flags_may_be_in_quotes(void **state)
     assert_line_taken(9, "    shown: TRUE");
     assert_line_taken(9, "    shown: 'True'");
     assert_line_taken(9, "    shown: yes");
-    assert_line_told(8, "    radius: 1.000",
-                     "8 treasures[0].radius: must be a whole number from 1 to 1000000, is '1.000'");
+    assert_line_told(
+        8, "    radius: 1.000",
+        "8 treasures[0].radius: must be a whole number from 1 to 1000000, got '1.000'");
+}
+
+static void an_unknown_key_suggests_the_nearest(void **state)
+{
+    (void)state;
+    assert_line_told(9, "    teams: 2",
+                     "9 treasures[0].teams: unknown key `teams`; did you mean `taps`?");
+    assert_line_told(9, "    colour: red", "9 treasures[0].colour: unknown key `colour`");
+    assert_line_told(2, "titel: Nice", "2 titel: unknown key `titel`; did you mean `title`?");
 }
 
 static void a_decimal_comma_is_named(void **state)
@@ -128,9 +138,9 @@ static void a_decimal_comma_is_named(void **state)
     assert_line_told(7, "    at: { lat: 43,6942, lon: 7.2712 }",
                      "7 treasures[0].at.lat: needs a decimal point, not a comma: 43.6942");
     assert_line_told(7, "    at: { lat: \"43,6942\", lon: 7.2712 }",
-                     "7 treasures[0].at.lat: needs a decimal point, not a comma, is '43,6942'");
+                     "7 treasures[0].at.lat: needs a decimal point, not a comma, got '43,6942'");
     assert_line_told(7, "    at:\n      lat: 43.6942\n      lon: -7,2712",
-                     "9 treasures[0].at.lon: needs a decimal point, not a comma, is '-7,2712'");
+                     "9 treasures[0].at.lon: needs a decimal point, not a comma, got '-7,2712'");
     static const char json[] = "{\"hunt\": \"walk\",\n\"at\": {\"lat\": 43,6942}}";
     assert_told(json, sizeof json - 1, HUNT_FILE_JSON,
                 "2 : a key in quotes is expected; numbers have a decimal point, not a comma");
@@ -148,7 +158,7 @@ static void times_are_taken_as_they_are_written_and_need_a_zone(void **state)
         assert_line_taken(4, line);
     }
     assert_line_told(4, "opens_at: 2026-06-01 08:00:00",
-                     "4 opens_at: the zone is missing: Z for UTC, or an offset as +02:00, is "
+                     "4 opens_at: needs a time zone: Z for UTC, or an offset such as +02:00, got "
                      "'2026-06-01 08:00:00'");
 }
 
@@ -169,7 +179,7 @@ static void invisible_characters_are_taken_around_values_and_named_elsewhere(voi
     assert_line_told(8, NBSP NBSP NBSP NBSP "radius: 80",
                      "8 : a no-break space stands where a space must be: type it again");
     assert_line_told(6, "  - id: po" ZWSP "rt",
-                     "6 treasures[0].id: holds a zero-width space: type it again");
+                     "6 treasures[0].id: contains a zero-width space: retype it");
     static const char json[] = "{\"hunt\":\n" NBSP "\"walk\"}";
     assert_told(json, sizeof json - 1, HUNT_FILE_JSON,
                 "2 : a no-break space stands here: delete it");
@@ -327,8 +337,7 @@ static void a_fault_quotes_whole_characters(void **state)
 static void a_text_that_ends_at_a_comment_is_noted(void **state)
 {
     (void)state;
-#define ENDS                                                                                       \
-    "ends before the #, which begins a comment: put quotes around the text if it goes on there\n"
+#define ENDS "ends at the #, which starts a comment: quote the text if the # is part of it\n"
     assert_notes("hunt: h # one\nplane: flat # two\r\ntitle: Été #1\ntreasures:\n"
                  "- {id: a, at: {x: 0, y: 0}, radius: 1, points: 1, hint: b#c}\n"
                  "- id: b\n  at: {x: 0, y: 0}\n  radius: 1\n  points: 1\n  hint: d\t#e\n",
@@ -345,9 +354,9 @@ static void latitude_and_longitude_exchanged_are_noted(void **state)
 #define PLACE(id, lat, lon)                                                                        \
     "- {id: " id ", at: {lat: " lat ", lon: " lon "}, radius: 1, points: 1}\n"
 #define OTHERS PLACE("a", "43.69", "7.27") PLACE("b", "43.70", "7.26") PLACE("c", "43.71", "7.25")
-    assert_notes("hunt: h\nplane: geo\ntreasures:\n" OTHERS PLACE("d", "7.27", "43.69"),
-                 "7 treasures[3].at: lies far from the others: are latitude and longitude "
-                 "exchanged?\n");
+    assert_notes(
+        "hunt: h\nplane: geo\ntreasures:\n" OTHERS PLACE("d", "7.27", "43.69"),
+        "7 treasures[3].at: is far from the other places: are latitude and longitude swapped?\n");
     /* Far away, whichever way it is read. */
     assert_notes("hunt: h\nplane: geo\ntreasures:\n" OTHERS PLACE("d", "-33.9", "18.4"), "");
     assert_notes("hunt: h\nplane: flat\ntreasures:\n"
@@ -363,6 +372,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(numbers_and_flags_may_be_in_quotes),
+        cmocka_unit_test(an_unknown_key_suggests_the_nearest),
         cmocka_unit_test(a_decimal_comma_is_named),
         cmocka_unit_test(times_are_taken_as_they_are_written_and_need_a_zone),
         cmocka_unit_test(invisible_characters_are_taken_around_values_and_named_elsewhere),

@@ -163,43 +163,43 @@ static void places_may_be_in_degrees_and_minutes_or_in_one_column(void **state)
 static void each_line_that_cannot_be_read_is_named_with_its_cause(void **state)
 {
     (void)state;
-    assert_read(
-        "Name;Lat;Lon;Radius\n"
-        "A;52.5;13.4\n"
-        "\"Alte Schmiede\";52.5;\n"
-        "C;;\n"
-        "D;525163;13.4\n"
-        "E;52.516.300;13.4\n"
-        "F;hier;dort\n"
-        "G;52.5;13.4;1.000\n"
-        "H;103.85;1.29\n"
-        "I;52° 30' N;13° 22' O\n"
-        "J;52,13\n"
-        "K;52.5;13.4;5;;zu viel\n"
-        "L;13.4 E;52.5 N\n"
-        "M;52;13\n",
-        "a 52.5000 13.4000\nl 52.5000 13.4000\nm 52.0000 13.0000\n(semicolons)\n"
-        "3 \"Alte Schmiede\": the longitude is missing\n"
-        "4 \"C\": latitude and longitude are missing\n"
-        "5 \"D\": the latitude '525163' is no number of degrees: has a spreadsheet lost its "
-        "decimal point, or is it of another grid?\n"
-        "6 \"E\": the latitude '52.516.300' is no number of degrees: has a spreadsheet lost "
-        "its decimal point, or is it of another grid?\n"
-        "7 \"F\": the latitude 'hier' is not understood\n"
-        "7 \"F\": the longitude 'dort' is not understood\n"
-        "8 \"G\": radius must be a whole number from 1 to 1000000, is '1.000'\n"
-        "9 \"H\": latitude and longitude are exchanged\n"
-        "10 \"I\": the longitude '13° 22' O' has an O, which is east to some and west to "
-        "others: write E or W\n"
-        "11 \"J\": the longitude is missing\n"
-        "12 : has 6 cells for 4 columns: texts with a separator in them need quotes, and so "
-        "do decimal commas between commas\n"
-        "14? lies at whole degrees: have the decimals been lost?\n");
+    assert_read("Name;Lat;Lon;Radius\n"
+                "A;52.5;13.4\n"
+                "\"Alte Schmiede\";52.5;\n"
+                "C;;\n"
+                "D;525163;13.4\n"
+                "E;52.516.300;13.4\n"
+                "F;hier;dort\n"
+                "G;52.5;13.4;1.000\n"
+                "H;103.85;1.29\n"
+                "I;52° 30' N;13° 22' O\n"
+                "J;52,13\n"
+                "K;52.5;13.4;5;;zu viel\n"
+                "L;13.4 E;52.5 N\n"
+                "M;52;13\n",
+                "a 52.5000 13.4000\nl 52.5000 13.4000\nm 52.0000 13.0000\n(semicolons)\n"
+                "3 \"Alte Schmiede\": the longitude is missing\n"
+                "4 \"C\": latitude and longitude are missing\n"
+                "5 \"D\": the latitude '525163' is out of range: has a spreadsheet dropped its "
+                "decimal point, or is it in another coordinate system?\n"
+                "6 \"E\": the latitude '52.516.300' is out of range: has a spreadsheet dropped its "
+                "decimal point, or is it in another coordinate system?\n"
+                "7 \"F\": the latitude 'hier' cannot be parsed\n"
+                "7 \"F\": the longitude 'dort' cannot be parsed\n"
+                "8 \"G\": radius must be a whole number from 1 to 1000000, got '1.000'\n"
+                "9 \"H\": latitude and longitude are swapped\n"
+                "10 \"I\": the longitude '13° 22' O' has an O, which means east or west depending "
+                "on the language: use E or W\n"
+                "11 \"J\": the longitude is missing\n"
+                "12 : has 6 cells for 4 columns: quote any cell that contains the separator, "
+                "including a decimal comma\n"
+                "14? has whole-degree coordinates: were the decimals lost?\n");
 }
 
 static void quotes_without_an_end_swallow_no_other_line(void **state)
 {
-    static const char quotes[] = ": the quotes on this line have no end, or text behind it\n";
+    static const char quotes[] =
+        ": a quoted field is not closed, or text follows its closing quote\n";
     char expected[300];
     (void)state;
     (void)snprintf(expected, sizeof expected,
@@ -210,8 +210,8 @@ static void quotes_without_an_end_swallow_no_other_line(void **state)
 
 static void a_table_that_names_no_columns_is_refused(void **state)
 {
-    static const char expected[] = "()\n0 : no line names the columns: it needs name, latitude and "
-                                   "longitude (or Name, Breite and "
+    static const char expected[] = "()\n0 : no header row found: expected the columns name, "
+                                   "latitude and longitude (or Name, Breite and "
                                    "Länge)\n";
     (void)state;
     assert_read("Hauptbühne;52,5163;13,3777\n", expected);
@@ -250,8 +250,8 @@ static void encodings_that_would_change_names_are_refused(void **state)
                 "()\n2 : the encoding is neither UTF-8 nor Windows-1252: save the file as UTF-8\n");
     assert_read("Name;Lat;Lon\nBrücke;52.5;13.4\nSüd;52.5;13.4\nS\xfc"
                 "d;52.5;13.4\n",
-                "()\n4 : this line is not UTF-8, and others are: save the file as UTF-8\n");
-    assert_read_bytes("a\0b\0\0c\0", 7, "()\n0 : the file is no text\n");
+                "()\n4 : this line is not UTF-8, although others are: save the file as UTF-8\n");
+    assert_read_bytes("a\0b\0\0c\0", 7, "()\n0 : this is not a text file\n");
 }
 
 static void what_is_no_table_is_told_as_what_it_is(void **state)
@@ -307,9 +307,9 @@ static void kml_gives_its_placemarks(void **state)
         "<Placemark><name>Weg</name><LineString><coordinates>1,2 3,4</coordinates>"
         "</LineString></Placemark></Folder></Document></kml>",
         "brunnen 52.5163 13.3777 30 m 20 x0 \"Wasser\" # <b>nass</b>\n(KML)\n"
-        "without 1 placemark that is no point\n");
+        "without 1 placemark that is not a point\n");
     assert_read("<k:kml xmlns:k='x'><k:NetworkLink/></k:kml>",
-                "(KML)\nwithout 1 link to a file with more\n");
+                "(KML)\nwithout 1 link to another file\n");
 }
 
 static void xml_cannot_reach_outside_or_grow(void **state)
@@ -317,19 +317,17 @@ static void xml_cannot_reach_outside_or_grow(void **state)
     (void)state;
     assert_read("<!DOCTYPE gpx [<!ENTITY x SYSTEM \"/etc/hostname\">]>\n"
                 "<gpx><wpt lat='1.5' lon='1.5'><name>&x;</name></wpt></gpx>",
-                "()\n1 : a DOCTYPE is not taken: delete it\n");
-    assert_read(
-        "<gpx><wpt lat='1.5' lon='1.5'><name>&x;</name></wpt></gpx>",
-        "(GPX)\n1 : the file is damaged here, and what follows is not read: undefined entity\n");
+                "()\n1 : a DOCTYPE is not allowed: delete it\n");
+    assert_read("<gpx><wpt lat='1.5' lon='1.5'><name>&x;</name></wpt></gpx>",
+                "(GPX)\n1 : malformed XML, so the rest of the file is ignored: undefined entity\n");
 }
 
 static void places_before_the_end_of_a_damaged_file_are_read(void **state)
 {
     (void)state;
-    assert_read(
-        "<gpx>\n<wpt lat='1.5' lon='1.5'/>\n<wpt lat='1.5' lon=",
-        "place-1 1.5000 1.5000\n(GPX)\n3 : the file is damaged here, and what follows is not "
-        "read: unclosed token\n");
+    assert_read("<gpx>\n<wpt lat='1.5' lon='1.5'/>\n<wpt lat='1.5' lon=",
+                "place-1 1.5000 1.5000\n(GPX)\n3 : malformed XML, so the rest of the file is "
+                "ignored: unclosed token\n");
     assert_read("<svg/>", "(GPX)\n1 : this XML is neither GPX nor KML\n");
 }
 
@@ -350,7 +348,7 @@ static void geojson_gives_its_points(void **state)
         "{\"type\":\"Feature\",\"properties\":{\"name\":\"Y\"},"
         "\"geometry\":{\"type\":\"Point\",\"coordinates\":[13.4]}}]}",
         "tor 52.5163 13.3777 30 m 20 x0\nplace-2 52.5170 13.3800\n(GeoJSON)\n"
-        "without 2 features that are no points\n6 \"Y\": the latitude is missing\n");
+        "without 2 features that are not points\n6 \"Y\": the latitude is missing\n");
     assert_read("{\"type\":\"Point\",\"coordinates\":[13.3777,52.5163]}",
                 "place-1 52.5163 13.3777\n(GeoJSON)\n");
     assert_read("{\"type\":\"Feature\",\"properties\":{\"name\":\"A\"},"
@@ -361,18 +359,18 @@ static void geojson_gives_its_points(void **state)
 static void a_feature_may_lack_everything(void **state)
 {
     (void)state;
-    assert_read("{\"type\":\"Feature\"}", "(GeoJSON)\nwithout 1 feature that is no point\n");
+    assert_read("{\"type\":\"Feature\"}", "(GeoJSON)\nwithout 1 feature that is not a point\n");
     assert_read(
         "{\"type\":\"FeatureCollection\",\"features\":[7,{\"type\":\"Point\",\"coordinates\":[]}]}",
-        "(GeoJSON)\nwithout 1 feature that is no point\n1 : latitude and longitude are "
+        "(GeoJSON)\nwithout 1 feature that is not a point\n1 : latitude and longitude are "
         "missing\n");
 }
 
 static void other_json_is_refused(void **state)
 {
     (void)state;
-    assert_read("[{\"lat\":1,\"lon\":2}]", "(GeoJSON)\n1 : this JSON is no GeoJSON\n");
-    assert_read("{\"type\":\"Topology\"}", "(GeoJSON)\n1 : this JSON is no GeoJSON\n");
+    assert_read("[{\"lat\":1,\"lon\":2}]", "(GeoJSON)\n1 : this JSON is not GeoJSON\n");
+    assert_read("{\"type\":\"Topology\"}", "(GeoJSON)\n1 : this JSON is not GeoJSON\n");
     assert_read("{\"type\":\n", "()\n2 : the file ends too early\n");
 }
 

@@ -62,17 +62,19 @@ static void a_name_is_kept_in_one_spelling(void **state)
 static void what_a_name_may_not_have_is_named(void **state)
 {
     (void)state;
-    assert_refused("An\nna", "has a control character, U+000A, at place 3");
-    assert_refused("\x1b[2J", "has a control character, U+001B, at place 1");
-    assert_refused("Anna\xe2\x80\xae", "has an invisible formatting character, U+202E, at place 5");
+    assert_refused("An\nna", "has a control character, U+000A, at position 3");
+    assert_refused("\x1b[2J", "has a control character, U+001B, at position 1");
+    assert_refused("Anna\xe2\x80\xae",
+                   "has an invisible formatting character, U+202E, at position 5");
     assert_refused("\xe2\x80\x8b"
                    "Anna",
-                   "has an invisible formatting character, U+200B, at place 1");
-    assert_refused("Anna\xe2\x80\xa8", "has a line break, U+2028, at place 5");
-    assert_refused("\xcd\xb8", "has no character that is known here, U+0378, at place 1");
-    assert_refused("\xee\x80\x80", "has no character that is known here, U+E000, at place 1");
-    assert_refused("   ", "has nothing that can be seen");
-    assert_refused("\xe3\x85\xa4", "has nothing that can be seen"); /* a blank letter */
+                   "has an invisible formatting character, U+200B, at position 1");
+    assert_refused("Anna\xe2\x80\xa8", "has a line break, U+2028, at position 5");
+    assert_refused("\xcd\xb8", "has an unassigned or private-use character, U+0378, at position 1");
+    assert_refused("\xee\x80\x80",
+                   "has an unassigned or private-use character, U+E000, at position 1");
+    assert_refused("   ", "has no visible characters");
+    assert_refused("\xe3\x85\xa4", "has no visible characters"); /* a blank letter */
     assert_refused("\xff", "is not UTF-8");
 }
 
@@ -100,20 +102,21 @@ static void what_joins_is_taken_where_it_shows(void **state)
 static void what_joins_nothing_is_refused(void **state)
 {
     (void)state;
-    assert_refused("An" JOINER "na", "has an invisible formatting character, U+200D, at place 3");
+    assert_refused("An" JOINER "na",
+                   "has an invisible formatting character, U+200D, at position 3");
     assert_refused("An" NON_JOINER "na",
-                   "has an invisible formatting character, U+200C, at place 3");
+                   "has an invisible formatting character, U+200C, at position 3");
     assert_refused("\xf0\x9f\x90\xb8" JOINER,
-                   "has an invisible formatting character, U+200D, at place 2");
+                   "has an invisible formatting character, U+200D, at position 2");
     assert_refused("\xf0\x9f\x90\xb8" JOINER "Anna",
-                   "has an invisible formatting character, U+200D, at place 2");
+                   "has an invisible formatting character, U+200D, at position 2");
     /* After a letter that joins nothing, at the end, and twice. */
     assert_refused("\xd8\xb1" NON_JOINER "\xd9\x85",
-                   "has an invisible formatting character, U+200C, at place 2");
+                   "has an invisible formatting character, U+200C, at position 2");
     assert_refused("\xd9\x85" NON_JOINER,
-                   "has an invisible formatting character, U+200C, at place 2");
+                   "has an invisible formatting character, U+200C, at position 2");
     assert_refused("\xd9\x85" NON_JOINER NON_JOINER "\xd9\x85",
-                   "has an invisible formatting character, U+200C, at place 2");
+                   "has an invisible formatting character, U+200C, at position 2");
 }
 
 static void a_name_has_at_most_forty_characters(void **state)
@@ -125,7 +128,7 @@ static void a_name_has_at_most_forty_characters(void **state)
     assert_read(text, text);
     text[40] = 'a';
     text[41] = '\0';
-    assert_refused(text, "has 41 characters, and may have 40");
+    assert_refused(text, "has 41 characters; the limit is 40");
     text[41] = 'a';
     text[4000] = '\0';
     assert_refused(text, "has more than 40 characters");
