@@ -1,4 +1,4 @@
-/* cairnd: one node of a cluster. */
+/* cairnd, the server: arguments, startup, signals and shutdown of one node. */
 #include <argp.h>
 #include <errno.h>
 #include <malloc.h>
@@ -27,22 +27,22 @@
 #include "node/turn/contacts.h"
 #include "node/turn/node.h"
 
-/* Between requests of one connection, and for a client to take an answer. */
+/* Timeouts between the requests of a connection, and for a client to read a response. */
 #define IDLE_MS  60000
 #define WRITE_MS 30000
 
-/* A stop waits so long for answers to be taken. */
+/* How long a graceful stop waits for responses to be sent. */
 #define STOP_MS       10000
 #define STOP_CHECK_MS 10
 
-/* Descriptors besides those of connections: the store's files, listeners, the loop's own. */
+/* File descriptors besides connections: the store's files, listeners and the event loop's own. */
 #define DESCRIPTORS_SPARE 1024
 
-/* Larger blocks get pages of their own, which exist once they are touched. */
+/* Larger blocks are mapped separately, so their pages use memory only once touched. */
 #define MMAP_THRESHOLD_BYTES (128 << 10)
 
 struct program {
-    /* What was asked for. */
+    /* Command-line arguments. */
     const char *config_path;
     const char **settings; /* the --set arguments */
     size_t settings_count;
@@ -50,7 +50,7 @@ struct program {
     const char **others; /* the --with arguments */
     uint32_t other_count;
     const char *lost;
-    const char *restore; /* a backup's file */
+    const char *restore; /* the backup file */
 
     struct config config;
     struct event_base *base;
@@ -60,8 +60,8 @@ struct program {
     struct loop_event *terminate, *interrupt, *hangup, *stop_timer;
     uint32_t stop_waited_ms;
     bool stopping, node_stopping, node_stopped;
-    bool rejoin;           /* it is to run once more, with an empty directory */
-    struct contacts known; /* by then: where the other members are */
+    bool rejoin;           /* restart with an empty data directory */
+    struct contacts known; /* the other members' addresses, for rejoining */
     int exit_code;
 };
 
@@ -182,14 +182,14 @@ static void parse_arguments(struct program *program, int count, char **arguments
 
 /* --- Running ---------------------------------------------------------------------------------- */
 
-/* Requests are handled only while the loop runs, and so only when there are routes. */
+/* Requests arrive only while the loop runs, by which time the routes exist. */
 static void on_request(struct http_request *request, void *context)
 {
     const struct program *program = context;
     routes_handle(request, program->routes);
 }
 
-/* What only founds a cluster and was changed afterwards does nothing, which nobody would notice. */
+/* Warns about bootstrap settings that were changed later, since they would be ignored silently. */
 static void note_changed_settings(const struct program *program)
 {
     const struct config *config = &program->config;
@@ -235,7 +235,7 @@ static void on_node_stopped(void *context)
     program->node_stopped = true;
 }
 
-/* What has been accepted is first to come to the node. */
+/* Stops the node once all accepted request bodies have reached it. */
 static void stop_node_when_read(struct program *program)
 {
     if (program->node_stopping || routes_bodies_waiting(program->routes) > 0)
@@ -244,7 +244,7 @@ static void stop_node_when_read(struct program *program)
     node_stop(program->node, on_node_stopped, program);
 }
 
-/* The answers of the last requests are on their way to the clients. */
+/* Polls until the last responses have been sent to their clients. */
 static void on_stop_check(void *context)
 {
     struct program *program = context;
@@ -287,8 +287,8 @@ static void on_terminate(void *context)
     begin_to_stop(program);
 }
 
-/* Ends as when it is told to, to start again with an empty directory. A supervisor hears nothing of
- * it: it would see to it that the process ends. */
+/* Stops gracefully, in order to restart with an empty data directory. The supervisor is not
+ * notified, because it would then make sure that the process exits. */
 static void on_rejoin(void *context)
 {
     struct program *program = context;
@@ -299,8 +299,8 @@ static void on_rejoin(void *context)
     begin_to_stop(program);
 }
 
-/* A node without the certificate that it was started with, or with one that has ended, is worse
- * off. */
+/* Keeps the current certificate if the new one is missing or invalid, or has expired while the
+ * current one has not. */
 static void renew_certificate(struct program *program, const struct config *config)
 {
     const struct certificate *former = http_server_certificate(program->http);
@@ -331,7 +331,7 @@ static void renew_certificate(struct program *program, const struct config *conf
     certificate_fini(&next);
 }
 
-/* What can change while the node runs is how it logs, and its certificate. */
+/* Reloads what can change at run time: the log settings and the certificate. */
 static void on_hangup(void *context)
 {
     struct program *program = context;
@@ -359,7 +359,7 @@ static enum status start_server(struct program *program, const struct http_setti
     return http_server_start(&program->http, settings, program->base, on_request, program);
 }
 
-/* Its files were there when the configuration was read. */
+/* The certificate's files were already checked when the configuration was loaded. */
 static enum status start_secure_server(struct program *program, struct http_settings *settings)
 {
     const struct config *config = &program->config;
@@ -445,7 +445,7 @@ static bool watch_signals(struct program *program)
            program->stop_timer != NULL;
 }
 
-/* Connections beyond the descriptors that the system grants would be refused one by one. */
+/* Raises RLIMIT_NOFILE. Otherwise connections beyond it would fail one by one. */
 static void raise_descriptors(const struct config *config)
 {
     const rlim_t wanted =
@@ -470,7 +470,8 @@ static void run(struct program *program)
         log_write(LOG_LEVEL_ERROR, "cannot create the event loop", NULL);
     else if (start_http(program) && start_node(program) && watch_signals(program)) {
         program->exit_code = EXIT_SUCCESS;
-        /* Not when the node is ready: that may need other nodes, which may be started after it. */
+        /* Do not wait for the node to be ready: that may need other nodes, which may start
+         * later. */
         supervisor_tell("READY=1\nSTATUS=serving HTTP, not ready yet");
         loop_run(program->base);
         log_write(LOG_LEVEL_INFO, "stopped", NULL);
@@ -489,7 +490,7 @@ static void run(struct program *program)
     program->terminate = program->interrupt = program->hangup = program->stop_timer = NULL;
 }
 
-/* True: the node is to run once more, as a new member. */
+/* Returns true if the node must run again, as a new member. */
 static bool rejoin_cluster(struct program *program)
 {
     const char *data = program->config.node.data;
@@ -539,11 +540,11 @@ int main(int argument_count, char **arguments)
 {
     struct program program = {.config_path = NULL};
     struct config_faults faults;
-    /* Engines take room for all the players they may ever hold and touch it as they come. Left to
-     * itself, glibc would serve such blocks from its heap once a large one was freed, and touch all
-     * of it with zeros. */
+    /* Engines allocate for their maximum number of players, and touch the memory as players arrive.
+     * Once a large block has been freed, glibc would by default serve such blocks from its heap and
+     * zero all of their pages. */
     (void)mallopt(M_MMAP_THRESHOLD, MMAP_THRESHOLD_BYTES);
-    /* Broken connections and a limit on file sizes are failures of a write, not of the process. */
+    /* A broken connection or a file size limit should fail the write, not kill the process. */
     (void)signal(SIGPIPE, SIG_IGN);
     (void)signal(SIGXFSZ, SIG_IGN);
     parse_arguments(&program, argument_count, arguments);

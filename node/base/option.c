@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "cluster/values/record.h"
+#include "cluster/values/levels.h"
 #include "node/base/exit_code.h"
 
 uint64_t option_number(const char *text, uint64_t low, uint64_t high, struct argp_state *state)

@@ -1,14 +1,14 @@
-/* node/base/option.h -- What the options of our programs share, on top of argp. */
+/* node/base/option.h -- Command-line helpers that all programs share, on top of argp. */
 #ifndef CAIRN_NODE_BASE_OPTION_H
 #define CAIRN_NODE_BASE_OPTION_H
 
 #include <argp.h>
 #include <stdint.h>
 
-/* Decimal digits, from `low` to `high`; anything else is told on stderr, and ends the program. */
+/* Parses a decimal number from `low` to `high`. Otherwise prints a usage error and exits. */
 uint64_t option_number(const char *text, uint64_t low, uint64_t high, struct argp_state *state);
 
-/* The same up to UINT32_MAX. */
+/* The same for 32 bits. */
 uint32_t option_number32(const char *text, uint32_t low, uint32_t high, struct argp_state *state);
 
 /* Parses the command line, passing `input` to the parser. On a usage error, prints it and exits

@@ -11,7 +11,7 @@
 #include "cluster/values/record.h"
 #include "node/config/config_parts.h"
 
-/* A member's path cannot stand in parentheses. NOLINTBEGIN(bugprone-macro-parentheses) */
+/* A member designator cannot be parenthesised. NOLINTBEGIN(bugprone-macro-parentheses) */
 #define TEXT(section, key, standard)                                                               \
     {                                                                                              \
 #section, #key, CONFIG_TEXT, offsetof(struct config, section.key), (standard), 0, 0        \
@@ -30,7 +30,7 @@
 _Static_assert(RULES_NEWEST == 6,
                "update the default of cluster.level, which must be the newest level");
 
-/* Sections together. docs/configuration.md has a row for each, in this order. */
+/* Grouped by section. docs/configuration.md has a row for each key, in this order. */
 const struct config_field config_fields[CONFIG_FIELDS] = {
     TEXT(node, name, NULL),
     TEXT(node, data, NULL),
@@ -96,7 +96,7 @@ bool config_is_given(const struct config *config, const void *member)
     return false;
 }
 
-/* A fault before anything is known about keys. */
+/* Reports an error that concerns the whole file. */
 PRINTF_LIKE(2, 3)
 static void fail_whole(struct config_faults *faults, const char *format, ...)
 {
@@ -108,8 +108,8 @@ static void fail_whole(struct config_faults *faults, const char *format, ...)
     va_end(arguments);
 }
 
-/* A key that is given in the file and by --set is judged in both, so that a file is either right or
- * not. */
+/* A key in the file is validated even if --set overrides it, so that a file is valid or not on its
+ * own. */
 static enum status make(struct config_making *making)
 {
     config_set_standards(making);
@@ -276,7 +276,8 @@ static void print_value(const struct config *config, const struct config_field *
     UNREACHABLE();
 }
 
-/* "key: ", or of one in a mapping "key:" in the line of its first one, and then its own. */
+/* Prints "key: ". A key in a nested mapping is indented, and the first is preceded by the mapping's
+ * name. */
 static void print_key(const char *key, const char *before, FILE *out)
 {
     const size_t group = config_group(key);

@@ -1,5 +1,5 @@
-/* node/config/config.h -- The node's configuration: a YAML file, `--set section.key=value` on top
- * of it, and defaults below it. docs/configuration.md says what the keys mean. */
+/* node/config/config.h -- The node's configuration: defaults, overridden by a YAML file, overridden
+ * by `--set section.key=value`. docs/configuration.md describes the keys. */
 #ifndef CAIRN_NODE_CONFIG_CONFIG_H
 #define CAIRN_NODE_CONFIG_CONFIG_H
 
@@ -12,14 +12,14 @@
 #include "node/base/log.h"
 
 #define CONFIG_FILE_BYTES_MAX (UINT32_C(1) << 20)
-#define CONFIG_LIST_MAX       64 /* members of a list */
+#define CONFIG_LIST_MAX       64 /* items in a list */
 
 struct config_list {
-    char **items; /* zero terminated texts */
+    char **items; /* NUL-terminated */
     uint32_t count;
 };
 
-/* Everything is set once it is loaded; texts may be empty, never NULL. */
+/* After loading, every member is set. Strings may be empty, but are never NULL. */
 struct config {
     struct {
         char *name, *data, *zone;
@@ -43,9 +43,9 @@ struct config {
     struct {
         struct config_list join;
         bool found;
-        uint32_t expect; /* empty nodes that found together; 0: not set. Implies `found` */
+        uint32_t expect; /* empty nodes that bootstrap together, or 0. Implies `found` */
         uint32_t ranges, replicas, epoch_ms, replace_after_ms, players_max;
-        uint32_t level; /* at which a cluster is founded */
+        uint32_t level; /* of a new cluster */
     } cluster;
     struct {
         uint32_t body_bytes, header_bytes, request_ms, connections, readers, waiting_actions;
@@ -54,7 +54,7 @@ struct config {
         uint32_t snapshot_bytes, reserve_bytes;
     } disk;
     struct {
-        char *directory; /* "": there is no archive */
+        char *directory; /* "" disables the archive */
         uint32_t keep_days;
     } archive;
     struct {
@@ -64,26 +64,27 @@ struct config {
     uint64_t given; /* for config_is_given */
 };
 
-/* Sentences that name the place, "n1.yaml:4:12: cluster.ranges: ...", in the file's order; those
+/* Error messages with their location ("n1.yaml:4:12: cluster.ranges: ..."), in file order. Those
  * about --set come last. */
 #define CONFIG_FAULTS_MAX 32
 struct config_faults {
-    uint32_t count; /* may exceed CONFIG_FAULTS_MAX: so many were found */
+    uint32_t count; /* the total found; may exceed CONFIG_FAULTS_MAX */
     struct config_fault {
         uint32_t line;
         char text[512];
     } list[CONFIG_FAULTS_MAX];
 };
 
-/* Reads `path`, then applies `settings` ("section.key=value", in order), then checks everything. Of
- * a list the first setting replaces what the file says, and each further one adds to it.
- * STATUS_INVALID: every fault is in *faults, but one of syntax ends the reading. STATUS_IO: the
- * file cannot be read (told in *faults, too). STATUS_NO_MEMORY (told, too). */
+/* Reads `path`, applies `settings` ("section.key=value") in order, and validates the result. For a
+ * list, the first setting replaces the file's value and further ones append.
+ *
+ * Returns STATUS_INVALID, STATUS_IO or STATUS_NO_MEMORY with the messages in *faults. All errors
+ * are reported, except that a syntax error stops parsing. */
 MUST_USE enum status config_load(struct config *ret_config, const char *path,
                                  const char *const *settings, size_t settings_count,
                                  struct config_faults *faults);
 
-/* The same for a text in memory; `name` stands for the path in messages. */
+/* The same for text in memory. `name` replaces the path in messages. */
 struct config_source {
     const char *name;
     const char *text;
@@ -94,11 +95,11 @@ struct config_source {
 MUST_USE enum status config_parse(struct config *ret_config, const struct config_source *source,
                                   struct config_faults *faults);
 
-/* Whether the file or a setting gives this member of the configuration, which else has its
- * standard. */
+/* Returns true if the file or a setting gave this member of `config`, and false if it has its
+ * default. */
 bool config_is_given(const struct config *config, const void *member);
 
-/* Accepts a zeroed one. */
+/* Accepts a zeroed struct. */
 void config_fini(struct config *config);
 
 /* Writes YAML that loads to the same configuration. */

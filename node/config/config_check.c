@@ -28,8 +28,7 @@ static void check_node(struct config_making *making)
         config_fail(making, FIELD(node, data), -1, "is required");
 }
 
-/* A file that is named must be there and keep a secret now, not at the first request that needs it.
- */
+/* Checks at load time, not at first use, that a secret file exists and has safe permissions. */
 static bool check_file(struct config_making *making, size_t field, long item, const char *path)
 {
     char token[TOKEN_BYTES];
@@ -40,7 +39,7 @@ static bool check_file(struct config_making *making, size_t field, long item, co
     return status == STATUS_OK;
 }
 
-/* The same holds for a certificate and its key. */
+/* The same for a certificate and its key. */
 static void check_certificate(struct config_making *making)
 {
     const struct config *config = making->config;
@@ -61,7 +60,7 @@ static void check_certificate(struct config_making *making)
     certificate_fini(&certificate);
 }
 
-/* A back end with the administrator's token would be the administrator. */
+/* A back end that had the admin token would be an administrator. */
 static void check_tokens(struct config_making *making)
 {
     const struct config *config = making->config;
@@ -85,8 +84,8 @@ static bool ends_with(const char *text, const char *end)
     return length >= strlen(end) && strcmp(text + length - strlen(end), end) == 0;
 }
 
-/* As a browser writes it: without a path, in lower case, without the port that the scheme has
- * anyway. Compared as a text, any other would never match. */
+/* Accepts an origin only as browsers send it: lower case, without a path or the scheme's default
+ * port. Origins are compared as strings, so any other form would never match. */
 static bool is_origin(const char *text)
 {
     const size_t scheme = strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789+.-");
@@ -110,7 +109,7 @@ static void check_origins(struct config_making *making)
     }
 }
 
-/* It goes into what browsers are told to trust. */
+/* This URL ends up in the origins that browsers are told to trust. */
 static void check_public(struct config_making *making)
 {
     const char *public = making->config->http.public;

@@ -7,9 +7,9 @@
 #include "node/base/suggest.h"
 #include "node/config/config_parts.h"
 
-#define GROUP_BYTES 16 /* the name of a mapping in a section */
+#define GROUP_BYTES 16 /* for the name of a nested mapping */
 
-/* --- Faults ----------------------------------------------------------------------------------- */
+/* --- Errors ----------------------------------------------------------------------------------- */
 
 PRINTF_LIKE(4, 0)
 static void add_fault(struct config_faults *faults, uint32_t line, const char *place,
@@ -43,7 +43,7 @@ static const struct tree_node *member_of(const struct tree_node *map, const char
     return map != NULL ? tree_member(map, key) : NULL;
 }
 
-/* Where a field, or an item of it, stands in the file; NULL: it does not. */
+/* Returns the file's node for a field or one of its items, or NULL. */
 static const struct tree_node *find_node(const struct config_making *making, size_t field,
                                          long item)
 {
@@ -97,7 +97,7 @@ static void fail_setting(struct config_making *making, const char *setting, cons
     va_end(arguments);
 }
 
-/* --- From texts to values --------------------------------------------------------------------- */
+/* --- Parsing values --------------------------------------------------------------------------- */
 
 static void *field_at(const struct config_making *making, size_t field)
 {
@@ -215,7 +215,7 @@ static void add_items(struct config_making *making, size_t field, const char *te
 
 _Static_assert(CONFIG_FIELDS <= 64, "config.given has a bit for each");
 
-/* --- Where they come from --------------------------------------------------------------------- */
+/* --- Defaults, the file and --set ------------------------------------------------------------- */
 
 void config_set_standards(struct config_making *making)
 {
@@ -244,7 +244,7 @@ static void set_list_from_file(struct config_making *making, size_t field,
     }
 }
 
-/* What says nothing, because all below it is a comment or by a null, is as if it were not there. */
+/* A null, or a block that is entirely commented out, counts as absent. */
 static bool says_nothing(const struct tree_node *node, bool scalar)
 {
     return tree_is_null(node) || (!scalar && tree_is_empty(node));
@@ -295,7 +295,7 @@ static struct suggestion nearest_key(const char *unknown, const char *section, c
     return nearest;
 }
 
-/* It is a mapping of a section. */
+/* Returns true if `name` is a nested mapping of the section. */
 static bool group_exists(const char *section, const char *name)
 {
     const size_t length = strlen(name);
@@ -308,14 +308,14 @@ static bool group_exists(const char *section, const char *name)
     return false;
 }
 
-/* A section, or a mapping in one, which `name` says. */
+/* The scope in which keys are looked up: a section, or a nested mapping. */
 struct keys {
     const char *section;
     const char *group; /* "tls.", or "" */
     const struct tree_node *map;
 };
 
-/* False: it says nothing, or it is no mapping, which is told. */
+/* Returns false if the node is absent or not a mapping, and reports the latter. */
 static bool is_mapping(struct config_making *making, const struct tree_node *node, const char *name)
 {
     if (says_nothing(node, false))
@@ -325,7 +325,7 @@ static bool is_mapping(struct config_making *making, const struct tree_node *nod
     return node->kind == TREE_MAP;
 }
 
-/* One key. True: it is a mapping with keys of its own, which are still to be taken. */
+/* Applies one key. Returns true if it is a nested mapping, whose keys the caller must apply. */
 static bool set_from_key(struct config_making *making, const struct keys *keys,
                          const struct tree_node *node)
 {
@@ -397,7 +397,7 @@ static void set_field(struct config_making *making, size_t field, const char *se
         set_scalar(making, field, value);
         return;
     }
-    /* [] empties it, whoever filled it before. */
+    /* [] empties the list, even after other settings. */
     if (first || strcmp(value, "[]") == 0)
         config_list_free(field_at(making, field));
     add_items(making, field, value);

@@ -1,6 +1,6 @@
-/* A backup of the cluster, put together from whoever has its groups: first it is asked what there
- * is, and what is there stays for a while; then the epoch that is open ends, and each group's last
- * snapshot and its log are copied, piece by piece, from the node that has most of the log. */
+/* The `backup` command. It first asks every node for its inventory, which pins the node's snapshots
+ * and logs for a while. Once the open epoch has ended, it copies each group's last snapshot and its
+ * log, in chunks, from the node that has the longest log. */
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -21,26 +21,26 @@
 
 #define RATE_MB 32
 
-/* Between two questions whether the epoch is over, or when a node is busy. */
+/* The interval for polling the end of the epoch, and for retrying a busy node. */
 #define AGAIN_NS 200000000L
 
-/* So often a node is asked that is silent, before others are: it may only be starting again. */
+/* Attempts before giving up on an unreachable node, which may only be restarting. */
 #define SILENCES_MAX 5
 
-/* So often one that is busy is asked what it has. */
+/* Attempts to get the inventory of a busy node. */
 #define BUSY_MAX 50
 
-/* So long nodes may be silent, or behind the others, after the epoch has ended. */
+/* How long nodes may be unreachable or lagging after the epoch has ended. */
 #define PATIENCE_S 60
 
 #define TRIES 3
 
-/* Where a group is read from. */
+/* The replica from which a group is copied. */
 struct backup_source {
-    const char *node; /* its name; NULL: nobody has all of it yet */
+    const char *node; /* NULL if no node has the whole group yet */
     uint64_t id;
     bool leads, asked;
-    uint64_t snapshot, term, snapshot_bytes; /* 0: there is no snapshot */
+    uint64_t snapshot, term, snapshot_bytes; /* 0 if there is no snapshot */
     uint64_t through;
     uint64_t boards;
 };
@@ -48,17 +48,17 @@ struct backup_source {
 struct backup_download {
     struct ctl *ctl;
     const struct ctl_arguments *arguments;
-    json_t *cluster;         /* as the node tells it that is spoken to */
-    bool holds[NODES_MAX];   /* it keeps what it had when the epoch was chosen */
-    json_t *told[NODES_MAX]; /* what each has said last: names are theirs */
-    uint64_t held_us;        /* when the nodes were asked last: what they have stays ... */
-    uint64_t stays_us;       /* ... so long after that */
+    json_t *cluster;         /* the response to GET /v1/cluster */
+    bool holds[NODES_MAX];   /* the node has pinned its data for this epoch */
+    json_t *told[NODES_MAX]; /* each node's last response; owns the node names */
+    uint64_t held_us;        /* when the pins were last renewed */
+    uint64_t stays_us;       /* how long a pin lasts */
     struct backup_head head;
-    struct backup_source sources[RANGES_MAX + 1]; /* the system group's behind the ranges' */
+    struct backup_source sources[RANGES_MAX + 1]; /* the system group comes last */
     struct backup_writer file;
     uint64_t began_us;
-    bool shows;                /* progress, on a terminal */
-    struct ctl_answer failure; /* why it ended */
+    bool shows;                /* progress, if on a terminal */
+    struct ctl_answer failure; /* the last error */
     char why[400];
 };
 
@@ -74,7 +74,7 @@ static void rest(void)
     (void)nanosleep(&(struct timespec){.tv_nsec = AGAIN_NS}, NULL);
 }
 
-/* Keeps the last answer that was a refusal. */
+/* Records the error, taking ownership of it. Always returns false. */
 static bool fail(struct backup_download *backup, struct ctl_answer answer)
 {
     json_decref(backup->failure.json);
@@ -87,9 +87,9 @@ static bool give_up(struct backup_download *backup, const char *why)
     return fail(backup, ctl_problem(why));
 }
 
-/* --- What there is ---------------------------------------------------------------------------- */
+/* --- Inventory -------------------------------------------------------------------------------- */
 
-/* Numbers that do not fit JSON's come as text; ids in hexadecimal digits. */
+/* Numbers too large for JSON arrive as strings, and ids in hexadecimal. */
 static uint64_t number_of(const json_t *object, const char *key, int base)
 {
     const json_t *member = json_object_get(object, key);
@@ -97,10 +97,11 @@ static uint64_t number_of(const json_t *object, const char *key, int base)
                                    : strtoull(print_text(object, key), NULL, base);
 }
 
-/* Who has the oldest snapshot has the longest log, and perhaps alone: others may have got a newer
- * state in place of it, and so have it neither here nor in their archives. Else followers have less
- * to do, and the node that is asked need not pass the question on. But the system group has no
- * epochs: who is behind the others there does not know it. */
+/* Prefers the oldest snapshot: that replica has the longest log, and may be the only one that has
+ * it, because others may have installed a newer snapshot and never logged or archived those
+ * entries. Then prefers followers, which are less busy, and then the connected node, which saves
+ * forwarding. The system group has no epochs, so a lagging replica cannot tell that it lags; there
+ * the highest index comes first. */
 static bool is_better(const struct backup_source *source, const struct backup_source *than,
                       bool is_system)
 {
@@ -136,7 +137,7 @@ static void take_group(struct backup_download *backup, const json_t *told, const
         backup->sources[place] = source;
 }
 
-/* The newest epoch that any has begun is the backup's: what is stored now is not of a later one. */
+/* The backup's epoch is the newest that any node has begun, so no stored snapshot is later. */
 static bool take_head(struct backup_download *backup, const json_t *told)
 {
     const uint64_t epoch = number_of(told, "epoch", 10);
@@ -150,13 +151,13 @@ static bool take_head(struct backup_download *backup, const json_t *told)
     return head->ranges > 0 && head->ranges <= RANGES_MAX;
 }
 
-/* The node that was spoken to says that another one does not answer. */
+/* Returns true if the connected node reports that the target node is unreachable. */
 static bool is_silent(const struct ctl_answer *answer)
 {
     return answer->status == 503 && strcmp(print_text(answer->json, "code"), "no_leader") == 0;
 }
 
-/* A node that is only busy is asked again: it may be the only one. */
+/* Retries a busy node, since it may be the only one. */
 static struct ctl_answer ask_node(struct backup_download *backup, const char *target)
 {
     for (uint32_t asked = 1;; asked++, rest()) {
@@ -167,9 +168,9 @@ static struct ctl_answer ask_node(struct backup_download *backup, const char *ta
     }
 }
 
-/* Asks all nodes that are there; of an epoch, what they have of it once it is over. A node that
- * does not answer is left out, and stays out, for it may have newer snapshots by the time when it
- * does: others may have what it has. */
+/* Gets the inventory of all live nodes; with an `epoch`, as of the end of that epoch. A node that
+ * fails to pin its data stays excluded, because it may have newer snapshots by the time it
+ * responds. Other replicas may stand in for it. */
 static void ask_all(struct backup_download *backup, uint64_t epoch)
 {
     char target[CTL_TARGET_BYTES];
@@ -208,7 +209,7 @@ static void ask_all(struct backup_download *backup, uint64_t epoch)
     }
 }
 
-/* The first group that nobody has; their number: all are there. */
+/* Returns the first range without a source, or the number of ranges if every group has one. */
 static uint32_t first_missing(const struct backup_download *backup)
 {
     if (backup->sources[RANGES_MAX].node == NULL)
@@ -219,7 +220,7 @@ static uint32_t first_missing(const struct backup_download *backup)
     return range;
 }
 
-/* Nobody has the group as it was at the end of the epoch. */
+/* Fails because no node has the group as of the end of the epoch. */
 static bool lacks(struct backup_download *backup, uint32_t range)
 {
     if (backup->sources[RANGES_MAX].node == NULL)
@@ -246,7 +247,7 @@ static bool look_around(struct backup_download *backup)
                                         : give_up(backup, "no reachable node holds a range");
 }
 
-/* Copying may last longer than what there is stays by itself. */
+/* Renews the pins, because copying may outlast them. */
 static void hold_on(struct backup_download *backup)
 {
     char target[CTL_TARGET_BYTES];
@@ -265,8 +266,8 @@ static void hold_on(struct backup_download *backup)
     }
 }
 
-/* Those that follow are a moment behind those that lead, so it looks once more when all is there.
- */
+/* Waits until every group has a source. Followers lag slightly behind leaders, so it then polls
+ * once more. */
 static bool await_epoch(struct backup_download *backup)
 {
     const uint64_t wait_us =
@@ -305,7 +306,7 @@ static void show(const struct backup_download *backup, const char *group)
                       (unsigned)backup->head.ranges, (double)backup->file.bytes / 1e6);
 }
 
-/* Sleeps where it has been faster than it may. */
+/* Sleeps to stay within the rate limit. */
 static void hold_back(const struct backup_download *backup)
 {
     const uint64_t rate = backup->arguments->rate > 0 ? backup->arguments->rate : RATE_MB;
@@ -317,7 +318,7 @@ static void hold_back(const struct backup_download *backup)
                         NULL);
 }
 
-/* Asks again as long as the node is only busy, and a few times when it is silent. */
+/* Retries while the node is busy, and a few times if it is unreachable. */
 static bool get_chunk(struct backup_download *backup, const char *target, const char **ret_data,
                       size_t *ret_bytes)
 {
@@ -438,7 +439,7 @@ static bool copy_all(struct backup_download *backup)
     return written(backup, backup_writer_part(&backup->file, &end));
 }
 
-/* --- The commands ----------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 static json_t *describe(const char *file, const struct backup_head *head)
 {
@@ -466,8 +467,8 @@ static void show_verified(const json_t *read)
                  (long long)json_integer_value(json_object_get(read, "ranges")));
 }
 
-/* A range that moves, a node that was far behind, or one that dies takes away what was to be
- * copied: then all of it begins anew, with what the others have. */
+/* Starts over with the remaining replicas if the source disappears during the copy: a range moved,
+ * a lagging node installed a snapshot, or a node died. */
 static bool copy_again(struct backup_download *backup)
 {
     bool made = false;
@@ -481,8 +482,8 @@ static bool copy_again(struct backup_download *backup)
     return made;
 }
 
-/* The cluster is to know how old its newest backup is, for whoever is on call. Nodes of earlier
- * releases, and those that still work with such, cannot; any other reason is said. */
+/* Reports the backup to the cluster, so that monitoring knows its age. Earlier releases and lower
+ * levels do not support this, which is ignored. Any other failure is printed. */
 static void note_whole(struct backup_download *backup)
 {
     char target[CTL_TARGET_BYTES];

@@ -9,7 +9,7 @@
 #include "node/ctl/print.h"
 #include "node/http/http_trust.h"
 
-/* A hunt's new version takes up to five seconds to be decided on. */
+/* Publishing a hunt version alone can take five seconds. */
 #define ANSWER_MS 15000
 
 enum status ctl_open(struct ctl *ctl)

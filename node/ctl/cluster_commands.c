@@ -1,4 +1,4 @@
-/* What concerns the cluster as a whole. */
+/* The `members`, `ranges` and `epoch` commands. */
 #include <stdio.h>
 #include <string.h>
 
@@ -23,7 +23,7 @@ int ctl_members(struct ctl *ctl, const struct ctl_arguments *arguments)
     return ctl_finish(ctl, &answer, show_members);
 }
 
-/* Ranges that are on their way from node to node, if there are any. */
+/* Lists the ranges that are being rebalanced, if any. */
 static void show_moves(const json_t *ranges)
 {
     static const char *const heads[] = {">RANGE", "JOINING", "LEAVING", NULL};

@@ -10,13 +10,13 @@
 
 #include "cluster/base/check.h"
 
-/* Cards on a page: two in a row. */
+/* Cards per page, in rows of two. */
 #define PAGE_CARDS 6
 
-/* White around a QR code, in its modules; readers want as much (ISO/IEC 18004). */
+/* The quiet zone that ISO/IEC 18004 requires around a QR code, in modules. */
 #define QUIET 4
 
-/* In groups of so many letters they are read out and typed. */
+/* Codes are printed in groups of this size, for reading aloud and typing. */
 #define GROUP 4
 
 void code_draw(char ret_code[DRAWN_CODE_LENGTH + 1])
@@ -94,7 +94,7 @@ static void write_symbol(FILE *file, const QRcode *symbol)
 
 static enum status write_link(FILE *file, const char *link)
 {
-    /* A quarter of it may be covered by dirt or rain. */
+    /* Level Q tolerates dirt or rain on a quarter of the symbol. */
     QRcode *symbol = QRcode_encodeString8bit(link, 0, QR_ECLEVEL_Q);
     if (symbol == NULL)
         return errno == ERANGE ? STATUS_TOO_LARGE : STATUS_NO_MEMORY;
@@ -114,7 +114,7 @@ static void write_grouped(FILE *file, const char *code)
     (void)fputs("</code>", file);
 }
 
-/* What is the same on all cards. */
+/* The fields that all cards share. */
 struct code_sheet {
     FILE *file;
     const char *hunt, *title, *base;
@@ -162,7 +162,7 @@ static const char head[] =
     "p { font-size: 3mm }\n"
     "</style>\n";
 
-/* "": there is none. */
+/* Returns "" if the member is missing. */
 static const char *text_of(const json_t *object, const char *key)
 {
     const char *text = json_string_value(json_object_get(object, key));

@@ -1,5 +1,5 @@
-/* The codes of a hunt's treasures: listed, drawn anew for a file to look at, or as cards to print.
- * The file and the cards go to standard output, and what is to be said about them to stderr. */
+/* The `codes` command: lists a hunt's codes, generates new ones into a hunt file, or prints cards.
+ * The file and the cards go to stdout, and messages to stderr. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,7 +17,7 @@ static int refuse(const struct ctl *ctl, const char *detail)
     return 1;
 }
 
-/* Whether a treasure stands in "gate,frog"; NULL: every one does. */
+/* Returns true if `id` is in a list such as "gate,frog". NULL matches every id. */
 static bool is_named(const char *names, const char *id)
 {
     const size_t length = strlen(id);
@@ -39,9 +39,9 @@ static size_t count_coded(const json_t *hunt)
     return count;
 }
 
-/* --- New ones --------------------------------------------------------------------------------- */
+/* --- New codes -------------------------------------------------------------------------------- */
 
-/* For those that are named and have none. False: no memory. */
+/* Generates codes for the named treasures that have none. Returns false if out of memory. */
 static bool draw_codes(json_t *hunt, const char *names, unsigned *ret_drawn)
 {
     json_t *treasures = json_object_get(hunt, "treasures");
@@ -59,7 +59,7 @@ static bool draw_codes(json_t *hunt, const char *names, unsigned *ret_drawn)
     return true;
 }
 
-/* The hunt as a file: without what only an answer has. */
+/* Prints the hunt as a file, without the members that only a response has. */
 static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
 {
     static const char *const answered[] = {"version", "active_from_epoch", "play",
@@ -82,7 +82,8 @@ static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
 
 /* --- Cards ------------------------------------------------------------------------------------ */
 
-/* Where the players' pages are, without slashes at its end. False: it is no such address. */
+/* Copies the base URL of the players' pages without trailing slashes. Returns false if it is
+ * invalid. */
 static bool read_base(char *base, size_t size, const char *url)
 {
     size_t length = strlen(url);
@@ -113,7 +114,7 @@ static int write_sheet(const struct ctl *ctl, const json_t *hunt, const char *ba
                                                         : "out of memory");
 }
 
-/* --- A list ----------------------------------------------------------------------------------- */
+/* --- Listing ---------------------------------------------------------------------------------- */
 
 static json_t *list_codes(const json_t *hunt, const char *base)
 {

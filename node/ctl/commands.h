@@ -1,4 +1,5 @@
-/* node/ctl/commands.h -- The commands of cairnctl. Each asks, prints, and returns the exit code. */
+/* node/ctl/commands.h -- cairnctl's command handlers. Each sends its requests, prints the result
+ * and returns the exit code. */
 #ifndef CAIRN_NODE_CTL_COMMANDS_H
 #define CAIRN_NODE_CTL_COMMANDS_H
 
@@ -11,30 +12,30 @@
 #define CTL_WORDS_MAX 32
 
 struct ctl_arguments {
-    const char *words[CTL_WORDS_MAX + 1]; /* after the command; NULL: no more */
+    const char *words[CTL_WORDS_MAX + 1]; /* the positional arguments; end with NULL */
     bool dry_run;
     bool wait, force;    /* drain */
-    const char *without; /* level raise: names, with commas between them; NULL: all count */
-    uint32_t limit;      /* 0: the server's default */
-    bool follow;         /* events: until interrupted */
-    uint32_t count;      /* snapshots; 0: until interrupted */
-    uint32_t rate;       /* backup: megabytes a second; 0: the usual */
-    bool verify;         /* backup: read one */
-    const char *key;     /* verify: what the organiser published */
+    const char *without; /* level raise: comma-separated nodes, or NULL */
+    uint32_t limit;      /* 0 for the default */
+    bool follow;         /* events */
+    uint32_t count;      /* watch; 0 runs until interrupted */
+    uint32_t rate;       /* backup: megabytes a second; 0 for the default */
+    bool verify;         /* backup */
+    const char *key;     /* verify: the organiser's public key */
 
-    /* hunts import: the hunt's id (NULL: the file's name), and what places have that tell none. */
+    /* hunts import: the hunt's id (NULL to use the file's name), and the defaults for places. */
     const struct name *hunt;
     uint32_t radius, points;
     const char *out; /* export: the folder */
-    char separator;  /* export: between cells */
+    char separator;  /* export */
 
-    bool new_codes;  /* codes: draw some */
-    const char *url; /* codes: where players' phones find the cluster; NULL: no cards */
+    bool new_codes;  /* codes: generate */
+    const char *url; /* codes: the base URL for cards, or NULL */
 
-    /* Of what is done by hand, to hunts and to players. */
-    bool yes;                /* it cannot be undone: do not ask */
+    /* Manual changes to hunts and players. */
+    bool yes;                /* skip the confirmation */
     bool extend;             /* resume */
-    const char *reason, *by; /* why, and who says so; NULL: it was not said */
+    const char *reason, *by; /* for the log; optional */
 };
 
 typedef int ctl_command(struct ctl *ctl, const struct ctl_arguments *arguments);
@@ -52,11 +53,11 @@ ctl_command ctl_name, ctl_token, ctl_erase;
 
 ctl_command ctl_ban, ctl_unban, ctl_adjust, ctl_withdraw, ctl_void, ctl_corrections;
 
-/* What `status` shows, and how. */
+/* The two halves of `status`, which `watch` shares. */
 struct ctl_answer ctl_ask_status(struct ctl *ctl);
 void ctl_show_status(const json_t *status);
 
-/* A line that says what the cluster's level is, and what the next one waits for. */
+/* Prints one line with the cluster's level and what the next level is waiting for. */
 void ctl_print_level(const json_t *level);
 
 #endif

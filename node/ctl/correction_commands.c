@@ -1,5 +1,6 @@
-/* What an organiser does to a player by hand. What cannot be undone, or hurts, is asked about once
- * more, with the player as he is: a typing error must not cost somebody his prize. */
+/* The commands for corrections: ban, unban, adjust, withdraw, void and their history. Bans and
+ * voids first show the player and ask for confirmation, so that a typo does not cost somebody a
+ * prize. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +10,7 @@
 #include "node/ctl/print.h"
 #include "node/ctl/stamp_text.h"
 
-/* --- Asking people ---------------------------------------------------------------------------- */
+/* --- Confirmation ----------------------------------------------------------------------------- */
 
 static void say(const char *name, const char *text)
 {
@@ -27,7 +28,7 @@ static void say_list(const char *name, const json_t *list)
     (void)fputc('\n', stderr);
 }
 
-/* On stderr, since stdout has the answer only. */
+/* Prints to stderr, because stdout is reserved for the result. */
 static void say_who(const json_t *page)
 {
     say("player", print_text(page, "player"));
@@ -58,7 +59,7 @@ static bool is_yes(void)
     return strcmp(line, "y\n") == 0 || strcmp(line, "yes\n") == 0;
 }
 
-/* True: it shall be done. Else it is said why not, and *ret_code is the exit code. */
+/* Returns true if the command may proceed. Otherwise *ret_code is the exit code. */
 static bool confirm(struct ctl *ctl, const struct ctl_arguments *arguments, const char *what,
                     bool claim, int *ret_code)
 {
@@ -87,9 +88,9 @@ static bool confirm(struct ctl *ctl, const struct ctl_arguments *arguments, cons
     return false;
 }
 
-/* --- Orders ----------------------------------------------------------------------------------- */
+/* --- Corrections ------------------------------------------------------------------------------ */
 
-/* NULL: no memory. */
+/* Returns a request body with --reason and --by, or NULL if out of memory. */
 static json_t *said(const struct ctl_arguments *arguments)
 {
     json_t *body = json_object();
@@ -100,7 +101,7 @@ static json_t *said(const struct ctl_arguments *arguments)
     return body;
 }
 
-/* The body is released. */
+/* Takes ownership of the body. */
 static struct ctl_answer command(struct ctl *ctl, const char *method, const char *pattern,
                                  const char *const *words, json_t *body)
 {
@@ -153,7 +154,8 @@ static void show_adjusted(const json_t *answer)
     (void)fputc('\n', stdout);
 }
 
-/* "found-the-dog=20": so that points below zero are no option. */
+/* The argument has the form "found-the-dog=20", so that negative points do not look like an
+ * option. */
 int ctl_adjust(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     char key[64];
@@ -199,9 +201,9 @@ int ctl_void(struct ctl *ctl, const struct ctl_arguments *arguments)
     return ctl_finish(ctl, &answer, show_void);
 }
 
-/* --- What was done ---------------------------------------------------------------------------- */
+/* --- History ---------------------------------------------------------------------------------- */
 
-/* To the second: who asks wants to know who was at the desk. */
+/* Whole seconds are enough to find out who was on duty. */
 static void sheet_time(struct sheet *sheet, const json_t *correction)
 {
     char text[STAMP_TEXT_BYTES];

@@ -1,6 +1,6 @@
-/* node/ctl/csv_file.h -- Tables for spreadsheets (RFC 4180, with a byte order mark, by which they
- * know UTF-8). Texts are quoted, and one that a spreadsheet would take for a formula begins with an
- * apostrophe: players choose some of them. One thread. */
+/* node/ctl/csv_file.h -- CSV writer for spreadsheets: RFC 4180, with a byte order mark so that they
+ * detect UTF-8. Text is quoted. Players choose some of it, so text that looks like a formula is
+ * prefixed with an apostrophe. Single-threaded. */
 #ifndef CAIRN_NODE_CTL_CSV_FILE_H
 #define CAIRN_NODE_CTL_CSV_FILE_H
 
@@ -9,15 +9,16 @@
 #include <stdio.h>
 
 struct csv_file {
-    FILE *stream; /* the caller's */
+    FILE *stream; /* borrowed */
     char separator;
-    bool inside; /* a line that has begun */
+    bool inside; /* the current row has a cell */
 };
 
-/* Writes the mark and the first line; `heads` ends with NULL. What fails is known by the stream. */
+/* Writes the byte order mark and the header row. `heads` ends with NULL. Check the stream for write
+ * errors. */
 void csv_begin(struct csv_file *csv, FILE *stream, char separator, const char *const *heads);
 
-/* The next cell of the line. */
+/* Append a cell to the current row. */
 void csv_text(struct csv_file *csv, const char *text);
 void csv_number(struct csv_file *csv, int64_t number);
 void csv_end_line(struct csv_file *csv);

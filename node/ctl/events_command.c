@@ -1,4 +1,4 @@
-/* What happens in a hunt, line by line. */
+/* The `events` command: a hunt's event feed, one line per event. */
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include "node/ctl/print.h"
 #include "node/ctl/stamp_text.h"
 
-/* Room for a cursor behind a target. */
+/* Extra space in the target for a cursor. */
 #define CURSOR_BYTES 1024
 
 static volatile sig_atomic_t interrupted;
@@ -47,7 +47,7 @@ static void show_events(const json_t *page)
         show_event(json_array_get(events, i));
 }
 
-/* Shows a page that is there, and puts its cursor behind the path. False: that was all. */
+/* Prints the page, and writes the target of the next one. Returns false when it is time to stop. */
 static bool go_on(const struct ctl *ctl, struct ctl_answer *answer, const char *path, char *target,
                   int *ret_code)
 {
@@ -63,7 +63,7 @@ static bool go_on(const struct ctl *ctl, struct ctl_answer *answer, const char *
         *ret_code = ctl_finish(ctl, answer, show_events);
     (void)fflush(stdout);
     if (ok && !more)
-        (void)nanosleep(&second, NULL); /* a signal cuts it short */
+        (void)nanosleep(&second, NULL); /* a signal interrupts it */
     return ok && interrupted == 0;
 }
 

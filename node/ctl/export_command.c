@@ -1,5 +1,5 @@
-/* All results of a hunt as tables for spreadsheets: who plays, who found what, who won. The files
- * are there when all of them are whole, and take no other's place. */
+/* The `export` command: a hunt's players, finds and awards as CSV files. The files appear only once
+ * all are complete, and never overwrite existing ones. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,7 +19,7 @@ enum export_table { PLAYERS, FINDS, AWARDS, TABLES };
 
 #define PATH_BYTES 1024
 
-/* Of a hunt, with their texts. */
+/* The number of a hunt's versions whose definitions the cluster keeps. */
 #define VERSIONS_KEPT 16
 
 static const char *const names[TABLES] = {"players.csv", "finds.csv", "awards.csv"};
@@ -37,15 +37,15 @@ struct tables {
     const char *hunt;
     char paths[TABLES][PATH_BYTES];
     struct unfinished files[TABLES];
-    FILE *streams[TABLES]; /* NULL: not made */
+    FILE *streams[TABLES]; /* NULL if not created */
     struct csv_file csv[TABLES];
     long long lines[TABLES];
-    json_t *treasures;    /* members: all that somebody may have claimed */
-    const char *treasure; /* whose finders are being read */
-    json_t *about;        /* what is told in the end */
+    json_t *treasures;    /* a set: every treasure that may have claims */
+    const char *treasure; /* the treasure whose finders are being read */
+    json_t *about;        /* the summary to print at the end */
 };
 
-/* --- Lines ------------------------------------------------------------------------------------ */
+/* --- Rows ------------------------------------------------------------------------------------- */
 
 static uint64_t stamp_of(const json_t *object)
 {
@@ -64,7 +64,7 @@ static void put_number(struct csv_file *csv, const json_t *object, const char *k
     csv_number(csv, json_integer_value(json_object_get(object, key)));
 }
 
-/* "gate, chest", and each is noted. */
+/* Writes a cell such as "gate, chest", and adds each treasure to the set. */
 static void put_treasures(struct tables *tables, const json_t *list)
 {
     char *text = NULL;
@@ -157,7 +157,7 @@ static bool take_awards(void *context, const json_t *page)
         const json_t *award = json_array_get(awards, i);
         const char *treasure = print_text(award, "treasure");
         take_winners(tables, treasure, json_object_get(award, "winners"));
-        /* Somebody may have claimed it and not won. */
+        /* It may have claims even without a winner. */
         (void)json_object_set_new(tables->treasures, treasure, json_true());
     }
     return true;
@@ -165,7 +165,7 @@ static bool take_awards(void *context, const json_t *page)
 
 /* --- Files ------------------------------------------------------------------------------------ */
 
-/* False: errno says why, and `ret_why` which. */
+/* On failure, returns false and writes the path and the reason to `ret_why`. */
 static bool make_files(struct tables *tables, const struct ctl_arguments *arguments, char *ret_why,
                        size_t why_bytes)
 {
@@ -192,7 +192,8 @@ static bool make_files(struct tables *tables, const struct ctl_arguments *argume
     return true;
 }
 
-/* Those that were made are kept, or removed. False: one could not be written to its end. */
+/* Publishes the files if `keeps` is set and all writes succeeded, and returns true. Otherwise
+ * removes them. */
 static bool end_files(struct tables *tables, bool keeps)
 {
     for (enum export_table table = PLAYERS; table < TABLES; table++) {
@@ -215,7 +216,7 @@ static bool end_files(struct tables *tables, bool keeps)
     return keeps;
 }
 
-/* --- All -------------------------------------------------------------------------------------- */
+/* --- The command ------------------------------------------------------------------------------ */
 
 static int by_name(const void *left, const void *right)
 {
@@ -249,7 +250,8 @@ static struct ctl_answer read_finds(struct tables *tables)
     return answer;
 }
 
-/* What a version has, and its number; 0: it is not kept, or nobody may tell. */
+/* Adds the treasures of a version (0 for the newest) to the set. Returns the version's number, or 0
+ * if it is not kept or access is denied. */
 static long long note_version(struct tables *tables, long long version)
 {
     char target[CTL_TARGET_BYTES], asked[CTL_TARGET_BYTES + 32], number[32] = "";
@@ -269,7 +271,8 @@ static long long note_version(struct tables *tables, long long version)
     return version;
 }
 
-/* A treasure whose finders are all banned, or were voided, is nobody's. */
+/* The player list misses a treasure whose finders were all banned or voided, so the definitions are
+ * read too. */
 static void note_versions(struct tables *tables)
 {
     const long long newest = note_version(tables, 0);

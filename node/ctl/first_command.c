@@ -1,5 +1,5 @@
-/* For two who argue who was first at a treasure: what the cluster wrote down, how sure it is, and
- * the rule that decides. */
+/* The `first` command, for disputes about who claimed a treasure first: the recorded claims, the
+ * uncertainty of their order, and the rule that decides. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,14 +12,14 @@
 #include "node/ctl/print.h"
 #include "node/ctl/stamp_text.h"
 
-/* A node whose clock is further off leads nothing (cluster/members/skew.h), so the stamps of two
- * lie at most twice that apart from the truth. */
+/* Twice the clock offset beyond which a node cannot lead (cluster/members/skew.h), and so the worst
+ * case between two leaders. */
 #define CLOCKS_APART_US UINT64_C(500000)
 
 struct first_pair {
-    const char *wanted[2]; /* players; NULL: the first two */
-    json_t *claims[2];     /* the earliest of each */
-    json_t *uncertain[2];  /* how far the clock may have been off; NULL: that is not kept */
+    const char *wanted[2]; /* players; NULL for the first two */
+    json_t *claims[2];     /* each player's earliest */
+    json_t *uncertain[2];  /* clock uncertainty; NULL if not recorded */
 };
 
 static uint64_t number_of(const json_t *object, const char *key)
@@ -27,7 +27,7 @@ static uint64_t number_of(const json_t *object, const char *key)
     return strtoull(print_text(object, key), NULL, 10);
 }
 
-/* Whose claim it is, of the two; 2: nobody's. */
+/* Returns the index of the claim's player in the pair, or 2 for any other player. */
 static size_t place_of(const struct first_pair *pair, const json_t *claim)
 {
     const char *player = print_text(claim, "player");
@@ -59,7 +59,7 @@ static bool is_same(const json_t *winner, const json_t *claim)
            json_equal(json_object_get(winner, "range"), json_object_get(claim, "range"));
 }
 
-/* What is known of the clocks is kept with the awards. */
+/* The clock uncertainty is recorded only with awards. */
 static bool take_awards(void *context, const json_t *page)
 {
     struct first_pair *pair = context;
@@ -76,7 +76,7 @@ static bool take_awards(void *context, const json_t *page)
     return pair->uncertain[0] == NULL || pair->uncertain[1] == NULL;
 }
 
-/* --- Sentences -------------------------------------------------------------------------------- */
+/* --- Output ----------------------------------------------------------------------------------- */
 
 /* "Anna, d8d61fe0-83d7-4e14-b4d0-36c897f5a33a": names are not unique. */
 static void show_player(const json_t *claim)
@@ -106,7 +106,8 @@ static void show_claim(const json_t *claim)
     (void)fputc('\n', stdout);
 }
 
-/* How far the two clocks may have been apart, and whether that is known of both. */
+/* Returns the maximum offset between the two clocks. *ret_known is false if that is only the worst
+ * case. */
 static uint64_t clocks_apart_us(const json_t *first, const json_t *second, bool *ret_known)
 {
     const json_t *a = json_object_get(first, "uncertainty_us");
@@ -170,9 +171,9 @@ static void show_first(const json_t *about)
     }
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
-/* In the published order, which is that of the list; of two wanted ones that is to be found out. */
+/* Sorts the pair into the published order. Named players may have been given in either order. */
 static void put_in_order(struct first_pair *pair)
 {
     const uint64_t a = number_of(pair->claims[0], "hlc"), b = number_of(pair->claims[1], "hlc");

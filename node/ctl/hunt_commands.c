@@ -1,4 +1,4 @@
-/* What concerns one hunt. */
+/* The `hunts list`, `hunts get` and `hunts put` commands. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -36,7 +36,7 @@ int ctl_hunts(struct ctl *ctl, const struct ctl_arguments *arguments)
     return ctl_finish(ctl, &answer, show_hunts);
 }
 
-/* Get: the same for people and programs, but indented, so that it can be edited and put. */
+/* Get: JSON even without --json, but indented, so that it can be edited and published again. */
 
 int ctl_get_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
@@ -60,7 +60,7 @@ static size_t skip_space(const struct file *file, size_t at)
     return at;
 }
 
-/* An object's brace and the quotes of its first key, with which hardly any YAML begins. */
+/* Detects an opening brace followed by a quoted key, which is rare in YAML. */
 static bool looks_like_json(const struct file *file)
 {
     const size_t brace = skip_space(file, 0);
@@ -79,7 +79,7 @@ static enum hunt_file_format format_of(const struct file *file)
     return json ? HUNT_FILE_JSON : HUNT_FILE_YAML;
 }
 
-/* The id that the file is of; everything else about it is the server's to judge. */
+/* Extracts the hunt's id. All other validation is left to the server. */
 static bool find_id(struct name *ret_id, const struct file *file)
 {
     struct tree_fault fault;
@@ -95,7 +95,8 @@ static bool find_id(struct name *ret_id, const struct file *file)
     return found;
 }
 
-/* Without an id there is nobody to ask: the same checker that the server has says what is wrong. */
+/* Without an id there is no URL to send the file to, so this runs the server's validation
+ * locally. */
 static struct ctl_answer check_here(const struct file *file)
 {
     const struct hunt_file hunt_file = {
@@ -111,7 +112,7 @@ static struct ctl_answer check_here(const struct file *file)
     return answer;
 }
 
-/* So many names of a list are printed. */
+/* The maximum number of ids printed per list. */
 #define NAMED_MAX 12
 
 static void show_ids(const json_t *object, const char *key)
@@ -158,7 +159,7 @@ static void show_extent(const json_t *object)
                      number_of(extent, "height_m") / 1000, number_of(extent, "width_m") / 1000);
 }
 
-/* What a node does not say is left out: it may be an older one. */
+/* Omits members that the response lacks, since the node may be older. */
 static void show_put(const json_t *object, bool dry_run)
 {
     print_clean(stdout, print_text(object, "hunt"));

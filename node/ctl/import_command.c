@@ -1,5 +1,5 @@
-/* Places out of a file that somebody has, as a hunt to look at first: the hunt goes to standard
- * output, and what is to be said about it to stderr. */
+/* The `hunts import` command: converts a file of places to a hunt file for review. The hunt goes to
+ * stdout, and messages to stderr. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -18,7 +18,7 @@
 #include "node/import/import.h"
 #include "node/import/slug.h"
 
-/* orte.csv becomes the hunt orte. */
+/* Derives the hunt's id from the file's name: places.csv becomes `places`. */
 static struct name name_hunt(const char *path)
 {
     const char *slash = strrchr(path, '/');
@@ -33,7 +33,7 @@ static struct name name_hunt(const char *path)
     return name;
 }
 
-/* --- What is said ----------------------------------------------------------------------------- */
+/* --- Messages --------------------------------------------------------------------------------- */
 
 static void tell_distance(uint64_t metres, const char *where)
 {
@@ -78,7 +78,7 @@ static void tell_faults(const struct hunt_faults *faults, const char *file)
                       (unsigned)(faults->count - faults->listed));
 }
 
-/* Only of all of them together can be seen that one is somewhere else. */
+/* Swapped coordinates show only in comparison with all other places. */
 static void note_exchanged(struct import_places *places, const struct definition *definition)
 {
     bool exchanged[TREASURES_MAX];
@@ -110,7 +110,7 @@ static void tell(struct import_places *places, const struct definition *definiti
     tell_faults(&places->notes, file);
 }
 
-/* --- What is written -------------------------------------------------------------------------- */
+/* --- Output ----------------------------------------------------------------------------------- */
 
 static int refuse(const struct ctl *ctl, const struct hunt_faults *faults, const char *file,
                   const char *detail)
@@ -133,8 +133,8 @@ static void show(const struct ctl *ctl, const struct definition *definition, con
     json_decref(hunt);
 }
 
-/* Whoever will put the file has it checked in the same way: nothing is written that would be
- * refused then. */
+/* Validates the generated file as `hunts put` would, so that it never prints one that would be
+ * rejected. */
 static int write_hunt(const struct ctl *ctl, struct import_places *places, const struct name *hunt,
                       const char *file)
 {

@@ -1,4 +1,4 @@
-/* The cluster's level: what it is, what the next one waits for, and what shall become of it. */
+/* The `level` commands: show, raise, hold and release the cluster's feature level. */
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -56,7 +56,7 @@ int ctl_level(struct ctl *ctl, const struct ctl_arguments *arguments)
     return ctl_finish(ctl, &answer, ctl_print_level);
 }
 
-/* `word` NULL: nothing is said besides. */
+/* Posts to `pattern` expanded with `word`, or to `plain` if `word` is NULL. */
 static int command(struct ctl *ctl, const char *plain, const char *pattern, const char *word)
 {
     char target[CTL_TARGET_BYTES];

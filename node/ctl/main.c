@@ -1,4 +1,4 @@
-/* cairnctl: operates a cluster through one of its nodes. */
+/* cairnctl, the administration tool: argument parsing and connection setup. */
 #include <argp.h>
 #include <errno.h>
 #include <stdio.h>
@@ -18,12 +18,12 @@
 #define COUNT_MAX 1000000000
 #define RATE_MAX  10000
 
-/* What --node, --ca and --token-file are where they are not given, for a machine's profile. */
+/* Environment variables that supply defaults for --node, --ca and --token-file. */
 #define NODE_VARIABLE  "CAIRN_NODE"
 #define CA_VARIABLE    "CAIRN_CA"
 #define TOKEN_VARIABLE "CAIRN_TOKEN_FILE"
 
-/* Of imported places that tell none. Phones are off by up to 30 m. */
+/* Defaults for imported places. A phone's position can be off by 30 m. */
 #define IMPORT_RADIUS 30
 #define IMPORT_POINTS 10
 
@@ -179,15 +179,15 @@ static error_t parse(int key, char *text, struct argp_state *state)
     return ARGP_ERR_UNKNOWN;
 }
 
-/* NULL: it is not there, or empty. */
+/* Returns NULL if the variable is unset or empty. */
 static const char *variable(const char *name)
 {
     const char *value = getenv(name);
     return value != NULL && value[0] != '\0' ? value : NULL;
 }
 
-/* Exit code; 0: go on. One that the environment names is for those who may read it: the others can
- * ask what needs none. */
+/* Returns 0 or an exit code. If the environment names a token file that this user may not read,
+ * continues without a token, since some commands need none. */
 static int take_token(struct ctl *ctl, char token[TOKEN_BYTES], const char *given)
 {
     const char *path = given != NULL ? given : variable(TOKEN_VARIABLE);
@@ -201,7 +201,7 @@ static int take_token(struct ctl *ctl, char token[TOKEN_BYTES], const char *give
     return EXIT_FAILURE;
 }
 
-/* Exit code; 0: go on. */
+/* Returns 0 or an exit code. */
 static int prepare(struct ctl *ctl, char token[TOKEN_BYTES], const struct options *options)
 {
     struct http_trust *trust;
@@ -239,7 +239,7 @@ int main(int argc, char **argv)
     /* In order, so that --help sees the command before it. */
     option_parse_with(&argp, ARGP_IN_ORDER, argc, argv, &options);
     ctl.json = options.json;
-    /* Places are imported without a node, also where there is no network. */
+    /* Importing needs no node, and must work without a network. */
     int code = options.command->run != ctl_import_hunt ? prepare(&ctl, token, &options) : 0;
     if (code != 0)
         return code;

@@ -1,4 +1,4 @@
-/* What shall become of a node: it drains, it stays, it is removed. */
+/* The `drain`, `undrain` and `remove` commands. */
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -6,14 +6,14 @@
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 
-/* Nodes that are busy, or elect somebody, may not answer for a while. */
+/* How long to tolerate failures while nodes are busy or holding an election. */
 #define SILENT_S 30
 
 static void show_done(const json_t *object)
 {
     const char *key;
     json_t *value;
-    /* jansson iterates over mutable objects only, though it changes nothing. */
+    /* jansson iterates only over mutable objects, although it changes nothing. */
     json_object_foreach((json_t *)(uintptr_t)object, key, value)
     {
         const json_t *list = json_pack("[O]", value);
@@ -54,7 +54,7 @@ static long long number_of(const json_t *object, const char *key)
     return (long long)json_integer_value(json_object_get(object, key));
 }
 
-/* Says it when it has changed. */
+/* Prints the counts only if they have changed. */
 static void show_progress(const struct ctl *ctl, const json_t *member, long long said[2])
 {
     const long long leads = number_of(member, "leads"), holds = number_of(member, "replicas");
@@ -74,8 +74,8 @@ static void show_drained(const json_t *member)
                                                  : " is empty, and can be stopped");
 }
 
-/* Until it can stop. The node that is asked may hear that it drains a moment after it was decided.
- */
+/* Polls until the node can be stopped. The connected node may learn of the drain slightly after it
+ * was committed. */
 static struct ctl_answer wait_drained(struct ctl *ctl, const char *name)
 {
     const struct timespec second = {.tv_sec = 1};

@@ -5,7 +5,8 @@
 
 #include "node/ctl/print.h"
 
-/* A node that answers 503 has mostly waited for a leader already, for seconds. */
+/* The delay is short because a node that returns 503 has usually waited seconds for a leader
+ * already. */
 #define TRIES    20
 #define AGAIN_NS 300000000L
 

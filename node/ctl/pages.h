@@ -1,4 +1,4 @@
-/* node/ctl/pages.h -- Lists that a node gives page by page. One thread. */
+/* node/ctl/pages.h -- Reading paginated lists from a node. Single-threaded. */
 #ifndef CAIRN_NODE_CTL_PAGES_H
 #define CAIRN_NODE_CTL_PAGES_H
 
@@ -6,12 +6,12 @@
 
 #include "node/ctl/client.h"
 
-/* Takes one page. False: no more are wanted. */
+/* Receives one page. Returns false to stop. */
 typedef bool ctl_take_page(void *context, const json_t *page);
 
-/* Asks for all pages, a thousand lines each, and hands them out. `pattern` and `words` as in
- * ctl_target. What a range without a leader does not say at once is asked for again for a while.
- * Returns the last answer, which is the caller's. */
+/* Fetches pages of 1000 entries and passes each to `take`. `pattern` and `words` are as in
+ * ctl_target. Retries for a while if a range has no leader. Returns the last response, which the
+ * caller releases. */
 struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const char *const *words,
                                  ctl_take_page *take, void *context);
 

@@ -1,4 +1,4 @@
-/* What an organiser does with a whole hunt. */
+/* The `pause`, `resume`, `message` and `hunts delete` commands. */
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -44,7 +44,7 @@ static void show_resumed(const json_t *object)
     (void)fputc('\n', stdout);
 }
 
-/* Targets of hunts' orders. */
+/* Sends a hunt command, with an optional JSON body. */
 static struct ctl_answer change_hunt(struct ctl *ctl, const char *method, const char *pattern,
                                      const char *hunt, const json_t *body)
 {
@@ -119,7 +119,7 @@ static void show_deleted(const json_t *object)
     (void)fputc('\n', stdout);
 }
 
-/* Whoever types the hunt's id means it. */
+/* Asks the user to confirm by typing the hunt's id. */
 static bool is_meant(const char *hunt, const json_t *board)
 {
     char typed[128];
@@ -140,7 +140,7 @@ int ctl_delete_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (!arguments->yes) {
         struct ctl_answer board =
             ctl_get_at(ctl, "/v1/hunts/{}/leaderboard?limit=1", (const char *const[]){hunt, NULL});
-        /* It may have none yet. */
+        /* The hunt may have no board yet. */
         const bool found = board.ok || strcmp(print_text(board.json, "code"), "no_board") == 0;
         const bool meant = found && is_meant(hunt, board.json);
         if (!found)

@@ -1,4 +1,4 @@
-/* What concerns those who play a hunt: its board, its awards, one player. */
+/* The `board`, `awards`, `player`, `name`, `token` and `erase` commands. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +12,7 @@ static long long number_of(const json_t *object, const char *key)
     return (long long)json_integer_value(json_object_get(object, key));
 }
 
-/* "NAME     TEXT", for a text that is there. */
+/* Prints "NAME TEXT" in two columns if the member exists. */
 static void show_text(const char *name, const json_t *object, const char *key)
 {
     if (json_object_get(object, key) == NULL)
@@ -22,7 +22,7 @@ static void show_text(const char *name, const json_t *object, const char *key)
     (void)fputc('\n', stdout);
 }
 
-/* Whether any object of the list has the member: a column without anything in it is left out. */
+/* Returns true if any object in the list has the member. Empty columns are omitted. */
 static bool any_has(const json_t *list, const char *key)
 {
     for (size_t i = 0; i < json_array_size(list); i++) {
@@ -60,7 +60,7 @@ static void show_board(const json_t *board)
     show_entries(board);
 }
 
-/* The ranks are of an epoch, the scores and the order of this moment. */
+/* The ranks are those of an epoch; the scores and their order are current. */
 static void show_around(const json_t *around)
 {
     print_clean(stdout, print_text(around, "hunt"));
@@ -190,7 +190,7 @@ static void show_reactions(const json_t *reactions)
     json_t *count;
     bool any = false;
     (void)printf("%-9s ", "reactions");
-    /* jansson iterates over mutable objects only, though it changes nothing. */
+    /* jansson iterates only over mutable objects, although it changes nothing. */
     json_object_foreach((json_t *)(uintptr_t)reactions, emoji, count)
     {
         (void)fputs(any ? ", " : "", stdout);
@@ -280,7 +280,7 @@ static void show_token(const json_t *object)
     (void)fputs("   (append this to the URL that players open)\n", stdout);
 }
 
-/* What stands behind a # stays in the phone: no server's log has it. */
+/* The token goes in the fragment, which stays on the phone and out of server logs. */
 static void add_link(json_t *object, const char *hunt)
 {
     char link[CTL_TARGET_BYTES];
@@ -306,7 +306,7 @@ int ctl_token(struct ctl *ctl, const struct ctl_arguments *arguments)
 
 /* Erase. */
 
-/* A claim that is pending is settled soon, unless ranges have no majority. */
+/* How long to wait for a pending claim, which settles soon unless a range has no quorum. */
 #define PENDING_S 60
 
 static void show_erased(const json_t *object)
@@ -315,13 +315,13 @@ static void show_erased(const json_t *object)
     (void)puts(" is erased");
 }
 
-/* Nobody has played with this id, or named it: there is nothing to erase, so it may be mistyped. */
+/* Returns true if the id has neither actions nor a name, and so is probably mistyped. */
 static bool is_nobody(const json_t *page)
 {
     return json_object_get(page, "name") == NULL && strcmp(print_text(page, "last_seq"), "0") == 0;
 }
 
-/* Shows who it is, on stderr, and asks. */
+/* Shows the player on stderr, and asks for confirmation. */
 static bool agrees(const json_t *page)
 {
     char answer[16] = "";

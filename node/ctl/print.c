@@ -17,7 +17,7 @@ const char *print_text(const json_t *object, const char *key)
 static bool is_control(const char *text)
 {
     const unsigned char first = (unsigned char)text[0];
-    /* U+0080 to U+009F are controls too, two bytes long. */
+    /* U+0080 to U+009F are control characters too, and take two bytes. */
     return first < 0x20 || first == 0x7f ||
            (first == 0xc2 && (unsigned char)text[1] >= 0x80 && (unsigned char)text[1] < 0xa0);
 }
@@ -31,7 +31,7 @@ void print_clean(FILE *file, const char *text)
     }
 }
 
-/* The value as a new text, NULL: no memory. */
+/* Formats the value into a new string. Returns NULL if out of memory. */
 static char *show(const json_t *value);
 
 static char *show_list(const json_t *list)
@@ -115,7 +115,7 @@ void sheet_init(struct sheet *sheet, const char *const *heads)
     CHECK(sheet->columns > 0 && sheet->columns <= SHEET_COLUMNS_MAX);
 }
 
-/* Takes the text, which is the sheet's from now on; NULL: there was no memory for it. */
+/* Takes ownership of the text. NULL means that its allocation failed. */
 static void append(struct sheet *sheet, char *text)
 {
     if (text != NULL && sheet->cells_count == sheet->capacity) {
@@ -145,7 +145,7 @@ void sheet_member(struct sheet *sheet, const json_t *object, const char *key)
     append(sheet, show(json_object_get(object, key)));
 }
 
-/* Characters, as far as a terminal gives each one column. */
+/* Counts code points, assuming one column for each. */
 static size_t width_of(const char *text)
 {
     size_t width = 0;

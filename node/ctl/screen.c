@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The bytes of a line that fit into so many columns. */
+/* Returns how many bytes of the line fit into `columns`. */
 static size_t fit(const char *line, size_t length, size_t columns)
 {
     size_t width = 0;
@@ -16,8 +16,8 @@ static size_t fit(const char *line, size_t length, size_t columns)
     return length;
 }
 
-/* What comes into the next row, and how long it is: a line, or as much of one as fits. The text is
- * what follows then, and NULL when there was nothing left. */
+/* Takes the next row from *text: a line, or as much of one as fits. Returns its length. Sets *text
+ * to NULL if nothing was left. */
 static size_t take_row(const char **text, size_t columns, const char **ret_row)
 {
     *ret_row = *text;
@@ -44,7 +44,7 @@ void screen_show(struct screen *screen, FILE *terminal, struct screen_size size,
     size_t row = 1;
     if (before == NULL)
         (void)fputs("\033[H\033[J", terminal);
-    /* The last row is the cursor's: a line feed there would move all others up. */
+    /* The last row is reserved for the cursor: a line feed there would scroll. */
     for (; row < size.rows; row++) {
         const char *new, *old;
         const size_t length = take_row(&now, size.columns, &new);
@@ -53,12 +53,12 @@ void screen_show(struct screen *screen, FILE *terminal, struct screen_size size,
             break;
         if (before != NULL && length == old_length && memcmp(new, old, length) == 0)
             continue;
-        /* Cleared first: behind a full row the cursor still stands on its last character. */
+        /* Clear first: after a full row, the cursor is still on its last character. */
         (void)fprintf(terminal, "\033[%zu;1H\033[K%.*s", row, (int)length, new);
     }
     (void)fprintf(terminal, "\033[%zu;1H\033[J", row);
     (void)fflush(terminal);
     screen_forget(screen);
-    screen->shown = strdup(text); /* without memory the next one is written as a whole */
+    screen->shown = strdup(text); /* on failure, the next call redraws everything */
     screen->size = size;
 }

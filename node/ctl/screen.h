@@ -1,6 +1,6 @@
-/* node/ctl/screen.h -- A text that is shown again and again on a terminal, where only the lines are
- * written that are others than before: so nothing flickers, what is marked with the mouse stays
- * marked, and a slow line is not kept busy. ECMA-48's sequences, which every terminal knows. */
+/* node/ctl/screen.h -- Incremental redrawing of a terminal. Only changed lines are written, which
+ * avoids flicker, preserves the mouse selection and suits slow connections. Uses ECMA-48 sequences,
+ * which every terminal supports. */
 #ifndef CAIRN_NODE_CTL_SCREEN_H
 #define CAIRN_NODE_CTL_SCREEN_H
 
@@ -11,18 +11,18 @@ struct screen_size {
     size_t rows, columns;
 };
 
-/* A zeroed one has shown nothing. */
+/* Initialise with zeros. */
 struct screen {
-    char *shown; /* NULL: whatever is there */
+    char *shown; /* NULL if unknown */
     struct screen_size size;
 };
 
-/* Writes what has changed, and leaves the cursor below the text. Long lines go on in the next row;
- * rows that the terminal has no room for are left out. The text has no control characters but line
- * feeds; it is copied. */
+/* Redraws the changed rows, and leaves the cursor below the text. Long lines wrap, and rows that do
+ * not fit are dropped. The text is copied, and must have no control characters except line
+ * feeds. */
 void screen_show(struct screen *screen, FILE *terminal, struct screen_size size, const char *text);
 
-/* Somebody else has written on the terminal: the next text is written as a whole. */
+/* Forces a full redraw, for when another process has written to the terminal. */
 void screen_forget(struct screen *screen);
 
 #endif

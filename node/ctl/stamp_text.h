@@ -1,4 +1,4 @@
-/* node/ctl/stamp_text.h -- When something happened, by its stamp, for people and spreadsheets. */
+/* node/ctl/stamp_text.h -- Formatting of HLC stamps as a date and time. */
 #ifndef CAIRN_NODE_CTL_STAMP_TEXT_H
 #define CAIRN_NODE_CTL_STAMP_TEXT_H
 

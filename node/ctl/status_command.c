@@ -1,4 +1,4 @@
-/* The cluster at a glance. */
+/* The `status` command: an overview of the node and its cluster. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +10,7 @@
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 
-/* --- Putting it together ---------------------------------------------------------------------- */
+/* --- Collecting ------------------------------------------------------------------------------- */
 
 static size_t count_where(const json_t *list, const char *key, const char *value)
 {
@@ -77,7 +77,7 @@ static void add_board(json_t *status, const json_t *epoch)
     set(status, "boards", list);
 }
 
-/* Puts together what three answers say; what one of them cannot say yet is absent. */
+/* Merges three responses. Members that are not available yet are omitted. */
 struct ctl_answer ctl_ask_status(struct ctl *ctl)
 {
     struct ctl_answer ready = ctl_get(ctl, "/readyz");
@@ -103,7 +103,7 @@ struct ctl_answer ctl_ask_status(struct ctl *ctl)
     return (struct ctl_answer){.ok = true, .status = 200, .json = status};
 }
 
-/* --- Showing it ------------------------------------------------------------------------------- */
+/* --- Output ----------------------------------------------------------------------------------- */
 
 static long long number_of(const json_t *object, const char *key)
 {
@@ -117,7 +117,7 @@ static void show_line(const char *head, const char *text, const char *more)
     print_clean(stdout, more);
 }
 
-/* How many whole epochs have ended since the one of that name, by the node's clock. */
+/* Returns how many epochs have ended since the one in `key`, by the node's clock. */
 static long long epochs_behind(const json_t *status, const char *key)
 {
     const long long present = strtoll(print_text(status, "epoch"), NULL, 10);
@@ -171,7 +171,7 @@ static void show_status_members(const json_t *status)
     print_table(members, heads, keys);
 }
 
-/* "5", "2-7", or "-" where no range has such a number. */
+/* Appends the span of a member's values: "5", "2-7", or "-" if no range has it. */
 static void sheet_span(struct sheet *sheet, const json_t *ranges, size_t from, size_t to,
                        const char *key)
 {
@@ -206,7 +206,7 @@ static bool same_replicas(const json_t *one, const json_t *other)
     return true;
 }
 
-/* Neighbours that differ in nothing but their numbers are one row. */
+/* Adjacent ranges with the same leader and replicas share a row. */
 static void show_status_ranges(const json_t *status)
 {
     static const char *const heads[] = {"RANGES", "LEADER",   "VOTERS", "LEARNERS",
@@ -243,7 +243,7 @@ static void show_node(const json_t *status)
     }
 }
 
-/* "https    certificate until 2027-01-22" */
+/* "https    certificate valid until 2027-01-22" */
 static void show_certificate(const json_t *status)
 {
     char day[CERTIFICATE_DAY_BYTES];
@@ -255,7 +255,8 @@ static void show_certificate(const json_t *status)
     (void)fputc('\n', stdout);
 }
 
-/* "backup   has all until 2026-03-01 12:20 UTC, 28 hours ago". Below that level nobody knows. */
+/* Prints the time and age of the last backup. Below LEVEL_BACKUP_TIME the cluster does not record
+ * it. */
 static void show_backup(const json_t *status)
 {
     const long long until_ms = number_of(status, "last_backup_ms");
@@ -268,7 +269,7 @@ static void show_backup(const json_t *status)
         strftime(time, sizeof time, "%Y-%m-%d %H:%M UTC", &utc) > 0)
         (void)printf("backup   as of %s, %lld hours ago\n", time,
                      now_ms > until_ms ? (now_ms - until_ms) / 3600000 : 0);
-    else if (number_of(json_object_get(status, "level"), "level") >= BACKUP_LEVEL)
+    else if (number_of(json_object_get(status, "level"), "level") >= LEVEL_BACKUP_TIME)
         (void)puts("backup   none was taken");
 }
 
@@ -279,7 +280,7 @@ static void show_warnings(const json_t *status)
     json_array_foreach(json_object_get(status, "warnings"), i, warning)
     {
         if (json_equal(warning, json_object_get(status, "reason")))
-            continue; /* it stands in the first line */
+            continue; /* already in the first line */
         show_line("warning", json_string_value(warning), "");
         (void)fputc('\n', stdout);
     }
@@ -315,7 +316,7 @@ void ctl_show_status(const json_t *status)
     show_boards(status);
 }
 
-/* Scripts ask by it whether they may go on. */
+/* Scripts use the exit code as a readiness check. */
 int ctl_status(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     (void)arguments;

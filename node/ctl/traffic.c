@@ -5,14 +5,14 @@
 
 #define DURATIONS "cairn_commit_duration_seconds_bucket{le=\""
 
-/* What follows the text, if the line begins with it. */
+/* Returns the rest of the line if it begins with `text`, otherwise NULL. */
 static const char *after(const char *line, const char *text)
 {
     const size_t length = strlen(text);
     return strncmp(line, text, length) == 0 ? line + length : NULL;
 }
 
-/* "0.001"} 42", or "+Inf"} 42" */
+/* Parses `0.001"} 42` or `+Inf"} 42`. */
 static void take_bucket(struct traffic *traffic, const char *rest)
 {
     char *end = NULL;
@@ -24,7 +24,7 @@ static void take_bucket(struct traffic *traffic, const char *rest)
     traffic->buckets[traffic->bucket_count++].below = strtod(below, NULL);
 }
 
-/* "found"} 42": all outcomes are claims' but one. */
+/* Parses `found"} 42`. Every outcome except `reacted` is that of a claim. */
 static void take_outcome(struct traffic *traffic, const char *rest)
 {
     const char *end = strstr(rest, "\"} ");
@@ -69,7 +69,7 @@ bool traffic_read(struct traffic *ret_traffic, const char *page)
     return true;
 }
 
-/* Where that share of what came in between ends, as if a bucket's durations were spread evenly. */
+/* Estimates a quantile between the two scrapes, interpolating linearly within its bucket. */
 static double quantile(const struct traffic *before, const struct traffic *after, double share)
 {
     const size_t last = after->bucket_count - 1;

@@ -1,5 +1,6 @@
-/* Whether what people have kept of a hunt's proofs can all be true. No node is asked: nobody has to
- * trust the one that he checks. */
+/* The `proof` and `verify` commands. Verification checks that saved lists of winners, checkpoints
+ * and receipts are consistent. It works offline, so that nobody has to trust the cluster being
+ * checked. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
@@ -18,7 +19,7 @@ struct verify_kept {
     const char *file;
     struct proof_document document;
     bool is_signed;
-    struct proof_line *lines; /* of a sound list; NULL: none */
+    struct proof_line *lines; /* of a valid list, otherwise NULL */
 };
 
 struct verify {
@@ -26,8 +27,8 @@ struct verify {
     char *texts[CTL_WORDS_MAX];
     struct verify_kept *kept;
     size_t count, capacity;
-    const struct verify_kept *list; /* that all is held against; NULL: none */
-    bool own;                       /* something is of that name */
+    const struct verify_kept *list; /* the reference list, or NULL */
+    bool own;                       /* a document has the key's exact name */
     json_t *sentences;
     bool sound;
 };
@@ -48,7 +49,7 @@ static void say(struct verify *verify, const struct verify_kept *kept, bool soun
 
 /* --- Files ------------------------------------------------------------------------------------ */
 
-/* Mail programs and editors change the ends of lines, and put a mark in front. */
+/* Removes the carriage returns and the byte order mark that mail programs and editors add. */
 static size_t clean(char *text, size_t bytes)
 {
     size_t to = 0;
@@ -82,7 +83,7 @@ static uint32_t line_at(const struct proof_reader *reader)
     return line;
 }
 
-/* False: `why` says what is wrong with the file. */
+/* On failure, returns false and writes the reason to `why`. */
 static bool read_file(struct verify *verify, size_t number, const char *path, char why[600])
 {
     size_t bytes = 0;
@@ -157,13 +158,14 @@ static bool is_whole(const struct verify_kept *kept)
     return !kept->document.receipt && (kept->document.lines.bytes > 0 || kept->document.count == 0);
 }
 
-/* It is of the key's own hunt. */
+/* Returns true if the document is from the key's own hunt and cluster. */
 static bool is_own(const struct verify *verify, const struct verify_kept *kept)
 {
     return strcmp(kept->document.name.text, verify->key.name.text) == 0;
 }
 
-/* The longest one of the key's own name; if there is none, of the same hunt in another cluster. */
+/* The reference is the longest list with the key's exact name or, failing that, the longest of the
+ * same hunt in another cluster. */
 static bool is_better(const struct verify *verify, const struct verify_kept *kept)
 {
     const struct verify_kept *list = verify->list;
@@ -174,11 +176,11 @@ static bool is_better(const struct verify *verify, const struct verify_kept *kep
     return kept->document.count > list->document.count;
 }
 
-/* A list that is sound is there to hold others against. */
+/* Verifies a list. A valid one is a candidate for the reference. */
 static void check_list(struct verify *verify, struct verify_kept *kept)
 {
-    /* A line has 60 bytes and more: a checkpoint that tells of more than the text can have is
-     * wrong without any memory for them. */
+    /* A line takes at least 60 bytes, so a count that the text cannot hold is rejected before
+     * allocating. */
     uint64_t at = 0;
     enum proof_fault fault = PROOF_OTHER_COUNT;
     struct proof_line *lines = NULL;
@@ -200,18 +202,18 @@ static void check_list(struct verify *verify, struct verify_kept *kept)
         verify->list = kept;
 }
 
-/* --- Against the list ---------------------------------------------------------------------------
+/* Comparison with the reference list.
  *
- * A cluster that was restored has another id, and the same hunts, up to the backup. Whoever has
- * rewritten a list can sign it with another id, too, and say that he had to restore: so what is of
- * the cluster before counts as well, and where it disagrees nobody can tell which it was. */
+ * A restored cluster has a new id, but the same hunts up to the backup. Somebody who rewrites a
+ * list could also sign it under a new id and claim a restore. So documents from the earlier cluster
+ * count too, and a mismatch could mean either. */
 
 static bool is_of_lists_cluster(const struct verify *verify, const struct verify_kept *kept)
 {
     return strcmp(kept->document.name.text, verify->list->document.name.text) == 0;
 }
 
-/* Says that the list cannot be true beside it. */
+/* Reports that the document contradicts the reference list. */
 PRINTF_LIKE(3, 4)
 static void contradict(struct verify *verify, const struct verify_kept *kept, const char *format,
                        ...)
@@ -229,7 +231,7 @@ static void contradict(struct verify *verify, const struct verify_kept *kept, co
             kept->document.name.text);
 }
 
-/* Of two clusters. */
+/* Compares lists from two different clusters. */
 static void compare_lists(struct verify *verify, const struct verify_kept *kept)
 {
     const struct verify_kept *list = verify->list;
@@ -395,7 +397,7 @@ int ctl_verify(struct ctl *ctl, const struct ctl_arguments *arguments)
     return code != EXIT_SUCCESS || verify.sound ? code : EXIT_FAILURE;
 }
 
-/* The list goes where a file is made of it, and the key to whoever looks. */
+/* Prints the list on stdout, to be redirected to a file, and the key on stderr. */
 int ctl_proof(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     char target[CTL_TARGET_BYTES];

@@ -1,4 +1,4 @@
-/* The status as it changes, and what the node does meanwhile. */
+/* The `watch` command: the status, refreshed every second, with the node's traffic. */
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,16 +19,16 @@ static void on_interrupt(int number)
     interrupted = 1;
 }
 
-/* After Ctrl-Z the shell has written on the terminal. */
+/* After Ctrl-Z, the shell has written to the terminal. */
 static void on_continue(int number)
 {
     (void)number;
     continued = 1;
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
-/* False: the node does not say. */
+/* Returns false if the metrics are unavailable. */
 static bool ask_traffic(struct ctl *ctl, struct traffic *ret_traffic)
 {
     struct http_response response;
@@ -44,7 +44,7 @@ static void set(json_t *object, const char *key, json_t *value)
     CHECK(json_object_set_new(object, key, value) == 0);
 }
 
-/* What is not known yet is absent. */
+/* Omits values that are not known yet. */
 static json_t *describe(const struct traffic *before, const struct traffic *now)
 {
     struct traffic_rates rates;
@@ -61,7 +61,7 @@ static json_t *describe(const struct traffic *before, const struct traffic *now)
     return traffic;
 }
 
-/* The status, with the traffic since `before`, which is that until now afterwards. */
+/* Returns the status with the traffic since `before`, and updates `before`. */
 static struct ctl_answer ask(struct ctl *ctl, struct traffic *before)
 {
     struct traffic now;
@@ -73,14 +73,14 @@ static struct ctl_answer ask(struct ctl *ctl, struct traffic *before)
     return answer;
 }
 
-/* --- Showing ---------------------------------------------------------------------------------- */
+/* --- Output ----------------------------------------------------------------------------------- */
 
 static double number_of(const json_t *object, const char *key)
 {
     return json_number_value(json_object_get(object, key));
 }
 
-/* "claims   812/s here, 50 % within 1.4 ms, 99 % within 12 ms" */
+/* "claims   812/s here, p50 1.4 ms, p99 12 ms" */
 static void show_claims(const json_t *traffic)
 {
     if (json_object_get(traffic, "claims_per_s") == NULL) {
@@ -106,8 +106,8 @@ static void show(const json_t *status)
     ctl_show_status(status);
 }
 
-/* What the answer, or the complaint, looks like; the caller frees it. NULL: no memory. The GNU C
- * library lets a program put another stream in place of the standard ones. */
+/* Renders the result or error into a string, which the caller frees. Returns NULL if out of memory.
+ * glibc allows reassigning stdout and stderr. */
 static char *draw(struct ctl *ctl, struct ctl_answer *answer, int *ret_code)
 {
     char *text = NULL;
@@ -157,7 +157,7 @@ int ctl_watch(struct ctl *ctl, const struct ctl_arguments *arguments)
     (void)sigaction(SIGINT, &interrupt, NULL);
     (void)sigaction(SIGCONT, &resume, NULL);
     for (uint32_t shown = 0; shown == 0 || shown != arguments->count; shown++) {
-        /* A signal cuts this short, and the loop ends. */
+        /* A signal interrupts the sleep and ends the loop. */
         if (shown > 0)
             (void)nanosleep(&second, NULL);
         if (interrupted != 0)

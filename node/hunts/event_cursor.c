@@ -10,10 +10,10 @@
 #include "cluster/base/check.h"
 #include "proto/base64.h"
 
-/* Of each range: u16 number, u64 stamp. */
+/* Per range: u16 number, u64 stamp. */
 #define BEYOND_BYTES 10
 
-/* --- As a text -------------------------------------------------------------------------------- */
+/* --- String form ------------------------------------------------------------------------------ */
 
 void event_cursor_format(char text[EVENT_CURSOR_BYTES], const struct event_cursor *cursor)
 {
@@ -35,7 +35,7 @@ void event_cursor_format(char text[EVENT_CURSOR_BYTES], const struct event_curso
                             writer.used, sodium_base64_VARIANT_URLSAFE_NO_PADDING);
 }
 
-/* Each number has one form only. Returns what is behind it; NULL: it is none. */
+/* Accepts only the canonical form. Returns the rest of the text, or NULL if it is invalid. */
 static const char *read_cluster(uint64_t *ret_cluster, const char *text)
 {
     static const char digits[] = "0123456789abcdef";
@@ -100,7 +100,7 @@ enum status event_cursor_parse(struct event_cursor *ret_cursor, const char *text
     return STATUS_OK;
 }
 
-/* --- As positions ----------------------------------------------------------------------------- */
+/* --- Positions -------------------------------------------------------------------------------- */
 
 void event_cursor_positions(const struct event_cursor *cursor, struct event_positions *ret_told)
 {
@@ -110,7 +110,8 @@ void event_cursor_positions(const struct event_cursor *cursor, struct event_posi
         ret_told->through[cursor->beyond[i].range] = cursor->beyond[i].through;
 }
 
-/* Ranges that would tell again what they have told, or were told before to stand elsewhere. */
+/* Finds the ranges that need their own position: those that already have one, and those whose
+ * events would otherwise be repeated. */
 static void find_needed(const struct event_cursor *cursor, const struct events_answer *answer,
                         struct range_set *ret_needed)
 {
@@ -123,7 +124,7 @@ static void find_needed(const struct event_cursor *cursor, const struct events_a
     }
 }
 
-/* As many of these as there is room for. */
+/* Adds as many ranges of `from` as fit. */
 static void choose(const struct range_set *from, const struct events_answer *answer,
                    struct range_set *chosen, uint32_t *count)
 {

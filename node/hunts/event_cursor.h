@@ -1,16 +1,16 @@
-/* node/hunts/event_cursor.h -- How far somebody has read a hunt's events, as a text that he gives
- * back:
+/* node/hunts/event_cursor.h -- Cursor of a hunt's event feed: a reader's position, as a string that
+ * the reader sends back.
  *
- *   6f3c0a1e9d2b7710.7362692726475874304          cluster, and the stamp up to which nothing is
- *                                                 missing in any range
- *   6f3c0a1e9d2b7710.7362692726475874304.AAMAAA   and ranges of which he was told more
+ *   6f3c0a1e9d2b7710.7362692726475874304          the cluster id, and the stamp up to which every
+ *                                                 range has been delivered
+ *   6f3c0a1e9d2b7710.7362692726475874304.AAMAAA   the same, plus ranges delivered further
  *
- * The first form is enough: who goes on from it is told again what came behind the stamp, which a
- * quiet range moves once an epoch only. A page has the second form, or whoever waits for news would
- * get the same page at once, again and again.
+ * The first form is sufficient, but resuming from it repeats the events after the stamp, which an
+ * idle range advances only once per epoch. Pages use the second form; otherwise a long poll would
+ * return the same page immediately, over and over.
  *
- * A text has room for EVENT_CURSOR_RANGES ranges. In a larger cluster the others' events come when
- * the stamp has passed them. */
+ * A cursor holds at most EVENT_CURSOR_RANGES ranges. In a larger cluster, the events of other
+ * ranges are delivered once the stamp has passed them. */
 #ifndef CAIRN_NODE_HUNTS_EVENT_CURSOR_H
 #define CAIRN_NODE_HUNTS_EVENT_CURSOR_H
 
@@ -29,23 +29,23 @@ struct event_cursor {
     struct {
         uint32_t range;
         uint64_t through;          /* above `complete` */
-    } beyond[EVENT_CURSOR_RANGES]; /* by rising range */
+    } beyond[EVENT_CURSOR_RANGES]; /* sorted by range */
 };
 
-/* With its zero. */
+/* Including the NUL. */
 #define EVENT_CURSOR_BYTES (16 + 1 + 20 + 1 + (EVENT_CURSOR_RANGES * 10 + 2) / 3 * 4 + 1)
 
 void event_cursor_format(char text[EVENT_CURSOR_BYTES], const struct event_cursor *cursor);
-/* STATUS_INVALID: nothing that event_cursor_format writes. */
+/* Returns STATUS_INVALID for any string that event_cursor_format would not write. */
 MUST_USE enum status event_cursor_parse(struct event_cursor *ret_cursor, const char *text);
 
-/* Where to go on. */
+/* Returns the position of each range from which to resume. */
 void event_cursor_positions(const struct event_cursor *cursor, struct event_positions *ret_told);
 
-/* From the cursor that the question went on from to the one behind a page with its answer. */
+/* Advances the cursor of a query past the page that answered it. */
 void event_cursor_advance(struct event_cursor *cursor, const struct events_answer *answer);
-/* False: the event had no place in the cursor, and is to be left out of the page: it comes later.
- */
+/* Returns false if the cursor has no capacity for the event's range. The event must then be left
+ * out of the page, and is delivered later. */
 bool event_cursor_tells(const struct event_cursor *cursor, const struct hunt_event *event);
 
 #endif

@@ -1,5 +1,4 @@
-/* node/hunts/event_json.h -- One event of a hunt as JSON: the same bytes in a page and in a stream.
- */
+/* node/hunts/event_json.h -- JSON encoding of a hunt's events, identical in pages and streams. */
 #ifndef CAIRN_NODE_HUNTS_EVENT_JSON_H
 #define CAIRN_NODE_HUNTS_EVENT_JSON_H
 
@@ -11,25 +10,25 @@
 #include "cluster/values/hunt_event.h"
 #include "node/base/json_text.h"
 
-/* What a reader may see of events. */
+/* The part of an event that a reader may see. */
 enum event_view {
     EVENT_VIEW_WHOLE, /* back ends and administrators */
-    EVENT_VIEW_FINDS, /* everybody: names, treasures and points; no ids of players, no reasons */
+    EVENT_VIEW_FINDS, /* anyone: names, treasures and points, but no player ids or reasons */
 };
 
-/* The types that are told at all in a view: a bit for each. */
+/* Returns a bit for each event type that the view includes. */
 uint32_t event_view_types(enum event_view view);
 
-/* False: the event is of a treasure whose name this node has not heard yet, and is to be told a
- * moment later. */
+/* Returns false if this node does not know the name of the event's treasure yet. Delivery must then
+ * be delayed briefly. */
 bool event_json_can_name(const struct definition_names *names, const struct hunt_event *event);
 
-/* An object; `names` are the hunt's treasures. */
+/* Writes one object. `names` are those of the hunt's treasures. */
 void event_json_write(struct json_text *text, const struct definition_names *names,
                       const struct hunt_event *event, enum event_view view);
 
-/* Members that say how a hunt stands, for an object that the caller has opened: `play` in the epoch
- * `present`, `version` and `message`. */
+/* Writes the hunt's state into an object that the caller has opened: `play` in the epoch `present`,
+ * `version` and `message`. */
 void event_json_write_state(struct json_text *text, const struct hunt *hunt, uint64_t present);
 
 #endif

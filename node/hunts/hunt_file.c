@@ -32,8 +32,8 @@ static void read_rate(const struct section *top)
                                {"per_ms", {1, RATE_PER_MS_MAX}, &section.definition->rate_per_ms}});
 }
 
-/* An emoji that is of no use keeps its place, empty: the check after us counts them as the file
- * does. */
+/* An invalid emoji leaves an empty entry, so that the indexes in definition_check's errors match
+ * the file. */
 static void read_emoji(const struct section *section)
 {
     struct definition *definition = section->definition;
@@ -79,7 +79,7 @@ static void read_join(const struct section *top)
         section_fault(&section, code->line, "code", "must be 1 to 24 letters A-Z and digits");
 }
 
-/* What everybody may know besides boards and awards. */
+/* Reads what is public in addition to boards and awards. */
 static void read_public(const struct section *section)
 {
     const struct tree_node *list = section_get_list(section, "public");
@@ -112,7 +112,8 @@ static void read_plane_and_ties(const struct section *section, bool *ret_plane_k
         definition->player_timing = which == 1;
 }
 
-/* What GET answers may be put again: it has the version and its epoch, which are given anew. */
+/* A GET response can be published again, so its read-only members, such as the version and its
+ * epoch, are accepted and ignored. */
 static enum status read_head(const struct section *section)
 {
     static const char *const known[] = {"hunt",      "title",           "plane",
@@ -165,7 +166,7 @@ static void read_place(const struct section *outer, struct treasure *treasure, b
     section_get_degrees(&section, "lon", LONGITUDE_MAX, &treasure->x);
 }
 
-/* With a code a treasure may do without a place, and then has no radius either. */
+/* A treasure with a code needs no place, and without a place it has no radius. */
 static void read_site(const struct section *section, struct treasure *treasure, bool plane_known)
 {
     const enum got code = section_get_code(section, "code", &treasure->code);
@@ -217,7 +218,7 @@ static void read_unlock(const struct section *outer, struct treasure *treasure)
                              &treasure->unlock_reactions);
 }
 
-/* Without points that can be relied on, nothing is said about the floor being above them. */
+/* The floor is compared with the points only if those are valid. */
 static void read_decay(const struct section *outer, struct treasure *treasure, bool points_known)
 {
     static const char *const known[] = {"per_ms", "points", "floor", "delay_ms", NULL};
@@ -242,7 +243,7 @@ static void read_decay(const struct section *outer, struct treasure *treasure, b
         treasure->decay_delay_ms = 0;
 }
 
-/* All but `requires`, which needs the ids of all. */
+/* Reads everything except `requires`, which needs the ids of all treasures. */
 static enum status read_treasure(const struct section *section, struct treasure *treasure,
                                  bool plane_known)
 {
@@ -265,8 +266,8 @@ static enum status read_treasure(const struct section *section, struct treasure 
     return section_get_prose(section, "hint", &treasure->hint);
 }
 
-/* The place of the treasure that a requirement names; what names none becomes a place that does
- * not exist, so that the check after us counts requirements as the file does. */
+/* Returns the index of a required treasure. An unknown one becomes an out-of-range index, so that
+ * the indexes in definition_check's errors match the file. */
 static uint16_t resolve(const struct section *section, const struct name_index *ids,
                         const struct tree_node *item, uint16_t at)
 {
@@ -311,7 +312,7 @@ static bool enter_treasure(const struct section *top, const struct tree_node *it
     return item->kind == TREE_MAP;
 }
 
-/* Of more than TREASURES_MAX only so many are read; that they are too many is for the check. */
+/* Reads at most TREASURES_MAX. definition_check reports any excess. */
 static enum status read_treasures(const struct section *top, const struct tree_node *list,
                                   bool plane_known)
 {
@@ -354,8 +355,8 @@ static void check_hunt(const struct section *top, const struct name *hunt)
                   definition->hunt.text, hunt->text);
 }
 
-/* Whether the file's own faults already say what a fault found later says: the same field on the
- * same line, or a field of an item that was no mapping at all. */
+/* Returns true if a parse error already covers a later error: it has the same field and line, or
+ * the field's list item was not a mapping. */
 static bool is_covered(const struct hunt_faults *faults, uint32_t line, const char *field)
 {
     for (uint32_t i = 0; i < faults->listed; i++) {
@@ -420,7 +421,7 @@ static enum status read_hunt(const struct section *top, const struct tree *tree,
     return status;
 }
 
-/* The file's structure; a fault in it ends the reading. */
+/* Parses the syntax, stopping at the first error. */
 static enum status read_tree(const struct hunt_file *file, struct tree *tree,
                              struct tree_fault *ret_fault)
 {
@@ -477,7 +478,7 @@ enum status hunt_file_read(struct definition **ret_definition, const struct hunt
     return status;
 }
 
-/* Their lines are not kept: it is read again for them. */
+/* Line numbers are not kept, so this parses the file again. */
 static void add_listed(const struct hunt_file *file, const struct definition_fault *list,
                        uint32_t count, struct hunt_faults *faults)
 {

@@ -1,18 +1,18 @@
-/* node/hunts/hunt_file.h -- Reading a hunt file, YAML or JSON, into a definition.
+/* node/hunts/hunt_file.h -- Parser of hunt files, in YAML or JSON.
  *
- * Every fault is reported with the line and the field that it is about, but a syntax fault ends the
- * reading and is then the only one. What can mean one thing only is taken as people, spreadsheets
- * and programs write it; what could mean two is a fault. tree.h says what a file may look like; of
- * its values:
+ * Every error is reported with its line and field, except that a syntax error stops parsing and is
+ * the only one reported. Unambiguous values are accepted as people, spreadsheets and programs write
+ * them; ambiguous ones are rejected. tree.h describes the syntax. The rules for values are:
  *
- * - A plain scalar of YAML is a text where a text is expected (`id: 7` is the id "7"). null and ~
- *   say that a key is not given. An empty title or hint is none.
- * - Whole numbers are decimal, in quotes or not; 12.0 is one, 1.000 is none: it may be a thousand.
- * - Degrees are decimal with or without an exponent, taken digit by digit (never through floating
- *   point) and rounded to 1e-7 degrees, halves away from zero.
- * - Times are RFC 3339 with T or a space and Z or an offset, quoted or not; digits beyond
- *   milliseconds must be zeros; no leap seconds; years 1970 to 9999.
- * - true and false are yes and no, on and off as well, in any case. */
+ * - A plain YAML scalar is a string where one is expected (`id: 7` is the id "7"). null and ~ mean
+ *   that a key is absent, as does an empty title or hint.
+ * - Whole numbers are decimal, quoted or not. 12.0 is accepted, but not 1.000, which may mean a
+ *   thousand.
+ * - Degrees are decimal, with an optional exponent. They are parsed digit by digit, never through
+ *   floating point, and rounded to 1e-7 degrees, halves away from zero.
+ * - Times are RFC 3339, quoted or not, with T or a space, and Z or an offset. Digits beyond
+ *   milliseconds must be zeros. Years are 1970 to 9999, without leap seconds.
+ * - Booleans are true, yes, on, false, no or off, in any case. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_H
 
@@ -29,27 +29,27 @@ enum hunt_file_format {
     HUNT_FILE_JSON,
 };
 
-/* A file as it came; all of it stays the caller's. */
+/* An unparsed file. All pointers are borrowed. */
 struct hunt_file {
     const char *text;
     size_t size;
     enum hunt_file_format format;
-    const struct name *hunt; /* the hunt that it must be of; NULL: any */
+    const struct name *hunt; /* the required hunt id, or NULL for any */
 };
 
-/* Reads the file into a new definition that passes definition_check, with treasures in the file's
- * order and without numbers. STATUS_INVALID: *faults says why; STATUS_TOO_LARGE: more than
- * HUNT_FILE_BYTES_MAX bytes; STATUS_NO_MEMORY. */
+/* Parses the file into a new definition that passes definition_check. Its treasures are in file
+ * order and not yet numbered. Returns STATUS_INVALID with the errors in *faults, STATUS_TOO_LARGE
+ * above HUNT_FILE_BYTES_MAX, or STATUS_NO_MEMORY. */
 MUST_USE enum status hunt_file_read(struct definition **ret_definition,
                                     const struct hunt_file *file, struct hunt_faults *faults);
 
-/* Adds what was found wrong with the definition of a file elsewhere (definition_check_change), each
- * with the line of its field. Reads the file's structure again when there is anything to add. */
+/* Adds errors that were found later (by definition_check_change), each with the line of its field.
+ * Parses the file again if there are any. */
 void hunt_file_add(const struct hunt_file *file, const struct definition_faults *found,
                    struct hunt_faults *faults);
 
-/* Notes what a file that was read may not say as it was meant: a text that ends at a comment,
- * latitude and longitude exchanged. Reads the file's structure again. */
+/* Warns about valid but unlikely values, such as text cut off by a comment or swapped coordinates.
+ * Parses the file again. */
 void hunt_file_note(const struct hunt_file *file, const struct definition *definition,
                     struct hunt_faults *notes);
 

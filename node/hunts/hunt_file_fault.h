@@ -1,4 +1,4 @@
-/* node/hunts/hunt_file_fault.h -- What is wrong with a hunt file, and on which line. */
+/* node/hunts/hunt_file_fault.h -- Validation errors of a hunt file, with their line numbers. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_FAULT_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_FAULT_H
 
@@ -6,21 +6,21 @@
 
 #include "cluster/base/status.h"
 
-/* So many faults are kept; further ones are only counted. */
+/* Errors beyond this limit are only counted. */
 #define HUNT_FAULTS_MAX 1000
 
 struct hunt_fault {
-    uint32_t line;    /* from 1; 0: no line of the file */
-    char field[80];   /* "treasures[3].radius"; "": the file as a whole */
-    char detail[160]; /* a sentence for people, UTF-8 */
+    uint32_t line;    /* from 1; 0 if there is no line */
+    char field[80];   /* "treasures[3].radius"; "" for the whole file */
+    char detail[160]; /* the message, in UTF-8 */
 };
 
-/* Faults by line, then as they were found. All zeros: none. */
+/* Sorted by line, then in the order found. A zeroed struct is empty. */
 struct hunt_faults {
-    struct hunt_fault *list; /* its own; hunt_faults_fini frees it */
+    struct hunt_fault *list; /* freed by hunt_faults_fini */
     uint32_t listed;
     uint32_t capacity;
-    uint32_t count; /* above `listed`: there were more, about so many */
+    uint32_t count; /* the total; approximate if above `listed` */
 };
 
 void hunt_faults_fini(struct hunt_faults *faults);

@@ -33,7 +33,8 @@ void hunt_note_remarks(const struct tree *tree, struct hunt_faults *notes)
 
 /* --- Latitude and longitude ------------------------------------------------------------------- */
 
-/* In 1e-7 degrees. A walk is hardly wider than the first, and nobody leaves it by the second. */
+/* In 1e-7 degrees. A hunt is rarely wider than NEAR, and a treasure is not plausibly FAR from the
+ * rest. */
 #define NEAR_DEGREES INT64_C(20000000)
 #define FAR_DEGREES  INT64_C(50000000)
 
@@ -55,7 +56,7 @@ static int64_t apart(int32_t a, int32_t b)
     return llabs((int64_t)a - b);
 }
 
-/* Of the treasures that have a place: there are `count`. */
+/* Returns the median x or y of the `count` treasures that have a place. */
 static int32_t middle(const struct definition *definition, uint16_t count, bool of_x)
 {
     int32_t values[TREASURES_MAX];
@@ -104,8 +105,8 @@ void hunt_note_places(const struct tree *tree, const struct definition *definiti
 
 /* --- Codes ------------------------------------------------------------------------------------ */
 
-/* Of eight random letters and digits there are three million million, of eight digits a hundred
- * million, which one phone has tried in a day. */
+/* Eight random letters and digits give 3e12 codes. Eight digits give 1e8, which one phone can try
+ * in a day. */
 #define SAFE_LETTERS 8
 #define SAFE_DIGITS  12
 

@@ -21,14 +21,15 @@ static size_t digits(const char *text)
     return count;
 }
 
-/* The digits before the point of a JSON number: at least one, and none after a leading zero. */
+/* Counts the digits before the point. As in JSON, a leading zero must stand alone; otherwise
+ * returns 0. */
 static size_t whole_digits(const char *text)
 {
     const size_t count = digits(text);
     return count > 1 && text[0] == '0' ? 0 : count;
 }
 
-/* Takes a sign, if there is one. */
+/* Skips an optional sign. Returns true for a minus. */
 static bool take_sign(const char **text)
 {
     const bool negative = **text == '-';
@@ -43,7 +44,7 @@ enum status scalar_whole(const char *text, int64_t *ret_value)
     if (count == 0)
         return STATUS_INVALID;
     const char *rest = text + count;
-    /* Not 1.000, which is a thousand to many. */
+    /* Reject 1.000, which means a thousand in many countries. */
     if (strcmp(rest, "") != 0 && strcmp(rest, ".0") != 0 && strcmp(rest, ".00") != 0)
         return STATUS_INVALID;
     if (count > 18)
@@ -55,7 +56,7 @@ enum status scalar_whole(const char *text, int64_t *ret_value)
     return STATUS_OK;
 }
 
-/* A decimal number taken apart; nothing is copied. */
+/* The parts of a decimal number, pointing into its text. */
 struct decimal {
     bool negative;
     const char *whole;
@@ -65,8 +66,8 @@ struct decimal {
     int exponent;
 };
 
-/* Beyond this an exponent only says "huge" or "nothing"; a hunt file has no room for the digits
- * that could make up for it. */
+/* Exponents are clamped to this. A hunt file is too small for enough digits to offset a larger
+ * one. */
 #define EXPONENT_MAX 10000000
 
 static bool split_exponent(const char *text, int *ret_exponent)
@@ -117,14 +118,14 @@ enum status scalar_degrees(const char *text, int32_t limit, int32_t *ret_value)
     if (!split_decimal(text, &decimal))
         return STATUS_INVALID;
 
-    int64_t value = 0; /* 1e-7 degrees, cut off */
-    bool up = false;   /* what was cut off is half of one or more */
-    bool rest = false; /* something was cut off */
+    int64_t value = 0; /* 1e-7 degrees, truncated */
+    bool up = false;   /* the remainder is at least half a unit */
+    bool rest = false; /* the remainder is not zero */
     const size_t count = decimal.whole_count + decimal.fraction_count;
     for (size_t i = 0; i < count; i++) {
         const char digit =
             i < decimal.whole_count ? decimal.whole[i] : decimal.fraction[i - decimal.whole_count];
-        /* The digit stands for digit x 10^power of 1e-7 degrees. */
+        /* The digit's value is digit x 10^power units. */
         const int64_t power = (int64_t)decimal.whole_count - 1 - (int64_t)i + decimal.exponent + 7;
         if (digit == '0')
             continue;
@@ -144,9 +145,9 @@ enum status scalar_degrees(const char *text, int32_t limit, int32_t *ret_value)
     return STATUS_OK;
 }
 
-/* Days from 1970-01-01 to a date of the proleptic Gregorian calendar, and back. Source: H. Hinnant,
- * "chrono-Compatible Low-Level Date Algorithms": years are counted from March, so that the leap day
- * is a year's last. */
+/* Conversion between days since 1970-01-01 and the proleptic Gregorian calendar. From H. Hinnant,
+ * "chrono-Compatible Low-Level Date Algorithms": years start in March, so that the leap day comes
+ * last. */
 static int64_t days_of_date(int64_t year, int64_t month, int64_t day)
 {
     year -= month <= 2;
@@ -180,8 +181,7 @@ static int64_t days_in_month(int64_t year, int64_t month)
     return month == 2 && leap ? 29 : days[month - 1];
 }
 
-/* Reads a text against a form: a digit stands for a digit, any other character for itself. False:
- * it does not begin like that. */
+/* Returns true if the text begins with the pattern `form`, in which a digit matches any digit. */
 static bool follows(const char *text, const char *form)
 {
     for (; *form != '\0'; form++, text++) {
@@ -199,7 +199,7 @@ static int64_t number(const char *text, size_t length)
     return value;
 }
 
-/* The fraction after the seconds, with its point; none is 0 ms. */
+/* Parses the optional fraction of a second, with its point. */
 static bool take_fraction(const char **text, int64_t *ret_ms)
 {
     *ret_ms = 0;
@@ -217,7 +217,8 @@ static bool take_fraction(const char **text, int64_t *ret_ms)
     return count > 0;
 }
 
-/* Z, UTC or an offset, up to the end; STATUS_TRUNCATED: there is none. */
+/* Parses Z, UTC or an offset, which must end the text. Returns STATUS_TRUNCATED if it is
+ * missing. */
 static enum status take_offset(const char *text, int64_t *ret_minutes)
 {
     text += strspn(text, " ");
@@ -238,7 +239,7 @@ static enum status take_offset(const char *text, int64_t *ret_minutes)
     return STATUS_OK;
 }
 
-/* A date, and what is between it and the time of day. In days since 1970. */
+/* Parses a date into days since 1970, and skips the separator after it. */
 static bool take_date(const char **text, int64_t *ret_days)
 {
     const char *at = *text;
@@ -258,7 +259,7 @@ static bool take_date(const char **text, int64_t *ret_days)
     return true;
 }
 
-/* The time of day in ms, with or without seconds. */
+/* Parses the time of day into milliseconds. Seconds are optional. */
 static bool take_clock(const char **text, int64_t *ret_ms)
 {
     const char *at = *text;

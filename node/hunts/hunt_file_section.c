@@ -36,7 +36,7 @@ void section_fault(const struct section *section, uint32_t line, const char *key
     hunt_fault(section->faults, line, field, "%s", text);
 }
 
-/* `{ lat: 43,6942 }` is a lat of 43 and a key 6942 without a value. */
+/* YAML parses `{ lat: 43,6942 }` as a lat of 43 and a key 6942 without a value. */
 static bool is_after_comma(const struct tree_node *before, const struct tree_node *node)
 {
     return before != NULL && before->kind == TREE_SCALAR && tree_is_empty(node) &&
@@ -72,7 +72,8 @@ static void reject_key(const struct section *section, const char *const *known,
 
 void section_keys(const struct section *section, const char *const *known)
 {
-    /* Kept, and not looked up again for each: a file may repeat a key ten thousand times. */
+    /* Cached instead of looked up for each duplicate: a file may repeat a key ten thousand
+     * times. */
     const struct tree_node *first[SECTION_KEYS_MAX] = {0};
     const struct tree_node *before = NULL;
     for (const struct tree_node *node = section->map->first; node != NULL;
@@ -91,7 +92,7 @@ void section_keys(const struct section *section, const char *const *known)
     }
 }
 
-/* The member of this key; NULL: there is none, or it says null, which is the same. */
+/* Returns the member, or NULL if it is missing or null. */
 static const struct tree_node *find(const struct section *section, const char *key)
 {
     const struct tree_node *node = tree_member(section->map, key);
@@ -110,7 +111,7 @@ void section_require(const struct section *section, const char *key)
         section_fault(section, node != NULL ? node->line : section->map->line, key, "is missing");
 }
 
-/* Reports a value that is not what it must be, with what it is. */
+/* Reports an invalid value, quoting it after the requirement. */
 PRINTF_LIKE(4, 5)
 static enum got refuse_value(const struct section *section, const struct tree_node *node,
                              const char *key, const char *must, ...)
@@ -131,7 +132,7 @@ static enum got refuse_value(const struct section *section, const struct tree_no
     return GOT_FAULT;
 }
 
-/* The scalar as a text, or NULL: it is none in this notation. */
+/* Returns true if the node is a string in this file format. */
 static bool is_text(const struct section *section, const struct tree_node *node)
 {
     return node->kind == TREE_SCALAR && !tree_is_empty(node) && !tree_is_null(node) &&
@@ -148,7 +149,7 @@ static bool is_digits(const char *text, size_t length)
     return length > 0 && strspn(text, "0123456789") >= length;
 }
 
-/* Whether somebody has written a number as half of Europe does: 43,6942. */
+/* Detects a number with a decimal comma, such as 43,6942. */
 static bool has_decimal_comma(const char *text)
 {
     text += text[0] == '-' || text[0] == '+';
@@ -214,7 +215,7 @@ enum got section_get_time(const struct section *section, const char *key, int64_
     const struct tree_node *node = find(section, key);
     if (node == NULL)
         return GOT_NOTHING;
-    /* Of JSON's plain words none has a time's form. */
+    /* No unquoted JSON value can look like a time, so the format need not be checked. */
     switch (scalar_time(node->kind == TREE_SCALAR ? node->word : "", ret_time_ms)) {
     case STATUS_OK:
         return GOT_VALUE;

@@ -1,5 +1,5 @@
-/* node/hunts/hunt_file_section.h -- One map of a hunt file being read: typed values by key, every
- * fault reported where it stands. How strictly values are read is said in hunt_file.h. */
+/* node/hunts/hunt_file_section.h -- Typed access to one mapping of a hunt file. Each error is
+ * reported with its line and path. hunt_file.h gives the rules for values. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_SECTION_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_SECTION_H
 
@@ -12,54 +12,55 @@
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"
 
-/* The longest path before a key, "treasures[60000].window.", and its zero. */
+/* Fits the longest path before a key, "treasures[60000].window.", and a NUL. */
 #define SECTION_PATH_BYTES 40
 
-/* Keys that one map may know, and the NULL after them. */
+/* The maximum number of known keys in a mapping, including the final NULL. */
 #define SECTION_KEYS_MAX 24
 
-/* The longest piece of the file that a fault quotes, with a zero. */
+/* The longest excerpt that an error quotes, including the NUL. */
 #define QUOTED_BYTES 40
 
 struct section {
     const struct tree_node *map;
     struct hunt_faults *faults;
-    struct definition *definition; /* what is being filled */
+    struct definition *definition; /* being filled in */
     bool json;
     char path[SECTION_PATH_BYTES]; /* "treasures[3].window."; "" at the top */
 };
 
-/* Outputs are touched by GOT_VALUE only. */
+/* Outputs are written only with GOT_VALUE. */
 enum got {
-    GOT_NOTHING, /* the key is not there */
-    GOT_FAULT,   /* its value is of no use, which was reported */
+    GOT_NOTHING, /* the key is absent */
+    GOT_FAULT,   /* the value is invalid, and was reported */
     GOT_VALUE,
 };
 
 struct limits {
-    int64_t low, high; /* both allowed */
+    int64_t low, high; /* inclusive */
 };
 
-/* A piece of the file for a message: cut at a character, without control characters. Returns
- * `text`. */
+/* Copies an excerpt for a message, truncated at a character boundary and with control characters
+ * replaced. Returns `text`. */
 const char *quoted(char text[QUOTED_BYTES], const char *from);
 
-/* Reports a fault of the member `key`; a name that is no word is shortened. */
+/* Reports an error in the member `key`, whose name goes through quoted(). */
 PRINTF_LIKE(4, 5)
 void section_fault(const struct section *section, uint32_t line, const char *key,
                    const char *detail, ...);
 
-/* Reports members that are not among the known (the last is NULL) and those that come again; the
- * first one counts. */
+/* Reports unknown keys, each with the nearest known one, and duplicates. `known` ends with NULL. Of
+ * duplicates, the first counts. */
 void section_keys(const struct section *section, const char *const *known);
 
-/* There is such a member, and it does not say null. */
+/* Returns true if the member exists and is not null. */
 bool section_has(const struct section *section, const char *key);
 
-/* Reports that there is no such member, or that it says null. */
+/* Reports an error if the member is missing or null. */
 void section_require(const struct section *section, const char *key);
 
-/* A scalar as a word, without spaces around it; NULL: it is no text in this notation. */
+/* Returns the scalar without surrounding spaces, or NULL if it is not a string in this file
+ * format. */
 const char *section_word(const struct section *section, const struct tree_node *node);
 
 enum got section_get_number(const struct section *section, const char *key, struct limits limits,
@@ -68,23 +69,23 @@ enum got section_get_span(const struct section *section, const char *key, struct
                           int64_t *ret_value);
 enum got section_get_time(const struct section *section, const char *key, int64_t *ret_time_ms);
 
-/* One of two words: 0 or 1. */
+/* Reads one of two words, as 0 or 1. */
 enum got section_get_word(const struct section *section, const char *key,
                           const char *const words[2], unsigned *ret_which);
 
 void section_get_flag(const struct section *section, const char *key, bool *ret_flag);
 
-/* These are required. */
+/* These three keys are required. */
 enum got section_get_coordinate(const struct section *section, const char *key, int32_t *ret_value);
 void section_get_degrees(const struct section *section, const char *key, int32_t limit,
                          int32_t *ret_value);
 void section_get_name(const struct section *section, const char *key, struct name *ret_name);
 
-/* A code as people type it (values/code.h). */
+/* Reads a code, normalised as in cluster/values/code.h. */
 enum got section_get_code(const struct section *section, const char *key, struct code *ret_code);
 
-/* Two required numbers that only make sense together. Faulty or missing: both become 0, so that no
- * check stumbles over one of them. True: both are there. */
+/* Two required numbers that are meaningful only together. If either is missing or invalid, both
+ * become 0 to avoid follow-on errors, and section_get_pair returns false. */
 struct hunt_file_section_pair {
     const char *key;
     struct limits limits;
@@ -92,14 +93,17 @@ struct hunt_file_section_pair {
 };
 bool section_get_pair(const struct section *section, const struct hunt_file_section_pair pair[2]);
 
-/* A text for people, copied into the definition; an empty one is none. STATUS_NO_MEMORY. */
+/* Copies free text into the definition. An empty string counts as absent. May return
+ * STATUS_NO_MEMORY. */
 MUST_USE enum status section_get_prose(const struct section *section, const char *key,
                                        const char **ret_prose);
 
-/* The map below `key`. False: there is none; if something else is there, that was reported. */
+/* Enters the mapping under `key`. Returns false if it is absent or has another type, and reports
+ * the latter. */
 bool section_enter(const struct section *outer, const char *key, struct section *ret_inner);
 
-/* The list below `key`; NULL: there is none; if something else is there, that was reported. */
+/* Returns the list under `key`, or NULL if it is absent or has another type, and reports the
+ * latter. */
 const struct tree_node *section_get_list(const struct section *section, const char *key);
 
 #endif

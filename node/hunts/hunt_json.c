@@ -6,8 +6,8 @@
 #include "cluster/base/check.h"
 #include "node/hunts/hunt_file_scalar.h"
 
-/* Members are added by a chain of `ok = ok && set(...)`: jansson's *_new functions take a value and
- * free it on failure, and refuse NULL, so nothing is lost on the way. */
+/* Callers chain `ok = ok && set(...)`. Nothing leaks, because jansson's *_new functions free the
+ * value on failure and reject NULL. */
 static bool set(json_t *object, const char *key, json_t *value)
 {
     return json_object_set_new(object, key, value) == 0;
@@ -48,8 +48,8 @@ static json_t *emoji_json(const struct definition *definition)
     return NULL;
 }
 
-/* Division by 10^7 gives the double nearest to the decimal fraction, which HUNT_JSON_DIGITS digits
- * show as that fraction. */
+/* Division by 10^7 gives the double nearest to the decimal value, which prints exactly with
+ * HUNT_JSON_DIGITS digits. */
 static json_t *place_json(const struct definition *definition, const struct treasure *treasure)
 {
     if (definition->plane == PLANE_FLAT)

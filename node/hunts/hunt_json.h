@@ -1,6 +1,6 @@
-/* node/hunts/hunt_json.h -- A definition as JSON, in the shape of a hunt file: what GET
- * /v1/hunts/{hunt} answers. Reading it back gives the same definition. It has the codes of
- * treasures, so it is for administrators only. */
+/* node/hunts/hunt_json.h -- JSON encoding of a definition, in the shape of a hunt file: the
+ * response to GET /v1/hunts/{hunt}. Parsing it gives the same definition. It includes treasure
+ * codes, so it is for administrators only. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_JSON_H
 #define CAIRN_NODE_HUNTS_HUNT_JSON_H
 
@@ -8,12 +8,12 @@
 
 #include "cluster/hunt/definition.h"
 
-/* Digits that show degrees of 1e-7 as they were given: dump with
- * JSON_REAL_PRECISION(HUNT_JSON_DIGITS). With jansson's 17 they still read back the same. */
+/* Dump with JSON_REAL_PRECISION(HUNT_JSON_DIGITS) to show degrees as they were given. With
+ * jansson's default of 17 digits they still round-trip. */
 #define HUNT_JSON_DIGITS 15
 
-/* A new object, the caller's; what is absent is left out, empty lists and defaults are there. The
- * definition must be one that definition_check finds nothing in. NULL: no memory. */
+/* Returns a new object, or NULL if out of memory. Absent values are omitted; empty lists and
+ * defaults are included. The definition must pass definition_check. */
 json_t *hunt_json(const struct definition *definition);
 
 #endif

@@ -7,11 +7,11 @@
 #include "cluster/hunt/definition_index.h"
 #include "node/hunts/hunt_file_scalar.h"
 
-/* Of a great circle on the sphere of the earth's mean radius; enough to say how far a walk is. */
+/* Along a great circle, at the earth's mean radius. Precise enough for a summary. */
 #define METRES_PER_DEGREE 111195.0
 
 struct extent {
-    int32_t west, south, east, north; /* flat: the least and the greatest x and y */
+    int32_t west, south, east, north; /* on a flat plane, the bounds of x and y */
 };
 
 static struct extent measure(const struct definition *definition)
@@ -122,7 +122,7 @@ static bool same_text(const char *a, const char *b)
     return a == b || (a != NULL && b != NULL && strcmp(a, b) == 0);
 }
 
-/* Requirements are places in their own version's list: what they name is compared. */
+/* Requirements are indexes into their own version, so the ids are compared. */
 static bool same_requires(const struct definition *before, const struct treasure *a,
                           const struct definition *after, const struct treasure *b)
 {
@@ -164,7 +164,7 @@ static void index_ids(struct name_index *index, const struct definition *definit
     name_index_sort(index);
 }
 
-/* The ids of `definition` that `other` does not have. */
+/* Writes the ids that are in `definition` but not in `other`. */
 static void write_missing(struct json_text *text, const char *key,
                           const struct definition *definition, const struct name_index *other)
 {

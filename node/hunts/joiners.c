@@ -13,8 +13,8 @@ struct span {
     uint16_t first, last;
 };
 
-/* Arabic letters, of all languages that are written with them, that join the next one, and those
- * that join the one before: Unicode's Joining_Type. */
+/* Letters of the Arabic script that join the next letter, and those that join the previous one, by
+ * Unicode's Joining_Type. */
 static const struct span join_next[] = {
     {0x0620, 0x0620}, {0x0626, 0x0626}, {0x0628, 0x0628}, {0x062a, 0x062e}, {0x0633, 0x063f},
     {0x0641, 0x0647}, {0x0649, 0x064a}, {0x066e, 0x066f}, {0x0678, 0x0687}, {0x069a, 0x06bf},
@@ -43,7 +43,7 @@ static bool is_pictograph(int32_t character)
            UTF8PROC_BOUNDCLASS_EXTENDED_PICTOGRAPHIC;
 }
 
-/* Marks, and colours of skin. */
+/* Returns true for marks and skin tone modifiers. */
 static bool extends(int32_t character)
 {
     return !joiner_is(character) &&
@@ -62,7 +62,7 @@ static bool is_mark(int32_t character)
     return category >= UTF8PROC_CATEGORY_MN && category <= UTF8PROC_CATEGORY_ME;
 }
 
-/* 0: the text is over. */
+/* Returns 0 at the end of the text. */
 static int32_t next_of(const char **text)
 {
     utf8proc_int32_t character = 0;

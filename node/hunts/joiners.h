@@ -1,24 +1,25 @@
-/* node/hunts/joiners.h -- The two invisible characters that names may have after all: U+200D makes
- * one emoji of several, and joins letters in scripts of India and Sri Lanka; U+200C keeps letters
- * apart, there and in Persian. Only where what is seen depends on them (Unicode Standard Annex 31,
- * 2.3; Technical Standard 51, 1.4.4): anywhere else they would make two names that look alike. */
+/* node/hunts/joiners.h -- Rules for the two invisible characters that player names may contain.
+ * U+200D (zero-width joiner) combines emoji, and joins letters in the scripts of India and Sri
+ * Lanka. U+200C (zero-width non-joiner) separates letters there and in Persian. They are allowed
+ * only where they affect rendering (Unicode Standard Annex 31, 2.3; Technical Standard 51, 1.4.4).
+ * Elsewhere they would permit different names that look alike. */
 #ifndef CAIRN_NODE_HUNTS_JOINERS_H
 #define CAIRN_NODE_HUNTS_JOINERS_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* What stands before the next character; zeroed at the beginning of a text. */
+/* The context before the next character. Zero it at the start of a text. */
 struct joined_player {
-    int32_t base; /* the last character that only marks have followed */
-    bool virama;  /* the last one silences a vowel */
+    int32_t base; /* the last character that is not a mark */
+    bool virama;  /* the last character is a virama */
 };
 
 void joined_pass(struct joined_player *joined, int32_t character);
 
 bool joiner_is(int32_t character);
 
-/* Whether the joiner changes what is seen; `rest` is the text after it, UTF-8 that was checked. */
+/* Returns true if the joiner affects rendering. `rest` is the valid UTF-8 that follows it. */
 bool joiner_shows(const struct joined_player *joined, int32_t joiner, const char *rest);
 
 #endif

@@ -9,7 +9,7 @@
 
 #include "node/hunts/joiners.h"
 
-/* What a character does that a name may not have; NULL: nothing. */
+/* Describes a forbidden character. Returns NULL if it is allowed. */
 static const char *refusal_of(utf8proc_int32_t character)
 {
     switch (utf8proc_category(character)) {
@@ -29,7 +29,7 @@ static const char *refusal_of(utf8proc_int32_t character)
     }
 }
 
-/* Not a space, nor something that only changes the character before it, nor a blank letter. */
+/* Returns false for spaces, combining marks and blank letters. */
 static bool can_be_seen(utf8proc_int32_t character)
 {
     const utf8proc_category_t category = utf8proc_category(character);
@@ -76,7 +76,7 @@ enum status player_name_read(struct player_name *ret_name, const char *text,
     utf8proc_uint8_t *composed = NULL;
     if (text[0] == '\0')
         return player_name_set(ret_name, NULL, 0);
-    /* However it is spelled, 40 characters take less. */
+    /* No normalisation form needs this many bytes for 40 characters. */
     if (strlen(text) > 10 * (size_t)PLAYER_NAME_BYTES_MAX) {
         (void)snprintf(ret_fault->text, sizeof ret_fault->text, "has more than %d characters",
                        PLAYER_NAME_CHARACTERS_MAX);

@@ -1,7 +1,7 @@
-/* node/hunts/player_name.h -- Which names players may have: 1 to 40 characters that can be seen, in
- * one spelling (NFC), and nothing that would do anything where the name is shown: no control or
- * formatting characters, among them those that turn the direction of writing, and no line breaks.
- * Joiners are taken where they show (joiners.h). */
+/* node/hunts/player_name.h -- Validation of player names. A name has 1 to 40 characters, not all
+ * invisible, and is normalised to NFC. It must not affect its surroundings when displayed: control
+ * characters, formatting characters (including bidirectional controls) and line breaks are
+ * rejected. Joiners are allowed where they affect rendering (joiners.h). */
 #ifndef CAIRN_NODE_HUNTS_PLAYER_NAME_H
 #define CAIRN_NODE_HUNTS_PLAYER_NAME_H
 
@@ -11,11 +11,11 @@
 #define PLAYER_NAME_CHARACTERS_MAX 40
 
 struct name_fault {
-    char text[160]; /* the rest of a sentence about the name */
+    char text[160]; /* completes "the name ..." */
 };
 
-/* Reads UTF-8 as somebody typed it; "" is no name. STATUS_INVALID: *ret_fault says why;
- * STATUS_NO_MEMORY. */
+/* Validates and normalises UTF-8 input; "" means no name. Returns STATUS_INVALID with the reason in
+ * *ret_fault, or STATUS_NO_MEMORY. */
 MUST_USE enum status player_name_read(struct player_name *ret_name, const char *text,
                                       struct name_fault *ret_fault);
 

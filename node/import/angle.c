@@ -6,7 +6,8 @@
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/import/plain.h"
 
-/* Numbers are read as billionths; so many seconds of an arc still fit into 64 bits. */
+/* Numbers are parsed as billionths. WHOLE_MAX degrees, in billionths of an arcsecond, fit into 64
+ * bits. */
 #define BILLION   INT64_C(1000000000)
 #define WHOLE_MAX INT64_C(999999)
 
@@ -25,7 +26,7 @@ struct number {
     bool fraction, comma;
 };
 
-/* A whole number that is too large for any angle stays too large. */
+/* The whole part saturates at WHOLE_MAX, which is too large for any angle. */
 static bool take_number(const char **text, struct number *ret_number)
 {
     const char *at = *text;
@@ -49,7 +50,7 @@ static bool take_number(const char **text, struct number *ret_number)
     return true;
 }
 
-/* N, S, E, W or O; 0: none of them. */
+/* Returns N, S, E, W or O, or 0 if there is no such letter. */
 static char take_letter(const char **text)
 {
     static const char letters[] = "NSEWOnsewo";
@@ -60,16 +61,17 @@ static char take_letter(const char **text)
     return letters[(found - letters) % 5];
 }
 
-/* What is being put together: the angle as it is written. */
+/* The parts of an angle parsed so far. */
 struct parts {
     int64_t sum; /* billionths of a second of arc */
     unsigned count;
-    bool marked; /* a sign says which part is which */
+    bool marked; /* a unit sign identifies a part */
     bool minus, fraction, comma;
     char letter;
 };
 
-/* The next of degrees, minutes and seconds. False: it is not there, or belongs to another angle. */
+/* Parses the next of degrees, minutes and seconds. Returns false if it is missing or belongs to the
+ * next angle. */
 static bool take_part(const char **text, struct parts *parts)
 {
     static const char marks[] = {PLAIN_DEGREE, '\'', '"'};
@@ -135,7 +137,7 @@ static enum status put_together(const struct parts *parts, struct angle *ret_ang
     return STATUS_OK;
 }
 
-/* 52.516.300: a spreadsheet took 52.516300 for a large number. */
+/* Detects 52.516.300, which results when a spreadsheet reads 52.516300 as an integer. */
 static bool is_grouped(const char *plain)
 {
     const char *point = plain + strcspn(plain, ".,");
@@ -153,7 +155,7 @@ enum status angle_read(const char *text, struct angle *ret_angle)
     struct angle angle = {0};
     struct parts parts;
     plain_text(plain, text);
-    /* As programs write it, with an exponent where they like. */
+    /* A plain decimal number, possibly with an exponent. */
     if (scalar_degrees(plain, LONGITUDE_MAX, &angle.value) == STATUS_OK) {
         angle.whole = strpbrk(plain, ".eE") == NULL;
         *ret_angle = angle;
@@ -182,7 +184,7 @@ enum status angle_read_pair(const char *text, struct angle ret_angles[2])
             at += strspn(at, " ,;/");
     }
     at += *at == ')';
-    /* 52 30 13 22: nobody can tell where the second one begins. */
+    /* Without letters or unit signs, the two angles must have the same number of parts. */
     const bool told = parts[0].letter != '\0' || parts[0].marked;
     if (*at != '\0' || (!told && parts[0].count != parts[1].count))
         return STATUS_INVALID;

@@ -1,9 +1,9 @@
-/* node/import/angle.h -- Latitudes and longitudes as people, maps and devices write them:
+/* node/import/angle.h -- Parser of latitudes and longitudes as people, maps and devices write them:
  *
  *   52.5163   52,5163   -13.3777   52.5163° N   N 52° 30.978'   52 30.978 N   52°30'58.7"N
  *
  * Only the last of degrees, minutes and seconds may have a fraction. A comma between two digits is
- * a decimal one. Pure. */
+ * a decimal comma. Pure. */
 #ifndef CAIRN_NODE_IMPORT_ANGLE_H
 #define CAIRN_NODE_IMPORT_ANGLE_H
 
@@ -20,17 +20,17 @@ enum axis {
 
 struct angle {
     int32_t value;  /* 1e-7 degrees, rounded, within 180 degrees; south and west are negative */
-    enum axis axis; /* that its letter names */
+    enum axis axis; /* from its compass letter */
     bool comma;     /* it was written with a decimal comma */
     bool whole;     /* it has neither a fraction nor minutes */
 };
 
-/* The text is one angle. STATUS_INVALID: it is none; STATUS_TOO_LARGE: beyond 180 degrees, or
- * grouped as a large number is; STATUS_CONFLICT: its letter is O, which is east to some and west to
- * others. */
+/* Parses one angle. Returns STATUS_INVALID if it is malformed, STATUS_TOO_LARGE if it exceeds 180
+ * degrees or has thousands separators, or STATUS_CONFLICT for the letter O, which means east or
+ * west depending on the language. */
 MUST_USE enum status angle_read(const char *text, struct angle *ret_angle);
 
-/* The text is two angles, in its order. What fails is told as above. */
+/* Parses two angles, in the order written. Fails in the same ways. */
 MUST_USE enum status angle_read_pair(const char *text, struct angle ret_angles[2]);
 
 #endif

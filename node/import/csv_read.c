@@ -1,5 +1,5 @@
-/* Tables as spreadsheets save them. Which separator it is, and which line names the columns, is
- * found in one go: the right ones are those with which latitude and longitude have a column. */
+/* CSV reader. The separator and the header row are detected together: the right combination is the
+ * one that yields columns for latitude and longitude. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,16 +9,16 @@
 #include "node/import/csv_rows.h"
 #include "node/import/readers.h"
 
-/* So many lines above the names of the columns may be titles. */
+/* The number of rows to search for the header. */
 #define TITLE_ROWS_MAX 50
 
 struct columns {
     unsigned count;
-    unsigned ranks[CSV_CELLS_MAX]; /* 0: nothing that is taken */
-    unsigned known;                /* so many are not 0; 0: this line does not name columns */
+    unsigned ranks[CSV_CELLS_MAX]; /* 0 for an ignored column */
+    unsigned known;                /* recognised columns; 0 if this is not a header row */
 };
 
-/* What the cells say if they name columns. */
+/* Interprets the current row as a header. */
 static struct columns read_columns(const struct csv_rows *rows)
 {
     struct columns columns = {.count = rows->count};
@@ -36,7 +36,7 @@ static struct columns read_columns(const struct csv_rows *rows)
     return columns;
 }
 
-/* Goes to the line that names the columns. STATUS_NOT_FOUND: there is none. */
+/* Advances to the header row. Returns STATUS_NOT_FOUND if there is none. */
 static enum status find_columns(struct csv_rows *rows, struct columns *ret_columns)
 {
     for (unsigned i = 0; i < TITLE_ROWS_MAX; i++) {
@@ -57,7 +57,7 @@ static const struct separator {
     const char *name;
 } separators[] = {{';', "semicolons"}, {'\t', "tabs"}, {',', "commas"}};
 
-/* Opens the table with the separator that names most columns. */
+/* Opens the table with the separator that yields the most recognised columns. */
 static enum status open_table(struct csv_rows *rows, const char *text, size_t size,
                               struct columns *ret_columns, const struct separator **ret_separator)
 {
@@ -106,7 +106,7 @@ static void tell_left_out(struct import_places *places, const struct csv_rows *r
         places_leave_out(places, "the columns after the first %d", CSV_CELLS_MAX);
 }
 
-/* How many cells up to the last that is not empty. */
+/* Counts the cells, without trailing empty ones. */
 static unsigned filled(const struct csv_rows *rows)
 {
     unsigned count = rows->count < CSV_CELLS_MAX ? rows->count : CSV_CELLS_MAX;

@@ -5,7 +5,7 @@
 
 #include "cluster/base/check.h"
 
-/* A cell with more lines is one whose quotes have no end. */
+/* A row with more lines is assumed to have an unclosed quote. */
 #define LINES_MAX 32
 
 static void on_cell(void *text, size_t length, void *context)
@@ -34,8 +34,7 @@ enum status csv_rows_open(struct csv_rows *rows, const char *text, size_t size, 
     CHECK(size == 0 || text[size - 1] == '\n');
     *rows =
         (struct csv_rows){.text = text, .end = text + size, .next_line = 1, .separator = separator};
-    /* A cell is never longer than what it is read from, and its zero takes the separator's place.
-     */
+    /* A cell is never longer than its source, and its NUL replaces the separator. */
     rows->capacity = malloc(size + 1);
     if (rows->capacity == NULL || csv_init(&rows->parser, CSV_REPALL_NL) != 0) {
         csv_rows_close(rows);
@@ -59,7 +58,7 @@ static const char *line_end(const char *text, const char *end)
     return feed != NULL ? feed + 1 : end;
 }
 
-/* Whether a row of several lines has all its quotes where they belong. */
+/* Returns true if a multi-line row is quoted correctly. */
 static bool is_strict(const struct csv_rows *rows, const char *text, const char *end)
 {
     struct csv_parser parser;

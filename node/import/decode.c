@@ -11,15 +11,15 @@
 #include "cluster/hunt/definition.h"
 
 struct encoding {
-    const char *name; /* as iconv knows it */
+    const char *name; /* for iconv */
     const char *shown;
     size_t mark;  /* bytes to skip */
-    bool guessed; /* nothing in the file says so */
+    bool guessed; /* the file does not declare it */
 };
 
-/* --- Which one -------------------------------------------------------------------------------- */
+/* --- Detection -------------------------------------------------------------------------------- */
 
-/* Without a mark: every second byte of plain words in UTF-16 is zero. */
+/* Detects UTF-16 without a byte order mark: in ASCII text, every second byte is zero. */
 static const char *guess_wide(const char *bytes, size_t size)
 {
     size_t zeros[2] = {0, 0};
@@ -36,7 +36,7 @@ static bool begins(const char *bytes, size_t size, const char *mark)
     return size >= length && memcmp(bytes, mark, length) == 0;
 }
 
-/* One of those that XML files from older programs name in their first line. */
+/* Returns the legacy encoding that an XML declaration names, or NULL. */
 static const char *declared(const char *bytes, size_t size)
 {
     static const char *const known[] = {"ISO-8859-1",   "ISO-8859-2",   "ISO-8859-15",
@@ -75,7 +75,7 @@ static struct encoding find_encoding(const char *bytes, size_t size)
     return (struct encoding){.name = "WINDOWS-1252", .shown = "Windows-1252", .guessed = true};
 }
 
-/* --- What speaks against it ------------------------------------------------------------------- */
+/* --- Checking a guess ------------------------------------------------------------------------- */
 
 static uint32_t line_of(const char *text, size_t at)
 {
@@ -90,8 +90,8 @@ static bool is_letter(char byte)
     return (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z');
 }
 
-/* In Windows-1252 these are no letters, but signs that never stand within a word; in files of the
- * Macintosh and of MS-DOS they are umlauts. */
+/* Detects bytes inside a word that are symbols in Windows-1252, but umlauts in the Macintosh and
+ * MS-DOS encodings. */
 static bool is_foreign(const char *text, size_t size, size_t at)
 {
     static const char signs[] = "\x80\x81\x82\x84\x86\x87\x8d\x8f\x90\x94\x98\x9d\x9f\xa7";
@@ -99,10 +99,10 @@ static bool is_foreign(const char *text, size_t size, size_t at)
            is_letter(text[at + 1]);
 }
 
-/* Refuses what would change names in silence: UTF-8 that is damaged, and other encodings. */
+/* Rejects input that would silently corrupt names: damaged UTF-8, and other encodings. */
 static bool check_guess(const char *bytes, size_t size, struct hunt_faults *faults)
 {
-    size_t characters = 0; /* of UTF-8, beyond ASCII */
+    size_t characters = 0; /* valid non-ASCII UTF-8 */
     size_t others = 0;
     size_t first = 0;
     for (size_t at = 0; at < size; at++) {
@@ -130,10 +130,10 @@ static bool check_guess(const char *bytes, size_t size, struct hunt_faults *faul
 static enum status convert(struct decoded *decoded, const char *name, const char *bytes,
                            size_t size, struct hunt_faults *faults)
 {
-    /* No character of these encodings needs more than three bytes for one of its own. */
+    /* In these encodings, one input byte yields at most three bytes of UTF-8. */
     size_t capacity = size * 3;
     char *out = decoded->text;
-    char *in = (char *)(uintptr_t)bytes; /* iconv does not write there */
+    char *in = (char *)(uintptr_t)bytes; /* iconv does not write to it */
     const iconv_t converter = iconv_open("UTF-8", name);
     if (converter == (iconv_t)-1) {
         hunt_fault(faults, 0, "", "this system cannot convert %s: save the file as UTF-8", name);
@@ -149,7 +149,7 @@ static enum status convert(struct decoded *decoded, const char *name, const char
     return STATUS_INVALID;
 }
 
-/* One kind of line end, at the end of the last line too. */
+/* Converts all line endings to LF, and terminates the last line. */
 static void fix_line_endings(struct decoded *decoded)
 {
     size_t used = 0;

@@ -1,6 +1,6 @@
-/* node/import/decode.h -- From the bytes of a file to UTF-8 with line feeds, whatever program saved
- * it. What the file says of its encoding is followed: a byte order mark, or what XML declares. What
- * says nothing and is no UTF-8 is Windows-1252, unless its bytes speak against that. */
+/* node/import/decode.h -- Conversion of a file to UTF-8 with LF line endings. A byte order mark or
+ * an XML declaration determines the encoding. Without either, a file that is not UTF-8 is assumed
+ * to be Windows-1252, unless its bytes suggest otherwise. */
 #ifndef CAIRN_NODE_IMPORT_DECODE_H
 #define CAIRN_NODE_IMPORT_DECODE_H
 
@@ -10,13 +10,13 @@
 #include "node/hunts/hunt_file_fault.h"
 
 struct decoded {
-    char *text;           /* ends with a line feed and a zero, and has no other; its own */
-    size_t size;          /* without the zero */
-    const char *encoding; /* for people; NULL: it was UTF-8 */
+    char *text;           /* owned; ends with a line feed and its only NUL */
+    size_t size;          /* without the NUL */
+    const char *encoding; /* for messages; NULL for UTF-8 */
 };
 
-/* STATUS_INVALID: it is no text in any encoding that can be told, and `faults` says why;
- * STATUS_NO_MEMORY. */
+/* Returns STATUS_INVALID, with the reason in `faults`, if the file is not text in a recognised
+ * encoding. May return STATUS_NO_MEMORY. */
 MUST_USE enum status decode(struct decoded *ret_decoded, const char *bytes, size_t size,
                             struct hunt_faults *faults);
 void decoded_fini(struct decoded *decoded);

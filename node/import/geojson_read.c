@@ -1,4 +1,5 @@
-/* GeoJSON (RFC 7946), through the tree that hunt files are read with too: it knows the lines. */
+/* GeoJSON reader (RFC 7946). It uses the same tree parser as hunt files, which tracks line
+ * numbers. */
 #include <stdio.h>
 #include <string.h>
 
@@ -25,8 +26,8 @@ static unsigned length_of(const struct tree_node *list)
     return length;
 }
 
-/* Of a point [longitude, latitude, height]; of several points with one in it, that. NULL: it is
- * another shape. */
+/* Returns [longitude, latitude, height] of a Point, or of a MultiPoint with one point. Returns NULL
+ * for any other shape. */
 static const struct tree_node *find_point(const struct tree_node *geometry)
 {
     const struct tree_node *coordinates =
@@ -35,7 +36,7 @@ static const struct tree_node *find_point(const struct tree_node *geometry)
         return NULL;
     if (has_type(geometry, "Point"))
         return coordinates;
-    /* Map programs save a whole layer as MultiPoint where one feature may have several. */
+    /* Map programs save a whole layer as MultiPoint if any feature may have several points. */
     return has_type(geometry, "MultiPoint") && length_of(coordinates) == 1 ? coordinates->first
                                                                            : NULL;
 }
@@ -57,7 +58,7 @@ static void set_number(struct place_field *told, enum heading_fields kind,
     place_set(told, kind, told_it ? number->text : "", told_it ? strlen(number->text) : 0);
 }
 
-/* A feature, or a geometry by itself. */
+/* Reads a feature or a bare geometry. */
 static enum status read_one(struct geojson_reading *reading, const struct tree_node *node)
 {
     const bool is_feature = has_type(node, "Feature");

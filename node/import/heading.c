@@ -6,8 +6,7 @@
 #include "cluster/base/check.h"
 #include "node/import/slug.h"
 
-/* As slugs. Of two columns the one that comes first here counts: "Ort" is the name of a place only
- * where there is no "Name". */
+/* Slugs, in order of rank: "Ort" supplies a place's name only if there is no "Name". */
 static const struct {
     const char *word;
     enum heading_fields told;
@@ -80,7 +79,8 @@ static const struct {
     {"cmt", PLACE_FIELD_NOTE},
 };
 
-/* Words that change nothing about what a column is. A unit that is not ours, as km, is none. */
+/* Words that do not change a heading's meaning. Units that would need conversion, such as km, are
+ * deliberately absent. */
 static const char *const fillers[] = {
     "in",      "m",       "meter",         "metern",  "metres", "meters", "grad", "deg",
     "degrees", "dezimal", "dezimalgrad",   "decimal", "wgs84",  "wgs",    "84",   "gps",
@@ -105,7 +105,7 @@ static bool is_filler(const char *word, size_t length)
     return false;
 }
 
-/* Takes the words out that say nothing. */
+/* Removes the filler words. */
 static void strip(char *words)
 {
     char *out = words;

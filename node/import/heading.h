@@ -1,9 +1,9 @@
-/* node/import/heading.h -- What a column, a property or an element is about, by its name: in any
- * case, with a unit or blanks, in English and German, and where it is easy in other languages. */
+/* node/import/heading.h -- Recognition of the names of columns, properties and elements. Case,
+ * units and spaces are ignored. Covers English, German and a few words of other languages. */
 #ifndef CAIRN_NODE_IMPORT_HEADING_H
 #define CAIRN_NODE_IMPORT_HEADING_H
 
-/* What a file can say of a place. */
+/* The fields of a place. */
 enum heading_fields {
     PLACE_FIELD_NAME,
     PLACE_FIELD_LATITUDE,
@@ -14,15 +14,15 @@ enum heading_fields {
     PLACE_FIELD_SUPPLY,
     PLACE_FIELD_CODE,
     PLACE_FIELD_HINT,
-    PLACE_FIELD_NOTE, /* for organisers: players never see it */
+    PLACE_FIELD_NOTE, /* for organisers; never shown to players */
     PLACE_FIELD_COUNT,
 };
 
-/* How well a heading names what it is about: of two that are about the same the lower one counts.
- * 0: it is about nothing that a hunt file has. */
+/* Returns the heading's rank, or 0 if it is not recognised. Of two headings for the same field, the
+ * lower rank wins. */
 unsigned heading_rank(const char *heading);
 
-/* What a rank above 0 is about. */
+/* Returns the field for a non-zero rank. */
 enum heading_fields heading_field(unsigned rank);
 
 #endif

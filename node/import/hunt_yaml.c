@@ -7,7 +7,7 @@
 
 #include "cluster/base/check.h"
 
-/* Characters that YAML's readers take for the end of a line, or refuse. */
+/* Characters that YAML parsers reject, or treat as line breaks or delimiters. */
 static const struct {
     const char *character, *escape;
 } escapes[] = {
@@ -47,7 +47,7 @@ static void write_quoted(FILE *file, const char *text)
     (void)fputc('"', file);
 }
 
-/* On one line, whatever is in it. */
+/* Writes the text as a single comment line, whatever it contains. */
 static void write_remark(FILE *file, const char *indent, const char *text)
 {
     if (text[0] == '\0')
@@ -76,7 +76,7 @@ static void write_degrees(FILE *file, int32_t value)
                   digits);
 }
 
-/* A plain `null` would be no id at all. */
+/* An unquoted `null` would mean that the id is absent. */
 static void write_id(FILE *file, const struct name *id)
 {
     const bool null = strcmp(id->text, "null") == 0;

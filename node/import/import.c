@@ -6,10 +6,10 @@
 #include "node/import/decode.h"
 #include "node/import/readers.h"
 
-/* Files that are no text, by how they begin, and what is in them. */
+/* Binary formats, recognised by their magic number and a string that they contain. */
 static const struct {
     const char *begin;
-    const char *inside; /* NULL: whatever is */
+    const char *inside; /* NULL matches anything */
     const char *what;
 } others[] = {
     {"PK\x03\x04", "xl/", "this is an Excel workbook: save it as CSV"},
@@ -22,7 +22,7 @@ static const struct {
     {"%PDF", NULL, "this is a PDF: import the original table instead"},
 };
 
-/* NULL: it may be text. */
+/* Returns the error message for a binary format, or NULL if the file may be text. */
 static const char *find_other(const char *bytes, size_t size)
 {
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
@@ -35,8 +35,8 @@ static const char *find_other(const char *bytes, size_t size)
     return NULL;
 }
 
-/* Its encoding is known by now, and it may only stand at the very beginning, which it often misses.
- */
+/* Blanks out the XML declaration. The encoding is already known, and many files misplace the
+ * declaration, which must come first. */
 static void blank_declaration(char *text)
 {
     char *end = strncmp(text, "<?xml", 5) == 0 ? strstr(text, "?>") : NULL;

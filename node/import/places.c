@@ -13,7 +13,7 @@
 #include "node/import/plain.h"
 #include "node/import/slug.h"
 
-/* --- What is told ----------------------------------------------------------------------------- */
+/* --- Raw fields ------------------------------------------------------------------------------- */
 
 void place_begin(struct place_field *told, uint32_t line)
 {
@@ -24,7 +24,7 @@ void place_begin(struct place_field *told, uint32_t line)
     }
 }
 
-/* The bytes of the space at one end: of the keyboard, or one that web pages are full of. */
+/* Returns the length of a leading space, including the no-break space that web pages use. */
 static size_t space_at(const char *text, size_t length)
 {
     if (length > 0 && strchr(" \t\n", text[0]) != NULL)
@@ -66,9 +66,9 @@ void place_set(struct place_field *told, enum heading_fields kind, const char *t
     told->ranks[kind] = 0;
 }
 
-/* --- What it means ---------------------------------------------------------------------------- */
+/* --- Conversion ------------------------------------------------------------------------------- */
 
-/* A place that is being read. */
+/* The place being converted. */
 struct places_reading {
     struct import_places *places;
     const struct place_field *told;
@@ -76,7 +76,7 @@ struct places_reading {
     bool failed;
 };
 
-/* The place's name in quotes, or "". */
+/* Returns the place's name in quotes, or "". */
 static const char *name_of(const struct places_reading *reading, char field[QUOTED_BYTES + 2])
 {
     char shown[QUOTED_BYTES];
@@ -99,7 +99,7 @@ static void refuse(struct places_reading *reading, const char *detail, ...)
     reading->failed = true;
 }
 
-/* Says why an angle is none. */
+/* Reports why an angle is invalid. */
 static void refuse_angle(struct places_reading *reading, enum status status, const char *what,
                          const char *text)
 {
@@ -134,7 +134,7 @@ static bool read_angle(struct places_reading *reading, enum heading_fields kind,
     return status == STATUS_OK;
 }
 
-/* Latitude and longitude, in this order or as their letters say. */
+/* Reads two angles: latitude and longitude, unless their compass letters say otherwise. */
 static bool read_angles(struct places_reading *reading, struct angle angles[2])
 {
     const char *latitude = reading->told->texts[PLACE_FIELD_LATITUDE];
@@ -175,7 +175,7 @@ static void read_position(struct places_reading *reading)
                    "has whole-degree coordinates: were the decimals lost?");
 }
 
-/* "30", "30 m", "30,0". An empty one leaves the value as it is. */
+/* Accepts "30", "30 m" and "30,0". An empty field leaves the value unchanged. */
 static void read_number(struct places_reading *reading, enum heading_fields kind,
                         struct limits limits, uint32_t *ret_value)
 {
@@ -203,8 +203,8 @@ static void read_number(struct places_reading *reading, enum heading_fields kind
         *ret_value = (uint32_t)value;
 }
 
-/* Spaces for characters that are commands to a terminal or end a line; a hint may keep its lines.
- * What does not fit is cut off. */
+/* Copies the text, truncating it to fit. Control characters become spaces, except those in
+ * `kept`. */
 static void copy_clean(char *out, size_t size, const char *text, const char *kept)
 {
     size_t used = 0;
@@ -229,7 +229,7 @@ static void read_code(struct places_reading *reading)
                CODE_LENGTH_MAX, quoted(shown, text));
 }
 
-/* A card that hangs anywhere. */
+/* Returns true for a code without coordinates: a card that can be put anywhere. */
 static bool tells_no_place(const struct place_field *told)
 {
     return told->texts[PLACE_FIELD_CODE][0] != '\0' &&
@@ -286,7 +286,7 @@ enum status places_take(struct import_places *places, const struct place_field *
     return reading.failed ? STATUS_OK : add(places, place);
 }
 
-/* --- All of them ------------------------------------------------------------------------------ */
+/* --- The list --------------------------------------------------------------------------------- */
 
 static bool is_taken(const struct import_places *places, uint32_t before, const struct name *id)
 {
@@ -297,7 +297,7 @@ static bool is_taken(const struct import_places *places, uint32_t before, const 
     return false;
 }
 
-/* The name with "-2" behind it, and shortened where that would be too long. */
+/* Appends a suffix such as "-2", shortening the name if necessary. */
 static struct name with_number(const struct name *name, uint32_t number)
 {
     char suffix[16];
@@ -312,7 +312,8 @@ static struct name with_number(const struct name *name, uint32_t number)
 
 void places_give_ids(struct import_places *places)
 {
-    /* How often each name came before, so that a thousand equal ones are numbered at once. */
+    /* `numbers` counts each name's occurrences, so that a thousand equal names need no repeated
+     * probing. */
     const uint32_t listed = places->count < TREASURES_MAX ? places->count : TREASURES_MAX;
     struct name names[TREASURES_MAX];
     uint32_t numbers[TREASURES_MAX];

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* Longer ones first, where one begins with another. */
+/* A sequence comes before its own prefixes. */
 static const struct {
     const char *printed;
     char plain;
@@ -23,21 +23,21 @@ static const struct {
     {"`", '\''},
     {"−", '-'},
     {"–", '-'},
-    {"\xe2\x80\x91", '-'}, /* a hyphen that keeps its line together */
+    {"\xe2\x80\x91", '-'}, /* non-breaking hyphen */
     {"\t", ' '},
     {"\n", ' '},
     {"\xc2\xa0", ' '}, /* no-break */
     {"\xe2\x80\x89", ' '},
     {"\xe2\x80\xaf", ' '},
-    {"\xe2\x80\x8b", ' '}, /* thin, narrow, none */
+    {"\xe2\x80\x8b", ' '}, /* thin, narrow, zero-width */
     {"\xe2\x80\x8e", ' '},
-    {"\xe2\x80\x8f", ' '}, /* directions */
+    {"\xe2\x80\x8f", ' '}, /* direction marks */
     {"\xe2\x80\xaa", ' '},
     {"\xe2\x80\xac", ' '},
     {"\xef\xbb\xbf", ' '},
 };
 
-/* The bytes of the sign that begins here, and what it becomes. */
+/* Converts the next character or sequence, and returns its length in bytes. */
 static size_t take_sign(const char *text, char *ret_plain)
 {
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {

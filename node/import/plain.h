@@ -1,18 +1,17 @@
-/* node/import/plain.h -- Numbers and places that were copied from maps, letters and web pages have
- * the signs of a printer: a minus that is a dash, primes, spaces that nobody sees. Here they become
- * those of a keyboard. Pure. */
+/* node/import/plain.h -- Conversion of typographic characters to ASCII. Numbers and coordinates
+ * copied from maps, letters and web pages contain dashes, primes and invisible spaces. Pure. */
 #ifndef CAIRN_NODE_IMPORT_PLAIN_H
 #define CAIRN_NODE_IMPORT_PLAIN_H
 
 #include <stddef.h>
 
-/* What a degree sign of any kind becomes: the keyboard has none. */
+/* The replacement for any degree sign, which ASCII lacks. */
 #define PLAIN_DEGREE 'd'
 
-/* Room for any number or place, and its zero. */
+/* Fits any number or pair of coordinates, and a NUL. */
 #define PLAIN_BYTES 128
 
-/* The text without spaces around it. What does not fit is cut off. */
+/* Converts and trims the text, truncating it to fit. */
 void plain_text(char ret_plain[PLAIN_BYTES], const char *text);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include <utf8proc.h>
 
-/* What Unicode does not take apart, or not as people of that language do. */
+/* Letters that Unicode does not decompose, or not as their language transliterates them. */
 static const struct {
     utf8proc_int32_t letter;
     const char *latin;
@@ -14,13 +14,13 @@ static const struct {
     {0x142, "l"}, {0x111, "d"}, {0xf0, "d"},  {0xfe, "th"}, {0x131, "i"},
 };
 
-/* So many characters one may stand for. */
+/* The longest decomposition of one character. */
 #define PARTS_MAX 32
 
 struct slug {
     struct name name;
     size_t length;
-    bool gap; /* since the last letter there was something else */
+    bool gap; /* a separator has followed the last letter */
 };
 
 static void put(struct slug *slug, char character)
@@ -53,7 +53,7 @@ static void put_parts(struct slug *slug, utf8proc_int32_t character)
 static void put_character(struct slug *slug, utf8proc_int32_t character)
 {
     const utf8proc_int32_t lower = utf8proc_tolower(character);
-    /* Anna's is annas. */
+    /* "Anna's" becomes annas. */
     if (character == '\'' || character == 0x2019)
         return;
     for (size_t i = 0; i < sizeof letters / sizeof letters[0]; i++) {
@@ -69,8 +69,8 @@ static void put_character(struct slug *slug, utf8proc_int32_t character)
 size_t slug_write(struct name *ret_name, const char *text)
 {
     struct slug slug = {0};
-    /* Some systems write an umlaut as two characters. Without memory, or where it is no UTF-8, the
-     * text is taken as it is. */
+    /* Some systems write an umlaut as two characters. If normalisation fails (out of memory, or
+     * invalid UTF-8), the text is used as it is. */
     utf8proc_uint8_t *composed = utf8proc_NFC((const utf8proc_uint8_t *)text);
     const utf8proc_uint8_t *at = composed != NULL ? composed : (const utf8proc_uint8_t *)text;
     while (*at != '\0') {

@@ -1,6 +1,5 @@
-/* GPX and KML, by expat. Names of elements count without their prefix, so that it does not matter
- * how a program declares its namespaces. Nothing outside the file is ever read, and a document
- * type, which could declare entities, ends the reading. */
+/* GPX and KML reader, on top of expat. Namespace prefixes are ignored. Nothing outside the file is
+ * ever read, and a DOCTYPE, which could declare entities, is rejected. */
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -13,17 +12,17 @@
 struct xml_reading {
     XML_Parser parser;
     struct import_places *places;
-    enum status status;  /* of what was told to it */
-    const char *refusal; /* why the reading was ended; NULL: it was not */
+    enum status status;  /* from places_take */
+    const char *refusal; /* why parsing was stopped, or NULL */
     bool kml;
     unsigned depth;
 
-    /* The place that is being read. */
-    unsigned place_depth; /* 0: there is none */
+    /* The current place. */
+    unsigned place_depth; /* 0 outside a place */
     struct place_field told;
-    unsigned points; /* that it has */
+    unsigned points; /* Point elements in it */
     bool in_point;
-    unsigned data_rank; /* of the value that comes next */
+    unsigned data_rank; /* of the next value */
 
     /* The text of the innermost element. */
     char text[PLACE_FIELD_BYTES];
@@ -62,7 +61,7 @@ static void on_doctype(void *context, const char *name, const char *system_id,
                                                 : "a DOCTYPE is not allowed: delete it");
 }
 
-/* --- What begins ------------------------------------------------------------------------------ */
+/* --- Start tags ------------------------------------------------------------------------------- */
 
 static void begin_root(struct xml_reading *reading, const char *name)
 {
@@ -139,9 +138,9 @@ static void on_text(void *context, const char *text, int length)
     reading->used += kept;
 }
 
-/* --- What ends -------------------------------------------------------------------------------- */
+/* --- End tags --------------------------------------------------------------------------------- */
 
-/* "13.3777,52.5163,34": the height does not matter. */
+/* Parses "13.3777,52.5163,34", ignoring the height. */
 static void take_coordinates(struct xml_reading *reading)
 {
     const char *text = reading->text + strspn(reading->text, " \n\t");
@@ -187,7 +186,7 @@ static void on_end(void *context, const char *full_name)
 {
     struct xml_reading *reading = context;
     const size_t capacity = sizeof reading->text - 1;
-    /* The last character may have been cut in two. */
+    /* The last character may have been truncated. */
     reading->text[utf8_prefix(reading->text, reading->used < capacity ? reading->used : capacity)] =
         '\0';
     if (reading->place_depth > 0 && reading->depth == reading->place_depth)
@@ -198,7 +197,7 @@ static void on_end(void *context, const char *full_name)
     reading->depth--;
 }
 
-/* --- All of it -------------------------------------------------------------------------------- */
+/* --- The document ----------------------------------------------------------------------------- */
 
 static void leave_out(struct import_places *places, unsigned count, const char *one,
                       const char *more)
@@ -228,7 +227,7 @@ static void parse(struct xml_reading *reading, const char *text, size_t size)
 
 enum status xml_read(struct import_places *places, const char *text, size_t size)
 {
-    /* The text is UTF-8 by now, whatever it says. */
+    /* The text is already UTF-8, whatever it declares. */
     struct xml_reading reading = {.places = places, .parser = XML_ParserCreate("UTF-8")};
     if (reading.parser == NULL)
         return STATUS_NO_MEMORY;

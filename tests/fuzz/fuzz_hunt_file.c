@@ -1,4 +1,5 @@
-/* A hunt file: a byte of flags (JSON or YAML, and whether a hunt is asked for), then its text. */
+/* Fuzz target for hunt files. The input is a byte of flags (JSON or YAML, and whether a hunt id is
+ * required), then the text. */
 #include <jansson.h>
 
 #include "node/hunts/hunt_file.h"
@@ -31,7 +32,7 @@ static void check_equal(const struct definition *a, const struct definition *b)
     free(b_data);
 }
 
-/* What GET answers can be put again. */
+/* A GET response can be published again. */
 static void check_json_form(const struct definition *definition)
 {
     struct hunt_faults faults = {0};
@@ -48,7 +49,7 @@ static void check_json_form(const struct definition *definition)
     json_decref(object);
 }
 
-/* As it is logged: with numbers. */
+/* The form in the log, with numbered treasures. */
 static void check_log_form(struct definition *definition)
 {
     struct definition *again;
@@ -68,7 +69,7 @@ static void check_faults(const struct hunt_faults *faults, const char *text, siz
 {
     uint32_t lines = 1;
     uint32_t before = 0;
-    /* YAML knows line ends that C does not: none is shorter than a byte, whatever the encoding. */
+    /* YAML has line endings that C lacks, but each takes at least a byte in any encoding. */
     const bool wide = size >= 2 && (text[0] == '\xff' || text[0] == '\xfe');
     for (size_t i = 0; i < size; i++)
         lines += text[i] == '\n' || text[i] == '\r' || (text[i] & 0x80) != 0 || wide ? 1 : 0;

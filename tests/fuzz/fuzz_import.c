@@ -1,5 +1,5 @@
-/* A file of places, of any kind. What is written of it is a hunt file that can be put, with each
- * place that was read. */
+/* Fuzz target for imports of any format. The output must be a valid hunt file that has every place
+ * that was read. */
 #include "node/hunts/hunt_file.h"
 #include "node/import/hunt_yaml.h"
 #include "node/import/import.h"

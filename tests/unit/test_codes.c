@@ -1,5 +1,4 @@
-/* tests/unit/test_codes.c -- What a card at a treasure says: as it is typed, in the log, in a hunt,
- * and in a hunt file. */
+/* tests/unit/test_codes.c -- Treasure codes: as typed, in the log, in a hunt and in a hunt file. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -94,7 +93,7 @@ static void the_layout_of_a_claim_with_a_code_is_fixed(void **state)
     assert_true(reader_done(&reader) && decoded.placeless);
     assert_string_equal(decoded.code.text, "K7QX");
     assert_int_equal(decoded.kind, ACTION_CLAIM);
-    /* There is one form for each code. */
+    /* Each code has exactly one encoding. */
     bytes[sizeof placeless - 2] = 'x';
     reader_init(&reader, bytes, sizeof placeless - 1);
     assert_false(action_decode(&decoded, &reader));
@@ -117,7 +116,7 @@ static void another_code_is_another_content(void **state)
         for (size_t j = 0; j < i; j++)
             assert_true(contents[i] != contents[j]);
     }
-    /* As it stands in receipts. */
+    /* Receipts store this value. */
     assert_true(contents[3] == UINT64_C(0xb087b3fdc8794647));
 }
 

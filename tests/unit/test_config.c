@@ -1,4 +1,4 @@
-/* The configuration: defaults, every fault with its place, --set, and printing. */
+/* The configuration: defaults, errors with their locations, --set, and printing. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -38,7 +38,7 @@ static void assert_loads(struct config *config, const char *text)
         fail_msg("%s", faults.list[0].text);
 }
 
-/* The text is refused with exactly this sentence. */
+/* Asserts that the text is rejected with exactly this message. */
 static void assert_fault(const char *text, const char *sentence)
 {
     struct config config;
@@ -55,7 +55,7 @@ static void assert_setting_fault(const char *setting, const char *sentence)
     assert_string_equal(faults.list[0].text, sentence);
 }
 
-/* A file with this text in it; remove_file removes and frees it. */
+/* Creates a file with this text. remove_file deletes it and frees the path. */
 static char *file_with(const char *text, mode_t mode)
 {
     char *path = strdup("/tmp/cairn-config-XXXXXX");
@@ -68,7 +68,7 @@ static char *file_with(const char *text, mode_t mode)
     return path;
 }
 
-/* Good as a token, and as a key. */
+/* Valid both as a token and as a key. */
 static char *secret_file(mode_t mode)
 {
     return file_with("MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=\n", mode);
@@ -469,7 +469,7 @@ static void peers_beyond_loopback_need_keys(void **state)
     struct config_faults faults;
     assert_int_equal(parse(&config, MINIMAL, settings, 3, &faults), STATUS_OK);
     config_fini(&config);
-    /* Others would be told to call 0.0.0.0, which is themselves. */
+    /* Peers would be told to connect to 0.0.0.0, which is themselves. */
     assert_int_equal(parse(&config, MINIMAL, settings, 2, &faults), STATUS_INVALID);
     assert_int_equal(faults.count, 1);
     assert_non_null(strstr(faults.list[0].text, "set peer.advertise"));

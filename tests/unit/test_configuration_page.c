@@ -25,7 +25,7 @@ struct row {
     char cells[CELLS][CELL_BYTES];
 };
 
-/* Whether a line is about a key; the text of each cell without the spaces around it. */
+/* Splits a row into trimmed cells. Returns false if the line does not describe a key. */
 static bool read_row(char line[LINE_BYTES], struct row *ret_row)
 {
     if (strncmp(line, "| `", 3) != 0)

@@ -1,4 +1,4 @@
-/* tests/unit/test_csv_file.c -- What players call themselves stays text in a spreadsheet. */
+/* tests/unit/test_csv_file.c -- CSV quoting: player names stay plain text in a spreadsheet. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
-/* tests/unit/test_event_cursor.c -- The cursor behind a page: nothing of it is told again, and
- * nothing is left out, however many ranges there are. */
+/* tests/unit/test_event_cursor.c -- The event cursor: no event is repeated or skipped, for any
+ * number of ranges. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -64,7 +64,7 @@ static void what_was_not_given_out_is_refused(void **state)
         assert_int_equal(event_cursor_parse(&cursor, texts[i]), STATUS_INVALID);
 }
 
-/* Good ones with a few other characters: what is taken at all is what would be written. */
+/* Mutates valid cursors. Any string that parses must be canonical. */
 static void a_cursor_has_one_form_only(void **state)
 {
     (void)state;
@@ -98,10 +98,10 @@ static void a_cursor_has_one_form_only(void **state)
 
 struct world {
     uint32_t ranges;
-    uint64_t last[RANGES_MAX]; /* what it has come to */
+    uint64_t last[RANGES_MAX]; /* each range's latest stamp */
     struct hunt_event list[EVENTS];
     uint32_t count;
-    uint32_t told[EVENTS]; /* how often */
+    uint32_t told[EVENTS]; /* deliveries of each event */
     struct rng rng;
 };
 
@@ -120,7 +120,7 @@ static void happen(struct world *world, uint64_t now)
     }
 }
 
-/* All that is behind the cursor, as ranges would say it. */
+/* Returns all events after the cursor, as the ranges would. */
 static void answer(const struct world *world, const struct event_cursor *cursor,
                    struct events_answer *answer, struct event_positions *told,
                    struct hunt_event *list)

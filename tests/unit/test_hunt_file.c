@@ -16,7 +16,8 @@
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/hunts/hunt_json.h"
 
-/* "LINE FIELD: words of the detail", in order; the field is empty for the file as a whole. */
+/* Errors are written as "LINE FIELD: part of the message", in order. The field is empty for the
+ * whole file. */
 
 static void print_faults(const struct hunt_faults *faults)
 {
@@ -66,7 +67,7 @@ static struct definition *read_good(const char *text, enum hunt_file_format form
     return read_good_bytes(text, strlen(text), format);
 }
 
-/* From a block of exactly that size, so that a sanitizer sees a read past it. */
+/* Uses a buffer of exactly that size, so that a sanitizer detects an overread. */
 static void assert_bad_bytes(const char *text, size_t size, enum hunt_file_format format,
                              const char *const *expected)
 {
@@ -270,7 +271,7 @@ static void a_long_unknown_key_is_cut_at_a_character(void **state)
                     "5 12345678901234567890123456789012345678: unknown key");
 }
 
-/* One treasure in YAML with this line for its radius. */
+/* Checks a YAML treasure with this value for its radius. */
 static void assert_radius(const char *value, bool good)
 {
     char text[256];
@@ -569,7 +570,7 @@ static void times_must_be_in_order(void **state)
 static void a_fault_does_not_bring_others_with_it(void **state)
 {
     (void)state;
-    /* Not: a floor above points that are unknown, half a pattern, half a window. */
+    /* No follow-on errors for a floor above invalid points, half of `taps` or half a window. */
     ASSERT_BAD_YAML("hunt: h\nplane: flat\nopens_at: x\ncloses_at: 2026-12-01T18:00:00Z\n"
                     "rate: {claims: 0, per_ms: 5}\ntreasures:\n"
                     "- id: a\n  at: {x: 0, y: 0}\n  radius: 1\n  points: many\n"
@@ -662,7 +663,7 @@ static void syntax_faults_end_the_reading_of_yaml(void **state)
     (void)state;
     ASSERT_BAD_YAML("", "1 : empty");
     ASSERT_BAD_YAML("# nothing\n\n", "3 : empty");
-    /* No line after the last one, be it without an end. */
+    /* No error is reported beyond the last line, even if that is unterminated. */
     ASSERT_BAD_YAML("# nothing", "1 : empty");
     ASSERT_BAD_YAML("#\r\n#\r#\n#\xc2\x85#\xe2\x80\xa8#\xe2\x80\xa9# nothing", "7 : empty");
     ASSERT_BAD_YAML("hunt: [a,\n b", "1 : the [ of this line");
@@ -762,7 +763,7 @@ static void a_file_of_one_mebibyte_is_read_and_no_larger_one(void **state)
     free(text);
 }
 
-/* The largest hunt there is, with `count` treasures that use everything, in YAML. */
+/* Returns YAML for the largest possible hunt, with `count` treasures that use every rule. */
 static char *large_file(unsigned count)
 {
     const size_t capacity = 600 * (size_t)count + 100;
@@ -855,7 +856,7 @@ static void damaged_files_are_read_or_refused(void **state)
                                               : (char)rng_next(&rng);
         if (rng_chance(&rng, 1, 4))
             size = rng_below(&rng, size + 1);
-        /* The block ends where the file does. */
+        /* The buffer ends where the file does. */
         char *file_text = malloc(size > 0 ? size : 1);
         assert_non_null(file_text);
         memcpy(file_text, text, size);
@@ -1123,7 +1124,7 @@ static struct definition *read_sample(const char *path)
 #define YEAR_2026_MS INT64_C(1767225600000)
 #define YEAR_2035_MS INT64_C(2051222400000)
 
-/* Every feature that a sample shows. */
+/* The features that a sample uses. */
 struct shown {
     bool trail, limited, window, taps, unlock, decay;
 };

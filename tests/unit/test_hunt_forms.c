@@ -1,5 +1,5 @@
-/* Hunt files as people, editors, spreadsheets and programs really write them: what can mean one
- * thing only is taken, with the right values; all else is refused with the cause and its line. */
+/* Hunt files as people, editors, spreadsheets and programs really write them. Unambiguous forms are
+ * accepted with the right values; all others are rejected with a cause and a line. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -12,7 +12,8 @@
 
 #include "node/hunts/hunt_file.h"
 
-/* A walk with one stop, each value in a line of its own. Lines can be exchanged by number. */
+/* A hunt with one treasure and one value per line, so that tests can replace a line by its
+ * number. */
 static const char *const yaml[] = {
     "hunt: walk",
     "title: Été à Nice",
@@ -27,7 +28,7 @@ static const char *const yaml[] = {
 };
 #define LINES (sizeof yaml / sizeof yaml[0])
 
-/* The file with another line at `number`, from 1. `end` ends each line. */
+/* Builds the file with line `number` (from 1) replaced. `end` is the line ending. */
 static size_t make(char text[2048], unsigned number, const char *line, const char *end)
 {
     size_t used = 0;
@@ -54,7 +55,7 @@ static void assert_walk(const struct definition *definition)
     assert_true(port->shown);
 }
 
-/* From a block of exactly that size, so that a sanitizer sees a read past it. */
+/* Uses a buffer of exactly that size, so that a sanitizer detects an overread. */
 static enum status read_bytes(const char *text, size_t size, enum hunt_file_format format,
                               struct definition **ret_definition, struct hunt_faults *faults)
 {
@@ -86,7 +87,7 @@ static void assert_line_taken(unsigned number, const char *line)
     assert_taken(text, size, HUNT_FILE_YAML);
 }
 
-/* One fault, "LINE FIELD: detail". */
+/* Expects exactly one error, as "LINE FIELD: detail". */
 static void assert_told(const char *text, size_t size, enum hunt_file_format format,
                         const char *expected)
 {
@@ -199,7 +200,7 @@ static void texts_for_people_stay_as_they_are(void **state)
 #undef ZWSP
 }
 
-/* UTF-16 of a text whose characters have at most three bytes of UTF-8. */
+/* Converts to UTF-16. No character may take more than three bytes of UTF-8. */
 static size_t widen(char out[4096], const char *text, bool big)
 {
     size_t used = 0;
@@ -229,7 +230,7 @@ static void encodings_that_a_file_names_are_read(void **state)
     assert_taken(text, strlen(text), HUNT_FILE_YAML);
     assert_taken(wide, widen(wide, text, false), HUNT_FILE_YAML);
     assert_taken(wide, widen(wide, text, true), HUNT_FILE_YAML);
-    /* A pair of units is one character. */
+    /* A surrogate pair is one character. */
     static const char flame[] = "\xff\xfe{\0\"\0\x3d\xd8\x25\xdd\"\0:\0"
                                 "1\0}\0";
     struct hunt_faults faults = {0};
@@ -307,7 +308,7 @@ static void what_was_copied_from_a_page_is_named(void **state)
 
 /* --- Notes ------------------------------------------------------------------------------------ */
 
-/* All notes of a file that is read: "LINE FIELD: detail\n" each. */
+/* Compares all warnings of a valid file, each as "LINE FIELD: detail\n". */
 static void assert_notes(const char *text, const char *expected)
 {
     char told[1024] = "";
@@ -326,7 +327,7 @@ static void assert_notes(const char *text, const char *expected)
     definition_free(definition);
 }
 
-/* What is told goes into JSON, which half a character would spoil. */
+/* Messages go into JSON, where half a character would be invalid. */
 static void a_fault_quotes_whole_characters(void **state)
 {
     static const char text[] = "{\"\\ü\": 1}";

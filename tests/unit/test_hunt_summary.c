@@ -1,4 +1,4 @@
-/* What is told of a hunt that was read, and of what a new version changes. */
+/* The summary of a parsed hunt, and of the changes in a new version. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -20,7 +20,7 @@ static struct definition *read_hunt(const char *text)
     return definition;
 }
 
-/* Ends the text's object, which is all of it, and compares. */
+/* Closes the top-level object and compares the text. */
 static void assert_text(struct json_text *text, const char *expected)
 {
     json_text_object_end(text);
@@ -133,7 +133,8 @@ static void each_member_of_a_treasure_counts_as_a_change(void **state)
         {"points: 9", "points: 8"},
         {"floor: 10", "floor: 11"},
     };
-    /* The others change places, which is no change of them, nor of who requires them. */
+    /* The other treasures swap positions, which changes neither them nor those that require
+     * them. */
 #define OTHER(id) "- {id: " id ", at: {x: 0, y: 0}, radius: 1, points: 1}\n"
     char before[1024], after[1024];
     (void)snprintf(before, sizeof before, FLAT OTHER("b") OTHER("c") "- %s\n", full);

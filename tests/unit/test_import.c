@@ -1,5 +1,5 @@
-/* Files of places as people, spreadsheets, phones and maps save them. What is understood is
- * compared as one text, and each hunt file that is written must be one that can be put. */
+/* Files of places as people, spreadsheets, phones and maps save them. The result is compared as one
+ * string, and every generated hunt file must be valid. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -14,7 +14,7 @@
 #include "node/import/hunt_yaml.h"
 #include "node/import/import.h"
 
-/* From a block of exactly that size, so that a sanitizer sees a read past it. */
+/* Uses a buffer of exactly that size, so that a sanitizer detects an overread. */
 static struct import_places read_bytes(const char *bytes, size_t size)
 {
     struct import_places places = {.radius = 30, .points = 10};
@@ -26,7 +26,7 @@ static struct import_places read_bytes(const char *bytes, size_t size)
     return places;
 }
 
-/* What is written must be a hunt with the same places and hints. */
+/* The generated file must be a hunt with the same places and hints. */
 static void assert_hunt(const struct import_places *places)
 {
     struct name hunt = {"park"};
@@ -53,7 +53,7 @@ static void assert_hunt(const struct import_places *places)
     free(yaml);
 }
 
-/* A line for each place, what the file was, and what was said about it. */
+/* Writes a line for each place, then the format, then the errors and warnings. */
 static void write_all(FILE *file, const struct import_places *places)
 {
     for (uint32_t i = 0; i < places->count; i++) {
@@ -286,7 +286,7 @@ static void gpx_gives_its_waypoints(void **state)
                 "<trk><trkseg><trkpt lat=\"1\" lon=\"2\"/></trkseg></trk><trk/></gpx>",
                 "tor-turm 52.5163 13.3777 # beim Kiosk\nplace-2 52.5170 13.3800\n(GPX)\n"
                 "without 1 route, 2 tracks\n");
-    /* Prefixes, blanks above the declaration, and an encoding that older devices name. */
+    /* Namespace prefixes, white space before the declaration, and a legacy encoding. */
     assert_read("\n <?xml version='1.0' encoding='ISO-8859-1'?><g:gpx xmlns:g='x'>"
                 "<g:wpt lat='52.5' lon='13.4'><g:name>S\xfc"
                 "d</g:name></g:wpt></g:gpx>",
@@ -423,7 +423,7 @@ static void hints_have_a_limit(void **state)
     }
 }
 
-/* `before`, `count` times `repeated`, `after`; valid until the next call. */
+/* Returns `before`, `count` copies of `repeated`, and `after`. Valid until the next call. */
 static const char *repeating(const char *before, const char *repeated, unsigned count,
                              const char *after)
 {

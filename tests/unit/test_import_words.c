@@ -12,7 +12,7 @@
 #include "node/import/heading.h"
 #include "node/import/slug.h"
 
-/* "525163000", "525163000 N" where a letter says what it is; else the status. */
+/* Returns "525163000", "525163000 N" if there is a compass letter, or the status on failure. */
 static const char *describe(enum status status, const struct angle *angle, char text[64])
 {
     static const char *const axes[] = {"", " N", " E"};
@@ -167,7 +167,7 @@ static void headings_are_known_in_any_dress(void **state)
 {
     static const struct {
         const char *heading;
-        int told; /* -1: nothing */
+        int told; /* -1 if unrecognised */
     } table[] = {
         {"name", PLACE_FIELD_NAME},
         {"NAME *", PLACE_FIELD_NAME},

@@ -1,5 +1,4 @@
-/* tests/unit/test_player_name.c -- Which names players may have, and what they are told otherwise.
- */
+/* tests/unit/test_player_name.c -- Valid player names, and the errors for invalid ones. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -50,7 +49,7 @@ static void a_name_is_kept_in_one_spelling(void **state)
 {
     (void)state;
     assert_read("Zoe\xcc\x88", "Zo\xc3\xab");
-    /* Forty characters, each spelled with two. */
+    /* Forty characters, each decomposed into two. */
     char spelled[40 * 3 + 1] = "", expected[40 * 2 + 1] = "";
     for (int i = 0; i < 40; i++) {
         memcpy(spelled + (size_t)i * 3, "e\xcc\x81", 4);
@@ -81,7 +80,7 @@ static void what_a_name_may_not_have_is_named(void **state)
 #define JOINER     "\xe2\x80\x8d"
 #define NON_JOINER "\xe2\x80\x8c"
 
-/* A family; a woman of some colour who is an astronaut; a heart on fire, with its selector. Then
+/* A family; a woman astronaut with a skin tone; a heart on fire with its variation selector. Then
  * Persian, Sinhala (Sri) and Malayalam, as they are typed. */
 static void what_joins_is_taken_where_it_shows(void **state)
 {
@@ -98,7 +97,7 @@ static void what_joins_is_taken_where_it_shows(void **state)
         assert_read(names[i], names[i]);
 }
 
-/* Two names that look alike would be two players. */
+/* Otherwise two players could have names that look alike. */
 static void what_joins_nothing_is_refused(void **state)
 {
     (void)state;
@@ -110,7 +109,7 @@ static void what_joins_nothing_is_refused(void **state)
                    "has an invisible formatting character, U+200D, at position 2");
     assert_refused("\xf0\x9f\x90\xb8" JOINER "Anna",
                    "has an invisible formatting character, U+200D, at position 2");
-    /* After a letter that joins nothing, at the end, and twice. */
+    /* After a non-joining letter, at the end, and twice. */
     assert_refused("\xd8\xb1" NON_JOINER "\xd9\x85",
                    "has an invisible formatting character, U+200C, at position 2");
     assert_refused("\xd9\x85" NON_JOINER,
@@ -132,7 +131,7 @@ static void a_name_has_at_most_forty_characters(void **state)
     text[41] = 'a';
     text[4000] = '\0';
     assert_refused(text, "has more than 40 characters");
-    /* The longest of all: forty of four bytes. */
+    /* The longest name: forty characters of four bytes. */
     for (size_t i = 0; i < 40; i++)
         memcpy(text + 4 * i, "\xf0\x9f\x90\xb8", 5);
     assert_read(text, text);

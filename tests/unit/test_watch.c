@@ -1,5 +1,5 @@
-/* tests/unit/test_watch.c -- What `cairnctl watch` writes on a terminal, and how it reads a node's
- * page of metrics. */
+/* tests/unit/test_watch.c -- The terminal output of `cairnctl watch`, and its parsing of a node's
+ * metrics. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -14,7 +14,7 @@
 #include "node/ctl/screen.h"
 #include "node/ctl/traffic.h"
 
-/* --- A terminal that knows what a screen needs ------------------------------------------------ */
+/* --- A minimal terminal emulator -------------------------------------------------------------- */
 
 #define ROWS    6
 #define COLUMNS 12
@@ -23,7 +23,7 @@ struct terminal {
     struct screen screen;
     char cells[ROWS][COLUMNS + 1];
     size_t row, column;
-    size_t written; /* characters other than sequences, since it was last asked */
+    size_t written; /* printable characters since the last check */
 };
 
 static void clear(struct terminal *terminal, size_t row, size_t column, size_t rows)
@@ -60,13 +60,13 @@ static void put(struct terminal *terminal, const char *bytes)
             continue;
         }
         assert_true((unsigned char)*bytes >= ' ');
-        assert_true(terminal->column < COLUMNS); /* or it would go on in the next row */
+        assert_true(terminal->column < COLUMNS); /* or it would wrap */
         terminal->cells[terminal->row][terminal->column++] = *bytes++;
         terminal->written++;
     }
 }
 
-/* How many characters were written for it. */
+/* Returns the number of characters written. */
 static size_t show(struct terminal *terminal, const char *text)
 {
     char *bytes = NULL;
@@ -98,7 +98,7 @@ static void only_lines_that_differ_are_written(void **state)
     assert_int_equal(show(&terminal, "one\ntwo\nthree\n"), 0);
     assert_int_equal(show(&terminal, "one\nTWO\nthree\n"), 3);
     assert_row(&terminal, 1, "TWO");
-    assert_int_equal(terminal.row, 3); /* where the shell goes on after Ctrl-C */
+    assert_int_equal(terminal.row, 3); /* where the shell resumes after Ctrl-C */
 
     assert_int_equal(show(&terminal, "one\n"), 0);
     assert_row(&terminal, 1, "");
@@ -121,7 +121,7 @@ static void what_the_terminal_has_no_room_for_is_left_out(void **state)
     screen_forget(&terminal.screen);
 }
 
-/* Characters of two bytes take one column. */
+/* A two-byte character takes one column. */
 static void rows_end_between_characters(void **state)
 {
     (void)state;
@@ -137,7 +137,7 @@ static void rows_end_between_characters(void **state)
     screen_forget(&screen);
 }
 
-/* Whatever came before, the screen has the newest text. */
+/* The screen always shows the newest text, whatever came before. */
 static void any_text_may_follow_any_other(void **state)
 {
     (void)state;
