@@ -8,22 +8,22 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
-#include "cluster/values/record.h"
+#include "cluster/values/levels.h"
 #include "node/config/config_parts.h"
 
 /* A member designator cannot be parenthesised. NOLINTBEGIN(bugprone-macro-parentheses) */
-#define TEXT(section, key, standard)                                                               \
+#define TEXT(section, key, default_value)                                                          \
     {                                                                                              \
-#section, #key, CONFIG_TEXT, offsetof(struct config, section.key), (standard), 0, 0        \
+#section, #key, CONFIG_TEXT, offsetof(struct config, section.key), (default_value), 0, 0   \
     }
 #define LIST(section, key)                                                                         \
     {                                                                                              \
 #section, #key, CONFIG_LIST, offsetof(struct config, section.key), "", 0, 0                \
     }
-#define NUMBER(section, key, standard, min, max)                                                   \
+#define NUMBER(section, key, default_value, min, max)                                              \
     {                                                                                              \
-#section, #key, CONFIG_NUMBER, offsetof(struct config, section.key), (standard), (min),    \
-            (max)                                                                                  \
+#section, #key, CONFIG_NUMBER, offsetof(struct config, section.key), (default_value),      \
+            (min), (max)                                                                           \
     }
 /* NOLINTEND(bugprone-macro-parentheses) */
 
@@ -110,18 +110,18 @@ static void fail_whole(struct config_faults *faults, const char *format, ...)
 
 /* A key in the file is validated even if --set overrides it, so that a file is valid or not on its
  * own. */
-static enum status make(struct config_making *making)
+static enum status make(struct config_loader *loader)
 {
-    config_set_standards(making);
-    config_set_from_file(making);
-    for (size_t i = 0; i < making->source->settings_count; i++)
-        config_set_from_command(making, making->source->settings[i]);
-    making->config->cluster.found |= making->config->cluster.expect > 0;
-    if (!making->no_memory)
-        config_check(making);
-    if (making->no_memory)
+    config_set_defaults(loader);
+    config_set_from_file(loader);
+    for (size_t i = 0; i < loader->source->settings_count; i++)
+        config_set_from_command(loader, loader->source->settings[i]);
+    loader->config->cluster.found |= loader->config->cluster.expect > 0;
+    if (!loader->no_memory)
+        config_check(loader);
+    if (loader->no_memory)
         return STATUS_NO_MEMORY;
-    return making->faults->count > 0 ? STATUS_INVALID : STATUS_OK;
+    return loader->faults->count > 0 ? STATUS_INVALID : STATUS_OK;
 }
 
 enum status config_parse(struct config *ret_config, const struct config_source *source,
@@ -130,7 +130,7 @@ enum status config_parse(struct config *ret_config, const struct config_source *
     struct config config = {.given = 0};
     struct tree *tree = tree_new();
     struct tree_fault fault;
-    struct config_making making = {
+    struct config_loader loader = {
         .config = &config, .source = source, .tree = tree, .faults = faults};
     faults->count = 0;
     enum status status = STATUS_NO_MEMORY;
@@ -145,7 +145,7 @@ enum status config_parse(struct config *ret_config, const struct config_source *
         status = STATUS_INVALID;
     }
     if (status == STATUS_OK || status == STATUS_NOT_FOUND)
-        status = make(&making);
+        status = make(&loader);
     if (status == STATUS_NO_MEMORY)
         fail_whole(faults, "%.200s: out of memory", source->name);
     tree_free(tree);

@@ -14,66 +14,66 @@
 
 #define ORIGIN_LETTERS "abcdefghijklmnopqrstuvwxyz0123456789-.:[]_"
 
-static void check_node(struct config_making *making)
+static void check_node(struct config_loader *loader)
 {
-    const struct config *config = making->config;
+    const struct config *config = loader->config;
     struct name name;
     const size_t name_length = strlen(config->node.name);
     if (name_length == 0)
-        config_fail(making, FIELD(node, name), -1, "is required");
+        config_fail(loader, FIELD(node, name), -1, "is required");
     else if (name_set(&name, config->node.name, name_length) != STATUS_OK)
-        config_fail(making, FIELD(node, name), -1, "must be 1 to %d of a-z 0-9 -, got '%.80s'",
+        config_fail(loader, FIELD(node, name), -1, "must be 1 to %d of a-z 0-9 -, got '%.80s'",
                     NAME_LENGTH_MAX, config->node.name);
     if (config->node.data[0] == '\0')
-        config_fail(making, FIELD(node, data), -1, "is required");
+        config_fail(loader, FIELD(node, data), -1, "is required");
 }
 
 /* Checks at load time, not at first use, that a secret file exists and has safe permissions. */
-static bool check_file(struct config_making *making, size_t field, long item, const char *path)
+static bool check_file(struct config_loader *loader, size_t field, long item, const char *path)
 {
     char token[TOKEN_BYTES];
     const enum status status = token_file_read(token, path);
     if (status != STATUS_OK)
-        config_fail(making, field, item, "'%.80s': %s", path, token_file_refusal(status));
+        config_fail(loader, field, item, "'%.80s': %s", path, token_file_refusal(status));
     sodium_memzero(token, sizeof token);
     return status == STATUS_OK;
 }
 
 /* The same for a certificate and its key. */
-static void check_certificate(struct config_making *making)
+static void check_certificate(struct config_loader *loader)
 {
-    const struct config *config = making->config;
+    const struct config *config = loader->config;
     const char *cert = config->http.tls.cert;
     const char *key = config->http.tls.key;
     if (cert[0] == '\0' && key[0] == '\0')
         return;
     if (cert[0] == '\0' || key[0] == '\0') {
-        config_fail(making, cert[0] == '\0' ? FIELD(http, tls.cert) : FIELD(http, tls.key), -1,
+        config_fail(loader, cert[0] == '\0' ? FIELD(http, tls.cert) : FIELD(http, tls.key), -1,
                     "is required: a certificate and its key must be set together");
         return;
     }
     struct certificate certificate = {.context = NULL};
     struct certificate_fault fault;
     if (certificate_read(&certificate, cert, key, &fault) != STATUS_OK)
-        config_fail(making, fault.of_key ? FIELD(http, tls.key) : FIELD(http, tls.cert), -1,
+        config_fail(loader, fault.of_key ? FIELD(http, tls.key) : FIELD(http, tls.cert), -1,
                     "'%.80s': %s", fault.of_key ? key : cert, fault.text);
     certificate_fini(&certificate);
 }
 
 /* A back end that had the admin token would be an administrator. */
-static void check_tokens(struct config_making *making)
+static void check_tokens(struct config_loader *loader)
 {
-    const struct config *config = making->config;
+    const struct config *config = loader->config;
     const char *admin = config->http.admin_token_file;
     const char *backend = config->http.backend_token_file;
     if (admin[0] != '\0')
-        (void)check_file(making, FIELD(http, admin_token_file), -1, admin);
+        (void)check_file(loader, FIELD(http, admin_token_file), -1, admin);
     if (backend[0] != '\0')
-        (void)check_file(making, FIELD(http, backend_token_file), -1, backend);
+        (void)check_file(loader, FIELD(http, backend_token_file), -1, backend);
     char tokens[2][TOKEN_BYTES];
     if (admin[0] != '\0' && backend[0] != '\0' && token_file_read(tokens[0], admin) == STATUS_OK &&
         token_file_read(tokens[1], backend) == STATUS_OK && strcmp(tokens[0], tokens[1]) == 0)
-        config_fail(making, FIELD(http, backend_token_file), -1,
+        config_fail(loader, FIELD(http, backend_token_file), -1,
                     "must differ from the admin token");
     sodium_memzero(tokens, sizeof tokens);
 }
@@ -96,13 +96,13 @@ static bool is_origin(const char *text)
     return host[0] != '\0' && host[strspn(host, ORIGIN_LETTERS)] == '\0' && !ends_with(host, port);
 }
 
-static void check_origins(struct config_making *making)
+static void check_origins(struct config_loader *loader)
 {
-    const struct config_list *cors = &making->config->http.cors;
+    const struct config_list *cors = &loader->config->http.cors;
     for (uint32_t i = 0; i < cors->count; i++) {
         if (strcmp(cors->items[i], "*") != 0 && !is_origin(cors->items[i]))
             config_fail(
-                making, FIELD(http, cors), (long)i,
+                loader, FIELD(http, cors), (long)i,
                 "must list origins such as https://play.example or http://localhost:3000, or "
                 "'*', got '%.80s'",
                 cors->items[i]);
@@ -110,101 +110,101 @@ static void check_origins(struct config_making *making)
 }
 
 /* This URL ends up in the origins that browsers are told to trust. */
-static void check_public(struct config_making *making)
+static void check_public(struct config_loader *loader)
 {
-    const char *public = making->config->http.public;
+    const char *public = loader->config->http.public;
     if (public[0] != '\0' &&
         (strlen(public) > ADDRESS_LENGTH_MAX || !is_origin(public) ||
          (strncmp(public, "https://", 8) != 0 && strncmp(public, "http://", 7) != 0)))
-        config_fail(making, FIELD(http, public), -1,
+        config_fail(loader, FIELD(http, public), -1,
                     "must be a URL such as https://n1.example.org, without a path, got '%.80s'",
                     public);
 }
 
-static void check_http(struct config_making *making)
+static void check_http(struct config_loader *loader)
 {
-    const struct config *config = making->config;
+    const struct config *config = loader->config;
     struct address address;
     if (address_parse(&address, config->http.listen) != STATUS_OK || !address.numeric)
-        config_fail(making, FIELD(http, listen), -1,
+        config_fail(loader, FIELD(http, listen), -1,
                     "must be an address such as 127.0.0.1:7801 or [::1]:7801, got '%.80s'",
                     config->http.listen);
     if (config->http.threads > 0)
-        config_fail(making, FIELD(http, threads), -1,
+        config_fail(loader, FIELD(http, threads), -1,
                     "must be 0: dedicated HTTP threads are not supported");
-    check_public(making);
-    check_origins(making);
-    check_certificate(making);
-    check_tokens(making);
+    check_public(loader);
+    check_origins(loader);
+    check_certificate(loader);
+    check_tokens(loader);
 }
 
-static void check_advertise(struct config_making *making, const struct address *listen)
+static void check_advertise(struct config_loader *loader, const struct address *listen)
 {
-    const char *advertise = making->config->peer.advertise;
+    const char *advertise = loader->config->peer.advertise;
     struct address address;
     if (advertise[0] == '\0' && listen->any)
-        config_fail(making, FIELD(peer, listen), -1,
+        config_fail(loader, FIELD(peer, listen), -1,
                     "'%.80s' is a wildcard address: set peer.advertise to the address at which "
                     "peers reach this node",
-                    making->config->peer.listen);
+                    loader->config->peer.listen);
     else if (advertise[0] != '\0' && (address_parse_peer(&address, advertise) != STATUS_OK ||
                                       address.port == 0 || address.any))
-        config_fail(making, FIELD(peer, advertise), -1,
+        config_fail(loader, FIELD(peer, advertise), -1,
                     "must be an address such as tcp://10.0.0.1:7901, got '%.80s'", advertise);
 }
 
 /* Loads the keys as startup does, once all their files can be read. */
-static void check_keys(struct config_making *making)
+static void check_keys(struct config_loader *loader)
 {
-    const struct config_list *keys = &making->config->peer.keys;
+    const struct config_list *keys = &loader->config->peer.keys;
     bool readable = true;
     for (uint32_t i = 0; i < keys->count; i++)
-        readable &= check_file(making, FIELD(peer, keys), (long)i, keys->items[i]);
+        readable &= check_file(loader, FIELD(peer, keys), (long)i, keys->items[i]);
     struct envelope_keys ring;
     struct key_ring_fault fault;
     if (readable && key_ring_load(&ring, keys->items, keys->count, &fault) != STATUS_OK)
-        config_fail(making, FIELD(peer, keys), (long)fault.file, "%s", fault.text);
+        config_fail(loader, FIELD(peer, keys), (long)fault.file, "%s", fault.text);
     sodium_memzero(&ring, sizeof ring);
 }
 
-static void check_peer(struct config_making *making)
+static void check_peer(struct config_loader *loader)
 {
-    const struct config *config = making->config;
+    const struct config *config = loader->config;
     struct address address = {.loopback = true};
     if (address_parse_peer(&address, config->peer.listen) != STATUS_OK || !address.numeric)
-        config_fail(making, FIELD(peer, listen), -1,
+        config_fail(loader, FIELD(peer, listen), -1,
                     "must be an address such as tcp://127.0.0.1:7901, got '%.80s'",
                     config->peer.listen);
     else if (!address.loopback && config->peer.keys.count == 0)
-        config_fail(making, FIELD(peer, listen), -1,
+        config_fail(loader, FIELD(peer, listen), -1,
                     "other machines can reach '%.80s': peer.keys must name a key file",
                     config->peer.listen);
-    check_advertise(making, &address);
-    check_keys(making);
+    check_advertise(loader, &address);
+    check_keys(loader);
 }
 
-static void check_cluster(struct config_making *making)
+static void check_cluster(struct config_loader *loader)
 {
-    const struct config *config = making->config;
+    const struct config *config = loader->config;
     for (uint32_t i = 0; i < config->cluster.join.count; i++) {
         const char *text = config->cluster.join.items[i];
         struct address address;
         if (address_parse_peer(&address, text) != STATUS_OK || address.port == 0)
-            config_fail(making, FIELD(cluster, join), (long)i,
+            config_fail(loader, FIELD(cluster, join), (long)i,
                         "must list addresses such as tcp://127.0.0.1:7901, got '%.80s'", text);
     }
     if (config->cluster.expect > 1 && config->cluster.join.count == 0)
-        config_fail(making, FIELD(cluster, expect), -1,
+        config_fail(loader, FIELD(cluster, expect), -1,
                     "is %u, so cluster.join must list the other nodes", config->cluster.expect);
     if (config->cluster.replicas % 2 == 0)
-        config_fail(making, FIELD(cluster, replicas), -1, "must be odd, got %u",
+        config_fail(loader, FIELD(cluster, replicas), -1, "must be odd, got %u",
                     config->cluster.replicas);
 }
 
-void config_check(struct config_making *making)
+void config_check(struct config_loader *loader)
 {
-    check_node(making);
-    check_http(making);
-    check_peer(making);
-    check_cluster(making);
+    check_node(loader);
+    check_http(loader);
+    check_peer(loader);
+    check_cluster(loader);
 }

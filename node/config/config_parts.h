@@ -23,9 +23,9 @@ enum config_kind {
 struct config_field {
     const char *section, *key;
     enum config_kind kind;
-    size_t offset;        /* in struct config */
-    const char *standard; /* NULL if the key is required; "" for lists */
-    uint32_t min, max;    /* CONFIG_NUMBER */
+    size_t offset;             /* in struct config */
+    const char *default_value; /* NULL if the key is required; "" for lists */
+    uint32_t min, max;         /* CONFIG_NUMBER */
 };
 
 #define CONFIG_FIELDS 35
@@ -39,7 +39,7 @@ size_t config_group(const char *key);
 
 /* The state of loading a configuration. Errors do not stop it: an invalid value leaves the default
  * in place. */
-struct config_making {
+struct config_loader {
     struct config *config;
     const struct config_source *source;
     const struct tree *tree;           /* the parsed file; no root if it is empty */
@@ -50,22 +50,22 @@ struct config_making {
 
 /* Reports an error at a node of the file, under the key `name`. */
 PRINTF_LIKE(4, 5)
-void config_fail_at(struct config_making *making, const struct tree_node *node, const char *name,
+void config_fail_at(struct config_loader *loader, const struct tree_node *node, const char *name,
                     const char *format, ...);
 
 /* Reports an error in a field, at the place where it was given. `item` is an index into its list,
  * or negative. */
 PRINTF_LIKE(4, 5)
-void config_fail(struct config_making *making, size_t field, long item, const char *format, ...);
+void config_fail(struct config_loader *loader, size_t field, long item, const char *format, ...);
 
-void config_set_standards(struct config_making *making);
-void config_set_from_file(struct config_making *making);
+void config_set_defaults(struct config_loader *loader);
+void config_set_from_file(struct config_loader *loader);
 
 /* "section.key=value" */
-void config_set_from_command(struct config_making *making, const char *setting);
+void config_set_from_command(struct config_loader *loader, const char *setting);
 
 /* Runs all checks beyond the type and bounds of a single key. */
-void config_check(struct config_making *making);
+void config_check(struct config_loader *loader);
 
 void config_list_free(struct config_list *list);
 

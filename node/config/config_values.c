@@ -26,15 +26,15 @@ static void add_fault(struct config_faults *faults, uint32_t line, const char *p
     (void)snprintf(faults->list[at].text, sizeof faults->list[at].text, "%s: %s", place, what);
 }
 
-void config_fail_at(struct config_making *making, const struct tree_node *node, const char *name,
+void config_fail_at(struct config_loader *loader, const struct tree_node *node, const char *name,
                     const char *format, ...)
 {
     char place[256];
     va_list arguments;
-    (void)snprintf(place, sizeof place, "%.120s:%u:%u: %.80s", making->source->name,
+    (void)snprintf(place, sizeof place, "%.120s:%u:%u: %.80s", loader->source->name,
                    (unsigned)node->line, (unsigned)node->column, name);
     va_start(arguments, format);
-    add_fault(making->faults, node->line, place, format, arguments);
+    add_fault(loader->faults, node->line, place, format, arguments);
     va_end(arguments);
 }
 
@@ -44,12 +44,12 @@ static const struct tree_node *member_of(const struct tree_node *map, const char
 }
 
 /* Returns the file's node for a field or one of its items, or NULL. */
-static const struct tree_node *find_node(const struct config_making *making, size_t field,
+static const struct tree_node *find_node(const struct config_loader *loader, size_t field,
                                          long item)
 {
     const char *key = config_fields[field].key;
     const size_t group = config_group(key);
-    const struct tree_node *map = member_of(making->tree->root, config_fields[field].section);
+    const struct tree_node *map = member_of(loader->tree->root, config_fields[field].section);
     if (group > 0) {
         char name[GROUP_BYTES];
         (void)snprintf(name, sizeof name, "%.*s", (int)group - 1, key);
@@ -64,58 +64,58 @@ static const struct tree_node *find_node(const struct config_making *making, siz
     return inside != NULL ? inside : node;
 }
 
-void config_fail(struct config_making *making, size_t field, long item, const char *format, ...)
+void config_fail(struct config_loader *loader, size_t field, long item, const char *format, ...)
 {
     const struct config_field *about = &config_fields[field];
-    const struct tree_node *node = find_node(making, field, item);
+    const struct tree_node *node = find_node(loader, field, item);
     char place[256];
     uint32_t line = node != NULL ? node->line : 0;
-    if (making->set_by[field] != NULL) {
-        (void)snprintf(place, sizeof place, "--set %s", making->set_by[field]);
+    if (loader->set_by[field] != NULL) {
+        (void)snprintf(place, sizeof place, "--set %s", loader->set_by[field]);
         line = UINT32_MAX;
     } else if (node != NULL) {
-        (void)snprintf(place, sizeof place, "%.120s:%u:%u: %s.%s", making->source->name,
+        (void)snprintf(place, sizeof place, "%.120s:%u:%u: %s.%s", loader->source->name,
                        (unsigned)line, (unsigned)node->column, about->section, about->key);
     } else {
-        (void)snprintf(place, sizeof place, "%.120s: %s.%s", making->source->name, about->section,
+        (void)snprintf(place, sizeof place, "%.120s: %s.%s", loader->source->name, about->section,
                        about->key);
     }
     va_list arguments;
     va_start(arguments, format);
-    add_fault(making->faults, line, place, format, arguments);
+    add_fault(loader->faults, line, place, format, arguments);
     va_end(arguments);
 }
 
 PRINTF_LIKE(3, 4)
-static void fail_setting(struct config_making *making, const char *setting, const char *format, ...)
+static void fail_setting(struct config_loader *loader, const char *setting, const char *format, ...)
 {
     char place[256];
     va_list arguments;
     (void)snprintf(place, sizeof place, "--set %.200s", setting);
     va_start(arguments, format);
-    add_fault(making->faults, UINT32_MAX, place, format, arguments);
+    add_fault(loader->faults, UINT32_MAX, place, format, arguments);
     va_end(arguments);
 }
 
 /* --- Parsing values --------------------------------------------------------------------------- */
 
-static void *field_at(const struct config_making *making, size_t field)
+static void *field_at(const struct config_loader *loader, size_t field)
 {
-    return (char *)making->config + config_fields[field].offset;
+    return (char *)loader->config + config_fields[field].offset;
 }
 
-static void set_text(struct config_making *making, size_t field, const char *text)
+static void set_text(struct config_loader *loader, size_t field, const char *text)
 {
-    char **place = field_at(making, field);
+    char **place = field_at(loader, field);
     char *copy = strdup(text);
-    making->no_memory = making->no_memory || copy == NULL;
+    loader->no_memory = loader->no_memory || copy == NULL;
     if (copy == NULL)
         return;
     free(*place);
     *place = copy;
 }
 
-static void set_number(struct config_making *making, size_t field, const char *text)
+static void set_number(struct config_loader *loader, size_t field, const char *text)
 {
     const struct config_field *about = &config_fields[field];
     uint64_t number = 0;
@@ -126,37 +126,37 @@ static void set_number(struct config_making *making, size_t field, const char *t
         number = number * 10 + (uint64_t)(text[i] - '0');
     }
     if (!valid || number < about->min || number > about->max) {
-        config_fail(making, field, -1,
+        config_fail(loader, field, -1,
                     "must be a whole number from %" PRIu32 " to %" PRIu32 ", got '%.40s'",
                     about->min, about->max, text);
         return;
     }
-    uint32_t *place = field_at(making, field);
+    uint32_t *place = field_at(loader, field);
     *place = (uint32_t)number;
 }
 
-static void set_scalar(struct config_making *making, size_t field, const char *text)
+static void set_scalar(struct config_loader *loader, size_t field, const char *text)
 {
-    void *at = field_at(making, field);
+    void *at = field_at(loader, field);
     switch (config_fields[field].kind) {
     case CONFIG_TEXT:
-        set_text(making, field, text);
+        set_text(loader, field, text);
         return;
     case CONFIG_NUMBER:
-        set_number(making, field, text);
+        set_number(loader, field, text);
         return;
     case CONFIG_FLAG:
         if (!word_truth(text, at))
-            config_fail(making, field, -1, "must be true or false, got '%.40s'", text);
+            config_fail(loader, field, -1, "must be true or false, got '%.40s'", text);
         return;
     case CONFIG_LEVEL:
         if (log_level_parse(at, text) != STATUS_OK)
-            config_fail(making, field, -1, "must be debug, info, warning or error, got '%.40s'",
+            config_fail(loader, field, -1, "must be debug, info, warning or error, got '%.40s'",
                         text);
         return;
     case CONFIG_FORMAT:
         if (log_format_parse(at, text) != STATUS_OK)
-            config_fail(making, field, -1, "must be text or json, got '%.40s'", text);
+            config_fail(loader, field, -1, "must be text or json, got '%.40s'", text);
         return;
     case CONFIG_LIST:
         break;
@@ -172,28 +172,28 @@ void config_list_free(struct config_list *list)
     *list = (struct config_list){.count = 0};
 }
 
-static void add_item(struct config_making *making, size_t field, const char *text, size_t length)
+static void add_item(struct config_loader *loader, size_t field, const char *text, size_t length)
 {
-    struct config_list *list = field_at(making, field);
+    struct config_list *list = field_at(loader, field);
     if (length == 0) {
-        config_fail(making, field, list->count, "has an empty item");
+        config_fail(loader, field, list->count, "has an empty item");
         return;
     }
     if (list->count == CONFIG_LIST_MAX) {
-        config_fail(making, field, -1, "has more than %d items", CONFIG_LIST_MAX);
+        config_fail(loader, field, -1, "has more than %d items", CONFIG_LIST_MAX);
         return;
     }
     char **items = realloc(list->items, (list->count + 1) * sizeof *items);
     if (items != NULL)
         list->items = items;
     char *item = items != NULL ? strndup(text, length) : NULL;
-    making->no_memory = making->no_memory || item == NULL;
+    loader->no_memory = loader->no_memory || item == NULL;
     if (item != NULL)
         items[list->count++] = item;
 }
 
 /* "[a, b]", "[]" or just "a". */
-static void add_items(struct config_making *making, size_t field, const char *text)
+static void add_items(struct config_loader *loader, size_t field, const char *text)
 {
     const char *end = text + strlen(text);
     const bool bracketed = end - text >= 2 && text[0] == '[' && end[-1] == ']';
@@ -209,7 +209,7 @@ static void add_items(struct config_making *making, size_t field, const char *te
             text++;
         while (text < stop && stop[-1] == ' ')
             stop--;
-        add_item(making, field, text, (size_t)(stop - text));
+        add_item(loader, field, text, (size_t)(stop - text));
     }
 }
 
@@ -217,51 +217,51 @@ _Static_assert(CONFIG_FIELDS <= 64, "config.given has a bit for each");
 
 /* --- Defaults, the file and --set ------------------------------------------------------------- */
 
-void config_set_standards(struct config_making *making)
+void config_set_defaults(struct config_loader *loader)
 {
     for (size_t i = 0; i < CONFIG_FIELDS; i++) {
-        const char *standard = config_fields[i].standard;
+        const char *default_value = config_fields[i].default_value;
         if (config_fields[i].kind != CONFIG_LIST)
-            set_scalar(making, i, standard != NULL ? standard : "");
+            set_scalar(loader, i, default_value != NULL ? default_value : "");
     }
 }
 
-static void note_given(struct config_making *making, size_t field)
+static void note_given(struct config_loader *loader, size_t field)
 {
-    making->config->given |= UINT64_C(1) << field;
+    loader->config->given |= UINT64_C(1) << field;
 }
 
-static void set_list_from_file(struct config_making *making, size_t field,
+static void set_list_from_file(struct config_loader *loader, size_t field,
                                const struct tree_node *node)
 {
     if (node->kind != TREE_LIST) {
-        config_fail(making, field, -1, "must be a list, such as [a, b]");
+        config_fail(loader, field, -1, "must be a list, such as [a, b]");
         return;
     }
     for (const struct tree_node *item = node->first; item != NULL; item = item->next) {
         const char *word = item->kind == TREE_SCALAR ? item->word : "";
-        add_item(making, field, word, strlen(word));
+        add_item(loader, field, word, strlen(word));
     }
 }
 
 /* A null, or a block that is entirely commented out, counts as absent. */
-static bool says_nothing(const struct tree_node *node, bool scalar)
+static bool is_absent(const struct tree_node *node, bool scalar)
 {
     return tree_is_null(node) || (!scalar && tree_is_empty(node));
 }
 
-static void set_from_node(struct config_making *making, size_t field, const struct tree_node *node)
+static void set_from_node(struct config_loader *loader, size_t field, const struct tree_node *node)
 {
     const bool scalar = config_fields[field].kind != CONFIG_LIST;
-    if (says_nothing(node, scalar))
+    if (is_absent(node, scalar))
         return;
-    note_given(making, field);
+    note_given(loader, field);
     if (!scalar)
-        set_list_from_file(making, field, node);
+        set_list_from_file(loader, field, node);
     else if (node->kind == TREE_SCALAR)
-        set_scalar(making, field, node->word);
+        set_scalar(loader, field, node->word);
     else
-        config_fail(making, field, -1, "must be a single value");
+        config_fail(loader, field, -1, "must be a single value");
 }
 
 static bool section_exists(const char *name)
@@ -316,17 +316,17 @@ struct keys {
 };
 
 /* Returns false if the node is absent or not a mapping, and reports the latter. */
-static bool is_mapping(struct config_making *making, const struct tree_node *node, const char *name)
+static bool is_mapping(struct config_loader *loader, const struct tree_node *node, const char *name)
 {
-    if (says_nothing(node, false))
+    if (is_absent(node, false))
         return false;
     if (node->kind != TREE_MAP)
-        config_fail_at(making, node, name, "must be a mapping of keys to values");
+        config_fail_at(loader, node, name, "must be a mapping of keys to values");
     return node->kind == TREE_MAP;
 }
 
 /* Applies one key. Returns true if it is a nested mapping, whose keys the caller must apply. */
-static bool set_from_key(struct config_making *making, const struct keys *keys,
+static bool set_from_key(struct config_loader *loader, const struct keys *keys,
                          const struct tree_node *node)
 {
     char key[GROUP_BYTES + 48];
@@ -337,73 +337,73 @@ static bool set_from_key(struct config_making *making, const struct keys *keys,
         config_group(node->key) == 0 ? config_find(keys->section, key) : CONFIG_FIELDS;
     const bool is_group = group_exists(keys->section, key);
     if (field == CONFIG_FIELDS && !is_group)
-        config_fail_at(making, node, name, "unknown key `%.40s`%s", node->key,
+        config_fail_at(loader, node, name, "unknown key `%.40s`%s", node->key,
                        nearest_key(node->key, keys->section, keys->group, ".").text);
     else if (tree_member(keys->map, node->key) != node)
-        config_fail_at(making, node, name, "duplicate key, first set on line %u",
+        config_fail_at(loader, node, name, "duplicate key, first set on line %u",
                        (unsigned)tree_member(keys->map, node->key)->line);
     else if (is_group)
-        return is_mapping(making, node, name);
+        return is_mapping(loader, node, name);
     else
-        set_from_node(making, field, node);
+        set_from_node(loader, field, node);
     return false;
 }
 
-static void set_from_group(struct config_making *making, const char *section,
+static void set_from_group(struct config_loader *loader, const char *section,
                            const struct tree_node *map)
 {
     char group[GROUP_BYTES];
     (void)snprintf(group, sizeof group, "%s.", map->key);
     const struct keys keys = {section, group, map};
     for (const struct tree_node *node = map->first; node != NULL; node = node->next)
-        (void)set_from_key(making, &keys, node);
+        (void)set_from_key(loader, &keys, node);
 }
 
-static void set_from_section(struct config_making *making, const struct tree_node *section)
+static void set_from_section(struct config_loader *loader, const struct tree_node *section)
 {
     const struct keys keys = {section->key, "", section};
-    if (!is_mapping(making, section, section->key))
+    if (!is_mapping(loader, section, section->key))
         return;
     for (const struct tree_node *node = section->first; node != NULL; node = node->next) {
-        if (set_from_key(making, &keys, node))
-            set_from_group(making, section->key, node);
+        if (set_from_key(loader, &keys, node))
+            set_from_group(loader, section->key, node);
     }
 }
 
-void config_set_from_file(struct config_making *making)
+void config_set_from_file(struct config_loader *loader)
 {
-    const struct tree_node *root = making->tree->root;
+    const struct tree_node *root = loader->tree->root;
     if (root == NULL || root->kind != TREE_MAP)
         return;
     for (const struct tree_node *section = root->first; section != NULL; section = section->next) {
         if (!section_exists(section->key))
-            config_fail_at(making, section, section->key, "unknown section `%.40s`%s", section->key,
+            config_fail_at(loader, section, section->key, "unknown section `%.40s`%s", section->key,
                            nearest_section(section->key).text);
         else if (tree_member(root, section->key) != section)
-            config_fail_at(making, section, section->key, "duplicate key, first set on line %u",
+            config_fail_at(loader, section, section->key, "duplicate key, first set on line %u",
                            (unsigned)tree_member(root, section->key)->line);
         else
-            set_from_section(making, section);
+            set_from_section(loader, section);
     }
 }
 
-static void set_field(struct config_making *making, size_t field, const char *setting,
+static void set_field(struct config_loader *loader, size_t field, const char *setting,
                       const char *value)
 {
-    const bool first = making->set_by[field] == NULL;
-    making->set_by[field] = setting;
-    note_given(making, field);
+    const bool first = loader->set_by[field] == NULL;
+    loader->set_by[field] = setting;
+    note_given(loader, field);
     if (config_fields[field].kind != CONFIG_LIST) {
-        set_scalar(making, field, value);
+        set_scalar(loader, field, value);
         return;
     }
     /* [] empties the list, even after other settings. */
     if (first || strcmp(value, "[]") == 0)
-        config_list_free(field_at(making, field));
-    add_items(making, field, value);
+        config_list_free(field_at(loader, field));
+    add_items(loader, field, value);
 }
 
-void config_set_from_command(struct config_making *making, const char *setting)
+void config_set_from_command(struct config_loader *loader, const char *setting)
 {
     char section[32];
     char key[32];
@@ -411,7 +411,7 @@ void config_set_from_command(struct config_making *making, const char *setting)
     const char *key_at = setting + section_length + (setting[section_length] != '\0');
     const size_t key_length = strcspn(key_at, "=");
     if (setting[section_length] != '.' || key_at[key_length] != '=') {
-        fail_setting(making, setting, "must be section.key=value");
+        fail_setting(loader, setting, "must be section.key=value");
         return;
     }
     (void)snprintf(section, sizeof section, "%.*s", (int)section_length, setting);
@@ -420,11 +420,11 @@ void config_set_from_command(struct config_making *making, const char *setting)
                              ? config_find(section, key)
                              : CONFIG_FIELDS;
     if (!section_exists(section))
-        fail_setting(making, setting, "unknown section `%s`%s", section,
+        fail_setting(loader, setting, "unknown section `%s`%s", section,
                      nearest_section(section).text);
     else if (field == CONFIG_FIELDS)
-        fail_setting(making, setting, "unknown key `%s`%s", key,
+        fail_setting(loader, setting, "unknown key `%s`%s", key,
                      nearest_key(key, section, "", "").text);
     else
-        set_field(making, field, setting, key_at + key_length + 1);
+        set_field(loader, field, setting, key_at + key_length + 1);
 }

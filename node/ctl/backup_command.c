@@ -22,16 +22,16 @@
 #define RATE_MB 32
 
 /* The interval for polling the end of the epoch, and for retrying a busy node. */
-#define AGAIN_NS 200000000L
+#define RETRY_NS 200000000L
 
 /* Attempts before giving up on an unreachable node, which may only be restarting. */
-#define SILENCES_MAX 5
+#define UNREACHABLE_TRIES 5
 
 /* Attempts to get the inventory of a busy node. */
 #define BUSY_MAX 50
 
 /* How long nodes may be unreachable or lagging after the epoch has ended. */
-#define PATIENCE_S 60
+#define TIMEOUT_S 60
 
 #define TRIES 3
 
@@ -49,15 +49,15 @@ struct backup_download {
     struct ctl *ctl;
     const struct ctl_arguments *arguments;
     json_t *cluster;         /* the response to GET /v1/cluster */
-    bool holds[NODES_MAX];   /* the node has pinned its data for this epoch */
-    json_t *told[NODES_MAX]; /* each node's last response; owns the node names */
-    uint64_t held_us;        /* when the pins were last renewed */
-    uint64_t stays_us;       /* how long a pin lasts */
+    bool pinned[NODES_MAX];  /* the node has pinned its data for this epoch */
+    json_t *info[NODES_MAX]; /* each node's last response; owns the node names */
+    uint64_t pinned_us;      /* when the pins were last renewed */
+    uint64_t pin_us;         /* how long a pin lasts */
     struct backup_head head;
     struct backup_source sources[RANGES_MAX + 1]; /* the system group comes last */
     struct backup_writer file;
     uint64_t began_us;
-    bool shows;                /* progress, if on a terminal */
+    bool shows_progress;       /* progress, if on a terminal */
     struct ctl_answer failure; /* the last error */
     char why[400];
 };
@@ -69,9 +69,9 @@ static uint64_t clock_us(clockid_t clock)
     return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
 }
 
-static void rest(void)
+static void sleep_before_retry(void)
 {
-    (void)nanosleep(&(struct timespec){.tv_nsec = AGAIN_NS}, NULL);
+    (void)nanosleep(&(struct timespec){.tv_nsec = RETRY_NS}, NULL);
 }
 
 /* Records the error, taking ownership of it. Always returns false. */
@@ -116,16 +116,16 @@ static bool is_better(const struct backup_source *source, const struct backup_so
     return source->asked && !than->asked;
 }
 
-static void take_group(struct backup_download *backup, const json_t *told, const json_t *group)
+static void take_group(struct backup_download *backup, const json_t *info, const json_t *group)
 {
     const char *name = print_text(group, "group");
     const json_t *snapshot = json_object_get(group, "snapshot");
     const uint64_t place = strcmp(name, "system") == 0 ? RANGES_MAX : strtoull(name, NULL, 10);
     const struct backup_source source = {
-        .node = print_text(told, "node"),
-        .id = number_of(told, "id", 16),
+        .node = print_text(info, "node"),
+        .id = number_of(info, "id", 16),
         .leads = json_is_true(json_object_get(group, "leads")),
-        .asked = strcmp(print_text(told, "node"), print_text(backup->cluster, "node")) == 0,
+        .asked = strcmp(print_text(info, "node"), print_text(backup->cluster, "node")) == 0,
         .snapshot = number_of(snapshot, "log_index", 10),
         .term = number_of(snapshot, "term", 10),
         .snapshot_bytes = number_of(snapshot, "bytes", 10),
@@ -138,31 +138,31 @@ static void take_group(struct backup_download *backup, const json_t *told, const
 }
 
 /* The backup's epoch is the newest that any node has begun, so no stored snapshot is later. */
-static bool take_head(struct backup_download *backup, const json_t *told)
+static bool take_head(struct backup_download *backup, const json_t *info)
 {
-    const uint64_t epoch = number_of(told, "epoch", 10);
+    const uint64_t epoch = number_of(info, "epoch", 10);
     struct backup_head *head = &backup->head;
-    head->cluster = number_of(told, "cluster_id", 16);
-    head->level = (uint32_t)number_of(told, "level", 10);
-    head->epoch_ms = (uint32_t)number_of(told, "epoch_ms", 10);
-    head->ranges = (uint32_t)number_of(told, "ranges", 10);
+    head->cluster = number_of(info, "cluster_id", 16);
+    head->level = (uint32_t)number_of(info, "level", 10);
+    head->epoch_ms = (uint32_t)number_of(info, "epoch_ms", 10);
+    head->ranges = (uint32_t)number_of(info, "ranges", 10);
     head->epoch = epoch > head->epoch ? epoch : head->epoch;
-    backup->stays_us = number_of(told, "stays_ms", 10) * 1000;
+    backup->pin_us = number_of(info, "stays_ms", 10) * 1000;
     return head->ranges > 0 && head->ranges <= RANGES_MAX;
 }
 
 /* Returns true if the connected node reports that the target node is unreachable. */
-static bool is_silent(const struct ctl_answer *answer)
+static bool is_unreachable(const struct ctl_answer *answer)
 {
     return answer->status == 503 && strcmp(print_text(answer->json, "code"), "no_leader") == 0;
 }
 
 /* Retries a busy node, since it may be the only one. */
-static struct ctl_answer ask_node(struct backup_download *backup, const char *target)
+static struct ctl_answer get_with_retries(struct backup_download *backup, const char *target)
 {
-    for (uint32_t asked = 1;; asked++, rest()) {
+    for (uint32_t asked = 1;; asked++, sleep_before_retry()) {
         const struct ctl_answer answer = ctl_get(backup->ctl, target);
-        if (answer.status != 503 || is_silent(&answer) || asked == BUSY_MAX)
+        if (answer.status != 503 || is_unreachable(&answer) || asked == BUSY_MAX)
             return answer;
         json_decref(answer.json);
     }
@@ -171,12 +171,12 @@ static struct ctl_answer ask_node(struct backup_download *backup, const char *ta
 /* Gets the inventory of all live nodes; with an `epoch`, as of the end of that epoch. A node that
  * fails to pin its data stays excluded, because it may have newer snapshots by the time it
  * responds. Other replicas may stand in for it. */
-static void ask_all(struct backup_download *backup, uint64_t epoch)
+static void poll_nodes(struct backup_download *backup, uint64_t epoch)
 {
     char target[CTL_TARGET_BYTES];
     char number[24];
     memset(backup->sources, 0, sizeof backup->sources);
-    backup->held_us = clock_us(CLOCK_MONOTONIC);
+    backup->pinned_us = clock_us(CLOCK_MONOTONIC);
     (void)snprintf(number, sizeof number, "%" PRIu64, epoch);
     const json_t *members = json_object_get(backup->cluster, "members");
     for (size_t i = 0; i < json_array_size(members) && i < NODES_MAX; i++) {
@@ -184,16 +184,16 @@ static void ask_all(struct backup_download *backup, uint64_t epoch)
         const char *const words[] = {print_text(member, "name"), epoch > 0 ? number : NULL, NULL};
         const char *state = print_text(member, "state");
         if (epoch == 0)
-            backup->holds[i] = false;
-        else if (!backup->holds[i])
+            backup->pinned[i] = false;
+        else if (!backup->pinned[i])
             continue;
         if (strcmp(state, "failed") == 0 || strcmp(state, "left") == 0 ||
             !ctl_target(target, epoch > 0 ? "/v1/backup?node={}&epoch={}" : "/v1/backup?node={}",
                         words))
             continue;
-        struct ctl_answer answer = ask_node(backup, target);
-        json_decref(backup->told[i]);
-        backup->told[i] = answer.json;
+        struct ctl_answer answer = get_with_retries(backup, target);
+        json_decref(backup->info[i]);
+        backup->info[i] = answer.json;
         if (!answer.ok) {
             (void)json_incref(answer.json);
             (void)fail(backup, answer);
@@ -201,7 +201,7 @@ static void ask_all(struct backup_download *backup, uint64_t epoch)
         }
         if (epoch == 0 && !take_head(backup, answer.json))
             continue;
-        backup->holds[i] = true;
+        backup->pinned[i] = true;
         size_t at;
         json_t *group;
         json_array_foreach(json_object_get(answer.json, "groups"), at, group)
@@ -221,7 +221,7 @@ static uint32_t first_missing(const struct backup_download *backup)
 }
 
 /* Fails because no node has the group as of the end of the epoch. */
-static bool lacks(struct backup_download *backup, uint32_t range)
+static bool fail_missing(struct backup_download *backup, uint32_t range)
 {
     if (backup->sources[RANGES_MAX].node == NULL)
         return give_up(backup, "no reachable node holds the system group");
@@ -232,7 +232,7 @@ static bool lacks(struct backup_download *backup, uint32_t range)
     return give_up(backup, backup->why);
 }
 
-static bool look_around(struct backup_download *backup)
+static bool take_inventory(struct backup_download *backup)
 {
     struct ctl_answer answer = ctl_get(backup->ctl, "/v1/cluster");
     if (!answer.ok)
@@ -240,7 +240,7 @@ static bool look_around(struct backup_download *backup)
     json_decref(backup->cluster);
     backup->cluster = answer.json;
     backup->head = (struct backup_head){0};
-    ask_all(backup, 0);
+    poll_nodes(backup, 0);
     if (backup->head.epoch > 0)
         return true;
     return backup->failure.json != NULL ? false
@@ -248,20 +248,20 @@ static bool look_around(struct backup_download *backup)
 }
 
 /* Renews the pins, because copying may outlast them. */
-static void hold_on(struct backup_download *backup)
+static void renew_pins(struct backup_download *backup)
 {
     char target[CTL_TARGET_BYTES];
     const uint64_t now_us = clock_us(CLOCK_MONOTONIC);
-    if (now_us - backup->held_us < backup->stays_us / 4)
+    if (now_us - backup->pinned_us < backup->pin_us / 4)
         return;
-    backup->held_us = now_us;
+    backup->pinned_us = now_us;
     const json_t *members = json_object_get(backup->cluster, "members");
     for (size_t i = 0; i < json_array_size(members) && i < NODES_MAX; i++) {
         const char *const words[] = {print_text(json_array_get(members, i), "name"), NULL};
-        if (!backup->holds[i] || !ctl_target(target, "/v1/backup?node={}", words))
+        if (!backup->pinned[i] || !ctl_target(target, "/v1/backup?node={}", words))
             continue;
-        const struct ctl_answer answer = ask_node(backup, target);
-        backup->holds[i] = !is_silent(&answer);
+        const struct ctl_answer answer = get_with_retries(backup, target);
+        backup->pinned[i] = !is_unreachable(&answer);
         json_decref(answer.json);
     }
 }
@@ -271,20 +271,20 @@ static void hold_on(struct backup_download *backup)
 static bool await_epoch(struct backup_download *backup)
 {
     const uint64_t wait_us =
-        2 * UINT64_C(1000) * backup->head.epoch_ms + PATIENCE_S * UINT64_C(1000000);
+        2 * UINT64_C(1000) * backup->head.epoch_ms + TIMEOUT_S * UINT64_C(1000000);
     const uint64_t start_us = clock_us(CLOCK_MONOTONIC);
     bool seen = false;
-    for (;; rest()) {
-        ask_all(backup, backup->head.epoch);
+    for (;; sleep_before_retry()) {
+        poll_nodes(backup, backup->head.epoch);
         const uint32_t missing = first_missing(backup);
         if (missing == backup->head.ranges && seen)
             return true;
         seen = missing == backup->head.ranges;
-        if (backup->shows)
+        if (backup->shows_progress)
             (void)fprintf(stderr, "\rwaiting for epoch %" PRIu64 " to end ", backup->head.epoch);
         if (seen || clock_us(CLOCK_MONOTONIC) - start_us < wait_us)
             continue;
-        return lacks(backup, missing);
+        return fail_missing(backup, missing);
     }
 }
 
@@ -301,13 +301,13 @@ static bool written(struct backup_download *backup, enum status status)
 
 static void show(const struct backup_download *backup, const char *group)
 {
-    if (backup->shows)
+    if (backup->shows_progress)
         (void)fprintf(stderr, "\rgroup %s of %u ranges, %.1f MB          ", group,
                       (unsigned)backup->head.ranges, (double)backup->file.bytes / 1e6);
 }
 
 /* Sleeps to stay within the rate limit. */
-static void hold_back(const struct backup_download *backup)
+static void throttle(const struct backup_download *backup)
 {
     const uint64_t rate = backup->arguments->rate > 0 ? backup->arguments->rate : RATE_MB;
     const uint64_t due_us = backup->began_us + backup->file.bytes / rate;
@@ -323,16 +323,16 @@ static bool get_chunk(struct backup_download *backup, const char *target, const 
                       size_t *ret_bytes)
 {
     const uint64_t start_us = clock_us(CLOCK_MONOTONIC);
-    uint32_t silences = 0;
-    hold_back(backup);
-    hold_on(backup);
-    for (;; rest()) {
+    uint32_t failures = 0;
+    throttle(backup);
+    renew_pins(backup);
+    for (;; sleep_before_retry()) {
         struct ctl_answer answer = ctl_get_bytes(backup->ctl, target, ret_data, ret_bytes);
         if (answer.ok)
             return true;
-        silences += is_silent(&answer);
-        if (answer.status == 503 && silences < SILENCES_MAX &&
-            clock_us(CLOCK_MONOTONIC) - start_us < PATIENCE_S * UINT64_C(1000000)) {
+        failures += is_unreachable(&answer);
+        if (answer.status == 503 && failures < UNREACHABLE_TRIES &&
+            clock_us(CLOCK_MONOTONIC) - start_us < TIMEOUT_S * UINT64_C(1000000)) {
             json_decref(answer.json);
             continue;
         }
@@ -469,14 +469,14 @@ static void show_verified(const json_t *read)
 
 /* Starts over with the remaining replicas if the source disappears during the copy: a range moved,
  * a lagging node installed a snapshot, or a node died. */
-static bool copy_again(struct backup_download *backup)
+static bool copy_with_retries(struct backup_download *backup)
 {
     bool made = false;
     for (int left = TRIES; left > 0 && !made; left--) {
         if (ftruncate(backup->file.fd, 0) != 0 || lseek(backup->file.fd, 0, SEEK_SET) != 0)
             return written(backup, STATUS_IO);
-        made = look_around(backup) && await_epoch(backup) && copy_all(backup);
-        if (backup->failure.status != 410 && !is_silent(&backup->failure))
+        made = take_inventory(backup) && await_epoch(backup) && copy_all(backup);
+        if (backup->failure.status != 410 && !is_unreachable(&backup->failure))
             break;
     }
     return made;
@@ -484,13 +484,13 @@ static bool copy_again(struct backup_download *backup)
 
 /* Reports the backup to the cluster, so that monitoring knows its age. Earlier releases and lower
  * levels do not support this, which is ignored. Any other failure is printed. */
-static void note_whole(struct backup_download *backup)
+static void report_backup(struct backup_download *backup)
 {
     char target[CTL_TARGET_BYTES];
     struct ctl_answer answer;
     (void)snprintf(target, sizeof target, "/v1/backup?epoch=%" PRIu64, backup->head.epoch);
-    for (uint32_t asked = 1;; asked++, rest()) {
-        answer = ctl_ask(backup->ctl, &(struct ctl_request){.method = "POST", .target = target});
+    for (uint32_t asked = 1;; asked++, sleep_before_retry()) {
+        answer = ctl_send(backup->ctl, &(struct ctl_request){.method = "POST", .target = target});
         if (answer.status != 503 || asked == BUSY_MAX)
             break;
         json_decref(answer.json);
@@ -505,7 +505,7 @@ static void note_whole(struct backup_download *backup)
     json_decref(answer.json);
 }
 
-static bool refuse_file(struct backup_download *backup)
+static bool fail_file(struct backup_download *backup)
 {
     (void)snprintf(backup->why, sizeof backup->why, "%s: %s", backup->arguments->words[0],
                    errno == EEXIST ? "the file already exists, and was not overwritten"
@@ -518,11 +518,11 @@ static int make(struct backup_download *backup)
 {
     const char *path = backup->arguments->words[0];
     struct unfinished file;
-    bool made = unfinished_open(&file, path, 0600) || refuse_file(backup);
+    bool made = unfinished_open(&file, path, 0600) || fail_file(backup);
     backup->file.fd = file.fd;
-    made = made && copy_again(backup) && (unfinished_publish(&file) || refuse_file(backup));
+    made = made && copy_with_retries(backup) && (unfinished_publish(&file) || fail_file(backup));
     unfinished_close(&file);
-    if (backup->shows)
+    if (backup->shows_progress)
         (void)fputs("\r\033[K", stderr);
     struct ctl_answer answer = backup->failure;
     if (made) {
@@ -532,7 +532,7 @@ static int make(struct backup_download *backup)
                                   json_integer((json_int_t)backup->file.bytes));
     }
     if (answer.ok)
-        note_whole(backup);
+        report_backup(backup);
     return ctl_finish(backup->ctl, &answer, show_made);
 }
 
@@ -540,22 +540,22 @@ static struct ctl_answer verify(const char *path)
 {
     char why[800];
     uint64_t players = 0;
-    struct backup_info told = {.why = ""};
+    struct backup_info info = {.why = ""};
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
         (void)snprintf(why, sizeof why, "%s: %s", path, strerror(errno));
         return ctl_problem(why);
     }
-    const enum status status = backup_verify(fd, clock_us(CLOCK_REALTIME), &players, &told);
+    const enum status status = backup_verify(fd, clock_us(CLOCK_REALTIME), &players, &info);
     (void)close(fd);
     if (status != STATUS_OK) {
         (void)snprintf(why, sizeof why, "%s: %s", path,
-                       told.why[0] != '\0' ? told.why : status_name(status));
+                       info.why[0] != '\0' ? info.why : status_name(status));
         return ctl_problem(why);
     }
-    struct ctl_answer answer = {.ok = true, .json = describe(path, &told.head)};
+    struct ctl_answer answer = {.ok = true, .json = describe(path, &info.head)};
     (void)json_object_set_new(answer.json, "players", json_integer((json_int_t)players));
-    (void)json_object_set_new(answer.json, "boards_compared", json_integer(told.compared));
+    (void)json_object_set_new(answer.json, "boards_compared", json_integer(info.compared));
     return answer;
 }
 
@@ -570,10 +570,10 @@ int ctl_backup(struct ctl *ctl, const struct ctl_arguments *arguments)
         return EXIT_FAILURE;
     backup->ctl = ctl;
     backup->arguments = arguments;
-    backup->shows = !ctl->json && isatty(STDERR_FILENO) == 1;
+    backup->shows_progress = !ctl->json && isatty(STDERR_FILENO) == 1;
     const int code = make(backup);
     for (uint32_t i = 0; i < NODES_MAX; i++)
-        json_decref(backup->told[i]);
+        json_decref(backup->info[i]);
     json_decref(backup->cluster);
     free(backup);
     return code;

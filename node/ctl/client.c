@@ -81,7 +81,7 @@ static struct ctl_answer read_answer(const struct ctl *ctl, const struct http_re
     return answer;
 }
 
-struct ctl_answer ctl_ask(struct ctl *ctl, const struct ctl_request *request)
+struct ctl_answer ctl_send(struct ctl *ctl, const struct ctl_request *request)
 {
     struct http_response response;
     put(ctl, request, &response);
@@ -102,7 +102,7 @@ struct ctl_answer ctl_get_bytes(struct ctl *ctl, const char *target, const char 
 
 struct ctl_answer ctl_get(struct ctl *ctl, const char *target)
 {
-    return ctl_ask(ctl, &(struct ctl_request){.method = "GET", .target = target});
+    return ctl_send(ctl, &(struct ctl_request){.method = "GET", .target = target});
 }
 
 json_t *ctl_list_faults(const struct hunt_faults *faults)
@@ -119,7 +119,7 @@ json_t *ctl_list_faults(const struct hunt_faults *faults)
 }
 
 /* "harbour.yaml:12: treasures[3].radius: must be 1 to 1000000" */
-static void complain_fault(const json_t *fault, const char *file)
+static void print_fault(const json_t *fault, const char *file)
 {
     const json_t *line = json_object_get(fault, "line");
     const char *field = print_text(fault, "field");
@@ -139,10 +139,10 @@ static void complain_fault(const json_t *fault, const char *file)
 void ctl_tell_faults(const json_t *faults, const char *file)
 {
     for (size_t i = 0; i < json_array_size(faults); i++)
-        complain_fault(json_array_get(faults, i), file);
+        print_fault(json_array_get(faults, i), file);
 }
 
-static void complain_sentence(const struct ctl_answer *answer)
+static void print_error(const struct ctl_answer *answer)
 {
     const char *detail = print_text(answer->json, "detail");
     const char *title = print_text(answer->json, "title");
@@ -164,11 +164,11 @@ static void complain_sentence(const struct ctl_answer *answer)
     (void)fputc('\n', stderr);
 }
 
-void ctl_complain(const struct ctl *ctl, const struct ctl_answer *answer, const char *file)
+void ctl_print_error(const struct ctl *ctl, const struct ctl_answer *answer, const char *file)
 {
     CHECK(!answer->ok);
     ctl_tell_faults(json_object_get(answer->json, "errors"), file);
-    complain_sentence(answer);
+    print_error(answer);
     if (ctl->json)
         print_json(answer->json);
 }
@@ -177,7 +177,7 @@ int ctl_finish(const struct ctl *ctl, struct ctl_answer *answer, void (*show)(co
 {
     const int code = answer->ok ? 0 : 1;
     if (!answer->ok)
-        ctl_complain(ctl, answer, NULL);
+        ctl_print_error(ctl, answer, NULL);
     else if (ctl->json)
         print_json(answer->json);
     else

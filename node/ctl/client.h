@@ -47,7 +47,7 @@ struct ctl_answer {
     json_t *json;
 };
 
-struct ctl_answer ctl_ask(struct ctl *ctl, const struct ctl_request *request);
+struct ctl_answer ctl_send(struct ctl *ctl, const struct ctl_request *request);
 struct ctl_answer ctl_get(struct ctl *ctl, const char *target);
 
 /* GET for a body that is not JSON. On success `json` is NULL, and the bytes are valid until the
@@ -60,7 +60,7 @@ struct ctl_answer ctl_problem(const char *detail);
 
 /* Prints the error on stderr, and with --json also the error object on stdout. `file` is the file
  * that its validation errors refer to, or NULL. */
-void ctl_complain(const struct ctl *ctl, const struct ctl_answer *answer, const char *file);
+void ctl_print_error(const struct ctl *ctl, const struct ctl_answer *answer, const char *file);
 
 /* Returns a new JSON array of the validation errors, in the server's format. */
 json_t *ctl_list_faults(const struct hunt_faults *faults);

@@ -9,10 +9,10 @@
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 
-static int refuse(const struct ctl *ctl, const char *detail)
+static int fail(const struct ctl *ctl, const char *detail)
 {
     const struct ctl_answer answer = ctl_problem(detail);
-    ctl_complain(ctl, &answer, NULL);
+    ctl_print_error(ctl, &answer, NULL);
     json_decref(answer.json);
     return 1;
 }
@@ -66,7 +66,7 @@ static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
                                            "paused_since_ms", "message"};
     unsigned drawn = 0;
     if (!draw_codes(hunt, names, &drawn))
-        return refuse(ctl, "out of memory");
+        return fail(ctl, "out of memory");
     for (size_t i = 0; i < sizeof answered / sizeof answered[0]; i++)
         (void)json_object_del(hunt, answered[i]);
     (void)fprintf(stderr,
@@ -110,8 +110,8 @@ static int write_sheet(const struct ctl *ctl, const json_t *hunt, const char *ba
     free(text);
     return status == STATUS_OK
                ? 0
-               : refuse(ctl, status == STATUS_TOO_LARGE ? "the URL is too long for a QR code"
-                                                        : "out of memory");
+               : fail(ctl, status == STATUS_TOO_LARGE ? "the URL is too long for a QR code"
+                                                      : "out of memory");
 }
 
 /* --- Listing ---------------------------------------------------------------------------------- */
@@ -158,11 +158,11 @@ static int show(const struct ctl *ctl, json_t *hunt, const struct ctl_arguments 
     if (arguments->new_codes)
         return write_file(ctl, hunt, arguments->words[1]);
     if (arguments->url != NULL && !read_base(base, sizeof base, arguments->url))
-        return refuse(ctl, "--url must be the address at which players reach the cluster, such as "
-                           "https://play.example.org");
+        return fail(ctl, "--url must be the address at which players reach the cluster, such as "
+                         "https://play.example.org");
     if (count_coded(hunt) == 0)
-        return refuse(ctl, "no treasure has a code; to generate codes, run: cairnctl codes HUNT "
-                           "--new > FILE.json");
+        return fail(ctl, "no treasure has a code; to generate codes, run: cairnctl codes HUNT "
+                         "--new > FILE.json");
     if (arguments->url != NULL && !ctl->json)
         return write_sheet(ctl, hunt, base);
     return show_list(ctl, hunt, arguments->url != NULL ? base : NULL);
@@ -173,7 +173,7 @@ int ctl_codes(struct ctl *ctl, const struct ctl_arguments *arguments)
     struct ctl_answer answer =
         ctl_get_at(ctl, "/v1/hunts/{}", (const char *const[]){arguments->words[0], NULL});
     if (!answer.ok) {
-        ctl_complain(ctl, &answer, NULL);
+        ctl_print_error(ctl, &answer, NULL);
         json_decref(answer.json);
         return 1;
     }

@@ -54,7 +54,7 @@ ctl_command ctl_name, ctl_token, ctl_erase;
 ctl_command ctl_ban, ctl_unban, ctl_adjust, ctl_withdraw, ctl_void, ctl_corrections;
 
 /* The two halves of `status`, which `watch` shares. */
-struct ctl_answer ctl_ask_status(struct ctl *ctl);
+struct ctl_answer ctl_get_status(struct ctl *ctl);
 void ctl_show_status(const json_t *status);
 
 /* Prints one line with the cluster's level and what the next level is waiting for. */

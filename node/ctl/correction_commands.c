@@ -12,14 +12,14 @@
 
 /* --- Confirmation ----------------------------------------------------------------------------- */
 
-static void say(const char *name, const char *text)
+static void print_field(const char *name, const char *text)
 {
     (void)fprintf(stderr, "%-9s ", name);
     print_clean(stderr, text);
     (void)fputc('\n', stderr);
 }
 
-static void say_list(const char *name, const json_t *list)
+static void print_field_list(const char *name, const json_t *list)
 {
     if (json_array_size(list) == 0)
         return;
@@ -29,17 +29,17 @@ static void say_list(const char *name, const json_t *list)
 }
 
 /* Prints to stderr, because stdout is reserved for the result. */
-static void say_who(const json_t *page)
+static void print_player(const json_t *page)
 {
-    say("player", print_text(page, "player"));
+    print_field("player", print_text(page, "player"));
     if (json_object_get(page, "name") != NULL)
-        say("name", print_text(page, "name"));
-    say("score", print_text(page, "score"));
-    say_list("found", json_object_get(page, "found"));
-    say_list("awards", json_object_get(page, "won"));
+        print_field("name", print_text(page, "name"));
+    print_field("score", print_text(page, "score"));
+    print_field_list("found", json_object_get(page, "found"));
+    print_field_list("awards", json_object_get(page, "won"));
 }
 
-static void say_claim(const json_t *receipt)
+static void print_claim(const json_t *receipt)
 {
     if (receipt == NULL)
         return;
@@ -73,10 +73,10 @@ static bool confirm(struct ctl *ctl, const struct ctl_arguments *arguments, cons
         receipt = ctl_get_at(ctl, "/v1/hunts/{}/players/{}/actions/{}", arguments->words);
     const bool known = page.ok && (!claim || receipt.ok);
     if (!known) {
-        ctl_complain(ctl, page.ok ? &receipt : &page, NULL);
+        ctl_print_error(ctl, page.ok ? &receipt : &page, NULL);
     } else {
-        say_who(page.json);
-        say_claim(receipt.json);
+        print_player(page.json);
+        print_claim(receipt.json);
         (void)fprintf(stderr, "%s [y/N] ", what);
     }
     json_decref(page.json);
@@ -91,7 +91,7 @@ static bool confirm(struct ctl *ctl, const struct ctl_arguments *arguments, cons
 /* --- Corrections ------------------------------------------------------------------------------ */
 
 /* Returns a request body with --reason and --by, or NULL if out of memory. */
-static json_t *said(const struct ctl_arguments *arguments)
+static json_t *new_body(const struct ctl_arguments *arguments)
 {
     json_t *body = json_object();
     if (arguments->reason != NULL)
@@ -117,7 +117,7 @@ static struct ctl_answer command(struct ctl *ctl, const char *method, const char
                                         .content_type = "application/json",
                                         .body = text,
                                         .body_bytes = strlen(text)};
-    const struct ctl_answer answer = ctl_ask(ctl, &request);
+    const struct ctl_answer answer = ctl_send(ctl, &request);
     free(text);
     return answer;
 }
@@ -134,14 +134,14 @@ int ctl_ban(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (!confirm(ctl, arguments, "Ban this player?", false, &code))
         return code;
     struct ctl_answer answer =
-        command(ctl, "PUT", "/v1/hunts/{}/players/{}/ban", arguments->words, said(arguments));
+        command(ctl, "PUT", "/v1/hunts/{}/players/{}/ban", arguments->words, new_body(arguments));
     return ctl_finish(ctl, &answer, show_ban);
 }
 
 int ctl_unban(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer =
-        command(ctl, "DELETE", "/v1/hunts/{}/players/{}/ban", arguments->words, said(arguments));
+    struct ctl_answer answer = command(ctl, "DELETE", "/v1/hunts/{}/players/{}/ban",
+                                       arguments->words, new_body(arguments));
     return ctl_finish(ctl, &answer, show_ban);
 }
 
@@ -170,7 +170,7 @@ int ctl_adjust(struct ctl *ctl, const struct ctl_arguments *arguments)
     }
     (void)snprintf(key, sizeof key, "%.*s", (int)(equals - word), word);
     const char *const words[] = {arguments->words[0], arguments->words[1], key, NULL};
-    json_t *body = said(arguments);
+    json_t *body = new_body(arguments);
     (void)json_object_set_new(body, "points", json_integer(points));
     answer = command(ctl, "PUT", "/v1/hunts/{}/players/{}/adjustments/{}", words, body);
     return ctl_finish(ctl, &answer, show_adjusted);
@@ -179,7 +179,7 @@ int ctl_adjust(struct ctl *ctl, const struct ctl_arguments *arguments)
 int ctl_withdraw(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     struct ctl_answer answer = command(ctl, "DELETE", "/v1/hunts/{}/players/{}/adjustments/{}",
-                                       arguments->words, said(arguments));
+                                       arguments->words, new_body(arguments));
     return ctl_finish(ctl, &answer, show_adjusted);
 }
 
@@ -197,7 +197,7 @@ int ctl_void(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (!confirm(ctl, arguments, "Void this claim permanently?", true, &code))
         return code;
     struct ctl_answer answer = command(ctl, "PUT", "/v1/hunts/{}/players/{}/actions/{}/void",
-                                       arguments->words, said(arguments));
+                                       arguments->words, new_body(arguments));
     return ctl_finish(ctl, &answer, show_void);
 }
 

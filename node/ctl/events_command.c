@@ -48,8 +48,8 @@ static void show_events(const json_t *page)
 }
 
 /* Prints the page, and writes the target of the next one. Returns false when it is time to stop. */
-static bool go_on(const struct ctl *ctl, struct ctl_answer *answer, const char *path, char *target,
-                  int *ret_code)
+static bool show_and_advance(const struct ctl *ctl, struct ctl_answer *answer, const char *path,
+                             char *target, int *ret_code)
 {
     const struct timespec second = {.tv_sec = 1};
     const bool empty = json_array_size(json_object_get(answer->json, "events")) == 0;
@@ -83,7 +83,7 @@ int ctl_events(struct ctl *ctl, const struct ctl_arguments *arguments)
     const struct sigaction interrupt = {.sa_handler = on_interrupt};
     (void)sigaction(SIGINT, &interrupt, NULL);
     int code = 0;
-    while (go_on(ctl, &answer, path, target, &code))
+    while (show_and_advance(ctl, &answer, path, target, &code))
         answer = ctl_get(ctl, target);
     return code;
 }

@@ -192,14 +192,14 @@ static struct ctl_answer put(struct ctl *ctl, const struct file *file, bool dry_
         return check_here(file);
     CHECK(ctl_target(target, dry_run ? "/v1/hunts/{}?dry_run=true" : "/v1/hunts/{}",
                      (const char *const[]){id.text, NULL}));
-    return ctl_ask(ctl, &(struct ctl_request){
-                            .method = "PUT",
-                            .target = target,
-                            .content_type = format_of(file) == HUNT_FILE_JSON ? "application/json"
-                                                                              : "application/yaml",
-                            .body = file->text,
-                            .body_bytes = file->bytes,
-                        });
+    return ctl_send(ctl, &(struct ctl_request){
+                             .method = "PUT",
+                             .target = target,
+                             .content_type = format_of(file) == HUNT_FILE_JSON ? "application/json"
+                                                                               : "application/yaml",
+                             .body = file->text,
+                             .body_bytes = file->bytes,
+                         });
 }
 
 int ctl_put_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
@@ -223,7 +223,7 @@ int ctl_put_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
     } else if (answer.ok) {
         print_json(answer.json);
     } else {
-        ctl_complain(ctl, &answer, name);
+        ctl_print_error(ctl, &answer, name);
     }
     json_decref(answer.json);
     return code;

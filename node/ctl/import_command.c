@@ -35,7 +35,7 @@ static struct name name_hunt(const char *path)
 
 /* --- Messages --------------------------------------------------------------------------------- */
 
-static void tell_distance(uint64_t metres, const char *where)
+static void print_distance(uint64_t metres, const char *where)
 {
     if (metres < 100)
         (void)fprintf(stderr, ", %" PRIu64 " m %s", metres, where);
@@ -51,7 +51,7 @@ static uint16_t count_placed(const struct definition *definition)
     return count;
 }
 
-static void tell_size(const struct definition *definition)
+static void print_size(const struct definition *definition)
 {
     const uint16_t placed = count_placed(definition);
     if (placed == 0) {
@@ -60,15 +60,15 @@ static void tell_size(const struct definition *definition)
     }
     const struct hunt_size size = hunt_size(definition);
     if (placed > 1) {
-        tell_distance(size.height_m, "north to south");
-        tell_distance(size.width_m, "west to east");
+        print_distance(size.height_m, "north to south");
+        print_distance(size.width_m, "west to east");
     }
     (void)fprintf(stderr, ", %s %.4f %c %.4f %c\n", placed > 1 ? "around" : "at",
                   (double)abs(size.latitude) / 1e7, size.latitude < 0 ? 'S' : 'N',
                   (double)abs(size.longitude) / 1e7, size.longitude < 0 ? 'W' : 'E');
 }
 
-static void tell_faults(const struct hunt_faults *faults, const char *file)
+static void print_faults(const struct hunt_faults *faults, const char *file)
 {
     json_t *list = ctl_list_faults(faults);
     ctl_tell_faults(list, file);
@@ -79,45 +79,45 @@ static void tell_faults(const struct hunt_faults *faults, const char *file)
 }
 
 /* Swapped coordinates show only in comparison with all other places. */
-static void note_exchanged(struct import_places *places, const struct definition *definition)
+static void note_swapped(struct import_places *places, const struct definition *definition)
 {
-    bool exchanged[TREASURES_MAX];
-    hunt_find_exchanged(definition, exchanged);
+    bool swapped[TREASURES_MAX];
+    hunt_find_swapped(definition, swapped);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct import_place *place = &places->list[i];
         char field[QUOTED_BYTES + 2];
         char shown[QUOTED_BYTES];
         (void)snprintf(field, sizeof field, "\"%s\"",
                        quoted(shown, place->name[0] != '\0' ? place->name : place->id.text));
-        if (exchanged[i])
-            hunt_fault(&places->notes, place->line, field, HUNT_NOTE_EXCHANGED);
+        if (swapped[i])
+            hunt_fault(&places->notes, place->line, field, HUNT_NOTE_SWAPPED);
     }
 }
 
-static void tell(struct import_places *places, const struct definition *definition,
-                 const char *file)
+static void print_report(struct import_places *places, const struct definition *definition,
+                         const char *file)
 {
     (void)fprintf(stderr, "%s: %u place%s (%s)", file, (unsigned)places->count,
                   places->count == 1 ? "" : "s", places->form);
-    tell_size(definition);
+    print_size(definition);
     if (places->left_out[0] != '\0') {
         (void)fprintf(stderr, "%s: ignored: ", file);
         print_clean(stderr, places->left_out);
         (void)fputc('\n', stderr);
     }
-    note_exchanged(places, definition);
-    tell_faults(&places->faults, file);
-    tell_faults(&places->notes, file);
+    note_swapped(places, definition);
+    print_faults(&places->faults, file);
+    print_faults(&places->notes, file);
 }
 
 /* --- Output ----------------------------------------------------------------------------------- */
 
-static int refuse(const struct ctl *ctl, const struct hunt_faults *faults, const char *file,
-                  const char *detail)
+static int fail(const struct ctl *ctl, const struct hunt_faults *faults, const char *file,
+                const char *detail)
 {
     struct ctl_answer answer = ctl_problem(detail);
     (void)json_object_set_new(answer.json, "errors", ctl_list_faults(faults));
-    ctl_complain(ctl, &answer, file);
+    ctl_print_error(ctl, &answer, file);
     json_decref(answer.json);
     return 1;
 }
@@ -148,10 +148,10 @@ static int write_hunt(const struct ctl *ctl, struct import_places *places, const
     char *yaml = hunt_yaml_write(places, hunt, source, &written.size);
     written.text = yaml;
     if (yaml == NULL || hunt_file_read(&definition, &written, &faults) != STATUS_OK) {
-        (void)refuse(ctl, &faults, "the hunt",
-                     "the places do not form a valid hunt: are their texts too long?");
+        (void)fail(ctl, &faults, "the hunt",
+                   "the places do not form a valid hunt: are their texts too long?");
     } else {
-        tell(places, definition, file);
+        print_report(places, definition, file);
         show(ctl, definition, yaml);
     }
     const int code = definition != NULL && places->faults.count == 0 ? 0 : 1;
@@ -166,12 +166,12 @@ static int import(const struct ctl *ctl, struct import_places *places, const str
 {
     char detail[120];
     if (places->count == 0)
-        return refuse(ctl, &places->faults, file, "the file has no readable places");
+        return fail(ctl, &places->faults, file, "the file has no readable places");
     if (places->count <= TREASURES_MAX)
         return write_hunt(ctl, places, hunt, file);
     (void)snprintf(detail, sizeof detail, "the file has %u places; a hunt can have at most %d",
                    (unsigned)places->count, TREASURES_MAX);
-    return refuse(ctl, &places->faults, file, detail);
+    return fail(ctl, &places->faults, file, detail);
 }
 
 int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
@@ -186,12 +186,12 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (!input_read(path, IMPORT_BYTES_MAX, &bytes, &size)) {
         char detail[512];
         (void)snprintf(detail, sizeof detail, "%.400s: %s", file, strerror(errno));
-        return refuse(ctl, &places.faults, file, detail);
+        return fail(ctl, &places.faults, file, detail);
     }
     if (import_read(&places, bytes, size) == STATUS_OK)
         code = import(ctl, &places, &hunt, file);
     else
-        (void)refuse(ctl, &places.faults, file, "out of memory");
+        (void)fail(ctl, &places.faults, file, "out of memory");
     places_fini(&places);
     free(bytes);
     return code;

@@ -63,7 +63,7 @@ static int command(struct ctl *ctl, const char *plain, const char *pattern, cons
     const char *const words[] = {word, NULL};
     struct ctl_answer answer =
         ctl_target(target, word != NULL ? pattern : plain, words)
-            ? ctl_ask(ctl, &(struct ctl_request){.method = "POST", .target = target})
+            ? ctl_send(ctl, &(struct ctl_request){.method = "POST", .target = target})
             : ctl_problem("the arguments are too long");
     return ctl_finish(ctl, &answer, ctl_print_level);
 }

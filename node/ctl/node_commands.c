@@ -7,7 +7,7 @@
 #include "node/ctl/print.h"
 
 /* How long to tolerate failures while nodes are busy or holding an election. */
-#define SILENT_S 30
+#define TIMEOUT_S 30
 
 static void show_done(const json_t *object)
 {
@@ -31,7 +31,7 @@ static struct ctl_answer change_node(struct ctl *ctl, const char *method, const 
     char target[CTL_TARGET_BYTES];
     const char *const words[] = {name, NULL};
     return ctl_target(target, pattern, words)
-               ? ctl_ask(ctl, &(struct ctl_request){.method = method, .target = target})
+               ? ctl_send(ctl, &(struct ctl_request){.method = method, .target = target})
                : ctl_problem("the node's name is too long");
 }
 
@@ -55,13 +55,13 @@ static long long number_of(const json_t *object, const char *key)
 }
 
 /* Prints the counts only if they have changed. */
-static void show_progress(const struct ctl *ctl, const json_t *member, long long said[2])
+static void show_progress(const struct ctl *ctl, const json_t *member, long long shown[2])
 {
     const long long leads = number_of(member, "leads"), holds = number_of(member, "replicas");
-    if (ctl->json || (leads == said[0] && holds == said[1]))
+    if (ctl->json || (leads == shown[0] && holds == shown[1]))
         return;
-    said[0] = leads;
-    said[1] = holds;
+    shown[0] = leads;
+    shown[1] = holds;
     print_clean(stdout, print_text(member, "name"));
     (void)printf(" leads %lld range%s and holds %lld\n", leads, leads == 1 ? "" : "s", holds);
     (void)fflush(stdout);
@@ -79,21 +79,21 @@ static void show_drained(const json_t *member)
 static struct ctl_answer wait_drained(struct ctl *ctl, const char *name)
 {
     const struct timespec second = {.tv_sec = 1};
-    long long said[2] = {-1, -1};
+    long long shown[2] = {-1, -1};
     bool began = false;
-    for (uint32_t silent_s = 0;; (void)nanosleep(&second, NULL)) {
+    for (uint32_t waited_s = 0;; (void)nanosleep(&second, NULL)) {
         struct ctl_answer answer = ctl_get(ctl, "/v1/cluster");
         const json_t *member = answer.ok ? find_member(answer.json, name) : NULL;
         const bool drains = json_is_true(json_object_get(member, "draining"));
-        silent_s = drains ? 0 : silent_s + 1;
+        waited_s = drains ? 0 : waited_s + 1;
         began |= drains;
-        if (!answer.ok && silent_s >= SILENT_S)
+        if (!answer.ok && waited_s >= TIMEOUT_S)
             return answer;
         struct ctl_answer end = {0};
-        if (answer.ok && !drains && (began || silent_s >= SILENT_S))
+        if (answer.ok && !drains && (began || waited_s >= TIMEOUT_S))
             end = ctl_problem("the node is not draining: the drain was cancelled");
         else if (drains)
-            show_progress(ctl, member, said);
+            show_progress(ctl, member, shown);
         if (json_is_true(json_object_get(member, "drained")))
             end = (struct ctl_answer){
                 .ok = true, .status = 200, .json = json_incref((json_t *)(uintptr_t)member)};

@@ -8,14 +8,14 @@
 /* The delay is short because a node that returns 503 has usually waited seconds for a leader
  * already. */
 #define TRIES    20
-#define AGAIN_NS 300000000L
+#define RETRY_NS 300000000L
 
-static struct ctl_answer ask_patiently(struct ctl *ctl, const char *target)
+static struct ctl_answer get_with_retries(struct ctl *ctl, const char *target)
 {
     struct ctl_answer answer = ctl_get(ctl, target);
     for (int tries = 1; answer.status == 503 && tries < TRIES; tries++) {
         json_decref(answer.json);
-        (void)nanosleep(&(struct timespec){.tv_nsec = AGAIN_NS}, NULL);
+        (void)nanosleep(&(struct timespec){.tv_nsec = RETRY_NS}, NULL);
         answer = ctl_get(ctl, target);
     }
     return answer;
@@ -29,7 +29,7 @@ struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const cha
         return ctl_problem("the arguments are too long");
     (void)snprintf(next, sizeof next, "%s?limit=1000", target);
     for (;;) {
-        struct ctl_answer answer = ask_patiently(ctl, next);
+        struct ctl_answer answer = get_with_retries(ctl, next);
         const char *cursor = answer.ok ? print_text(answer.json, "next_cursor") : "";
         if (!answer.ok || !take(context, answer.json) || cursor[0] == '\0')
             return answer;

@@ -58,7 +58,7 @@ static struct ctl_answer change_hunt(struct ctl *ctl, const char *method, const 
         request.body = text;
         request.body_bytes = strlen(text);
     }
-    struct ctl_answer answer = ctl_ask(ctl, &request);
+    struct ctl_answer answer = ctl_send(ctl, &request);
     free(text);
     return answer;
 }
@@ -120,7 +120,7 @@ static void show_deleted(const json_t *object)
 }
 
 /* Asks the user to confirm by typing the hunt's id. */
-static bool is_meant(const char *hunt, const json_t *board)
+static bool confirm_deletion(const char *hunt, const json_t *board)
 {
     char typed[128];
     (void)fputs("This permanently deletes ", stderr);
@@ -142,11 +142,11 @@ int ctl_delete_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
             ctl_get_at(ctl, "/v1/hunts/{}/leaderboard?limit=1", (const char *const[]){hunt, NULL});
         /* The hunt may have no board yet. */
         const bool found = board.ok || strcmp(print_text(board.json, "code"), "no_board") == 0;
-        const bool meant = found && is_meant(hunt, board.json);
+        const bool confirmed = found && confirm_deletion(hunt, board.json);
         if (!found)
             return ctl_finish(ctl, &board, show_deleted);
         json_decref(board.json);
-        if (!meant) {
+        if (!confirmed) {
             struct ctl_answer kept = ctl_problem("nothing was deleted");
             return ctl_finish(ctl, &kept, show_deleted);
         }

@@ -76,7 +76,7 @@ static void show_around(const json_t *around)
     show_entries(around);
 }
 
-static struct ctl_answer ask_list(struct ctl *ctl, const char *pattern, const char *const *words,
+static struct ctl_answer get_list(struct ctl *ctl, const char *pattern, const char *const *words,
                                   uint32_t limit)
 {
     char target[CTL_TARGET_BYTES];
@@ -93,7 +93,7 @@ int ctl_board(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     const bool all = arguments->words[1] == NULL;
     struct ctl_answer answer =
-        ask_list(ctl, all ? "/v1/hunts/{}/leaderboard" : "/v1/hunts/{}/leaderboard/around/{}",
+        get_list(ctl, all ? "/v1/hunts/{}/leaderboard" : "/v1/hunts/{}/leaderboard/around/{}",
                  arguments->words, arguments->limit);
     return ctl_finish(ctl, &answer, all ? show_board : show_around);
 }
@@ -169,7 +169,7 @@ static void show_awards(const json_t *object)
 int ctl_awards(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     struct ctl_answer answer =
-        ask_list(ctl, "/v1/hunts/{}/awards", arguments->words, arguments->limit);
+        get_list(ctl, "/v1/hunts/{}/awards", arguments->words, arguments->limit);
     return ctl_finish(ctl, &answer, show_awards);
 }
 
@@ -259,11 +259,11 @@ int ctl_name(struct ctl *ctl, const struct ctl_arguments *arguments)
     else if (!ctl_target(target, "/v1/hunts/{}/players/{}/name", words))
         answer = ctl_problem("the arguments are too long");
     else
-        answer = ctl_ask(ctl, &(struct ctl_request){.method = "PUT",
-                                                    .target = target,
-                                                    .content_type = "application/json",
-                                                    .body = body,
-                                                    .body_bytes = strlen(body)});
+        answer = ctl_send(ctl, &(struct ctl_request){.method = "PUT",
+                                                     .target = target,
+                                                     .content_type = "application/json",
+                                                     .body = body,
+                                                     .body_bytes = strlen(body)});
     free(body);
     json_decref(object);
     return ctl_finish(ctl, &answer, show_named);
@@ -295,10 +295,10 @@ int ctl_token(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (!ctl_target(target, "/v1/hunts/{}/players/{}/token", arguments->words))
         answer = ctl_problem("the arguments are too long");
     else
-        answer = ctl_ask(ctl, &(struct ctl_request){.method = "PUT",
-                                                    .target = target,
-                                                    .content_type = "application/json",
-                                                    .body = ""});
+        answer = ctl_send(ctl, &(struct ctl_request){.method = "PUT",
+                                                     .target = target,
+                                                     .content_type = "application/json",
+                                                     .body = ""});
     if (answer.ok)
         add_link(answer.json, arguments->words[0]);
     return ctl_finish(ctl, &answer, show_token);
@@ -316,13 +316,13 @@ static void show_erased(const json_t *object)
 }
 
 /* Returns true if the id has neither actions nor a name, and so is probably mistyped. */
-static bool is_nobody(const json_t *page)
+static bool is_unknown(const json_t *page)
 {
     return json_object_get(page, "name") == NULL && strcmp(print_text(page, "last_seq"), "0") == 0;
 }
 
 /* Shows the player on stderr, and asks for confirmation. */
-static bool agrees(const json_t *page)
+static bool confirm_erasure(const json_t *page)
 {
     char answer[16] = "";
     const char *name = print_text(page, "name");
@@ -343,11 +343,11 @@ static struct ctl_answer erase(struct ctl *ctl, const char *const *words)
     if (!ctl_target(target, "/v1/hunts/{}/players/{}", words))
         return ctl_problem("the arguments are too long");
     const struct ctl_request request = {.method = "DELETE", .target = target};
-    struct ctl_answer answer = ctl_ask(ctl, &request);
+    struct ctl_answer answer = ctl_send(ctl, &request);
     for (int s = 0; s < PENDING_S && answer.status == 409; s++) {
         json_decref(answer.json);
         (void)nanosleep(&second, NULL);
-        answer = ctl_ask(ctl, &request);
+        answer = ctl_send(ctl, &request);
     }
     return answer;
 }
@@ -356,10 +356,10 @@ int ctl_erase(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     struct ctl_answer answer = ctl_get_at(ctl, "/v1/hunts/{}/players/{}", arguments->words);
     if (answer.ok) {
-        const bool nobody = is_nobody(answer.json);
-        const bool agreed = !nobody && (arguments->yes || agrees(answer.json));
+        const bool unknown = is_unknown(answer.json);
+        const bool agreed = !unknown && (arguments->yes || confirm_erasure(answer.json));
         json_decref(answer.json);
-        answer = nobody    ? ctl_problem("unknown player")
+        answer = unknown   ? ctl_problem("unknown player")
                  : !agreed ? ctl_problem("the player was not erased")
                            : erase(ctl, arguments->words);
     }

@@ -5,7 +5,7 @@
 #include <time.h>
 
 #include "cluster/base/check.h"
-#include "cluster/cluster.h"
+#include "cluster/values/levels.h"
 #include "node/base/certificate.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
@@ -78,7 +78,7 @@ static void add_board(json_t *status, const json_t *epoch)
 }
 
 /* Merges three responses. Members that are not available yet are omitted. */
-struct ctl_answer ctl_ask_status(struct ctl *ctl)
+struct ctl_answer ctl_get_status(struct ctl *ctl)
 {
     struct ctl_answer ready = ctl_get(ctl, "/readyz");
     if (ready.status == 0 || (!ready.ok && ready.status != 503))
@@ -320,7 +320,7 @@ void ctl_show_status(const json_t *status)
 int ctl_status(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     (void)arguments;
-    struct ctl_answer answer = ctl_ask_status(ctl);
+    struct ctl_answer answer = ctl_get_status(ctl);
     const bool ready = json_is_true(json_object_get(answer.json, "ready"));
     const int code = ctl_finish(ctl, &answer, ctl_show_status);
     return ready ? code : 1;

@@ -99,8 +99,8 @@ bool traffic_compare(const struct traffic *before, const struct traffic *after,
         .timed = after->buckets[last].below > before->buckets[last].below,
     };
     if (ret_rates->timed) {
-        ret_rates->half_s = quantile(before, after, 0.5);
-        ret_rates->most_s = quantile(before, after, 0.99);
+        ret_rates->p50_s = quantile(before, after, 0.5);
+        ret_rates->p99_s = quantile(before, after, 0.99);
     }
     return true;
 }

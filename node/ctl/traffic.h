@@ -27,8 +27,8 @@ bool traffic_read(struct traffic *ret_traffic, const char *page);
 
 struct traffic_rates {
     double claims_per_s;
-    bool timed;            /* there were claims, so the quantiles are valid */
-    double half_s, most_s; /* p50 and p99, estimated from the buckets */
+    bool timed;          /* there were claims, so the quantiles are valid */
+    double p50_s, p99_s; /* p50 and p99, estimated from the buckets */
 };
 
 /* Returns false if the node restarted in between, or no time has passed. */

@@ -29,21 +29,21 @@ struct verify {
     size_t count, capacity;
     const struct verify_kept *list; /* the reference list, or NULL */
     bool own;                       /* a document has the key's exact name */
-    json_t *sentences;
+    json_t *findings;
     bool sound;
 };
 
 PRINTF_LIKE(4, 5)
-static void say(struct verify *verify, const struct verify_kept *kept, bool sound,
-                const char *format, ...)
+static void report(struct verify *verify, const struct verify_kept *kept, bool sound,
+                   const char *format, ...)
 {
     char text[600];
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    (void)json_array_append_new(verify->sentences, json_pack("{s:s, s:b, s:s}", "file", kept->file,
-                                                             "sound", sound, "says", text));
+    (void)json_array_append_new(verify->findings, json_pack("{s:s, s:b, s:s}", "file", kept->file,
+                                                            "sound", sound, "says", text));
     verify->sound = verify->sound && sound;
 }
 
@@ -120,36 +120,39 @@ static bool read_file(struct verify *verify, size_t number, const char *path, ch
 
 /* --- Lists ------------------------------------------------------------------------------------ */
 
-static void say_list(struct verify *verify, const struct verify_kept *kept, enum proof_fault fault,
-                     uint64_t at)
+static void report_list(struct verify *verify, const struct verify_kept *kept,
+                        enum proof_fault fault, uint64_t at)
 {
     switch (fault) {
     case PROOF_BAD_LINE:
-        say(verify, kept, false, "line %" PRIu64 " of the list is malformed", at);
+        report(verify, kept, false, "line %" PRIu64 " of the list is malformed", at);
         return;
     case PROOF_OTHER_COUNT:
-        say(verify, kept, false,
+        report(
+            verify, kept, false,
             "%" PRIu64
             " lines were signed, but the list has a different number: lines were removed or added",
             kept->document.count);
         return;
     case PROOF_OTHER_ROOT:
-        say(verify, kept, false, "the lines do not match the signature: at least one was changed");
+        report(verify, kept, false,
+               "the lines do not match the signature: at least one was changed");
         return;
     case PROOF_BAD_PLACE:
-        say(verify, kept, false,
-            "line %" PRIu64
-            ": the signer awarded a place out of sequence, or against the order of claims",
-            at);
+        report(verify, kept, false,
+               "line %" PRIu64
+               ": the signer awarded a place out of sequence, or against the order of claims",
+               at);
         return;
     case PROOF_BAD_VOID:
-        say(verify, kept, false,
-            "line %" PRIu64 ": the signer voided an award that was never won, or was already void",
-            at);
+        report(verify, kept, false,
+               "line %" PRIu64
+               ": the signer voided an award that was never won, or was already void",
+               at);
         return;
     default:
-        say(verify, kept, true, "a list of %" PRIu64 " lines, unchanged since it was signed",
-            kept->document.count);
+        report(verify, kept, true, "a list of %" PRIu64 " lines, unchanged since it was signed",
+               kept->document.count);
     }
 }
 
@@ -187,12 +190,12 @@ static void check_list(struct verify *verify, struct verify_kept *kept)
     if (kept->document.count <= kept->document.lines.bytes) {
         lines = calloc(kept->document.count + 1, sizeof *lines);
         if (lines == NULL) {
-            say(verify, kept, false, "out of memory for this list");
+            report(verify, kept, false, "out of memory for this list");
             return;
         }
         fault = proof_check_list(&kept->document, lines, &at);
     }
-    say_list(verify, kept, fault, at);
+    report_list(verify, kept, fault, at);
     if (fault != PROOF_SOUND) {
         free(lines);
         return;
@@ -224,11 +227,11 @@ static void contradict(struct verify *verify, const struct verify_kept *kept, co
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
     if (is_of_lists_cluster(verify, kept))
-        say(verify, kept, false, "%s", text);
+        report(verify, kept, false, "%s", text);
     else
-        say(verify, kept, false,
-            "%s (this is from %s: restored from an earlier backup, or rewritten)", text,
-            kept->document.name.text);
+        report(verify, kept, false,
+               "%s (this is from %s: restored from an earlier backup, or rewritten)", text,
+               kept->document.name.text);
 }
 
 /* Compares lists from two different clusters. */
@@ -238,19 +241,19 @@ static void compare_lists(struct verify *verify, const struct verify_kept *kept)
     const uint64_t same =
         proof_agree(list->lines, list->document.count, kept->lines, kept->document.count);
     const uint64_t others = kept->document.count - same;
-    say(verify, kept, others == 0,
-        "this is from %s: its first %" PRIu64 " lines match the list, which has %" PRIu64
-        ", and %" PRIu64 " others follow%s",
-        kept->document.name.text, same, list->document.count, others,
-        others == 0 ? "" : ": restored from an earlier backup, or rewritten");
+    report(verify, kept, others == 0,
+           "this is from %s: its first %" PRIu64 " lines match the list, which has %" PRIu64
+           ", and %" PRIu64 " others follow%s",
+           kept->document.name.text, same, list->document.count, others,
+           others == 0 ? "" : ": restored from an earlier backup, or rewritten");
 }
 
 static void compare_checkpoint(struct verify *verify, const struct verify_kept *kept)
 {
     const struct verify_kept *list = verify->list;
     if (list == NULL)
-        say(verify, kept, true,
-            "a checkpoint with a valid signature; there is no list to compare it with");
+        report(verify, kept, true,
+               "a checkpoint with a valid signature; there is no list to compare it with");
     else if (kept->document.count > list->document.count)
         contradict(verify, kept,
                    "this checkpoint covers more lines than the list has: the list is older, or was "
@@ -261,9 +264,9 @@ static void compare_checkpoint(struct verify *verify, const struct verify_kept *
                    "signed when this checkpoint was made",
                    kept->document.count);
     else
-        say(verify, kept, true,
-            "the list still begins with the %" PRIu64 " lines of this checkpoint",
-            kept->document.count);
+        report(verify, kept, true,
+               "the list still begins with the %" PRIu64 " lines of this checkpoint",
+               kept->document.count);
 }
 
 static void compare_receipt(struct verify *verify, const struct verify_kept *kept)
@@ -272,9 +275,9 @@ static void compare_receipt(struct verify *verify, const struct verify_kept *kep
     const struct proof_line *line = &kept->document.line;
     uint64_t at = 0;
     if (list == NULL) {
-        say(verify, kept, true,
-            "a receipt for %s with a valid signature; there is no list to compare it with",
-            line->treasure.text);
+        report(verify, kept, true,
+               "a receipt for %s with a valid signature; there is no list to compare it with",
+               line->treasure.text);
         return;
     }
     switch (proof_check_receipt(list->lines, list->document.count, line, &at)) {
@@ -304,8 +307,8 @@ static void compare_receipt(struct verify *verify, const struct verify_kept *kep
                    at, line->treasure.text);
         return;
     default:
-        say(verify, kept, true, "a receipt for %s, which agrees with the list",
-            line->treasure.text);
+        report(verify, kept, true, "a receipt for %s, which agrees with the list",
+               line->treasure.text);
     }
 }
 
@@ -313,13 +316,13 @@ static void compare(struct verify *verify, const struct verify_kept *kept)
 {
     const char *name = kept->document.name.text;
     if (!verify->own || !proof_name_same_hunt(&kept->document.name, &verify->key.name))
-        say(verify, kept, verify->own, "this is from %s, and says nothing about the key's own hunt",
-            name);
+        report(verify, kept, verify->own,
+               "this is from %s, and says nothing about the key's own hunt", name);
     else if (kept->document.receipt)
         compare_receipt(verify, kept);
     else if (kept == verify->list && !is_own(verify, kept))
-        say(verify, kept, true, "this is from %s, and there is no list from the key's own cluster",
-            name);
+        report(verify, kept, true,
+               "this is from %s, and there is no list from the key's own cluster", name);
     else if (kept->lines != NULL && !is_of_lists_cluster(verify, kept))
         compare_lists(verify, kept);
     else if (kept != verify->list)
@@ -330,13 +333,13 @@ static void compare(struct verify *verify, const struct verify_kept *kept)
 
 static void show(const json_t *answer)
 {
-    const json_t *sentences = json_object_get(answer, "files");
-    for (size_t i = 0; i < json_array_size(sentences); i++) {
-        const json_t *sentence = json_array_get(sentences, i);
-        (void)fputs(json_is_true(json_object_get(sentence, "sound")) ? "  " : "! ", stdout);
-        print_clean(stdout, print_text(sentence, "file"));
+    const json_t *findings = json_object_get(answer, "files");
+    for (size_t i = 0; i < json_array_size(findings); i++) {
+        const json_t *finding = json_array_get(findings, i);
+        (void)fputs(json_is_true(json_object_get(finding, "sound")) ? "  " : "! ", stdout);
+        print_clean(stdout, print_text(finding, "file"));
         (void)fputs(": ", stdout);
-        print_clean(stdout, print_text(sentence, "says"));
+        print_clean(stdout, print_text(finding, "says"));
         (void)fputc('\n', stdout);
     }
     (void)puts(json_is_true(json_object_get(answer, "sound"))
@@ -350,8 +353,8 @@ static void check_all(struct verify *verify)
         struct verify_kept *kept = &verify->kept[i];
         kept->is_signed = proof_is_signed(&kept->document, verify->key.public);
         if (!kept->is_signed)
-            say(verify, kept, false, "the %s was not signed with this key, or was changed since",
-                kept->document.receipt ? "receipt" : "checkpoint");
+            report(verify, kept, false, "the %s was not signed with this key, or was changed since",
+                   kept->document.receipt ? "receipt" : "checkpoint");
         else if (is_whole(kept))
             check_list(verify, kept);
         verify->own = verify->own || (kept->is_signed && is_own(verify, kept));
@@ -374,12 +377,12 @@ static struct ctl_answer verify_files(struct verify *verify, const struct ctl_ar
         if (!read_file(verify, i, arguments->words[i], why))
             return ctl_problem(why);
     }
-    verify->sentences = json_array();
+    verify->findings = json_array();
     verify->sound = true;
     check_all(verify);
     return (struct ctl_answer){
         .ok = true,
-        .json = json_pack("{s:b, s:o}", "sound", verify->sound, "files", verify->sentences)};
+        .json = json_pack("{s:b, s:o}", "sound", verify->sound, "files", verify->findings)};
 }
 
 int ctl_verify(struct ctl *ctl, const struct ctl_arguments *arguments)
@@ -410,7 +413,7 @@ int ctl_proof(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (answer.ok && ctl_target(target, "/v1/hunts/{}/proof/key", arguments->words))
         answer = ctl_get_bytes(ctl, target, &text, &bytes);
     if (!answer.ok) {
-        ctl_complain(ctl, &answer, NULL);
+        ctl_print_error(ctl, &answer, NULL);
         json_decref(answer.json);
         return EXIT_FAILURE;
     }

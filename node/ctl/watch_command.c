@@ -55,8 +55,8 @@ static json_t *describe(const struct traffic *before, const struct traffic *now)
         return traffic;
     set(traffic, "claims_per_s", json_real(rates.claims_per_s));
     if (rates.timed) {
-        set(traffic, "p50_ms", json_real(rates.half_s * 1000));
-        set(traffic, "p99_ms", json_real(rates.most_s * 1000));
+        set(traffic, "p50_ms", json_real(rates.p50_s * 1000));
+        set(traffic, "p99_ms", json_real(rates.p99_s * 1000));
     }
     return traffic;
 }
@@ -65,7 +65,7 @@ static json_t *describe(const struct traffic *before, const struct traffic *now)
 static struct ctl_answer ask(struct ctl *ctl, struct traffic *before)
 {
     struct traffic now;
-    struct ctl_answer answer = ctl_ask_status(ctl);
+    struct ctl_answer answer = ctl_get_status(ctl);
     if (answer.ok && ask_traffic(ctl, &now)) {
         set(answer.json, "traffic", describe(before, &now));
         *before = now;

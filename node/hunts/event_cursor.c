@@ -102,12 +102,13 @@ enum status event_cursor_parse(struct event_cursor *ret_cursor, const char *text
 
 /* --- Positions -------------------------------------------------------------------------------- */
 
-void event_cursor_positions(const struct event_cursor *cursor, struct event_positions *ret_told)
+void event_cursor_positions(const struct event_cursor *cursor,
+                            struct event_positions *ret_positions)
 {
     for (uint32_t range = 0; range < RANGES_MAX; range++)
-        ret_told->through[range] = cursor->complete;
+        ret_positions->through[range] = cursor->complete;
     for (uint32_t i = 0; i < cursor->count; i++)
-        ret_told->through[cursor->beyond[i].range] = cursor->beyond[i].through;
+        ret_positions->through[cursor->beyond[i].range] = cursor->beyond[i].through;
 }
 
 /* Finds the ranges that need their own position: those that already have one, and those whose

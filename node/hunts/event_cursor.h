@@ -40,7 +40,8 @@ void event_cursor_format(char text[EVENT_CURSOR_BYTES], const struct event_curso
 MUST_USE enum status event_cursor_parse(struct event_cursor *ret_cursor, const char *text);
 
 /* Returns the position of each range from which to resume. */
-void event_cursor_positions(const struct event_cursor *cursor, struct event_positions *ret_told);
+void event_cursor_positions(const struct event_cursor *cursor,
+                            struct event_positions *ret_positions);
 
 /* Advances the cursor of a query past the page that answered it. */
 void event_cursor_advance(struct event_cursor *cursor, const struct events_answer *answer);

@@ -70,11 +70,11 @@ static int32_t middle(const struct definition *definition, uint16_t count, bool 
     return median(values, count);
 }
 
-void hunt_find_exchanged(const struct definition *definition, bool ret_exchanged[TREASURES_MAX])
+void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX])
 {
     uint16_t count = 0;
     CHECK(definition->treasure_count <= TREASURES_MAX);
-    memset(ret_exchanged, 0, TREASURES_MAX * sizeof *ret_exchanged);
+    memset(ret_swapped, 0, TREASURES_MAX * sizeof *ret_swapped);
     for (uint16_t i = 0; i < definition->treasure_count; i++)
         count = (uint16_t)(count + !definition->treasures[i].placeless);
     if (definition->plane != PLANE_GEO || count < 3)
@@ -83,23 +83,23 @@ void hunt_find_exchanged(const struct definition *definition, bool ret_exchanged
     const int32_t y = middle(definition, count, false);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
-        ret_exchanged[i] = !treasure->placeless &&
-                           apart(treasure->x, x) + apart(treasure->y, y) >= FAR_DEGREES &&
-                           apart(treasure->y, x) + apart(treasure->x, y) <= NEAR_DEGREES;
+        ret_swapped[i] = !treasure->placeless &&
+                         apart(treasure->x, x) + apart(treasure->y, y) >= FAR_DEGREES &&
+                         apart(treasure->y, x) + apart(treasure->x, y) <= NEAR_DEGREES;
     }
 }
 
 void hunt_note_places(const struct tree *tree, const struct definition *definition,
                       struct hunt_faults *notes)
 {
-    bool exchanged[TREASURES_MAX];
-    hunt_find_exchanged(definition, exchanged);
+    bool swapped[TREASURES_MAX];
+    hunt_find_swapped(definition, swapped);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         char field[32];
-        if (!exchanged[i])
+        if (!swapped[i])
             continue;
         (void)snprintf(field, sizeof field, "treasures[%u].at", (unsigned)i);
-        hunt_fault(notes, tree_line(tree, field), field, HUNT_NOTE_EXCHANGED);
+        hunt_fault(notes, tree_line(tree, field), field, HUNT_NOTE_SWAPPED);
     }
 }
 

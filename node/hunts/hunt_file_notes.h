@@ -15,8 +15,8 @@ void hunt_note_remarks(const struct tree *tree, struct hunt_faults *notes);
 
 /* Marks the treasures that are far from the others, but would be among them with latitude and
  * longitude swapped. */
-void hunt_find_exchanged(const struct definition *definition, bool ret_exchanged[TREASURES_MAX]);
-#define HUNT_NOTE_EXCHANGED "is far from the other places: are latitude and longitude swapped?"
+void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX]);
+#define HUNT_NOTE_SWAPPED "is far from the other places: are latitude and longitude swapped?"
 
 /* Adds a warning for each of those. */
 void hunt_note_places(const struct tree *tree, const struct definition *definition,

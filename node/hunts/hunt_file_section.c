@@ -113,7 +113,7 @@ void section_require(const struct section *section, const char *key)
 
 /* Reports an invalid value, quoting it after the requirement. */
 PRINTF_LIKE(4, 5)
-static enum got refuse_value(const struct section *section, const struct tree_node *node,
+static enum got reject_value(const struct section *section, const struct tree_node *node,
                              const char *key, const char *must, ...)
 {
     char text[sizeof((struct hunt_fault *)0)->detail - QUOTED_BYTES - sizeof ", got ''"];
@@ -170,7 +170,7 @@ enum got section_get_span(const struct section *section, const char *key, struct
         *ret_value = value;
         return GOT_VALUE;
     }
-    return refuse_value(section, node, key, "must be a whole number from %lld to %lld",
+    return reject_value(section, node, key, "must be a whole number from %lld to %lld",
                         (long long)limits.low, (long long)limits.high);
 }
 
@@ -204,9 +204,9 @@ void section_get_degrees(const struct section *section, const char *key, int32_t
         return;
     const int degrees = (int)(limit / 10000000);
     if (node->kind == TREE_SCALAR && has_decimal_comma(node->word))
-        (void)refuse_value(section, node, key, "needs a decimal point, not a comma");
+        (void)reject_value(section, node, key, "needs a decimal point, not a comma");
     else if (node->kind != TREE_SCALAR || scalar_degrees(node->word, limit, ret_value) != STATUS_OK)
-        (void)refuse_value(section, node, key, "must be degrees from -%d to %d, such as 43.6942",
+        (void)reject_value(section, node, key, "must be degrees from -%d to %d, such as 43.6942",
                            degrees, degrees);
 }
 
@@ -220,12 +220,12 @@ enum got section_get_time(const struct section *section, const char *key, int64_
     case STATUS_OK:
         return GOT_VALUE;
     case STATUS_TOO_LARGE:
-        return refuse_value(section, node, key, "must be in the years 1970 to 9999");
+        return reject_value(section, node, key, "must be in the years 1970 to 9999");
     case STATUS_TRUNCATED:
-        return refuse_value(section, node, key,
+        return reject_value(section, node, key,
                             "needs a time zone: Z for UTC, or an offset such as +02:00");
     default:
-        return refuse_value(
+        return reject_value(
             section, node, key,
             "must be a time such as 2026-12-01T18:00:00Z, no finer than milliseconds");
     }
@@ -237,7 +237,7 @@ void section_get_flag(const struct section *section, const char *key, bool *ret_
     if (node == NULL)
         return;
     if (node->kind != TREE_SCALAR || !word_truth(node->word, ret_flag))
-        (void)refuse_value(section, node, key, "must be true or false");
+        (void)reject_value(section, node, key, "must be true or false");
 }
 
 enum got section_get_word(const struct section *section, const char *key,
@@ -252,7 +252,7 @@ enum got section_get_word(const struct section *section, const char *key,
             return GOT_VALUE;
         }
     }
-    return refuse_value(section, node, key, "must be %s or %s", words[0], words[1]);
+    return reject_value(section, node, key, "must be %s or %s", words[0], words[1]);
 }
 
 void section_get_name(const struct section *section, const char *key, struct name *ret_name)
@@ -262,9 +262,9 @@ void section_get_name(const struct section *section, const char *key, struct nam
     if (node == NULL)
         return;
     if (!is_text(section, node))
-        (void)refuse_value(section, node, key, "must be a string");
+        (void)reject_value(section, node, key, "must be a string");
     else if (name_set(ret_name, node->word, strlen(node->word)) != STATUS_OK)
-        (void)refuse_value(section, node, key, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
+        (void)reject_value(section, node, key, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
 }
 
 enum got section_get_code(const struct section *section, const char *key, struct code *ret_code)
@@ -274,7 +274,7 @@ enum got section_get_code(const struct section *section, const char *key, struct
         return GOT_NOTHING;
     if (is_text(section, node) && code_set(ret_code, node->word, strlen(node->word)) == STATUS_OK)
         return GOT_VALUE;
-    return refuse_value(section, node, key, "must be a string of 1 to %d letters A-Z and digits",
+    return reject_value(section, node, key, "must be a string of 1 to %d letters A-Z and digits",
                         CODE_LENGTH_MAX);
 }
 
@@ -285,7 +285,7 @@ enum status section_get_prose(const struct section *section, const char *key,
     if (node == NULL || (node->kind == TREE_SCALAR && node->text[0] == '\0'))
         return STATUS_OK;
     if (!is_text(section, node)) {
-        (void)refuse_value(section, node, key, "must be a string");
+        (void)reject_value(section, node, key, "must be a string");
         return STATUS_OK;
     }
     const char *copy = definition_text(section->definition, node->text, strlen(node->text));
@@ -301,7 +301,7 @@ bool section_enter(const struct section *outer, const char *key, struct section 
     if (node == NULL)
         return false;
     if (node->kind != TREE_MAP) {
-        (void)refuse_value(outer, node, key, "must be a mapping of keys to values");
+        (void)reject_value(outer, node, key, "must be a mapping of keys to values");
         return false;
     }
     struct section inner = *outer;
@@ -318,7 +318,7 @@ const struct tree_node *section_get_list(const struct section *section, const ch
     if (node != NULL && node->kind == TREE_LIST)
         return node;
     if (node != NULL)
-        (void)refuse_value(section, node, key, "must be a list");
+        (void)reject_value(section, node, key, "must be a list");
     return NULL;
 }
 

@@ -74,11 +74,11 @@ static int32_t next_of(const char **text)
     return character;
 }
 
-void joined_pass(struct joined_player *joined, int32_t character)
+void joiner_advance(struct joiner_context *context, int32_t character)
 {
-    joined->virama = utf8proc_get_property(character)->combining_class == VIRAMA;
+    context->virama = utf8proc_get_property(character)->combining_class == VIRAMA;
     if (!extends(character))
-        joined->base = character;
+        context->base = character;
 }
 
 bool joiner_is(int32_t character)
@@ -86,15 +86,15 @@ bool joiner_is(int32_t character)
     return character == NON_JOINER || character == JOINER;
 }
 
-bool joiner_shows(const struct joined_player *joined, int32_t joiner, const char *rest)
+bool joiner_shows(const struct joiner_context *context, int32_t joiner, const char *rest)
 {
     int32_t next = next_of(&rest);
-    if (joined->virama)
+    if (context->virama)
         return joiner == JOINER ? !is_mark(next) && !joiner_is(next) : is_letter(next);
     if (joiner == JOINER)
-        return is_pictograph(joined->base) && is_pictograph(next);
+        return is_pictograph(context->base) && is_pictograph(next);
     while (next != 0 && extends(next))
         next = next_of(&rest);
-    return is_in(join_next, sizeof join_next / sizeof join_next[0], joined->base) &&
+    return is_in(join_next, sizeof join_next / sizeof join_next[0], context->base) &&
            is_in(join_last, sizeof join_last / sizeof join_last[0], next);
 }

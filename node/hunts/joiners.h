@@ -10,16 +10,16 @@
 #include <stdint.h>
 
 /* The context before the next character. Zero it at the start of a text. */
-struct joined_player {
+struct joiner_context {
     int32_t base; /* the last character that is not a mark */
     bool virama;  /* the last character is a virama */
 };
 
-void joined_pass(struct joined_player *joined, int32_t character);
+void joiner_advance(struct joiner_context *context, int32_t character);
 
 bool joiner_is(int32_t character);
 
 /* Returns true if the joiner affects rendering. `rest` is the valid UTF-8 that follows it. */
-bool joiner_shows(const struct joined_player *joined, int32_t joiner, const char *rest);
+bool joiner_shows(const struct joiner_context *context, int32_t joiner, const char *rest);
 
 #endif

@@ -10,7 +10,7 @@
 #include "node/hunts/joiners.h"
 
 /* Describes a forbidden character. Returns NULL if it is allowed. */
-static const char *refusal_of(utf8proc_int32_t character)
+static const char *describe_forbidden(utf8proc_int32_t character)
 {
     switch (utf8proc_category(character)) {
     case UTF8PROC_CATEGORY_CC:
@@ -30,7 +30,7 @@ static const char *refusal_of(utf8proc_int32_t character)
 }
 
 /* Returns false for spaces, combining marks and blank letters. */
-static bool can_be_seen(utf8proc_int32_t character)
+static bool is_visible(utf8proc_int32_t character)
 {
     const utf8proc_category_t category = utf8proc_category(character);
     return category != UTF8PROC_CATEGORY_ZS && category != UTF8PROC_CATEGORY_MN &&
@@ -39,7 +39,7 @@ static bool can_be_seen(utf8proc_int32_t character)
 
 static bool check(const utf8proc_uint8_t *text, struct name_fault *ret_fault)
 {
-    struct joined_player joined = {0};
+    struct joiner_context context = {0};
     unsigned count = 0;
     bool seen = false;
     while (*text != 0) {
@@ -50,16 +50,16 @@ static bool check(const utf8proc_uint8_t *text, struct name_fault *ret_fault)
             return false;
         }
         count++;
-        const char *refusal = refusal_of(character);
-        if (joiner_is(character) && joiner_shows(&joined, character, (const char *)(text + bytes)))
-            refusal = NULL;
-        if (refusal != NULL) {
+        const char *forbidden = describe_forbidden(character);
+        if (joiner_is(character) && joiner_shows(&context, character, (const char *)(text + bytes)))
+            forbidden = NULL;
+        if (forbidden != NULL) {
             (void)snprintf(ret_fault->text, sizeof ret_fault->text,
-                           "has %s, U+%04X, at position %u", refusal, (unsigned)character, count);
+                           "has %s, U+%04X, at position %u", forbidden, (unsigned)character, count);
             return false;
         }
-        seen = seen || can_be_seen(character);
-        joined_pass(&joined, character);
+        seen = seen || is_visible(character);
+        joiner_advance(&context, character);
         text += bytes;
     }
     if (count > PLAYER_NAME_CHARACTERS_MAX)

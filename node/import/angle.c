@@ -185,8 +185,8 @@ enum status angle_read_pair(const char *text, struct angle ret_angles[2])
     }
     at += *at == ')';
     /* Without letters or unit signs, the two angles must have the same number of parts. */
-    const bool told = parts[0].letter != '\0' || parts[0].marked;
-    if (*at != '\0' || (!told && parts[0].count != parts[1].count))
+    const bool delimited = parts[0].letter != '\0' || parts[0].marked;
+    if (*at != '\0' || (!delimited && parts[0].count != parts[1].count))
         return STATUS_INVALID;
     memcpy(ret_angles, angles, sizeof angles);
     return STATUS_OK;

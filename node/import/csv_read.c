@@ -85,7 +85,7 @@ static enum status open_table(struct csv_rows *rows, const char *text, size_t si
     return status == STATUS_OK ? find_columns(rows, ret_columns) : status;
 }
 
-static void tell_left_out(struct import_places *places, const struct csv_rows *rows,
+static void note_left_out(struct import_places *places, const struct csv_rows *rows,
                           const struct columns *columns)
 {
     char names[120];
@@ -116,7 +116,7 @@ static unsigned filled(const struct csv_rows *rows)
 }
 
 static enum status take_row(struct import_places *places, const struct csv_rows *rows,
-                            const struct columns *columns, struct place_field *told)
+                            const struct columns *columns, struct place_fields *fields)
 {
     const unsigned count = filled(rows);
     if (rows->damaged) {
@@ -133,23 +133,23 @@ static enum status take_row(struct import_places *places, const struct csv_rows 
     }
     if (count == 0)
         return STATUS_OK;
-    place_begin(told, rows->line);
+    place_begin(fields, rows->line);
     for (unsigned i = 0; i < count; i++) {
         if (columns->ranks[i] > 0)
-            place_tell(told, columns->ranks[i], rows->cells[i], strlen(rows->cells[i]));
+            place_offer(fields, columns->ranks[i], rows->cells[i], strlen(rows->cells[i]));
     }
-    return places_take(places, told);
+    return places_take(places, fields);
 }
 
 static enum status read_rows(struct import_places *places, struct csv_rows *rows,
                              const struct columns *columns)
 {
-    struct place_field told;
+    struct place_fields fields;
     enum status status = STATUS_OK;
     while (status == STATUS_OK) {
         status = csv_rows_next(rows);
         if (status == STATUS_OK)
-            status = take_row(places, rows, columns, &told);
+            status = take_row(places, rows, columns, &fields);
     }
     return status == STATUS_NOT_FOUND ? STATUS_OK : status;
 }
@@ -164,7 +164,7 @@ enum status csv_read(struct import_places *places, const char *text, size_t size
     enum status status = open_table(rows, text, size, &columns, &separator);
     if (status == STATUS_OK) {
         (void)snprintf(places->form, sizeof places->form, "%s", separator->name);
-        tell_left_out(places, rows, &columns);
+        note_left_out(places, rows, &columns);
         status = read_rows(places, rows, &columns);
     } else if (status == STATUS_NOT_FOUND) {
         hunt_fault(&places->faults, 0, "",

@@ -12,7 +12,7 @@ static void on_cell(void *text, size_t length, void *context)
 {
     struct csv_rows *rows = context;
     if (rows->count < CSV_CELLS_MAX) {
-        char *copy = rows->capacity + rows->used;
+        char *copy = rows->buffer + rows->used;
         if (length > 0)
             memcpy(copy, text, length);
         copy[length] = '\0';
@@ -35,8 +35,8 @@ enum status csv_rows_open(struct csv_rows *rows, const char *text, size_t size, 
     *rows =
         (struct csv_rows){.text = text, .end = text + size, .next_line = 1, .separator = separator};
     /* A cell is never longer than its source, and its NUL replaces the separator. */
-    rows->capacity = malloc(size + 1);
-    if (rows->capacity == NULL || csv_init(&rows->parser, CSV_REPALL_NL) != 0) {
+    rows->buffer = malloc(size + 1);
+    if (rows->buffer == NULL || csv_init(&rows->parser, CSV_REPALL_NL) != 0) {
         csv_rows_close(rows);
         return STATUS_NO_MEMORY;
     }
@@ -48,8 +48,8 @@ enum status csv_rows_open(struct csv_rows *rows, const char *text, size_t size, 
 void csv_rows_close(struct csv_rows *rows)
 {
     csv_free(&rows->parser);
-    free(rows->capacity);
-    rows->capacity = NULL;
+    free(rows->buffer);
+    rows->buffer = NULL;
 }
 
 static const char *line_end(const char *text, const char *end)

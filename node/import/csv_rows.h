@@ -22,7 +22,7 @@ struct csv_rows {
     uint32_t next_line;
     char separator;
     struct csv_parser parser;
-    char *capacity; /* holds the cells' text; owned */
+    char *buffer; /* holds the cells' text; owned */
     size_t used;
     bool ended; /* the current row is complete */
 

@@ -8,7 +8,7 @@
 
 struct geojson_reading {
     struct import_places *places;
-    struct place_field told;
+    struct place_fields fields;
     unsigned shapes; /* lines, areas, and features without a place */
 };
 
@@ -41,21 +41,21 @@ static const struct tree_node *find_point(const struct tree_node *geometry)
                                                                            : NULL;
 }
 
-static void tell_properties(struct place_field *told, const struct tree_node *properties)
+static void offer_properties(struct place_fields *fields, const struct tree_node *properties)
 {
     const struct tree_node *member = properties != NULL ? properties->first : NULL;
     for (; member != NULL && member->key != NULL; member = member->next) {
         const unsigned rank = heading_rank(member->key);
         if (rank > 0 && member->kind == TREE_SCALAR && !tree_is_null(member))
-            place_tell(told, rank, member->text, strlen(member->text));
+            place_offer(fields, rank, member->text, strlen(member->text));
     }
 }
 
-static void set_number(struct place_field *told, enum heading_fields kind,
+static void set_number(struct place_fields *fields, enum place_field kind,
                        const struct tree_node *number)
 {
-    const bool told_it = number != NULL && number->kind == TREE_SCALAR;
-    place_set(told, kind, told_it ? number->text : "", told_it ? strlen(number->text) : 0);
+    const bool given = number != NULL && number->kind == TREE_SCALAR;
+    place_set(fields, kind, given ? number->text : "", given ? strlen(number->text) : 0);
 }
 
 /* Reads a feature or a bare geometry. */
@@ -67,12 +67,12 @@ static enum status read_one(struct geojson_reading *reading, const struct tree_n
         reading->shapes++;
         return STATUS_OK;
     }
-    place_begin(&reading->told, node->line);
-    tell_properties(&reading->told, is_feature ? tree_member(node, "properties") : NULL);
-    set_number(&reading->told, PLACE_FIELD_LONGITUDE, point->first);
-    set_number(&reading->told, PLACE_FIELD_LATITUDE,
+    place_begin(&reading->fields, node->line);
+    offer_properties(&reading->fields, is_feature ? tree_member(node, "properties") : NULL);
+    set_number(&reading->fields, PLACE_FIELD_LONGITUDE, point->first);
+    set_number(&reading->fields, PLACE_FIELD_LATITUDE,
                point->first != NULL ? point->first->next : NULL);
-    return places_take(reading->places, &reading->told);
+    return places_take(reading->places, &reading->fields);
 }
 
 static enum status read_root(struct geojson_reading *reading, const struct tree_node *root)

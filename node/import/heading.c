@@ -9,7 +9,7 @@
 /* Slugs, in order of rank: "Ort" supplies a place's name only if there is no "Name". */
 static const struct {
     const char *word;
-    enum heading_fields told;
+    enum place_field field;
 } headings[] = {
     {"name", PLACE_FIELD_NAME},
     {"bezeichnung", PLACE_FIELD_NAME},
@@ -134,9 +134,9 @@ unsigned heading_rank(const char *heading)
     return find(words.text);
 }
 
-enum heading_fields heading_field(unsigned rank)
+enum place_field heading_field(unsigned rank)
 {
     CHECK(rank > 0);
     CHECK(rank <= sizeof headings / sizeof headings[0]);
-    return headings[rank - 1].told;
+    return headings[rank - 1].field;
 }

@@ -4,7 +4,7 @@
 #define CAIRN_NODE_IMPORT_HEADING_H
 
 /* The fields of a place. */
-enum heading_fields {
+enum place_field {
     PLACE_FIELD_NAME,
     PLACE_FIELD_LATITUDE,
     PLACE_FIELD_LONGITUDE,
@@ -23,6 +23,6 @@ enum heading_fields {
 unsigned heading_rank(const char *heading);
 
 /* Returns the field for a non-zero rank. */
-enum heading_fields heading_field(unsigned rank);
+enum place_field heading_field(unsigned rank);
 
 #endif

@@ -15,12 +15,12 @@
 
 /* --- Raw fields ------------------------------------------------------------------------------- */
 
-void place_begin(struct place_field *told, uint32_t line)
+void place_begin(struct place_fields *fields, uint32_t line)
 {
-    told->line = line;
+    fields->line = line;
     for (unsigned i = 0; i < PLACE_FIELD_COUNT; i++) {
-        told->ranks[i] = 0;
-        told->texts[i][0] = '\0';
+        fields->ranks[i] = 0;
+        fields->texts[i][0] = '\0';
     }
 }
 
@@ -47,23 +47,23 @@ static void put_text(char out[PLACE_FIELD_BYTES], const char *text, size_t lengt
     out[kept] = '\0';
 }
 
-void place_tell(struct place_field *told, unsigned rank, const char *text, size_t length)
+void place_offer(struct place_fields *fields, unsigned rank, const char *text, size_t length)
 {
-    const enum heading_fields kind = heading_field(rank);
+    const enum place_field kind = heading_field(rank);
     for (size_t bytes; (bytes = space_at(text, length)) > 0; length -= bytes)
         text += bytes;
     for (size_t bytes; (bytes = space_before(text, length)) > 0;)
         length -= bytes;
-    if (length == 0 || (told->texts[kind][0] != '\0' && told->ranks[kind] <= rank))
+    if (length == 0 || (fields->texts[kind][0] != '\0' && fields->ranks[kind] <= rank))
         return;
-    put_text(told->texts[kind], text, length);
-    told->ranks[kind] = rank;
+    put_text(fields->texts[kind], text, length);
+    fields->ranks[kind] = rank;
 }
 
-void place_set(struct place_field *told, enum heading_fields kind, const char *text, size_t length)
+void place_set(struct place_fields *fields, enum place_field kind, const char *text, size_t length)
 {
-    put_text(told->texts[kind], text, length);
-    told->ranks[kind] = 0;
+    put_text(fields->texts[kind], text, length);
+    fields->ranks[kind] = 0;
 }
 
 /* --- Conversion ------------------------------------------------------------------------------- */
@@ -71,7 +71,7 @@ void place_set(struct place_field *told, enum heading_fields kind, const char *t
 /* The place being converted. */
 struct places_reading {
     struct import_places *places;
-    const struct place_field *told;
+    const struct place_fields *fields;
     struct import_place place;
     bool failed;
 };
@@ -87,7 +87,7 @@ static const char *name_of(const struct places_reading *reading, char field[QUOT
 }
 
 PRINTF_LIKE(2, 3)
-static void refuse(struct places_reading *reading, const char *detail, ...)
+static void reject(struct places_reading *reading, const char *detail, ...)
 {
     char text[sizeof((struct hunt_fault *)0)->detail];
     char field[QUOTED_BYTES + 2];
@@ -95,57 +95,58 @@ static void refuse(struct places_reading *reading, const char *detail, ...)
     va_start(arguments, detail);
     (void)vsnprintf(text, sizeof text, detail, arguments);
     va_end(arguments);
-    hunt_fault(&reading->places->faults, reading->told->line, name_of(reading, field), "%s", text);
+    hunt_fault(&reading->places->faults, reading->fields->line, name_of(reading, field), "%s",
+               text);
     reading->failed = true;
 }
 
 /* Reports why an angle is invalid. */
-static void refuse_angle(struct places_reading *reading, enum status status, const char *what,
+static void reject_angle(struct places_reading *reading, enum status status, const char *what,
                          const char *text)
 {
     char shown[QUOTED_BYTES];
     (void)quoted(shown, text);
     if (status == STATUS_CONFLICT)
-        refuse(
+        reject(
             reading,
             "the %s '%s' has an O, which means east or west depending on the language: use E or W",
             what, shown);
     else if (status == STATUS_TOO_LARGE)
-        refuse(reading,
+        reject(reading,
                "the %s '%s' is out of range: has a spreadsheet dropped its decimal point, or is it "
                "in another coordinate system?",
                what, shown);
     else
-        refuse(reading, "the %s '%s' cannot be parsed", what, shown);
+        reject(reading, "the %s '%s' cannot be parsed", what, shown);
 }
 
-static bool read_angle(struct places_reading *reading, enum heading_fields kind,
+static bool read_angle(struct places_reading *reading, enum place_field kind,
                        struct angle *ret_angle)
 {
-    const char *text = reading->told->texts[kind];
+    const char *text = reading->fields->texts[kind];
     const char *what = kind == PLACE_FIELD_LATITUDE ? "latitude" : "longitude";
     if (text[0] == '\0') {
-        refuse(reading, "the %s is missing", what);
+        reject(reading, "the %s is missing", what);
         return false;
     }
     const enum status status = angle_read(text, ret_angle);
     if (status != STATUS_OK)
-        refuse_angle(reading, status, what, text);
+        reject_angle(reading, status, what, text);
     return status == STATUS_OK;
 }
 
 /* Reads two angles: latitude and longitude, unless their compass letters say otherwise. */
 static bool read_angles(struct places_reading *reading, struct angle angles[2])
 {
-    const char *latitude = reading->told->texts[PLACE_FIELD_LATITUDE];
-    const char *longitude = reading->told->texts[PLACE_FIELD_LONGITUDE];
-    const char *both = reading->told->texts[PLACE_FIELD_BOTH];
+    const char *latitude = reading->fields->texts[PLACE_FIELD_LATITUDE];
+    const char *longitude = reading->fields->texts[PLACE_FIELD_LONGITUDE];
+    const char *both = reading->fields->texts[PLACE_FIELD_BOTH];
     if (latitude[0] == '\0' && longitude[0] == '\0') {
         const enum status status = both[0] != '\0' ? angle_read_pair(both, angles) : STATUS_OK;
         if (both[0] == '\0')
-            refuse(reading, "latitude and longitude are missing");
+            reject(reading, "latitude and longitude are missing");
         else if (status != STATUS_OK)
-            refuse_angle(reading, status, "place", both);
+            reject_angle(reading, status, "place", both);
         return !reading->failed;
     }
     const bool north = read_angle(reading, PLACE_FIELD_LATITUDE, &angles[0]);
@@ -159,7 +160,7 @@ static void read_position(struct places_reading *reading)
     if (!read_angles(reading, angles))
         return;
     if (angles[0].axis != AXIS_UNKNOWN && angles[0].axis == angles[1].axis) {
-        refuse(reading, "has two %s", angles[0].axis == AXIS_LATITUDE ? "latitudes" : "longitudes");
+        reject(reading, "has two %s", angles[0].axis == AXIS_LATITUDE ? "latitudes" : "longitudes");
         return;
     }
     const bool turned = angles[0].axis == AXIS_LONGITUDE || angles[1].axis == AXIS_LATITUDE;
@@ -167,17 +168,17 @@ static void read_position(struct places_reading *reading)
     reading->place.longitude = angles[turned ? 0 : 1].value;
     reading->places->commas |= angles[0].comma || angles[1].comma;
     if (abs(reading->place.latitude) > LATITUDE_MAX)
-        refuse(reading, abs(reading->place.longitude) <= LATITUDE_MAX
+        reject(reading, abs(reading->place.longitude) <= LATITUDE_MAX
                             ? "latitude and longitude are swapped"
                             : "the latitude is beyond 90 degrees");
     else if (angles[0].whole && angles[1].whole)
-        hunt_fault(&reading->places->notes, reading->told->line, name_of(reading, field),
+        hunt_fault(&reading->places->notes, reading->fields->line, name_of(reading, field),
                    "has whole-degree coordinates: were the decimals lost?");
 }
 
 /* Accepts "30", "30 m" and "30,0". An empty field leaves the value unchanged. */
-static void read_number(struct places_reading *reading, enum heading_fields kind,
-                        struct limits limits, uint32_t *ret_value)
+static void read_number(struct places_reading *reading, enum place_field kind, struct limits limits,
+                        uint32_t *ret_value)
 {
     static const char *const names[PLACE_FIELD_COUNT] = {[PLACE_FIELD_RADIUS] = "radius",
                                                          [PLACE_FIELD_POINTS] = "points",
@@ -185,7 +186,7 @@ static void read_number(struct places_reading *reading, enum heading_fields kind
     char plain[PLAIN_BYTES];
     char shown[QUOTED_BYTES];
     int64_t value = 0;
-    plain_text(plain, reading->told->texts[kind]);
+    plain_text(plain, reading->fields->texts[kind]);
     if (plain[0] == '\0')
         return;
     const size_t digits = strspn(plain, "0123456789.,");
@@ -196,9 +197,9 @@ static void read_number(struct places_reading *reading, enum heading_fields kind
     if (comma != NULL)
         *comma = '.';
     if (scalar_whole(plain, &value) != STATUS_OK || value < limits.low || value > limits.high)
-        refuse(reading, "%s must be a whole number from %lld to %lld, got '%s'", names[kind],
+        reject(reading, "%s must be a whole number from %lld to %lld, got '%s'", names[kind],
                (long long)limits.low, (long long)limits.high,
-               quoted(shown, reading->told->texts[kind]));
+               quoted(shown, reading->fields->texts[kind]));
     else
         *ret_value = (uint32_t)value;
 }
@@ -223,26 +224,26 @@ static void copy_clean(char *out, size_t size, const char *text, const char *kep
 static void read_code(struct places_reading *reading)
 {
     char shown[QUOTED_BYTES];
-    const char *text = reading->told->texts[PLACE_FIELD_CODE];
+    const char *text = reading->fields->texts[PLACE_FIELD_CODE];
     if (text[0] != '\0' && code_set(&reading->place.code, text, strlen(text)) != STATUS_OK)
-        refuse(reading, "the code must be 1 to %d letters A-Z and digits, got '%s'",
+        reject(reading, "the code must be 1 to %d letters A-Z and digits, got '%s'",
                CODE_LENGTH_MAX, quoted(shown, text));
 }
 
 /* Returns true for a code without coordinates: a card that can be put anywhere. */
-static bool tells_no_place(const struct place_field *told)
+static bool is_placeless(const struct place_fields *fields)
 {
-    return told->texts[PLACE_FIELD_CODE][0] != '\0' &&
-           told->texts[PLACE_FIELD_LATITUDE][0] == '\0' &&
-           told->texts[PLACE_FIELD_LONGITUDE][0] == '\0' &&
-           told->texts[PLACE_FIELD_BOTH][0] == '\0';
+    return fields->texts[PLACE_FIELD_CODE][0] != '\0' &&
+           fields->texts[PLACE_FIELD_LATITUDE][0] == '\0' &&
+           fields->texts[PLACE_FIELD_LONGITUDE][0] == '\0' &&
+           fields->texts[PLACE_FIELD_BOTH][0] == '\0';
 }
 
 static void read_hint(struct places_reading *reading)
 {
-    const char *text = reading->told->texts[PLACE_FIELD_HINT];
+    const char *text = reading->fields->texts[PLACE_FIELD_HINT];
     if (strlen(text) > HINT_BYTES_MAX)
-        refuse(reading, "the hint has more than %d bytes", HINT_BYTES_MAX);
+        reject(reading, "the hint has more than %d bytes", HINT_BYTES_MAX);
     else
         copy_clean(reading->place.hint, sizeof reading->place.hint, text, "\n\t");
 }
@@ -263,17 +264,17 @@ static enum status add(struct import_places *places, const struct import_place *
     return STATUS_OK;
 }
 
-enum status places_take(struct import_places *places, const struct place_field *told)
+enum status places_take(struct import_places *places, const struct place_fields *fields)
 {
     struct places_reading reading = {
         .places = places,
-        .told = told,
-        .place = {.line = told->line, .radius = places->radius, .points = places->points},
+        .fields = fields,
+        .place = {.line = fields->line, .radius = places->radius, .points = places->points},
     };
     struct import_place *place = &reading.place;
-    copy_clean(place->name, sizeof place->name, told->texts[PLACE_FIELD_NAME], "");
-    copy_clean(place->note, sizeof place->note, told->texts[PLACE_FIELD_NOTE], "");
-    place->placeless = tells_no_place(told);
+    copy_clean(place->name, sizeof place->name, fields->texts[PLACE_FIELD_NAME], "");
+    copy_clean(place->note, sizeof place->note, fields->texts[PLACE_FIELD_NOTE], "");
+    place->placeless = is_placeless(fields);
     if (!place->placeless)
         read_position(&reading);
     read_code(&reading);

@@ -19,21 +19,21 @@
 #define PLACE_FIELD_BYTES 1024
 
 /* The raw fields of one place. */
-struct place_field {
+struct place_fields {
     uint32_t line;
     unsigned ranks[PLACE_FIELD_COUNT]; /* of each field's heading */
     char texts[PLACE_FIELD_COUNT][PLACE_FIELD_BYTES];
 };
 
 /* Clears all fields. */
-void place_begin(struct place_field *told, uint32_t line);
+void place_begin(struct place_fields *fields, uint32_t line);
 
 /* Offers text found under a heading of this rank (see heading_rank). It is ignored if it is empty,
  * or if a better heading has supplied the field. */
-void place_tell(struct place_field *told, unsigned rank, const char *text, size_t length);
+void place_offer(struct place_fields *fields, unsigned rank, const char *text, size_t length);
 
 /* Sets a field directly, overriding any heading. */
-void place_set(struct place_field *told, enum heading_fields kind, const char *text, size_t length);
+void place_set(struct place_fields *fields, enum place_field kind, const char *text, size_t length);
 
 #define PLACE_TEXT_BYTES 201
 
@@ -66,7 +66,7 @@ struct import_places {
 void places_fini(struct import_places *places);
 
 /* Converts the fields and adds the place, or records errors. May return STATUS_NO_MEMORY. */
-MUST_USE enum status places_take(struct import_places *places, const struct place_field *told);
+MUST_USE enum status places_take(struct import_places *places, const struct place_fields *fields);
 
 /* Assigns ids after the last place. Duplicate names become hauptbuehne and hauptbuehne-2. */
 void places_give_ids(struct import_places *places);

@@ -19,7 +19,7 @@ struct xml_reading {
 
     /* The current place. */
     unsigned place_depth; /* 0 outside a place */
-    struct place_field told;
+    struct place_fields fields;
     unsigned points; /* Point elements in it */
     bool in_point;
     unsigned data_rank; /* of the next value */
@@ -79,7 +79,7 @@ static void begin_place(struct xml_reading *reading)
     reading->points = 0;
     reading->in_point = false;
     reading->data_rank = 0;
-    place_begin(&reading->told, (uint32_t)XML_GetCurrentLineNumber(reading->parser));
+    place_begin(&reading->fields, (uint32_t)XML_GetCurrentLineNumber(reading->parser));
 }
 
 static void begin_gpx(struct xml_reading *reading, const char *name, const char **attributes)
@@ -94,8 +94,8 @@ static void begin_gpx(struct xml_reading *reading, const char *name, const char 
     const char *longitude = attribute(attributes, "lon");
     begin_place(reading);
     reading->points = 1;
-    place_set(&reading->told, PLACE_FIELD_LATITUDE, latitude, strlen(latitude));
-    place_set(&reading->told, PLACE_FIELD_LONGITUDE, longitude, strlen(longitude));
+    place_set(&reading->fields, PLACE_FIELD_LATITUDE, latitude, strlen(latitude));
+    place_set(&reading->fields, PLACE_FIELD_LONGITUDE, longitude, strlen(longitude));
 }
 
 static void begin_kml(struct xml_reading *reading, const char *name, const char **attributes)
@@ -146,8 +146,8 @@ static void take_coordinates(struct xml_reading *reading)
     const char *text = reading->text + strspn(reading->text, " \n\t");
     const size_t longitude = strcspn(text, ", \n\t");
     const char *rest = text + longitude + (text[longitude] == ',');
-    place_set(&reading->told, PLACE_FIELD_LONGITUDE, text, longitude);
-    place_set(&reading->told, PLACE_FIELD_LATITUDE, rest, strcspn(rest, ", \n\t"));
+    place_set(&reading->fields, PLACE_FIELD_LONGITUDE, text, longitude);
+    place_set(&reading->fields, PLACE_FIELD_LATITUDE, rest, strcspn(rest, ", \n\t"));
 }
 
 static void end_place(struct xml_reading *reading)
@@ -158,11 +158,11 @@ static void end_place(struct xml_reading *reading)
         return;
     }
     if (reading->points > 1) {
-        hunt_fault(&reading->places->faults, reading->told.line, "",
+        hunt_fault(&reading->places->faults, reading->fields.line, "",
                    "this placemark has several points: split it into one for each");
         return;
     }
-    reading->status = places_take(reading->places, &reading->told);
+    reading->status = places_take(reading->places, &reading->fields);
     if (reading->status != STATUS_OK)
         stop(reading, "");
 }
@@ -179,7 +179,7 @@ static void end_inside(struct xml_reading *reading, const char *name)
     else if (strcmp(name, "value") == 0 || strcmp(name, "SimpleData") == 0)
         rank = reading->data_rank;
     if (rank > 0)
-        place_tell(&reading->told, rank, reading->text, strlen(reading->text));
+        place_offer(&reading->fields, rank, reading->text, strlen(reading->text));
 }
 
 static void on_end(void *context, const char *full_name)

@@ -175,7 +175,7 @@ static void a_treasure_has_a_code_a_place_or_both(void **state)
     definition_free(definition);
 }
 
-static void what_a_code_cannot_be_is_told_at_its_line(void **state)
+static void an_invalid_code_is_reported_at_its_line(void **state)
 {
     (void)state;
     assert_fault(HEAD "- { id: a, code: 'K7/QX', points: 1 }\n", 5, "treasures[0].code",
@@ -222,7 +222,7 @@ int main(void)
         cmocka_unit_test(the_layout_of_a_claim_with_a_code_is_fixed),
         cmocka_unit_test(another_code_is_another_content),
         cmocka_unit_test(a_treasure_has_a_code_a_place_or_both),
-        cmocka_unit_test(what_a_code_cannot_be_is_told_at_its_line),
+        cmocka_unit_test(an_invalid_code_is_reported_at_its_line),
         cmocka_unit_test(codes_that_can_be_guessed_are_noted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -39,20 +39,20 @@ static void assert_loads(struct config *config, const char *text)
 }
 
 /* Asserts that the text is rejected with exactly this message. */
-static void assert_fault(const char *text, const char *sentence)
+static void assert_fault(const char *text, const char *message)
 {
     struct config config;
     struct config_faults faults;
     assert_int_equal(parse(&config, text, NULL, 0, &faults), STATUS_INVALID);
-    assert_string_equal(faults.list[0].text, sentence);
+    assert_string_equal(faults.list[0].text, message);
 }
 
-static void assert_setting_fault(const char *setting, const char *sentence)
+static void assert_setting_fault(const char *setting, const char *message)
 {
     struct config config;
     struct config_faults faults;
     assert_int_equal(parse(&config, MINIMAL, &setting, 1, &faults), STATUS_INVALID);
-    assert_string_equal(faults.list[0].text, sentence);
+    assert_string_equal(faults.list[0].text, message);
 }
 
 /* Creates a file with this text. remove_file deletes it and frees the path. */
@@ -80,7 +80,7 @@ static void remove_file(char *path)
     free(path);
 }
 
-static void what_is_left_out_has_the_contracts_default(void **state)
+static void omitted_keys_have_their_defaults(void **state)
 {
     (void)state;
     struct config config;
@@ -183,7 +183,7 @@ static void every_fault_is_named_with_its_line(void **state)
 {
     (void)state;
     static const char *const settings[] = {"log.level=loud", "cluster.rangs=4"};
-    static const char *const sentences[] = {
+    static const char *const messages[] = {
         "n1.yaml: node.data: is required",
         "n1.yaml:2:3: node.nme: unknown key `nme`; did you mean `name`?",
         "n1.yaml:4:3: cluster.ranges: must be a whole number from 1 to 1024, got '0'",
@@ -200,11 +200,11 @@ static void every_fault_is_named_with_its_line(void **state)
     assert_int_equal(faults.count, 9);
     assert_string_equal(faults.list[0].text, "n1.yaml: node.name: is required");
     for (size_t i = 0; i < 5; i++)
-        assert_string_equal(faults.list[i + 1].text, sentences[i]);
+        assert_string_equal(faults.list[i + 1].text, messages[i]);
     assert_string_equal(faults.list[6].text,
                         "n1.yaml:9:1: node: duplicate key, first set on line 1");
-    assert_string_equal(faults.list[7].text, sentences[5]);
-    assert_string_equal(faults.list[8].text, sentences[6]);
+    assert_string_equal(faults.list[7].text, messages[5]);
+    assert_string_equal(faults.list[8].text, messages[6]);
 }
 
 static void more_faults_than_are_kept_are_counted(void **state)
@@ -238,7 +238,7 @@ static void a_list_is_set_member_by_member(void **state)
     config_fini(&config);
 }
 
-static void sections_without_a_word_say_nothing(void **state)
+static void empty_sections_count_as_absent(void **state)
 {
     (void)state;
     static const char *const settings[] = {"node.name=n1", "node.data=x"};
@@ -483,22 +483,22 @@ static void files_that_are_named_must_be_there_and_keep_their_secret(void **stat
 {
     (void)state;
     char *key = secret_file(0640);
-    char text[256], sentence[256];
+    char text[256], message[256];
     (void)snprintf(text, sizeof text, MINIMAL "peer:\n  keys: [%s, /does/not/exist]\n", key);
-    (void)snprintf(sentence, sizeof sentence,
+    (void)snprintf(message, sizeof message,
                    "n1.yaml:3:%zu: peer.keys: '/does/not/exist': No such file or directory",
                    strlen("  keys: [, ") + strlen(key) + 1);
-    assert_fault(text, sentence);
+    assert_fault(text, message);
     remove_file(key);
     assert_setting_fault("http.admin_token_file=/does/not/exist",
                          "--set http.admin_token_file=/does/not/exist: '/does/not/exist': No such "
                          "file or directory");
     char *token = secret_file(0644);
     (void)snprintf(text, sizeof text, MINIMAL "http: {admin_token_file: %s}\n", token);
-    (void)snprintf(sentence, sizeof sentence,
+    (void)snprintf(message, sizeof message,
                    "n1.yaml:2:8: http.admin_token_file: '%s': may be read by everybody: chmod o-rw",
                    token);
-    assert_fault(text, sentence);
+    assert_fault(text, message);
     remove_file(token);
 }
 
@@ -635,7 +635,7 @@ static void a_file_that_is_not_there_is_named(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_is_left_out_has_the_contracts_default),
+        cmocka_unit_test(omitted_keys_have_their_defaults),
         cmocka_unit_test(every_key_can_be_given),
         cmocka_unit_test(a_fault_names_file_line_column_and_field),
         cmocka_unit_test(origins_are_as_browsers_write_them),
@@ -654,7 +654,7 @@ int main(void)
         cmocka_unit_test(every_fault_is_named_with_its_line),
         cmocka_unit_test(more_faults_than_are_kept_are_counted),
         cmocka_unit_test(a_list_is_set_member_by_member),
-        cmocka_unit_test(sections_without_a_word_say_nothing),
+        cmocka_unit_test(empty_sections_count_as_absent),
         cmocka_unit_test(a_section_may_have_a_mapping),
         cmocka_unit_test(what_is_given_is_known),
         cmocka_unit_test(addresses_must_be_addresses),

@@ -48,12 +48,12 @@ static bool read_row(char line[LINE_BYTES], struct row *ret_row)
 
 static void write_default(const struct config_field *field, char text[CELL_BYTES])
 {
-    if (field->standard == NULL)
+    if (field->default_value == NULL)
         (void)snprintf(text, CELL_BYTES, "required");
-    else if (field->standard[0] == '\0')
+    else if (field->default_value[0] == '\0')
         (void)snprintf(text, CELL_BYTES, "none");
     else
-        (void)snprintf(text, CELL_BYTES, "`%s`", field->standard);
+        (void)snprintf(text, CELL_BYTES, "`%s`", field->default_value);
 }
 
 static void compare(const struct row *row, const struct config_field *field)

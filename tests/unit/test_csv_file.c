@@ -38,7 +38,7 @@ static void texts_are_quoted(void **state)
     assert_written("J\xc3\xb6rg", "\"J\xc3\xb6rg\"");
 }
 
-static void what_looks_like_a_formula_is_none(void **state)
+static void formulas_are_escaped(void **state)
 {
     (void)state;
     assert_written("=HYPERLINK(\"x\")", "\"'=HYPERLINK(\"\"x\"\")\"");
@@ -54,7 +54,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(texts_are_quoted),
-        cmocka_unit_test(what_looks_like_a_formula_is_none),
+        cmocka_unit_test(formulas_are_escaped),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

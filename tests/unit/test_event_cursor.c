@@ -41,7 +41,7 @@ static void a_cursor_comes_back_as_it_was(void **state)
     assert_comes_back(&cursor, "0000000000000000.18446744073709551615");
 }
 
-static void what_was_not_given_out_is_refused(void **state)
+static void malformed_cursors_are_rejected(void **state)
 {
     (void)state;
     static const char *const texts[] = {
@@ -156,7 +156,7 @@ static void read_page(struct world *world, struct event_cursor *cursor)
     assert_int_equal(event_cursor_parse(cursor, text), STATUS_OK);
 }
 
-static void each_event_is_told_once_however_many_ranges_there_are(void **state)
+static void each_event_is_delivered_once_for_any_number_of_ranges(void **state)
 {
     (void)state;
     static const uint32_t ranges[] = {1, 16, EVENT_CURSOR_RANGES, 200, RANGES_MAX};
@@ -184,9 +184,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_cursor_comes_back_as_it_was),
-        cmocka_unit_test(what_was_not_given_out_is_refused),
+        cmocka_unit_test(malformed_cursors_are_rejected),
         cmocka_unit_test(a_cursor_has_one_form_only),
-        cmocka_unit_test(each_event_is_told_once_however_many_ranges_there_are),
+        cmocka_unit_test(each_event_is_delivered_once_for_any_number_of_ranges),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

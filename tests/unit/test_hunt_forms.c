@@ -68,7 +68,7 @@ static enum status read_bytes(const char *text, size_t size, enum hunt_file_form
     return status;
 }
 
-static void assert_taken(const char *text, size_t size, enum hunt_file_format format)
+static void assert_accepted(const char *text, size_t size, enum hunt_file_format format)
 {
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
@@ -80,16 +80,16 @@ static void assert_taken(const char *text, size_t size, enum hunt_file_format fo
     definition_free(definition);
 }
 
-static void assert_line_taken(unsigned number, const char *line)
+static void assert_line_accepted(unsigned number, const char *line)
 {
     char text[2048];
     const size_t size = make(text, number, line, "\n");
-    assert_taken(text, size, HUNT_FILE_YAML);
+    assert_accepted(text, size, HUNT_FILE_YAML);
 }
 
 /* Expects exactly one error, as "LINE FIELD: detail". */
-static void assert_told(const char *text, size_t size, enum hunt_file_format format,
-                        const char *expected)
+static void assert_rejected(const char *text, size_t size, enum hunt_file_format format,
+                            const char *expected)
 {
     char told[300] = "taken";
     struct hunt_faults faults = {0};
@@ -102,24 +102,24 @@ static void assert_told(const char *text, size_t size, enum hunt_file_format for
     hunt_faults_fini(&faults);
 }
 
-static void assert_line_told(unsigned number, const char *line, const char *expected)
+static void assert_line_rejected(unsigned number, const char *line, const char *expected)
 {
     char text[2048];
     const size_t size = make(text, number, line, "\n");
-    assert_told(text, size, HUNT_FILE_YAML, expected);
+    assert_rejected(text, size, HUNT_FILE_YAML, expected);
 }
 
 static void numbers_and_flags_may_be_in_quotes(void **state)
 {
     (void)state;
-    assert_line_taken(7, "    at: { lat: \"43.6942\", lon: '7.2712' }");
-    assert_line_taken(7, "    at: { lat: +43.6942, lon: 7.27120 }");
-    assert_line_taken(8, "    radius: \"80\"");
-    assert_line_taken(8, "    radius: 80.0");
-    assert_line_taken(9, "    shown: TRUE");
-    assert_line_taken(9, "    shown: 'True'");
-    assert_line_taken(9, "    shown: yes");
-    assert_line_told(
+    assert_line_accepted(7, "    at: { lat: \"43.6942\", lon: '7.2712' }");
+    assert_line_accepted(7, "    at: { lat: +43.6942, lon: 7.27120 }");
+    assert_line_accepted(8, "    radius: \"80\"");
+    assert_line_accepted(8, "    radius: 80.0");
+    assert_line_accepted(9, "    shown: TRUE");
+    assert_line_accepted(9, "    shown: 'True'");
+    assert_line_accepted(9, "    shown: yes");
+    assert_line_rejected(
         8, "    radius: 1.000",
         "8 treasures[0].radius: must be a whole number from 1 to 1000000, got '1.000'");
 }
@@ -127,24 +127,26 @@ static void numbers_and_flags_may_be_in_quotes(void **state)
 static void an_unknown_key_suggests_the_nearest(void **state)
 {
     (void)state;
-    assert_line_told(9, "    teams: 2",
-                     "9 treasures[0].teams: unknown key `teams`; did you mean `taps`?");
-    assert_line_told(9, "    colour: red", "9 treasures[0].colour: unknown key `colour`");
-    assert_line_told(2, "titel: Nice", "2 titel: unknown key `titel`; did you mean `title`?");
+    assert_line_rejected(9, "    teams: 2",
+                         "9 treasures[0].teams: unknown key `teams`; did you mean `taps`?");
+    assert_line_rejected(9, "    colour: red", "9 treasures[0].colour: unknown key `colour`");
+    assert_line_rejected(2, "titel: Nice", "2 titel: unknown key `titel`; did you mean `title`?");
 }
 
 static void a_decimal_comma_is_named(void **state)
 {
     (void)state;
-    assert_line_told(7, "    at: { lat: 43,6942, lon: 7.2712 }",
-                     "7 treasures[0].at.lat: needs a decimal point, not a comma: 43.6942");
-    assert_line_told(7, "    at: { lat: \"43,6942\", lon: 7.2712 }",
-                     "7 treasures[0].at.lat: needs a decimal point, not a comma, got '43,6942'");
-    assert_line_told(7, "    at:\n      lat: 43.6942\n      lon: -7,2712",
-                     "9 treasures[0].at.lon: needs a decimal point, not a comma, got '-7,2712'");
+    assert_line_rejected(7, "    at: { lat: 43,6942, lon: 7.2712 }",
+                         "7 treasures[0].at.lat: needs a decimal point, not a comma: 43.6942");
+    assert_line_rejected(
+        7, "    at: { lat: \"43,6942\", lon: 7.2712 }",
+        "7 treasures[0].at.lat: needs a decimal point, not a comma, got '43,6942'");
+    assert_line_rejected(
+        7, "    at:\n      lat: 43.6942\n      lon: -7,2712",
+        "9 treasures[0].at.lon: needs a decimal point, not a comma, got '-7,2712'");
     static const char json[] = "{\"hunt\": \"walk\",\n\"at\": {\"lat\": 43,6942}}";
-    assert_told(json, sizeof json - 1, HUNT_FILE_JSON,
-                "2 : a key in quotes is expected; numbers have a decimal point, not a comma");
+    assert_rejected(json, sizeof json - 1, HUNT_FILE_JSON,
+                    "2 : a key in quotes is expected; numbers have a decimal point, not a comma");
 }
 
 static void times_are_taken_as_they_are_written_and_need_a_zone(void **state)
@@ -156,11 +158,12 @@ static void times_are_taken_as_they_are_written_and_need_a_zone(void **state)
     char line[128];
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
         (void)snprintf(line, sizeof line, "opens_at: %s", good[i]);
-        assert_line_taken(4, line);
+        assert_line_accepted(4, line);
     }
-    assert_line_told(4, "opens_at: 2026-06-01 08:00:00",
-                     "4 opens_at: needs a time zone: Z for UTC, or an offset such as +02:00, got "
-                     "'2026-06-01 08:00:00'");
+    assert_line_rejected(
+        4, "opens_at: 2026-06-01 08:00:00",
+        "4 opens_at: needs a time zone: Z for UTC, or an offset such as +02:00, got "
+        "'2026-06-01 08:00:00'");
 }
 
 static void invisible_characters_are_taken_around_values_and_named_elsewhere(void **state)
@@ -168,22 +171,22 @@ static void invisible_characters_are_taken_around_values_and_named_elsewhere(voi
     (void)state;
 #define NBSP "\xc2\xa0"
 #define ZWSP "\xe2\x80\x8b"
-    assert_line_taken(8, "    radius: " NBSP "80" NBSP);
-    assert_line_taken(8, "    radius: \"80\xe2\x80\xaf\"");
-    assert_line_taken(8, "    " ZWSP "radius: 80");
-    assert_line_taken(8, "    radius" NBSP ": 80");
-    assert_line_taken(6, "  - id: \xef\xbb\xbfport");
-    assert_line_told(8, "    radius:" NBSP "80",
-                     "8 : a no-break space stands where a space must be: type it again");
-    assert_line_told(6, "  - id:" NBSP "port",
-                     "6 : a no-break space stands where a space must be: type it again");
-    assert_line_told(8, NBSP NBSP NBSP NBSP "radius: 80",
-                     "8 : a no-break space stands where a space must be: type it again");
-    assert_line_told(6, "  - id: po" ZWSP "rt",
-                     "6 treasures[0].id: contains a zero-width space: retype it");
+    assert_line_accepted(8, "    radius: " NBSP "80" NBSP);
+    assert_line_accepted(8, "    radius: \"80\xe2\x80\xaf\"");
+    assert_line_accepted(8, "    " ZWSP "radius: 80");
+    assert_line_accepted(8, "    radius" NBSP ": 80");
+    assert_line_accepted(6, "  - id: \xef\xbb\xbfport");
+    assert_line_rejected(8, "    radius:" NBSP "80",
+                         "8 : a no-break space stands where a space must be: type it again");
+    assert_line_rejected(6, "  - id:" NBSP "port",
+                         "6 : a no-break space stands where a space must be: type it again");
+    assert_line_rejected(8, NBSP NBSP NBSP NBSP "radius: 80",
+                         "8 : a no-break space stands where a space must be: type it again");
+    assert_line_rejected(6, "  - id: po" ZWSP "rt",
+                         "6 treasures[0].id: contains a zero-width space: retype it");
     static const char json[] = "{\"hunt\":\n" NBSP "\"walk\"}";
-    assert_told(json, sizeof json - 1, HUNT_FILE_JSON,
-                "2 : a no-break space stands here: delete it");
+    assert_rejected(json, sizeof json - 1, HUNT_FILE_JSON,
+                    "2 : a no-break space stands here: delete it");
 }
 
 static void texts_for_people_stay_as_they_are(void **state)
@@ -227,9 +230,9 @@ static void encodings_that_a_file_names_are_read(void **state)
     text[0] = '\0';
     /* U+FEFF first: the byte order mark. */
     (void)make(text, 1, "\xef\xbb\xbfhunt: walk", "\r\n");
-    assert_taken(text, strlen(text), HUNT_FILE_YAML);
-    assert_taken(wide, widen(wide, text, false), HUNT_FILE_YAML);
-    assert_taken(wide, widen(wide, text, true), HUNT_FILE_YAML);
+    assert_accepted(text, strlen(text), HUNT_FILE_YAML);
+    assert_accepted(wide, widen(wide, text, false), HUNT_FILE_YAML);
+    assert_accepted(wide, widen(wide, text, true), HUNT_FILE_YAML);
     /* A surrogate pair is one character. */
     static const char flame[] = "\xff\xfe{\0\"\0\x3d\xd8\x25\xdd\"\0:\0"
                                 "1\0}\0";
@@ -246,15 +249,16 @@ static void encodings_that_a_file_does_not_name_are_not_guessed(void **state)
     (void)state;
     char text[2048], wide[4096];
     size_t size = make(text, 2, "title: \xc9t\xe9", "\r\n");
-    assert_told(text, size, HUNT_FILE_YAML,
-                "2 : the byte C9 is not UTF-8, but of another encoding, as Windows-1252: save the "
-                "file as UTF-8");
+    assert_rejected(
+        text, size, HUNT_FILE_YAML,
+        "2 : the byte C9 is not UTF-8, but of another encoding, as Windows-1252: save the "
+        "file as UTF-8");
     (void)make(text, 0, NULL, "\n");
-    assert_told(wide, widen(wide, text, false), HUNT_FILE_YAML,
-                "1 : the file is UTF-16 without a byte order mark: save it as UTF-8");
+    assert_rejected(wide, widen(wide, text, false), HUNT_FILE_YAML,
+                    "1 : the file is UTF-16 without a byte order mark: save it as UTF-8");
     static const char half[] = "\xff\xfe#\0\n\0#\0\x3d\xd8#\0";
-    assert_told(half, sizeof half - 1, HUNT_FILE_YAML, "2 : the file's UTF-16 is damaged here");
-    assert_told(half, sizeof half - 2, HUNT_FILE_YAML, "2 : the file's UTF-16 is damaged here");
+    assert_rejected(half, sizeof half - 1, HUNT_FILE_YAML, "2 : the file's UTF-16 is damaged here");
+    assert_rejected(half, sizeof half - 2, HUNT_FILE_YAML, "2 : the file's UTF-16 is damaged here");
 }
 
 static void line_ends_are_those_of_any_system(void **state)
@@ -264,7 +268,7 @@ static void line_ends_are_those_of_any_system(void **state)
     char text[2048];
     for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
         const size_t size = make(text, 0, NULL, ends[i]);
-        assert_taken(text, size, HUNT_FILE_YAML);
+        assert_accepted(text, size, HUNT_FILE_YAML);
     }
 }
 
@@ -276,34 +280,34 @@ static void what_get_answers_may_be_put_again(void **state)
         "\"2026-06-01T08:00:00Z\",\"closes_at\":null,\"treasures\":[{\"id\":\"port\",\"at\":{"
         "\"lat\":43.6942,\"lon\":7.2712},\"radius\":80,\"points\":10,\"shown\":true,\"supply\":"
         "null,\"requires\":[]}],\"version\":3,\"active_from_epoch\":\"178030080\"}";
-    assert_taken(json, sizeof json - 1, HUNT_FILE_JSON);
-    assert_taken(json, sizeof json - 1, HUNT_FILE_YAML);
+    assert_accepted(json, sizeof json - 1, HUNT_FILE_JSON);
+    assert_accepted(json, sizeof json - 1, HUNT_FILE_YAML);
 }
 
 static void null_is_no_value_for_what_is_required(void **state)
 {
     (void)state;
-    assert_line_told(8, "    radius: null", "8 treasures[0].radius: is missing");
-    assert_line_told(
+    assert_line_rejected(8, "    radius: null", "8 treasures[0].radius: is missing");
+    assert_line_rejected(
         8, "    radius:", "8 treasures[0].radius: must be a whole number from 1 to 1000000");
-    assert_line_told(10, "    points: 1\n    supply:",
-                     "11 treasures[0].supply: must be a whole number from 1 to 1000000");
+    assert_line_rejected(10, "    points: 1\n    supply:",
+                         "11 treasures[0].supply: must be a whole number from 1 to 1000000");
 }
 
 static void what_was_copied_from_a_page_is_named(void **state)
 {
     (void)state;
-    assert_line_told(1, "```yaml\nhunt: walk",
-                     "1 : ``` is from the page that this was copied from: delete it");
-    assert_line_told(8, "\tradius: 80",
-                     "8 : the line begins with a tab: YAML is indented with spaces");
-    assert_line_told(
+    assert_line_rejected(1, "```yaml\nhunt: walk",
+                         "1 : ``` is from the page that this was copied from: delete it");
+    assert_line_rejected(8, "\tradius: 80",
+                         "8 : the line begins with a tab: YAML is indented with spaces");
+    assert_line_rejected(
         2, "title: Nice: the port",
         "2 : a colon too many: a text with a colon and a space in it needs quotes, and "
         "the keys of one mapping begin in the same column");
-    assert_line_told(8, "    radius 80", "8 : a key needs a colon and a space behind it");
+    assert_line_rejected(8, "    radius 80", "8 : a key needs a colon and a space behind it");
     static const char json[] = "{\"hunt\": “walk”}";
-    assert_told(json, sizeof json - 1, HUNT_FILE_JSON, "1 : quotes must be straight, as \"");
+    assert_rejected(json, sizeof json - 1, HUNT_FILE_JSON, "1 : quotes must be straight, as \"");
 }
 
 /* --- Notes ------------------------------------------------------------------------------------ */
@@ -332,7 +336,7 @@ static void a_fault_quotes_whole_characters(void **state)
 {
     static const char text[] = "{\"\\ü\": 1}";
     (void)state;
-    assert_told(text, strlen(text), HUNT_FILE_JSON, "1 : invalid escape near '\"\\");
+    assert_rejected(text, strlen(text), HUNT_FILE_JSON, "1 : invalid escape near '\"\\");
 }
 
 static void a_text_that_ends_at_a_comment_is_noted(void **state)
@@ -349,7 +353,7 @@ static void a_text_that_ends_at_a_comment_is_noted(void **state)
 #undef ENDS
 }
 
-static void latitude_and_longitude_exchanged_are_noted(void **state)
+static void swapped_coordinates_are_noted(void **state)
 {
     (void)state;
 #define PLACE(id, lat, lon)                                                                        \
@@ -386,7 +390,7 @@ int main(void)
         cmocka_unit_test(what_was_copied_from_a_page_is_named),
         cmocka_unit_test(a_fault_quotes_whole_characters),
         cmocka_unit_test(a_text_that_ends_at_a_comment_is_noted),
-        cmocka_unit_test(latitude_and_longitude_exchanged_are_noted),
+        cmocka_unit_test(swapped_coordinates_are_noted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

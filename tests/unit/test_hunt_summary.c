@@ -57,7 +57,7 @@ static void assert_change(const char *before, const char *after, const char *exp
 
 #define FLAT "hunt: h\nplane: flat\ntreasures:\n"
 
-static void a_flat_hunt_is_told_with_its_extent(void **state)
+static void a_flat_hunt_reports_its_extent(void **state)
 {
     (void)state;
     assert_summary("title: \"Hunt #1\"\nopens_at: 2026-12-01T18:00:00+01:00\n" FLAT
@@ -67,7 +67,7 @@ static void a_flat_hunt_is_told_with_its_extent(void **state)
                    "\"extent\":{\"x_min\":-5,\"y_min\":-9,\"x_max\":2147483647,\"y_max\":7}}");
 }
 
-static void a_hunt_on_the_earth_is_told_in_degrees_and_metres(void **state)
+static void a_geo_hunt_reports_degrees_and_metres(void **state)
 {
     (void)state;
     /* A degree of latitude is 111.2 km; one of longitude half of that at 60 degrees north. */
@@ -150,7 +150,7 @@ static void each_member_of_a_treasure_counts_as_a_change(void **state)
 #undef OTHER
 }
 
-static void notes_are_told_as_faults_are(void **state)
+static void notes_have_the_format_of_errors(void **state)
 {
     (void)state;
     struct hunt_faults notes = {0};
@@ -167,12 +167,12 @@ static void notes_are_told_as_faults_are(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_flat_hunt_is_told_with_its_extent),
-        cmocka_unit_test(a_hunt_on_the_earth_is_told_in_degrees_and_metres),
+        cmocka_unit_test(a_flat_hunt_reports_its_extent),
+        cmocka_unit_test(a_geo_hunt_reports_degrees_and_metres),
         cmocka_unit_test(a_first_version_adds_everything),
         cmocka_unit_test(a_file_that_was_cut_short_shows_what_it_removes),
         cmocka_unit_test(each_member_of_a_treasure_counts_as_a_change),
-        cmocka_unit_test(notes_are_told_as_faults_are),
+        cmocka_unit_test(notes_have_the_format_of_errors),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

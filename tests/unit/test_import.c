@@ -82,18 +82,18 @@ static void write_all(FILE *file, const struct import_places *places)
 
 static void assert_read_bytes(const char *bytes, size_t size, const char *expected)
 {
-    char *told = NULL;
+    char *fields = NULL;
     size_t length;
     struct import_places places = read_bytes(bytes, size);
-    FILE *file = open_memstream(&told, &length);
+    FILE *file = open_memstream(&fields, &length);
     assert_non_null(file);
     write_all(file, &places);
     assert_int_equal(fclose(file), 0);
-    if (strcmp(told, expected) != 0)
-        fail_msg("%.300s\ngives\n%s\nnot\n%s", bytes, told, expected);
+    if (strcmp(fields, expected) != 0)
+        fail_msg("%.300s\ngives\n%s\nnot\n%s", bytes, fields, expected);
     if (places.count > 0)
         assert_hunt(&places);
-    free(told);
+    free(fields);
     places_fini(&places);
 }
 
@@ -254,7 +254,7 @@ static void encodings_that_would_change_names_are_refused(void **state)
     assert_read_bytes("a\0b\0\0c\0", 7, "()\n0 : this is not a text file\n");
 }
 
-static void what_is_no_table_is_told_as_what_it_is(void **state)
+static void other_formats_are_named(void **state)
 {
     (void)state;
     assert_read("", "()\n0 : the file is empty\n");
@@ -380,10 +380,10 @@ static void any_character_survives_in_a_hint(void **state)
 {
     (void)state;
     struct import_places places = {.radius = 30, .points = 10};
-    struct place_field told;
-    place_begin(&told, 1);
-    place_set(&told, PLACE_FIELD_LATITUDE, "52.5", 4);
-    place_set(&told, PLACE_FIELD_LONGITUDE, "13.4", 4);
+    struct place_fields fields;
+    place_begin(&fields, 1);
+    place_set(&fields, PLACE_FIELD_LATITUDE, "52.5", 4);
+    place_set(&fields, PLACE_FIELD_LONGITUDE, "13.4", 4);
     for (uint32_t next = 0x20; next < 0x30000; places_fini(&places), places.radius = 30) {
         for (unsigned i = 0; i < 1000; i++) {
             char text[PLACE_FIELD_BYTES] = "a: ";
@@ -398,10 +398,10 @@ static void any_character_survives_in_a_hint(void **state)
                 text[used] = (char)(first[bytes] | next >> (6 * (bytes - 1)));
                 used += bytes;
             }
-            place_set(&told, PLACE_FIELD_HINT, text, used);
-            place_set(&told, PLACE_FIELD_NAME, text, used);
-            place_set(&told, PLACE_FIELD_NOTE, text, used);
-            assert_int_equal(places_take(&places, &told), STATUS_OK);
+            place_set(&fields, PLACE_FIELD_HINT, text, used);
+            place_set(&fields, PLACE_FIELD_NAME, text, used);
+            place_set(&fields, PLACE_FIELD_NOTE, text, used);
+            assert_int_equal(places_take(&places, &fields), STATUS_OK);
         }
         assert_int_equal(places.count, 1000);
         assert_int_equal(places.faults.count, 0);
@@ -513,7 +513,7 @@ int main(void)
         cmocka_unit_test(a_table_that_names_no_columns_is_refused),
         cmocka_unit_test(files_may_be_in_the_encodings_of_spreadsheets),
         cmocka_unit_test(encodings_that_would_change_names_are_refused),
-        cmocka_unit_test(what_is_no_table_is_told_as_what_it_is),
+        cmocka_unit_test(other_formats_are_named),
         cmocka_unit_test(gpx_gives_its_waypoints),
         cmocka_unit_test(kml_gives_its_placemarks),
         cmocka_unit_test(xml_cannot_reach_outside_or_grow),

@@ -163,11 +163,11 @@ static void an_id_is_never_too_long(void **state)
     }
 }
 
-static void headings_are_known_in_any_dress(void **state)
+static void headings_ignore_case_units_and_spaces(void **state)
 {
     static const struct {
         const char *heading;
-        int told; /* -1 if unrecognised */
+        int field; /* -1 if unrecognised */
     } table[] = {
         {"name", PLACE_FIELD_NAME},
         {"NAME *", PLACE_FIELD_NAME},
@@ -196,9 +196,9 @@ static void headings_are_known_in_any_dress(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
         const unsigned rank = heading_rank(table[i].heading);
-        const int told = rank > 0 ? (int)heading_field(rank) : -1;
-        if (told != table[i].told)
-            fail_msg("%s: %d, not %d", table[i].heading, told, table[i].told);
+        const int field = rank > 0 ? (int)heading_field(rank) : -1;
+        if (field != table[i].field)
+            fail_msg("%s: %d, not %d", table[i].heading, field, table[i].field);
     }
 }
 
@@ -209,7 +209,7 @@ int main(void)
         cmocka_unit_test(two_angles_may_stand_in_one_cell),
         cmocka_unit_test(names_become_ids),
         cmocka_unit_test(an_id_is_never_too_long),
-        cmocka_unit_test(headings_are_known_in_any_dress),
+        cmocka_unit_test(headings_ignore_case_units_and_spaces),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -82,7 +82,7 @@ static void what_a_name_may_not_have_is_named(void **state)
 
 /* A family; a woman astronaut with a skin tone; a heart on fire with its variation selector. Then
  * Persian, Sinhala (Sri) and Malayalam, as they are typed. */
-static void what_joins_is_taken_where_it_shows(void **state)
+static void joiners_that_affect_rendering_are_accepted(void **state)
 {
     (void)state;
     static const char *const names[] = {
@@ -98,7 +98,7 @@ static void what_joins_is_taken_where_it_shows(void **state)
 }
 
 /* Otherwise two players could have names that look alike. */
-static void what_joins_nothing_is_refused(void **state)
+static void other_joiners_are_rejected(void **state)
 {
     (void)state;
     assert_refused("An" JOINER "na",
@@ -143,8 +143,8 @@ int main(void)
         cmocka_unit_test(people_are_called_as_they_like),
         cmocka_unit_test(a_name_is_kept_in_one_spelling),
         cmocka_unit_test(what_a_name_may_not_have_is_named),
-        cmocka_unit_test(what_joins_is_taken_where_it_shows),
-        cmocka_unit_test(what_joins_nothing_is_refused),
+        cmocka_unit_test(joiners_that_affect_rendering_are_accepted),
+        cmocka_unit_test(other_joiners_are_rejected),
         cmocka_unit_test(a_name_has_at_most_forty_characters),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

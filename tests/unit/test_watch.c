@@ -205,8 +205,8 @@ static void rates_are_of_the_time_between_two_pages(void **state)
                                                PAGE("12.5", "1200", "99", "90", "170"), true);
     assert_near(rates.claims_per_s, 100);
     assert_true(rates.timed);
-    assert_near(rates.half_s, 0.001);
-    assert_near(rates.most_s, 0.00198);
+    assert_near(rates.p50_s, 0.001);
+    assert_near(rates.p99_s, 0.00198);
 }
 
 static void without_claims_there_is_no_latency(void **state)
