@@ -5,7 +5,7 @@
 
 #include "cluster/base/check.h"
 
-/* An arena for one small message is made and given back without new pages. */
+/* The first block is small, so that an arena for one small message needs no fresh pages. */
 #define FIRST_BYTES ((size_t)16 << 10)
 #define BLOCK_BYTES ((size_t)256 << 10)
 
@@ -44,7 +44,8 @@ static struct arena_block *block_new(size_t size, size_t size_min)
     return block;
 }
 
-/* The next block with room; a kept one that is too small for a large piece is skipped. */
+/* Returns the next block that can hold `size` bytes, skipping retained blocks that are too
+ * small. */
 static struct arena_block *block_with_capacity(struct arena *arena, size_t size)
 {
     struct arena_block **link = arena->current != NULL ? &arena->current->next : &arena->first;

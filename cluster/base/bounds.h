@@ -1,5 +1,5 @@
-/* cluster/base/bounds.h -- Every limit of the core in one place. The public ones stand
- * in docs/hunts.md and openapi.yaml, too; the others bound memory and time. */
+/* cluster/base/bounds.h -- The limits of the core. The public ones are also listed in docs/hunts.md
+ * and openapi.yaml; the others bound memory and time. */
 #ifndef CAIRN_CLUSTER_BASE_BOUNDS_H
 #define CAIRN_CLUSTER_BASE_BOUNDS_H
 
@@ -7,19 +7,19 @@
 
 /* Actions. */
 #define ACTIONS_PER_REQUEST_MAX 1000
-#define ACTIONS_PER_PLAYER_MAX  16 /* of one player in one request */
+#define ACTIONS_PER_PLAYER_MAX  16 /* per player and request */
 #define SEQ_MIN                 1
 #define SEQ_MAX                 UINT32_MAX
-#define SEQS_GUARDED            (UINT32_C(1) << 20) /* the highest ones: see window_guards */
+#define SEQS_GUARDED            (UINT32_C(1) << 20) /* the highest seqs: see window_guards */
 #define SEQ_FREE_MAX            (SEQ_MAX - SEQS_GUARDED)
-#define SEQ_STEP_MAX            (UINT32_C(1) << 16) /* between two seqs among them */
+#define SEQ_STEP_MAX            (UINT32_C(1) << 16) /* largest jump among the guarded seqs */
 #define COORDINATE_MAX          INT32_MAX           /* flat hunts: -(2^31 - 1) to 2^31 - 1 */
-#define WINDOW_SEQS             16 /* highest judged seqs kept with their results, per player and hunt */
+#define WINDOW_SEQS             16 /* highest seqs whose results are kept, per player and hunt */
 
 /* Hunts. */
 #define HUNTS_MAX            64
 #define TREASURES_MAX        1024 /* in one version of a hunt */
-#define TREASURE_NUMBERS_MAX 4096 /* ever used by one hunt, over all its versions */
+#define TREASURE_NUMBERS_MAX 4096 /* per hunt, over all its versions */
 #define HUNT_FILE_BYTES_MAX  (UINT32_C(1) << 20)
 #define TITLE_BYTES_MAX      200
 #define HINT_BYTES_MAX       500
@@ -36,17 +36,17 @@
 #define EMOJI_MAX            16
 #define EMOJI_BYTES_MAX      32
 
-/* What an organiser does by hand. */
+/* Corrections. */
 #define REASON_BYTES_MAX     200
 #define REASON_BY_POINTS_MAX 40 /* code points, of at most four bytes */
 #define REASON_BY_BYTES_MAX  (4 * REASON_BY_POINTS_MAX)
 #define ADJUSTMENT_MAX       1000000
-#define ADJUSTMENTS_MAX      64 /* that a player may have */
+#define ADJUSTMENTS_MAX      64 /* per player */
 
-/* What an organiser tells everybody. */
+/* The organiser's message to all players. */
 #define MESSAGE_BYTES_MAX 200
 
-/* What tokens are made with. */
+/* The cluster secret from which tokens are derived. */
 #define SECRET_BYTES 32
 
 /* Cluster. */
@@ -54,21 +54,21 @@
 #define RANGES_DEFAULT      16
 #define REPLICAS_MAX        7
 #define NODES_MAX           64
-#define SPREAD_AFTER_MS     3000 /* whoever was elected in place of a failed node may fail too */
+#define SPREAD_AFTER_MS     3000 /* a leader elected after a failure may fail too */
 #define EPOCH_MS_MIN        100
 #define EPOCH_MS_MAX        600000
 #define EPOCH_MS_DEFAULT    10000
 #define PLAYERS_MAX_DEFAULT 1000000
 #define PLAYERS_MAX_LIMIT   100000000
-#define RECEIPTS_PER_PLAYER 16 /* average room; memory is touched only as it fills */
+#define RECEIPTS_PER_PLAYER 16 /* average capacity; memory is touched only as it fills */
 
 /* Membership. */
-#define MEMBERS_MAX        1024            /* that one node can know; the simulator runs 1000 */
-#define CONTACTS_MAX       (2 * NODES_MAX) /* addresses to join by: configured and remembered */
-#define LINKS_MAX          (2 * NODES_MAX) /* nodes dialled by id: members, and nodes that join */
-#define OBSERVERS_MAX      4               /* that are named with a suspicion */
+#define MEMBERS_MAX        1024            /* known to one node; the simulator runs 1000 */
+#define CONTACTS_MAX       (2 * NODES_MAX) /* join addresses, configured and remembered */
+#define LINKS_MAX          (2 * NODES_MAX) /* nodes dialled by id: members and joining nodes */
+#define OBSERVERS_MAX      4               /* accusers listed with a suspicion */
 #define GOSSIP_RUMOURS_MAX 64              /* in one message */
-#define GOSSIP_BUCKETS     64              /* parts of a view that are compared */
+#define GOSSIP_BUCKETS     64              /* hash buckets in which views are compared */
 #define INCARNATION_MAX    (UINT64_C(1) << 48)
 #define ADDRESS_LENGTH_MAX 255
 
@@ -79,10 +79,10 @@
 /* Log. */
 #define ENTRY_BYTES_MAX    (UINT32_C(2) << 20) /* payload of one Raft entry */
 #define ENTRY_ACTIONS_MAX  8192                /* actions in one entry */
-#define TAIL_BYTES_MAX     (UINT32_C(2) << 20) /* entries a group keeps in memory */
-#define LOG_READ_BYTES_MAX (UINT32_C(1) << 20) /* asked for by one READ_LOG */
+#define TAIL_BYTES_MAX     (UINT32_C(2) << 20) /* in-memory log cache per group */
+#define LOG_READ_BYTES_MAX (UINT32_C(1) << 20) /* requested by one READ_LOG */
 
 /* Snapshots. */
-#define SNAPSHOT_LOG_BYTES (UINT64_C(16) << 20) /* of a group's log, for which one is taken */
+#define SNAPSHOT_LOG_BYTES (UINT64_C(16) << 20) /* log growth that triggers a group's snapshot */
 
 #endif

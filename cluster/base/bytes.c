@@ -17,7 +17,7 @@ bool writer_ok(const struct writer *writer)
     return !writer->overflowed;
 }
 
-static uint8_t *writer_capacity(struct writer *writer, size_t size)
+static uint8_t *writer_reserve(struct writer *writer, size_t size)
 {
     if (writer->overflowed || size > writer->capacity - writer->used) {
         writer->overflowed = true;
@@ -30,7 +30,7 @@ static uint8_t *writer_capacity(struct writer *writer, size_t size)
 
 static void put_little_endian(struct writer *writer, uint64_t value, size_t size)
 {
-    uint8_t *place = writer_capacity(writer, size);
+    uint8_t *place = writer_reserve(writer, size);
     if (place == NULL)
         return;
     for (size_t i = 0; i < size; i++)
@@ -69,7 +69,7 @@ void put_i64(struct writer *writer, int64_t value)
 
 void put_bytes(struct writer *writer, const void *data, size_t size)
 {
-    uint8_t *place = writer_capacity(writer, size);
+    uint8_t *place = writer_reserve(writer, size);
     if (place != NULL && size > 0)
         memcpy(place, data, size);
 }
@@ -78,7 +78,7 @@ void put_padding(struct writer *writer, size_t alignment)
 {
     CHECK(alignment > 0);
     const size_t size = (alignment - writer->used % alignment) % alignment;
-    uint8_t *place = writer_capacity(writer, size);
+    uint8_t *place = writer_reserve(writer, size);
     if (place != NULL && size > 0)
         memset(place, 0, size);
 }
@@ -94,7 +94,7 @@ static size_t encode_varint(uint8_t *place, uint64_t value)
 
 void put_varint(struct writer *writer, uint64_t value)
 {
-    /* Nearly always there is room for the longest one. */
+    /* Fast path: the longest encoding fits. */
     if (!writer->overflowed && writer->capacity - writer->used >= VARINT_BYTES_MAX) {
         writer->used += encode_varint(writer->data + writer->used, value);
         return;
@@ -106,7 +106,7 @@ void put_varint(struct writer *writer, uint64_t value)
 void reader_init(struct reader *reader, const void *data, size_t size)
 {
     CHECK(data != NULL || size == 0);
-    /* An empty record still needs a place that a pointer may point to. */
+    /* Empty input still needs a non-NULL pointer. */
     static const uint8_t nothing[1];
     *reader = (struct reader){.data = data != NULL ? data : nothing, .size = size};
 }

@@ -1,7 +1,7 @@
-/* cluster/base/bytes.h -- Little-endian writing and reading of canonical layouts, with bounds.
+/* cluster/base/bytes.h -- Bounds-checked little-endian encoding and decoding.
  *
- * A writer that runs out of room and a reader that runs past the end remember it; one check at the
- * end (`writer_ok`, `reader_ok`) covers the whole record. A bad reader gives zeros. */
+ * Errors are sticky: after an overflow or a read past the end, one final check (`writer_ok`,
+ * `reader_ok`) covers the whole record. A failed reader returns zeros. */
 #ifndef CAIRN_CLUSTER_BASE_BYTES_H
 #define CAIRN_CLUSTER_BASE_BYTES_H
 
@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 struct writer {
-    uint8_t *data; /* the caller's */
+    uint8_t *data; /* owned by the caller */
     size_t capacity;
     size_t used;
     bool overflowed;
@@ -25,13 +25,13 @@ void put_u64(struct writer *writer, uint64_t value);
 void put_i32(struct writer *writer, int32_t value);
 void put_i64(struct writer *writer, int64_t value);
 void put_bytes(struct writer *writer, const void *data, size_t size);
-/* Zeros up to the next multiple of `alignment` (a power of two). */
+/* Writes zeros up to the next multiple of `alignment` (a power of two). */
 void put_padding(struct writer *writer, size_t alignment);
-/* LEB128: seven bits a byte, low ones first. */
+/* Writes LEB128: seven bits per byte, least significant first. */
 void put_varint(struct writer *writer, uint64_t value);
 
 struct reader {
-    const uint8_t *data; /* the caller's */
+    const uint8_t *data; /* owned by the caller */
     size_t size;
     size_t at;
     bool failed;
@@ -39,7 +39,7 @@ struct reader {
 
 void reader_init(struct reader *reader, const void *data, size_t size);
 bool reader_ok(const struct reader *reader);
-/* True when all was read, exactly. */
+/* Returns true if all input was consumed without an error. */
 bool reader_done(const struct reader *reader);
 size_t reader_left(const struct reader *reader);
 uint8_t take_u8(struct reader *reader);
@@ -48,11 +48,11 @@ uint32_t take_u32(struct reader *reader);
 uint64_t take_u64(struct reader *reader);
 int32_t take_i32(struct reader *reader);
 int64_t take_i64(struct reader *reader);
-/* Points into the data; NULL when there is less. A size of 0 gives a valid pointer. */
+/* Returns a pointer into the data, or NULL if too few bytes are left. A size of 0 is valid. */
 const uint8_t *take_bytes(struct reader *reader, size_t size);
 /* Fails unless the bytes up to the next multiple of `alignment` are zeros. */
 void take_padding(struct reader *reader, size_t alignment);
-/* Fails on more than ten bytes and on forms that are longer than needed. */
+/* Fails on more than ten bytes and on non-minimal encodings. */
 uint64_t take_varint(struct reader *reader);
 
 #endif

@@ -5,9 +5,9 @@
 
 #include "cluster/base/check.h"
 
-/* A block is about so large. What changes is about to be in the cache, what lies beside it is not:
- * with larger blocks a batch of thousands that all lie in different ones takes several times as
- * long as without a snapshot. */
+/* Approximate block size. The modified element is about to be cached anyway, but its neighbours are
+ * not: with larger blocks, a batch of thousands of writes to different blocks takes several times
+ * as long as without a snapshot. */
 #define BLOCK_BYTES 512
 
 static uint32_t bits_for(uint32_t element_bytes)
@@ -49,7 +49,7 @@ static uint32_t block_of(const struct cut *cut, uint32_t number)
 
 void cut_end(struct cut *cut)
 {
-    /* Those that were read are gone already. */
+    /* The copies of blocks that have been read are already freed. */
     const uint32_t first = cut->left > 0 ? block_of(cut, cut->next) : cut->block_count;
     for (uint32_t block = first; block < cut->block_count; block++)
         free(cut->copies[block]);

@@ -16,7 +16,7 @@ uint64_t hash_chain(uint64_t seed, const void *data, size_t size)
     return XXH3_64bits_withSeed(data, size, seed);
 }
 
-/* All that it calls becomes part of it, where the size decides what is left. */
+/* Inlines all callees, so that the constant size eliminates the unused branches. */
 #define FLATTEN __attribute__((flatten))
 
 FLATTEN uint64_t hash_16(uint64_t seed, const void *data)

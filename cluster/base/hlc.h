@@ -1,8 +1,8 @@
-/* cluster/base/hlc.h -- Hybrid logical clock (Kulkarni et al., 2014): stamps that never run
- * backwards and stay close to wall time. Pure: the caller reads the clock and passes it in.
+/* cluster/base/hlc.h -- Hybrid logical clock (Kulkarni et al., 2014): monotonic stamps that stay
+ * close to wall time. The caller reads the clock and passes the time in.
  *
- * A stamp is a u64: 52 bits of microseconds since 1970, then 12 bits of counter, so stamps order as
- * numbers. A full counter carries into the microseconds. All arithmetic saturates. */
+ * A stamp is a u64: 52 bits of microseconds since 1970, then a 12-bit counter, so stamps compare as
+ * integers. The counter overflows into the microseconds. All arithmetic saturates. */
 #ifndef CAIRN_CLUSTER_BASE_HLC_H
 #define CAIRN_CLUSTER_BASE_HLC_H
 
@@ -13,11 +13,11 @@
 #define HLC_COUNTER_BITS 12
 #define HLC_US_MAX       ((UINT64_C(1) << 52) - 1)
 
-/* A peer further ahead than this is refused, and the clock left as it was. */
+/* A peer's stamp that is further ahead than this is rejected. */
 #define HLC_MAX_OFFSET_US UINT64_C(250000)
 
 struct hlc {
-    uint64_t last; /* the newest stamp given or accepted */
+    uint64_t last; /* the newest stamp issued or accepted */
 };
 
 void hlc_init(struct hlc *clock);
@@ -29,14 +29,14 @@ uint64_t hlc_us(uint64_t stamp);
 /* stamp + n, saturating. */
 uint64_t hlc_add(uint64_t stamp, uint64_t n);
 
-/* A new stamp, above every stamp given or accepted before. */
+/* Returns a stamp greater than every stamp issued or accepted before. */
 uint64_t hlc_now(struct hlc *clock, uint64_t now_us);
 
-/* Accept a peer's stamp, so that our next one exceeds it.
- * STATUS_SKEW: the peer is more than HLC_MAX_OFFSET_US ahead of now_us; *clock is unchanged. */
+/* Accepts a peer's stamp, so that the next local stamp exceeds it. Returns STATUS_SKEW, leaving
+ * *clock unchanged, if the peer is more than HLC_MAX_OFFSET_US ahead of now_us. */
 MUST_USE enum status hlc_observe(struct hlc *clock, uint64_t now_us, uint64_t peer);
 
-/* Accept a stamp of our own past (from our log), however far it is ahead. */
+/* Accepts a stamp from the local log, however far ahead it is. */
 void hlc_restore(struct hlc *clock, uint64_t stamp);
 
 /* Epoch e of length L ms covers the microseconds [e * L * 1000, (e + 1) * L * 1000). */

@@ -1,4 +1,4 @@
-/* cluster/base/range_set.h -- A set of ranges, by number. Zeros: the empty one. */
+/* cluster/base/range_set.h -- A bit set of range numbers. A zeroed set is empty. */
 #ifndef CAIRN_CLUSTER_BASE_RANGE_SET_H
 #define CAIRN_CLUSTER_BASE_RANGE_SET_H
 
@@ -38,7 +38,7 @@ static inline bool range_set_empty(const struct range_set *set)
     return any == 0;
 }
 
-/* Whether all of `part` are in the set. */
+/* Returns true if `part` is a subset of `set`. */
 static inline bool range_set_holds(const struct range_set *set, const struct range_set *part)
 {
     uint64_t outside = 0;

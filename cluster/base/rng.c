@@ -41,8 +41,8 @@ uint64_t rng_below(struct rng *rng, uint64_t bound)
 {
     CHECK(bound > 0);
     uint64_t drawn = rng_next(rng);
-    /* Numbers below 2^64 mod bound would favour small results; draw again for those. Hardly any is
-     * below the bound itself, which saves a division. */
+    /* Reject values below 2^64 mod bound, which would bias the result. The first comparison is
+     * almost always false, and saves a division. */
     while (drawn < bound && drawn < (0 - bound) % bound)
         drawn = rng_next(rng);
     return drawn % bound;

@@ -1,5 +1,6 @@
-/* cluster/base/rng.h -- Chance as an argument: xoshiro256** (Blackman and Vigna, 2018), seeded by
- * splitmix64. The same seed gives the same numbers on every machine. Not for secrets. */
+/* cluster/base/rng.h -- A deterministic pseudorandom generator: xoshiro256** (Blackman and Vigna,
+ * 2018), seeded by splitmix64. The same seed gives the same sequence on every machine. Not for
+ * secrets. */
 #ifndef CAIRN_CLUSTER_BASE_RNG_H
 #define CAIRN_CLUSTER_BASE_RNG_H
 
@@ -13,13 +14,13 @@ struct rng {
 void rng_init(struct rng *rng, uint64_t seed);
 uint64_t rng_next(struct rng *rng);
 
-/* Uniform in [0, bound); bound above 0. */
+/* Uniform in [0, bound); `bound` must be positive. */
 uint64_t rng_below(struct rng *rng, uint64_t bound);
 
-/* Uniform in [low, high], both included. */
+/* Uniform in [low, high]. */
 uint64_t rng_between(struct rng *rng, uint64_t low, uint64_t high);
 
-/* True `numerator` times in `denominator`. */
+/* Returns true with probability numerator / denominator. */
 bool rng_chance(struct rng *rng, uint64_t numerator, uint64_t denominator);
 
 #endif

@@ -1,4 +1,5 @@
-/* cluster/base/status.h -- What can go wrong outside of us. Outputs are untouched on failure. */
+/* cluster/base/status.h -- Status codes for errors that are not bugs. Functions leave their outputs
+ * untouched on failure. */
 #ifndef CAIRN_CLUSTER_BASE_STATUS_H
 #define CAIRN_CLUSTER_BASE_STATUS_H
 
@@ -8,20 +9,20 @@
 enum status {
     STATUS_OK = 0,
     STATUS_INVALID,   /* malformed, out of range, or of another version */
-    STATUS_TRUNCATED, /* ends before it is complete */
-    STATUS_TOO_LARGE, /* over one of our limits */
-    STATUS_FULL,      /* a bounded place has no room */
+    STATUS_TRUNCATED, /* the input ends prematurely */
+    STATUS_TOO_LARGE, /* exceeds a limit */
+    STATUS_FULL,      /* a bounded buffer or table is full */
     STATUS_NOT_FOUND,
-    STATUS_CONFLICT,   /* clashes with what is there */
-    STATUS_NOT_LEADER, /* somebody else leads, or nobody does */
-    STATUS_SKEW,       /* a clock is too far from ours */
-    STATUS_CORRUPT,    /* stored bytes are not what was written */
-    STATUS_IO,         /* the operating system refused */
+    STATUS_CONFLICT,   /* conflicts with the current state */
+    STATUS_NOT_LEADER, /* another node is the leader, or there is none */
+    STATUS_SKEW,       /* a clock is too far from the local one */
+    STATUS_CORRUPT,    /* stored bytes differ from what was written */
+    STATUS_IO,         /* a system call failed */
     STATUS_NO_MEMORY,
     STATUS_UNSUPPORTED,
 };
 
-/* A lower-case word for logs: "ok", "invalid", ... */
+/* Returns a lower-case name for logs: "ok", "invalid", ... */
 const char *status_name(enum status status);
 
 #endif

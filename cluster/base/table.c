@@ -5,10 +5,10 @@
 
 #include "cluster/base/check.h"
 
-/* What a table begins with, unless its capacity needs less: 4 KB. */
+/* The initial size is 4 KB, unless the capacity needs less. */
 #define FIRST_BITS 9
 
-/* Whether 2^bits cells leave a third free. */
+/* Returns true if 2^bits cells hold `count` entries with a third to spare. */
 static bool has_capacity_for(unsigned bits, uint32_t count)
 {
     return 3 * (uint64_t)count <= UINT64_C(2) << bits;
@@ -102,8 +102,8 @@ void table_insert(struct table *table, uint64_t hash, uint32_t number)
     table->count++;
 }
 
-/* No cell behind the gap may be cut off from where its probing begins: what could stand in the gap
- * moves there, and leaves another one. */
+/* Backward-shift deletion: moves later cells into the gap, so that each stays reachable from the
+ * start of its probe sequence. */
 static void close_gap(struct table *table, uint32_t gap)
 {
     uint32_t at = gap;

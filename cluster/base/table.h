@@ -1,15 +1,13 @@
-/* cluster/base/table.h -- An index from 64-bit hashes to numbers, by open addressing.
+/* cluster/base/table.h -- An open-addressing hash index from 64-bit hashes to numbers.
  *
- * A cell holds the low 32 bits of the hash, the tag, and the number; the keys are the caller's, who
- * compares them for each number that the table offers. The upper bits of a tag say where its
- * probing begins, linearly: the cells of one hash lie side by side, so a lookup is one cache line,
- * nearly always. At most two thirds of the cells are used. The order of the cells is no part of any
- * replicated state.
+ * A cell holds a number and a tag, the low 32 bits of the hash. The caller stores the keys, and
+ * compares the key of each candidate that a probe returns. Probing is linear and starts at the cell
+ * selected by the tag's upper bits, so a lookup almost always touches one cache line. The load
+ * factor is at most two thirds. The order of the cells is not part of any replicated state.
  *
- * The table begins small and doubles as it fills, so that an index for many players costs little
- * while there are few; a doubling reads and writes the cells once, in order, and never looks at the
- * keys. A replica that skipped a change of its log would diverge, so when there is no memory for a
- * doubling, the process aborts. One thread. */
+ * The table starts small and doubles as it fills, so a large capacity costs little while it is
+ * unused. Doubling is one sequential pass and never reads the keys. If it runs out of memory, the
+ * process aborts, because a replica that skipped a log entry would diverge. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_BASE_TABLE_H
 #define CAIRN_CLUSTER_BASE_TABLE_H
 
@@ -18,7 +16,7 @@
 
 #include "cluster/base/status.h"
 
-/* Asks for the cache line of an address that will be needed soon. */
+/* Prefetches the cache line of an address that will be needed soon. */
 #define PREFETCH(address) __builtin_prefetch(address)
 
 #define TABLE_NONE UINT32_MAX
@@ -31,22 +29,21 @@ struct table_cell {
 struct table {
     struct table_cell *cells; /* mask + 1 of them, a power of two */
     uint32_t mask;
-    unsigned shift; /* of a tag, for the cell where its probing begins */
+    unsigned shift; /* tag >> shift is the cell at which probing starts */
     uint32_t count;
     uint32_t capacity;
 };
 
-/* Room for `capacity` numbers, from 1 to 2^30. STATUS_NO_MEMORY. */
+/* `capacity` is the maximum number of entries, from 1 to 2^30. May return STATUS_NO_MEMORY. */
 MUST_USE enum status table_init(struct table *table, uint32_t capacity);
 void table_fini(struct table *table);
 
 void table_prefetch(const struct table *table, uint64_t hash);
 
-/* The numbers that may belong to a hash; until the next insertion:
+/* An iterator over the candidates for a hash, valid until the next insertion:
  *
  *    struct table_probe probe = table_probe(table, hash);
- *    while ((number = table_next(table, &probe)) != TABLE_NONE) compare the key of number;
- */
+ *    while ((number = table_next(table, &probe)) != TABLE_NONE) compare the key of number; */
 struct table_probe {
     uint32_t at;
     uint32_t tag;
@@ -54,13 +51,13 @@ struct table_probe {
 struct table_probe table_probe(const struct table *table, uint64_t hash);
 uint32_t table_next(const struct table *table, struct table_probe *probe);
 
-/* Enters a number (not TABLE_NONE); there must be room, and the same key must not be in. */
+/* Inserts a number other than TABLE_NONE. The table must not be full or already contain the key. */
 void table_insert(struct table *table, uint64_t hash, uint32_t number);
 
-/* Takes out a number that was entered with this hash. */
+/* Removes a number that was inserted with this hash. */
 void table_remove(struct table *table, uint64_t hash, uint32_t number);
 
-/* Bytes of memory at present, for the metrics. */
+/* Returns the current memory use, for the metrics. */
 size_t table_bytes(const struct table *table);
 
 #endif

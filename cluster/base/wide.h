@@ -1,12 +1,12 @@
-/* cluster/base/wide.h -- Products of two 64-bit numbers, in plain C: what distances and fixed
- * point need, and no more. */
+/* cluster/base/wide.h -- Minimal 128-bit arithmetic in portable C, for distances and fixed-point
+ * numbers. */
 #ifndef CAIRN_CLUSTER_BASE_WIDE_H
 #define CAIRN_CLUSTER_BASE_WIDE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* An unsigned number of 128 bits. */
+/* An unsigned 128-bit integer. */
 struct wide {
     uint64_t high, low;
 };

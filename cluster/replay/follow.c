@@ -9,7 +9,7 @@
 #include "cluster/ranges/range_backup.h"
 #include "cluster/values/record.h"
 
-/* Kept between entries. */
+/* Arena bytes retained between entries. */
 #define ARENA_KEPT ((size_t)1 << 20)
 
 void follow_init(struct follow *follow, struct read_state *state)
@@ -81,7 +81,7 @@ uint64_t follow_epoch(const struct follow *follow, const struct log_entry *entry
         return 0;
     if (follow->state.range != NULL)
         return range_backup_epoch(follow->state.range, entry);
-    /* The first one tells how long epochs are, and is of the cluster's first. */
+    /* The first entry defines the epoch length, and belongs to the cluster's first epoch. */
     const struct settings *settings = system_state_settings(follow->state.system);
     if (settings == NULL || record_decode(&record, entry->data, entry->bytes) != STATUS_OK)
         return 0;

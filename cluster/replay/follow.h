@@ -1,5 +1,5 @@
-/* cluster/replay/follow.h -- A group's state, while its log is read: what a replica does with
- * committed entries, without a cluster around it. One thread. */
+/* cluster/replay/follow.h -- Offline replay of one group's log: applies committed entries to a
+ * state machine as a replica would, without a cluster. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_REPLAY_FOLLOW_H
 #define CAIRN_CLUSTER_REPLAY_FOLLOW_H
 
@@ -12,34 +12,35 @@
 #include "cluster/values/log_entry.h"
 
 struct follow {
-    struct read_state state; /* as of the entry that state.base names */
+    struct read_state state; /* as of the entry in state.base */
     uint64_t entries;        /* applied so far */
-    uint64_t actions;        /* in them: claims and reactions, those that were sent again, too */
+    uint64_t actions;        /* claims and reactions in them, including retries */
     struct arena arena;
 };
 
-/* Takes the state over, and leaves nothing. */
+/* Takes ownership of `state`, and zeroes it. */
 void follow_init(struct follow *follow, struct read_state *state);
-/* Accepts a zeroed one. */
+/* Accepts a zeroed struct. */
 void follow_fini(struct follow *follow);
 
-/* The next entry. STATUS_CORRUPT: it cannot stand there in such a log; STATUS_NO_MEMORY: the state
- * must not be used any more. */
+/* Applies the next entry. Returns STATUS_CORRUPT if the entry is invalid at this position. After
+ * STATUS_NO_MEMORY the state must not be used. */
 MUST_USE enum status follow_entry(struct follow *follow, uint64_t index,
                                   const struct log_entry *entry);
 
 uint64_t follow_digest(const struct follow *follow);
 
-/* The epoch that the group is in with this entry, if it comes next; 0: it has no time. */
+/* Returns the epoch that the group would be in after applying `entry` next, or 0 if the entry has
+ * no stamp. */
 uint64_t follow_epoch(const struct follow *follow, const struct log_entry *entry);
 
-/* The state as it is now, as a snapshot of the group (range_snapshot_begin, system_snapshot_begin).
- * STATUS_NOT_FOUND: there is no cluster yet; STATUS_NO_MEMORY. */
+/* Begins a snapshot of the current state (range_snapshot_begin, system_snapshot_begin). Returns
+ * STATUS_NOT_FOUND if the cluster has not been founded yet, or STATUS_NO_MEMORY. */
 MUST_USE enum status follow_snapshot(struct follow *follow, struct snapshot_writer **ret_writer);
 void follow_snapshot_end(struct follow *follow, struct snapshot_writer *writer);
 
-/* A digest of that snapshot's chunks, one after the other: of all that the state has. The same
- * failures. */
+/* Computes a digest of the whole state by hashing the chunks of its snapshot in order. Fails like
+ * follow_snapshot. */
 MUST_USE enum status follow_content(struct follow *follow, uint64_t *ret_content);
 
 #endif

@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/replay/what_if_internal.h"
 
-/* Of the memory for one entry, what is kept for the next. */
+/* Arena bytes retained between entries. */
 #define ARENA_KEPT ((size_t)4 << 20)
 
 static void lane_fini(struct what_if_lane *lane)
@@ -32,8 +32,8 @@ void what_if_free(struct what_if *what_if)
     ledgers_free(what_if->ledgers);
     settlement_free(what_if->settlement);
     free(what_if->body);
-    table_fini(&what_if->moved);
-    free(what_if->moved_list);
+    table_fini(&what_if->affected);
+    free(what_if->affected_list);
     free(what_if);
 }
 
@@ -77,7 +77,7 @@ struct what_if *what_if_new(const struct what_if_config *config, const struct wh
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-/* The epochs that a record settles, if it counts, end before this one; 0: it settles none. */
+/* Returns the epoch after the last one that the record would settle, or 0 if it settles none. */
 static uint64_t settles_next(const struct record *record)
 {
     struct settle_part *part;
@@ -89,8 +89,8 @@ static uint64_t settles_next(const struct record *record)
     return next;
 }
 
-/* False: the log has ended, or cannot be read. Changes of the group and its barriers are for
- * others. */
+/* Reads the next command entry, skipping Raft's configuration changes and barriers. Returns false
+ * at the end of the log or on a read error. */
 static bool read_next(struct what_if *what_if, struct what_if_lane *lane)
 {
     enum status status = STATUS_OK;
@@ -109,10 +109,10 @@ static bool read_next(struct what_if *what_if, struct what_if_lane *lane)
     return true;
 }
 
-/* --- Side by side ----------------------------------------------------------------------------- */
+/* --- Lockstep --------------------------------------------------------------------------------- */
 
-/* Whether all ranges have closed what the next entry settles. One that its own range has not closed
- * is void. */
+/* Returns true if all ranges have closed the epochs that the next entry settles. An entry that
+ * settles an epoch still open in its own range is a no-op, and need not wait. */
 static bool may_apply(const struct what_if *what_if, const struct what_if_lane *lane)
 {
     if (lane->settles_next > range_state_open_epoch(lane->played))
@@ -126,8 +126,8 @@ static bool may_apply(const struct what_if *what_if, const struct what_if_lane *
     return true;
 }
 
-/* Until the end, or until other ranges must go on first. */
-static bool go_on(struct what_if *what_if, struct what_if_lane *lane, bool *ret_any)
+/* Applies entries until the log ends or the range must wait for other ranges. */
+static bool advance_lane(struct what_if *what_if, struct what_if_lane *lane, bool *ret_any)
 {
     while (!lane->ended && !lane->done) {
         if (!lane->read && !read_next(what_if, lane))
@@ -153,14 +153,14 @@ enum what_if_end what_if_run(struct what_if *what_if, uint32_t *ret_range)
         any = false;
         for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
             *ret_range = i;
-            if (go_on(what_if, &what_if->lanes[i], &any))
+            if (advance_lane(what_if, &what_if->lanes[i], &any))
                 continue;
             if (what_if->end == WHAT_IF_BEGUN)
                 *ret_range = what_if->late;
             return what_if->end;
         }
     }
-    /* One that still waits for others settles what they never closed. */
+    /* A range that is still waiting settles an epoch that another range never closed. */
     for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
         *ret_range = i;
         if (!what_if->lanes[i].ended && !what_if->lanes[i].done)

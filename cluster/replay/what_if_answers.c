@@ -1,4 +1,4 @@
-/* Which answers are others, and what came after them. */
+/* Counts the results that differ between the two states, and the claims that follow them. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,7 +6,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/replay/what_if_internal.h"
 
-#define MOVED_MAX (UINT32_C(1) << 30)
+#define AFFECTED_MAX (UINT32_C(1) << 30)
 
 static bool no_memory(struct what_if *what_if)
 {
@@ -14,47 +14,48 @@ static bool no_memory(struct what_if *what_if)
     return false;
 }
 
-/* --- Players with a changed answer ------------------------------------------------------------ */
+/* --- Players with a changed result ------------------------------------------------------------ */
 
-static bool has_moved(const struct what_if *what_if, const struct player_id *player)
+static bool has_changed(const struct what_if *what_if, const struct player_id *player)
 {
-    if (what_if->moved.count == 0)
+    if (what_if->affected.count == 0)
         return false;
-    struct table_probe probe = table_probe(&what_if->moved, hash_player(player));
+    struct table_probe probe = table_probe(&what_if->affected, hash_player(player));
     uint32_t number;
-    while ((number = table_next(&what_if->moved, &probe)) != TABLE_NONE) {
-        if (player_id_equal(&what_if->moved_list[number], player))
+    while ((number = table_next(&what_if->affected, &probe)) != TABLE_NONE) {
+        if (player_id_equal(&what_if->affected_list[number], player))
             return true;
     }
     return false;
 }
 
-static bool note_moved(struct what_if *what_if, const struct player_id *player)
+static bool note_changed(struct what_if *what_if, const struct player_id *player)
 {
     what_if->counts.changed++;
-    if (has_moved(what_if, player))
+    if (has_changed(what_if, player))
         return true;
     const uint32_t count = (uint32_t)what_if->counts.players;
-    if (count == MOVED_MAX ||
-        (what_if->moved.cells == NULL && table_init(&what_if->moved, MOVED_MAX) != STATUS_OK))
+    if (count == AFFECTED_MAX || (what_if->affected.cells == NULL &&
+                                  table_init(&what_if->affected, AFFECTED_MAX) != STATUS_OK))
         return no_memory(what_if);
-    if (count == what_if->moved_capacity) {
-        const uint32_t capacity = what_if->moved_capacity == 0 ? 256 : 2 * what_if->moved_capacity;
-        struct player_id *grown = realloc(what_if->moved_list, capacity * sizeof *grown);
+    if (count == what_if->affected_capacity) {
+        const uint32_t capacity =
+            what_if->affected_capacity == 0 ? 256 : 2 * what_if->affected_capacity;
+        struct player_id *grown = realloc(what_if->affected_list, capacity * sizeof *grown);
         if (grown == NULL)
             return no_memory(what_if);
-        what_if->moved_list = grown;
-        what_if->moved_capacity = capacity;
+        what_if->affected_list = grown;
+        what_if->affected_capacity = capacity;
     }
-    what_if->moved_list[count] = *player;
-    table_insert(&what_if->moved, hash_player(player), count);
+    what_if->affected_list[count] = *player;
+    table_insert(&what_if->affected, hash_player(player), count);
     what_if->counts.players++;
     return true;
 }
 
-/* --- Answers ---------------------------------------------------------------------------------- */
+/* --- Results ---------------------------------------------------------------------------------- */
 
-/* By their names: the text may have been given other numbers than later versions had. */
+/* Compares by name: the new definition may number its treasures differently from later versions. */
 static bool same_treasure(const char *played, const char *changed)
 {
     if (played == NULL || changed == NULL)
@@ -91,12 +92,12 @@ static bool note(struct what_if *what_if, struct what_if_lane *lane, const struc
         return true;
     if (action->kind == ACTION_CLAIM) {
         what_if->counts.claims++;
-        what_if->counts.later += has_moved(what_if, &action->player);
+        what_if->counts.later += has_changed(what_if, &action->player);
     } else {
         what_if->counts.reactions++;
     }
     if (!same_answer(played, changed))
-        return note_moved(what_if, &action->player);
+        return note_changed(what_if, &action->player);
     return played->outcome != OUTCOME_PENDING || wait_for(what_if, lane, action);
 }
 
@@ -109,7 +110,7 @@ bool answers_note(struct what_if *what_if, struct what_if_lane *lane,
     for (uint32_t i = 0; i < played->count; i++) {
         struct action action;
         const bool read = action_decode(&action, &reader);
-        CHECK(read); /* the states have done so */
+        CHECK(read); /* both states have already decoded it */
         const struct what_if_answer answer = {
             .range = lane->range,
             .index = lane->index,
@@ -128,14 +129,14 @@ bool answers_note(struct what_if *what_if, struct what_if_lane *lane,
     return true;
 }
 
-/* --- What became of pending ones -------------------------------------------------------------- */
+/* --- Pending claims --------------------------------------------------------------------------- */
 
 static bool is_decided(const struct what_if *what_if, struct range_state *state,
                        const struct waiting_claim *claim, struct result *ret_receipt)
 {
     const enum status status = engine_receipt(range_state_engine(state), what_if->hunt,
                                               &claim->player, claim->seq, ret_receipt);
-    CHECK(status == STATUS_OK); /* accepted claims are kept, and nobody is erased meanwhile */
+    CHECK(status == STATUS_OK); /* accepted claims are kept, and block erasure while pending */
     return ret_receipt->outcome != OUTCOME_PENDING;
 }
 
@@ -148,7 +149,7 @@ bool answers_settled(struct what_if *what_if, struct what_if_lane *lane)
         if (!is_decided(what_if, lane->played, &claim, &played) ||
             !is_decided(what_if, lane->changed, &claim, &changed))
             lane->claims[left++] = claim;
-        else if (played.outcome != changed.outcome && !note_moved(what_if, &claim.player))
+        else if (played.outcome != changed.outcome && !note_changed(what_if, &claim.player))
             return false;
     }
     lane->claim_count = left;

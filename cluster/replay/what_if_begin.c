@@ -1,5 +1,5 @@
-/* Where a log begins when the hunt was known already. That will do as long as nobody had claimed
- * anything: the new text is told to the range at once, as one version more. */
+/* Handles a log that starts after the range has learned the hunt. This is supported only if no
+ * player has claimed yet: the new definition is then activated at once, as an extra version. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,7 +14,7 @@ static bool is_ours(const struct what_if *what_if, const struct what_if_lane *la
            text_is_ours(what_if, ret_version->version, ret_version->definition);
 }
 
-/* A version that is on its way is known to the state, and not what it says. */
+/* Returns true if a version is learned but unresolved: the state does not expose its contents. */
 static bool is_undecided(const struct what_if *what_if, const struct what_if_lane *lane)
 {
     struct range_learned learned;
@@ -25,7 +25,8 @@ static bool is_undecided(const struct what_if *what_if, const struct what_if_lan
     return false;
 }
 
-/* Players may have names and tokens before they play. STATUS_CONFLICT: one has played. */
+/* Returns STATUS_CONFLICT if any player has played. Merely having a name or a token does not
+ * count. */
 static enum status find_player(const struct what_if *what_if, const struct engine *engine)
 {
     const uint32_t players = engine_players(engine);
@@ -45,8 +46,8 @@ static enum status find_player(const struct what_if *what_if, const struct engin
     return status;
 }
 
-/* Every name that the range knows keeps its number. */
-static void know_names(struct what_if *what_if, const struct engine *engine)
+/* Keeps the number of every treasure that the range already knows. */
+static void adopt_names(struct what_if *what_if, const struct engine *engine)
 {
     struct definition_names *names = what_if->names;
     for (uint32_t number = 0; number < TREASURE_NUMBERS_MAX; number++) {
@@ -58,7 +59,8 @@ static void know_names(struct what_if *what_if, const struct engine *engine)
     }
 }
 
-/* Somebody has won something of it, here or elsewhere: by the new text it might still be there. */
+/* Returns true if any range has awarded a treasure of the hunt, which the new definition might not
+ * have awarded. */
 static bool has_awards(struct what_if *what_if, const struct engine *engine)
 {
     const uint32_t count = engine_awarded_list(engine, NULL, 0);
@@ -77,8 +79,8 @@ static bool refuse(struct what_if *what_if, enum what_if_end end)
     return false;
 }
 
-/* Whether the range may begin as it is. */
-static bool look(struct what_if *what_if, struct what_if_lane *lane)
+/* Returns true if the replay can start from the range's current state. */
+static bool check_start(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_version version;
     if (is_undecided(what_if, lane))
@@ -96,14 +98,14 @@ static bool look(struct what_if *what_if, struct what_if_lane *lane)
         return refuse(what_if, WHAT_IF_PLANE);
     if (definition_rules(what_if->text) > range_state_rules(lane->played))
         return refuse(what_if, WHAT_IF_TOO_NEW);
-    know_names(what_if, engine);
-    lane->versions_more = 1;
+    adopt_names(what_if, engine);
+    lane->version_offset = 1;
     lane->ours = true;
     lane->begun_settled = range_state_settle_next(lane->played);
     return true;
 }
 
-static bool tell(struct what_if *what_if, struct what_if_lane *lane)
+static bool activate_text(struct what_if *what_if, struct what_if_lane *lane)
 {
     lane->record = (struct record){
         .kind = RECORD_LEARN,
@@ -111,11 +113,11 @@ static bool tell(struct what_if *what_if, struct what_if_lane *lane)
         .hunt = what_if->hunt,
         .version = range_state_learned(lane->changed, what_if->hunt),
     };
-    if (!text_tell(what_if, lane, what_if->text))
+    if (!text_learn_changed(what_if, lane, what_if->text))
         return false;
     struct record resolve = lane->record;
     resolve.kind = RECORD_RESOLVE;
-    resolve.version += lane->versions_more;
+    resolve.version += lane->version_offset;
     resolve.epoch = range_state_open_epoch(lane->changed);
     struct range_applied applied;
     return lane_apply_record(what_if, lane, true, &resolve, &applied);
@@ -125,15 +127,15 @@ bool begin_all(struct what_if *what_if, uint32_t *ret_range)
 {
     for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
         *ret_range = i;
-        if (!look(what_if, &what_if->lanes[i]))
+        if (!check_start(what_if, &what_if->lanes[i]))
             return false;
-        what_if->found = what_if->found || what_if->lanes[i].versions_more > 0;
+        what_if->found = what_if->found || what_if->lanes[i].version_offset > 0;
     }
     if (what_if->found && definition_number(what_if->text, what_if->names) != STATUS_OK)
         return refuse(what_if, WHAT_IF_FULL);
     for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
         *ret_range = i;
-        if (what_if->lanes[i].versions_more > 0 && !tell(what_if, &what_if->lanes[i]))
+        if (what_if->lanes[i].version_offset > 0 && !activate_text(what_if, &what_if->lanes[i]))
             return false;
     }
     return true;

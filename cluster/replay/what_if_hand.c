@@ -1,5 +1,5 @@
-/* What an organiser did to one player, where a claim is pending that was decided then. It is done
- * again as soon as claims of the range are. */
+/* Voids and erasures. If the changed state still has a claim pending that was already decided in
+ * the real history, the record is deferred and retried after each settlement of the range. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -25,7 +25,7 @@ static bool keep(struct what_if *what_if, struct what_if_lane *lane, const struc
     return true;
 }
 
-/* A claim that is to be voided is pending. */
+/* Returns true if the record voids a claim that is still pending. */
 static bool must_wait(const struct what_if *what_if, const struct what_if_lane *lane,
                       const struct record *record)
 {
@@ -48,7 +48,8 @@ static bool do_changed(struct what_if *what_if, struct what_if_lane *lane,
     return !waits || applied.ignored || keep(what_if, lane, record);
 }
 
-/* Who was erased is in both states, or in none: they would take him for two people. */
+/* A player must be erased in both states or in neither; otherwise they would appear as two
+ * players. */
 bool hand_erase(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied applied;
@@ -58,7 +59,7 @@ bool hand_erase(struct what_if *what_if, struct what_if_lane *lane)
         return true;
     struct record record = lane->record;
     if (applied.done.status != STATUS_OK)
-        record.body_bytes = 0; /* which erases nobody */
+        record.body_bytes = 0; /* makes the erasure a no-op */
     return do_changed(what_if, lane, &record);
 }
 
@@ -67,7 +68,7 @@ bool hand_void(struct what_if *what_if, struct what_if_lane *lane)
     struct range_applied played, changed;
     if (!lane_apply_record(what_if, lane, false, &lane->record, &played))
         return false;
-    /* What he could not void stays as the rules have it. */
+    /* A void that failed in the real history is applied as logged, without being deferred. */
     if (played.corrected == NULL || played.corrected->status != STATUS_OK)
         return lane_apply_record(what_if, lane, true, &lane->record, &changed);
     return do_changed(what_if, lane, &lane->record);
@@ -84,7 +85,7 @@ bool hand_settled(struct what_if *what_if, struct what_if_lane *lane)
         struct record record;
         const enum status status = record_decode(&record, records[i].data, records[i].bytes);
         CHECK(status == STATUS_OK);
-        record.stamp = 0; /* right behind the last one */
+        record.stamp = 0; /* use the stamp right after the last one */
         done = done && do_changed(what_if, lane, &record);
         free(records[i].data);
     }

@@ -1,4 +1,4 @@
-/* One entry of a range's log, applied to both states. */
+/* Applies one entry of a range's log to both states. */
 #include "cluster/base/check.h"
 #include "cluster/replay/what_if_internal.h"
 
@@ -35,7 +35,7 @@ bool lane_apply_record(struct what_if *what_if, struct what_if_lane *lane, bool 
     return apply_entry(what_if, lane, changed, &entry, ret_applied);
 }
 
-bool lane_pass(struct what_if *what_if, struct what_if_lane *lane, bool changed)
+bool lane_skip(struct what_if *what_if, struct what_if_lane *lane, bool changed)
 {
     const struct record record = {
         .kind = RECORD_BARRIER, .rules = lane->record.rules, .stamp = lane->record.stamp};
@@ -51,8 +51,8 @@ static bool apply_both(struct what_if *what_if, struct what_if_lane *lane)
            (played.kind != RECORD_ACTIONS || answers_note(what_if, lane, &played, &changed));
 }
 
-/* What decides claims opens the epoch that it is stamped in. Where the changed state has none to
- * decide it stays behind, and would take what is settled next for too early. */
+/* A record that decides claims opens the epoch of its stamp. If the changed state has no claims to
+ * decide, it would lag behind and reject the next settlement as premature. */
 static bool catch_up(struct what_if *what_if, struct what_if_lane *lane)
 {
     const uint64_t open = range_state_open_epoch(lane->played);

@@ -1,4 +1,4 @@
-/* Where the players stand by either rules, and who has won. */
+/* Reports the ranks and the winners under both definitions. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,9 +13,9 @@ static struct engine *engine_of(const struct what_if *what_if, uint32_t range, b
     return range_state_engine(what_if_state(what_if, range, changed));
 }
 
-/* --- Places ----------------------------------------------------------------------------------- */
+/* --- Ranks ------------------------------------------------------------------------------------ */
 
-/* What the range says of the hunt's board as it is now; NULL: no memory. */
+/* Summarises the range's current board of the hunt. Returns NULL if out of memory. */
 static struct summary *summary_now(const struct what_if *what_if, uint32_t range, bool changed,
                                    enum ties ties)
 {
@@ -39,7 +39,7 @@ static enum ties ties_of(const struct what_if *what_if, bool changed)
     return TIES_FIRST;
 }
 
-/* The board of all ranges as they are now; NULL: no memory. */
+/* Merges the current boards of all ranges. Returns NULL if out of memory. */
 static struct global_board *board_now(const struct what_if *what_if, bool changed)
 {
     const uint32_t ranges = what_if->settings.ranges;
@@ -104,7 +104,7 @@ static bool add_player(const struct what_if *what_if, uint32_t range, uint32_t a
     return true;
 }
 
-/* False: no memory. */
+/* Returns false if out of memory. */
 static bool add_players(const struct what_if *what_if, uint32_t range, struct what_if_ranks *places)
 {
     const struct engine *engine = engine_of(what_if, range, false);
@@ -129,7 +129,7 @@ static uint64_t best_rank(const struct what_if_player *player)
     return played < changed ? played : changed;
 }
 
-static int order_of_players(const void *left, const void *right)
+static int compare_players(const void *left, const void *right)
 {
     const struct what_if_player *a = left, *b = right;
     const uint64_t ranks[2] = {best_rank(a), best_rank(b)};
@@ -157,7 +157,7 @@ enum status what_if_players(const struct what_if *what_if, struct what_if_player
         return STATUS_NO_MEMORY;
     }
     if (places.count > 0)
-        qsort(places.list, places.count, sizeof *places.list, order_of_players);
+        qsort(places.list, places.count, sizeof *places.list, compare_players);
     *ret_list = places.list;
     *ret_count = places.count;
     return STATUS_OK;
@@ -209,7 +209,7 @@ static bool add_awards(const struct what_if *what_if, const struct engine *engin
     return true;
 }
 
-static int order_of_winners(const void *left, const void *right)
+static int compare_winners(const void *left, const void *right)
 {
     const struct what_if_winner *a = left, *b = right;
     const int names = strcmp(a->treasure, b->treasure);
@@ -227,7 +227,7 @@ enum status what_if_winners(const struct what_if *what_if, bool changed,
         return STATUS_NO_MEMORY;
     }
     if (winners.count > 0)
-        qsort(winners.list, winners.count, sizeof *winners.list, order_of_winners);
+        qsort(winners.list, winners.count, sizeof *winners.list, compare_winners);
     *ret_list = winners.list;
     *ret_count = winners.count;
     return STATUS_OK;

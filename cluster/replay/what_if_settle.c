@@ -1,6 +1,6 @@
-/* Who wins the hunt's limited treasures by the new text. Each range settles the same epochs in the
- * same place of its log as it did, from what all ranges leave now; of other hunts it is told what
- * the log says. */
+/* Recomputes the winners of limited treasures under the new definition. Each range settles the same
+ * epochs at the same log position as before, from the new ledgers of all ranges. Other hunts keep
+ * their logged settlements. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -14,8 +14,8 @@ static bool no_memory(struct what_if *what_if)
 
 /* --- For all ranges --------------------------------------------------------------------------- */
 
-/* What a ledger has of this hunt, as a ledger; false: nothing. Its version is told as 0: where a
- * range had to learn the text a second time, it counts others. */
+/* Reduces a ledger to this hunt; returns false if nothing is left. The version is set to 0, because
+ * ranges that learned an extra version (what_if_begin.c) number versions differently. */
 static bool only_ours(const struct what_if *what_if, struct arena *arena,
                       struct settle_ledger *ledger)
 {
@@ -33,7 +33,7 @@ static bool only_ours(const struct what_if *what_if, struct arena *arena,
     return false;
 }
 
-/* What the range knows as awarded of this hunt. */
+/* Lists this hunt's award counts as the range knows them. */
 static void list_awarded(struct what_if *what_if, const struct engine *engine,
                          struct settle_input *input)
 {
@@ -47,9 +47,9 @@ static void list_awarded(struct what_if *what_if, const struct engine *engine,
     input->awarded = list;
 }
 
-/* By the new text somebody may win in an epoch in which nobody did. A range that begins behind it
- * does not know, and would give the same prize away again. */
-static bool all_know(struct what_if *what_if)
+/* Fails if the new definition yields a winner in an epoch that some range had settled before its
+ * log starts. That range would not know of the award, and would award the same unit again. */
+static bool check_awards_visible(struct what_if *what_if)
 {
     const struct settlement *settlement = what_if->settlement;
     for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
@@ -64,7 +64,7 @@ static bool all_know(struct what_if *what_if)
     return true;
 }
 
-/* Most ranges settle the same epochs: it is computed once. */
+/* Caches the result, since most ranges settle the same epochs. */
 static bool compute(struct what_if *what_if, const struct what_if_lane *lane, uint64_t through)
 {
     const uint64_t from = range_state_settle_next(lane->changed);
@@ -91,13 +91,13 @@ static bool compute(struct what_if *what_if, const struct what_if_lane *lane, ui
         what_if->end = WHAT_IF_CORRUPT;
     if (status != STATUS_OK)
         return status == STATUS_NO_MEMORY && no_memory(what_if);
-    return all_know(what_if);
+    return check_awards_visible(what_if);
 }
 
 /* --- For one range ---------------------------------------------------------------------------- */
 
-/* Puts a share together of what the log says of hunts below this one, what was computed, and what
- * the log says of those above, which is the order of all lists. */
+/* Builds a range's share of a settlement. All lists are sorted by hunt, so each consists of the
+ * logged entries of lower hunts, the computed entries, and the logged entries of higher hunts. */
 struct what_if_settle_share {
     struct settlement settlement;
     const struct engine_settlement *logged;
@@ -160,8 +160,8 @@ static void add_computed(struct what_if_settle_share *share)
     }
 }
 
-/* The digests are the log's: nobody compares them here. Of an earlier hunt with the number stands
- * what the log says. */
+/* Keeps the logged digests, which are not compared here. An earlier hunt with the same number keeps
+ * its logged entries. */
 static void make_share(struct what_if *what_if, const struct what_if_lane *lane,
                        const struct engine_settlement *logged,
                        struct what_if_settle_share *ret_share)
@@ -198,10 +198,10 @@ static void make_share(struct what_if *what_if, const struct what_if_lane *lane,
     add_reactions(ret_share, false);
 }
 
-/* Its parts, all at once. False in *ret_settled: its stamps would have opened an epoch too early,
- * and it is void. */
-static bool tell(struct what_if *what_if, struct what_if_lane *lane,
-                 const struct settle_share *share, uint64_t stamp, bool *ret_settled)
+/* Applies all parts of the share. *ret_settled is false if it was ignored because its stamps would
+ * have opened an epoch too early. */
+static bool apply_share(struct what_if *what_if, struct what_if_lane *lane,
+                        const struct settle_share *share, uint64_t stamp, bool *ret_settled)
 {
     const uint32_t parts = settle_parts(share);
     for (uint32_t part = 1; part <= parts; part++) {
@@ -225,20 +225,20 @@ static bool tell(struct what_if *what_if, struct what_if_lane *lane,
     return true;
 }
 
-/* The range's leader would have waited until that epoch may open. Here the stamps follow the last
- * one. */
-static bool tell_in_time(struct what_if *what_if, struct what_if_lane *lane,
-                         const struct settle_share *share)
+/* A real leader would have waited until that epoch may open. The replay instead retries with the
+ * stamps that follow the last one. */
+static bool apply_share_in_time(struct what_if *what_if, struct what_if_lane *lane,
+                                const struct settle_share *share)
 {
     bool settled;
-    if (!tell(what_if, lane, share, lane->record.stamp, &settled))
+    if (!apply_share(what_if, lane, share, lane->record.stamp, &settled))
         return false;
     if (settled)
         return true;
-    return tell(what_if, lane, share, 0, &settled) && lane_pass(what_if, lane, true);
+    return apply_share(what_if, lane, share, 0, &settled) && lane_skip(what_if, lane, true);
 }
 
-/* Nobody needs what all ranges have settled. */
+/* Drops the ledgers of epochs that all ranges have settled. */
 static void forget_ledgers(struct what_if *what_if)
 {
     uint64_t next = UINT64_MAX;
@@ -250,8 +250,8 @@ static void forget_ledgers(struct what_if *what_if)
     ledgers_drop_before(what_if->ledgers, next);
 }
 
-/* The log has these epochs settled with this entry. `logged` is NULL where the run began before the
- * log did. */
+/* Settles the epochs that this entry settled in the real history. `logged` is NULL if the
+ * settlement's first parts precede the start of the log. */
 static bool settle_through(struct what_if *what_if, struct what_if_lane *lane,
                            const struct engine_settlement *logged, uint64_t all_settled_next)
 {
@@ -260,10 +260,10 @@ static bool settle_through(struct what_if *what_if, struct what_if_lane *lane,
     if (!compute(what_if, lane, range_state_settle_next(lane->played) - 1))
         return false;
     make_share(what_if, lane, logged != NULL ? logged : &nothing, &share);
-    const struct settle_share told = {.settlement = &share.settlement,
-                                      .range = lane->range,
-                                      .all_settled_next = all_settled_next};
-    if (!tell_in_time(what_if, lane, &told) || !answers_settled(what_if, lane) ||
+    const struct settle_share range_share = {.settlement = &share.settlement,
+                                             .range = lane->range,
+                                             .all_settled_next = all_settled_next};
+    if (!apply_share_in_time(what_if, lane, &range_share) || !answers_settled(what_if, lane) ||
         !hand_settled(what_if, lane))
         return false;
     forget_ledgers(what_if);
@@ -284,7 +284,7 @@ bool settle_again(struct what_if *what_if, struct what_if_lane *lane)
         settling_take(&lane->settling, part, lane->entry.term, next, &ignored) != STATUS_OK)
         return no_memory(what_if);
     if (range_state_settle_next(lane->played) == next)
-        return lane_pass(what_if, lane, true);
+        return lane_skip(what_if, lane, true);
     if (ignored)
         return settle_through(what_if, lane, NULL, 0);
     struct engine_settlement logged;

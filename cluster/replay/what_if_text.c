@@ -1,4 +1,4 @@
-/* The text that takes the place of the hunt's versions, one by one as they are learned. */
+/* Substitutes the new definition for each version of the hunt as it is learned. */
 #include "cluster/base/check.h"
 #include "cluster/ranges/range_backup.h"
 #include "cluster/ranges/range_pauses.h"
@@ -17,7 +17,7 @@ bool text_is_ours(const struct what_if *what_if, uint32_t version,
     return version >= what_if->first_version && name_equal(&definition->hunt, &what_if->text->hunt);
 }
 
-/* The first version of the hunt that any log has says which numbers its treasures have. */
+/* Takes the treasure numbers from the first version of the hunt that appears in any log. */
 static bool give_numbers(struct what_if *what_if, const struct definition *first)
 {
     struct definition_names *names = what_if->names;
@@ -41,7 +41,7 @@ static uint32_t rules_of(const struct what_if_lane *lane)
     return lane->record.rules > before ? lane->record.rules : before;
 }
 
-/* The version as it would have been; NULL: no memory. */
+/* Returns the replacement for a logged version, or NULL if out of memory. */
 static struct definition *make_version(const struct what_if *what_if,
                                        const struct what_if_lane *lane,
                                        const struct definition *logged)
@@ -54,10 +54,11 @@ static struct definition *make_version(const struct what_if *what_if,
     return version;
 }
 
-bool text_tell(struct what_if *what_if, struct what_if_lane *lane, const struct definition *version)
+bool text_learn_changed(struct what_if *what_if, struct what_if_lane *lane,
+                        const struct definition *version)
 {
     struct record record = lane->record;
-    record.version += lane->versions_more;
+    record.version += lane->version_offset;
     record.body_bytes = definition_bytes(version);
     uint8_t *body = arena_take(&what_if->arena, record.body_bytes);
     struct writer writer;
@@ -87,19 +88,19 @@ static bool take_version(struct what_if *what_if, struct what_if_lane *lane,
     struct definition *version = make_version(what_if, lane, logged);
     if (version == NULL)
         return refuse(what_if, WHAT_IF_NO_MEMORY);
-    const bool learned = text_tell(what_if, lane, version);
+    const bool learned = text_learn_changed(what_if, lane, version);
     definition_free(version);
     return learned;
 }
 
-/* What deletes the hunt is not told to the states, for they would forget what there is to say. */
-static bool pass_both(struct what_if *what_if, struct what_if_lane *lane)
+/* Skips a record that deletes the hunt, because the states would drop the data to be reported. */
+static bool skip_both(struct what_if *what_if, struct what_if_lane *lane)
 {
-    return lane_pass(what_if, lane, false) && lane_pass(what_if, lane, true);
+    return lane_skip(what_if, lane, false) && lane_skip(what_if, lane, true);
 }
 
-/* An earlier hunt's. */
-static bool leave_as_it_is(struct what_if *what_if, struct what_if_lane *lane)
+/* Applies a record of an earlier hunt with the same number, unchanged. */
+static bool apply_unchanged(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied applied;
     return lane_apply_record(what_if, lane, false, &lane->record, &applied) &&
@@ -116,10 +117,10 @@ bool text_learn(struct what_if *what_if, struct what_if_lane *lane)
     bool done;
     lane->ours = lane->ours || text_is_ours(what_if, lane->record.version, logged);
     if (!lane->ours) {
-        done = leave_as_it_is(what_if, lane);
+        done = apply_unchanged(what_if, lane);
     } else if (logged->ends) {
         lane->last_version = lane->record.version;
-        done = pass_both(what_if, lane);
+        done = skip_both(what_if, lane);
     } else {
         done = take_version(what_if, lane, logged);
     }
@@ -127,13 +128,13 @@ bool text_learn(struct what_if *what_if, struct what_if_lane *lane)
     return done;
 }
 
-/* From now on the text has the times that this version has: later ones are made of it. */
+/* Adopts this version's shifted times, since later versions are derived from it. */
 static bool keep_times(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_version version;
     if (!range_recover_version(lane->changed, what_if->hunt, &version))
         return true;
-    if (version.version != lane->record.version + lane->versions_more ||
+    if (version.version != lane->record.version + lane->version_offset ||
         version.definition->resumes == 0)
         return true;
     struct definition *text = definition_copy(version.definition);
@@ -149,20 +150,20 @@ bool text_resolve(struct what_if *what_if, struct what_if_lane *lane)
 {
     const struct record *record = &lane->record;
     if (!lane->ours)
-        return leave_as_it_is(what_if, lane);
+        return apply_unchanged(what_if, lane);
     if (lane->last_version != 0 && record->version == lane->last_version) {
         lane->over_from = record->epoch != RECORD_NO_EPOCH ? record->epoch : 0;
-        return pass_both(what_if, lane);
+        return skip_both(what_if, lane);
     }
     struct record changed = *record;
-    changed.version += lane->versions_more;
+    changed.version += lane->version_offset;
     struct range_applied applied;
     return lane_apply_record(what_if, lane, false, record, &applied) &&
            lane_apply_record(what_if, lane, true, &changed, &applied) && keep_times(what_if, lane);
 }
 
-/* A pause without an end: nothing of the hunt is judged any more, and what is pending is settled.
- */
+/* Deletion is modelled as a permanent pause: no more actions are judged, and pending claims are
+ * still settled. */
 bool text_end(struct what_if *what_if, struct what_if_lane *lane)
 {
     if (lane->over_from == 0 || lane->over ||

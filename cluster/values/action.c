@@ -5,27 +5,26 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-/* The canonical form, little-endian:
+/* The canonical encoding, little-endian:
  *
- *    0  u8   kind
+ *    0  u8   form
  *    1  u16  hunt
  *    3  u32  seq
  *    7       player, 16 bytes
  *   23  i64  time_ms
- *   31       claim: i32 x, i32 y
- *            reaction: to, 16 bytes; u8 length of the emoji; its bytes
- *            claim with a code: i32 x, i32 y, the code (code_encode)
- *            claim with a code and without a place: the code
+ *   31       form 1, claim: i32 x, i32 y
+ *            form 2, reaction: to, 16 bytes; u8 length of the emoji; its bytes
+ *            form 3, claim with a code: i32 x, i32 y, the code (code_encode)
+ *            form 4, claim with a code and no position: the code
  *
- * In the log the kind is a form: one for each of these, from 1. Those with a code are actions from
- * rules 4 on (values/record.h); nobody writes one before.
+ * Forms 3 and 4 are valid from LEVEL_CODES, and are never written before.
  *
- * It is read once for every action of every replica, so the parts of fixed size are taken from the
- * reader at once and not byte by byte. */
-#define HEADER_BYTES 31
-#define CLAIM_BYTES  8
-#define FORM_CODE    3
-#define FORM_NOWHERE 4
+ * Every replica decodes every action, so the fixed-size parts are taken from the reader in one call
+ * rather than field by field. */
+#define HEADER_BYTES   31
+#define CLAIM_BYTES    8
+#define FORM_CODE      3
+#define FORM_CODE_ONLY 4
 _Static_assert(HEADER_BYTES + 16 + 1 + EMOJI_BYTES_MAX <= ACTION_BYTES_MAX, "a reaction fits");
 
 static void store_u32(uint8_t *place, uint32_t value)
@@ -58,7 +57,7 @@ bool emoji_equal(const struct emoji *a, const struct emoji *b)
     return a->length == b->length && memcmp(a->text, b->text, a->length) == 0;
 }
 
-/* The place of the next byte that is no part of a U+FE0F. */
+/* Returns the offset of the next byte that is not part of a U+FE0F. */
 static uint8_t skip_selectors(const struct emoji *emoji, uint8_t at)
 {
     static const char selector[] = {'\xef', '\xb8', '\x8f'};
@@ -86,7 +85,7 @@ int emoji_compare(const struct emoji *a, const struct emoji *b)
     return order != 0 ? order : a->length - b->length;
 }
 
-/* One with a code is longer, and so never hashed as one without. */
+/* The input is longer than for a claim without a code, so the two never hash the same bytes. */
 static uint64_t code_content(const struct action *action)
 {
     uint8_t bytes[17 + sizeof action->code.text];
@@ -122,7 +121,7 @@ static uint8_t form_of(const struct action *action)
 {
     if (action->kind != ACTION_CLAIM || !code_given(&action->code))
         return (uint8_t)action->kind;
-    return action->placeless ? FORM_NOWHERE : FORM_CODE;
+    return action->placeless ? FORM_CODE_ONLY : FORM_CODE;
 }
 
 void action_encode(const struct action *action, struct writer *writer)
@@ -140,7 +139,7 @@ void action_encode(const struct action *action, struct writer *writer)
     if (action->kind == ACTION_CLAIM) {
         store_u32(bytes + HEADER_BYTES, (uint32_t)action->x);
         store_u32(bytes + HEADER_BYTES + 4, (uint32_t)action->y);
-        put_bytes(writer, bytes, HEADER_BYTES + (form != FORM_NOWHERE ? CLAIM_BYTES : 0));
+        put_bytes(writer, bytes, HEADER_BYTES + (form != FORM_CODE_ONLY ? CLAIM_BYTES : 0));
         if (form != ACTION_CLAIM)
             code_encode(&action->code, writer);
         return;
@@ -151,7 +150,7 @@ void action_encode(const struct action *action, struct writer *writer)
     put_bytes(writer, action->emoji.text, action->emoji.length);
 }
 
-static bool decode_place(struct action *action, struct reader *reader)
+static bool decode_position(struct action *action, struct reader *reader)
 {
     const uint8_t *bytes = take_bytes(reader, CLAIM_BYTES);
     if (bytes == NULL)
@@ -163,8 +162,8 @@ static bool decode_place(struct action *action, struct reader *reader)
 
 static bool decode_claim(struct action *action, uint8_t form, struct reader *reader)
 {
-    action->placeless = form == FORM_NOWHERE;
-    if (form != FORM_NOWHERE && !decode_place(action, reader))
+    action->placeless = form == FORM_CODE_ONLY;
+    if (form != FORM_CODE_ONLY && !decode_position(action, reader))
         return false;
     return form == ACTION_CLAIM || code_decode(&action->code, reader);
 }
@@ -176,7 +175,7 @@ static bool decode_reaction(struct action *action, struct reader *reader)
     if (to == NULL || length == 0 || length > EMOJI_BYTES_MAX)
         return false;
     const uint8_t *text = take_bytes(reader, length);
-    /* The text is a C string to whoever prints it. */
+    /* The text is printed as a C string, so it must not contain a zero. */
     if (text == NULL || memchr(text, 0, length) != NULL)
         return false;
     memcpy(action->to.bytes, to, sizeof action->to.bytes);
@@ -198,7 +197,7 @@ bool action_decode(struct action *action, struct reader *reader)
     memcpy(decoded.player.bytes, bytes + 7, sizeof decoded.player.bytes);
 
     bool valid = decoded.seq >= SEQ_MIN;
-    if (bytes[0] == ACTION_CLAIM || bytes[0] == FORM_CODE || bytes[0] == FORM_NOWHERE) {
+    if (bytes[0] == ACTION_CLAIM || bytes[0] == FORM_CODE || bytes[0] == FORM_CODE_ONLY) {
         decoded.kind = ACTION_CLAIM;
         valid = decode_claim(&decoded, bytes[0], reader) && valid;
     } else if (bytes[0] == ACTION_REACTION) {

@@ -1,5 +1,5 @@
-/* cluster/values/action.h -- What a player does: a claim (one click) or a reaction (an emoji for
- * another player's score), and the word for what became of it. */
+/* cluster/values/action.h -- Player actions and their outcomes. An action is a claim (one attempt
+ * at a treasure) or a reaction (an emoji for another player's score). */
 #ifndef CAIRN_CLUSTER_VALUES_ACTION_H
 #define CAIRN_CLUSTER_VALUES_ACTION_H
 
@@ -24,46 +24,45 @@ struct emoji {
 
 bool emoji_equal(const struct emoji *a, const struct emoji *b);
 
-/* Whether they are the same but for U+FE0F: it asks for the coloured form, and phones send it or
- * leave it out as they like. */
+/* Compares ignoring U+FE0F, the emoji presentation selector, which phones send inconsistently. */
 bool emoji_alike(const struct emoji *a, const struct emoji *b);
 
-/* Order of the bytes: below, equal to or above zero. */
+/* Compares like memcmp. */
 int emoji_compare(const struct emoji *a, const struct emoji *b);
 
 struct action {
     enum action_kind kind;
     uint16_t hunt;       /* the hunt's number in this cluster */
-    uint16_t generation; /* of the token that it came with, for the range's leader to check; no part
-                          * of what is logged. 0: who sent it may act for everybody */
-    uint32_t seq;        /* the player's own numbering, from 1 */
+    uint16_t generation; /* of the player token, for the range's leader to check; not logged. 0: the
+                            sender may act for any player */
+    uint32_t seq;        /* the player's sequence number, from 1 */
     struct player_id player;
     int64_t time_ms; /* the client's clock, ms since 1970 UTC */
 
     /* Claims. Flat hunts: units; geo hunts: longitude, latitude in 1e-7 degrees. */
     int32_t x, y;
-    struct code code; /* that he brings; from rules 4 on (values/record.h) */
-    bool placeless;   /* a code has come without a place; x and y are 0 */
+    struct code code; /* the submitted code; requires LEVEL_CODES */
+    bool placeless;   /* a code without a position; x and y are 0 */
 
     /* Reactions. */
     struct player_id to;
     struct emoji emoji;
 };
 
-/* A hash of what makes two actions of one (player, seq) the same: kind, place and code or receiver
- * and emoji, and client time. */
+/* Hashes the fields that distinguish a retry from a conflicting use of the same (player, seq):
+ * kind, client time, and either position and code or recipient and emoji. */
 uint64_t action_content(const struct action *action);
 
-/* The canonical form in a log record; the hunt is part of it. */
+/* Writes the canonical encoding used in log records, which includes the hunt. */
 void action_encode(const struct action *action, struct writer *writer);
 
-/* False, and the reader failed: not a valid action. */
+/* Returns false and fails the reader if the action is invalid. */
 bool action_decode(struct action *action, struct reader *reader);
 
-/* Bytes that action_encode writes at most. */
+/* The maximum size that action_encode writes. */
 #define ACTION_BYTES_MAX 80
 
-/* Numbers as in the public schema; never reused. */
+/* The values match the public schema and are never reused. */
 enum outcome {
     OUTCOME_NONE = 0,
     OUTCOME_FOUND = 1,
@@ -90,10 +89,11 @@ enum outcome {
     OUTCOME_COUNT,
 };
 
-/* "found", "sold_out", ...: the word of the JSON contract. */
+/* Returns the name used in JSON: "found", "sold_out", ... */
 const char *outcome_name(enum outcome outcome);
 
-/* Found, pending, won or lost: the claims whose receipts are kept as long as the hunt. */
+/* Returns true for found, pending, won and lost: the claims whose receipts are kept as long as the
+ * hunt. */
 bool outcome_accepted(enum outcome outcome);
 
 #endif

@@ -9,14 +9,14 @@
 #include <stdint.h>
 
 struct caps {
-    uint32_t step_effects;    /* in one step, above which further work waits */
+    uint32_t step_effects;    /* effects per step, above which further work is deferred */
     uint32_t turn_bytes;      /* of entries proposed in one turn */
     uint32_t entry_actions;   /* in one log entry */
     uint32_t waiting_actions; /* of one range, proposed and not applied */
-    uint32_t forwards;        /* actions on their way to other leaders */
+    uint32_t forwards;        /* actions in flight to other leaders */
     uint32_t message_actions; /* actions or results in one message */
-    uint32_t player_commands; /* names, erasures and tokens under way */
-    uint32_t queries;         /* to all ranges, under way */
+    uint32_t player_commands; /* player commands in flight */
+    uint32_t queries;         /* scatter queries in flight */
     uint32_t query_looks;     /* records that one step of a query visits; at least one per range */
     uint32_t ledgers_bytes;   /* of all ranges' ledgers on a node */
     uint32_t backlog_bytes;   /* of one range's unsettled ledgers */

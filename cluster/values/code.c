@@ -6,7 +6,8 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-/* What people and their phones put between the characters. */
+/* Returns the length of the separator at `text`, or 0. Phones insert typographic spaces and
+ * dashes. */
 static size_t separator_bytes(const char *text, size_t left)
 {
     static const char *const separators[] = {
@@ -21,7 +22,7 @@ static size_t separator_bytes(const char *text, size_t left)
     return 0;
 }
 
-/* 0: it is none that a code may have. */
+/* Returns the upper-case character, or 0 if it is not allowed in a code. */
 static char character_of(char typed)
 {
     if (typed >= 'a' && typed <= 'z')

@@ -1,7 +1,8 @@
-/* cluster/values/code.h -- What a card says that hangs at a treasure: whoever sends it was there.
+/* cluster/values/code.h -- Treasure codes: the text on a card at a treasure, which shows that the
+ * player was there.
  *
- * It is a secret until then, so nobody but the organiser is told of it, and codes are compared by
- * hashes: how long that takes says nothing of how much of a guess was right. */
+ * A code is a secret that only the organiser can read back. Codes are compared by hash, so timing
+ * does not reveal how much of a guess was right. */
 #ifndef CAIRN_CLUSTER_VALUES_CODE_H
 #define CAIRN_CLUSTER_VALUES_CODE_H
 
@@ -15,13 +16,13 @@
 struct reader;
 struct writer;
 
-/* A-Z and 0-9, with zeros up to the end; all zeros: none. */
+/* A-Z and 0-9, zero-padded. All zeros means no code. */
 struct code {
     char text[CODE_LENGTH_MAX + 1];
 };
 
-/* Takes a code as people type it: in any case, with spaces, hyphens and dots in between.
- * STATUS_INVALID: nothing is left of it, or it is too long, or holds another character. */
+/* Normalises a code as typed: ignores case, spaces, hyphens and dots. Returns STATUS_INVALID if the
+ * result is empty or too long, or if the text contains any other character. */
 MUST_USE enum status code_set(struct code *ret_code, const char *text, size_t length);
 
 static inline bool code_given(const struct code *code)
@@ -31,11 +32,11 @@ static inline bool code_given(const struct code *code)
 
 uint64_t code_hash(const struct code *code);
 
-/* u8 length, and its characters. */
+/* The encoding is a u8 length followed by the characters. */
 size_t code_bytes(const struct code *code);
 void code_encode(const struct code *code, struct writer *writer);
 
-/* False, and the reader failed: no code, or one in another form. */
+/* Returns false and fails the reader if the code is invalid or not normalised. */
 bool code_decode(struct code *ret_code, struct reader *reader);
 
 #endif

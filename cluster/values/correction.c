@@ -85,7 +85,7 @@ static bool take_key(struct reader *reader, struct name *key)
     return data != NULL && name_set(key, (const char *)data, bytes) == STATUS_OK;
 }
 
-static bool take_what(struct reader *reader, enum record_kind kind, struct correction *correction)
+static bool take_change(struct reader *reader, enum record_kind kind, struct correction *correction)
 {
     const uint8_t undone = take_u8(reader);
     if (undone > 1)
@@ -115,7 +115,7 @@ bool correction_read(struct correction *ret_correction, const struct record *rec
     struct reason *reason = &correction.reason;
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    if (!take_what(&reader, record->kind, &correction) ||
+    if (!take_change(&reader, record->kind, &correction) ||
         !correction_take_text(&reader, reason->text, REASON_BYTES_MAX, &reason->text_bytes) ||
         !correction_take_text(&reader, reason->by, REASON_BY_BYTES_MAX, &reason->by_bytes) ||
         !reader_done(&reader))

@@ -1,7 +1,8 @@
-/* cluster/values/effects.h -- What the core wants done: a bounded list of values.
+/* cluster/values/effects.h -- Effects: the I/O that the core asks its caller to perform, as a
+ * bounded list of values.
  *
- * One call of cluster_step fills the list anew; the caller carries it out in order before the next
- * call. Everything an effect points to stays as it is until cluster_turn_end(). */
+ * Each call of cluster_step refills the list; the caller executes it in order before the next call.
+ * Everything that an effect points to stays valid until cluster_turn_end(). */
 #ifndef CAIRN_CLUSTER_VALUES_EFFECTS_H
 #define CAIRN_CLUSTER_VALUES_EFFECTS_H
 
@@ -13,53 +14,53 @@
 #include "cluster/values/message.h"
 #include "cluster/values/result.h"
 
-/* Founding a cluster of RANGES_MAX ranges is one step with three effects a range. */
+/* Founding a cluster of RANGES_MAX ranges is one step with three effects per range. */
 #define EFFECTS_MAX 4096
 
 enum effect_kind {
-    EFFECT_SEND = 1,        /* a message to a node; it may be lost */
-    EFFECT_HARD_STATE,      /* write a group's term and vote */
-    EFFECT_APPEND,          /* write entries of a group */
-    EFFECT_TRUNCATE,        /* drop a group's entries from an index on */
-    EFFECT_READ_LOG,        /* read entries back, answer with EVENT_LOG_READ */
+    EFFECT_SEND = 1,        /* send a message to a node; it may be lost */
+    EFFECT_HARD_STATE,      /* persist a group's term and vote */
+    EFFECT_APPEND,          /* append entries to a group's log */
+    EFFECT_TRUNCATE,        /* truncate a group's log from an index */
+    EFFECT_READ_LOG,        /* read log entries; answered by EVENT_LOG_READ */
     EFFECT_REPLY,           /* results of actions */
-    EFFECT_DEFINED,         /* what became of EVENT_DEFINE */
-    EFFECT_QUERIED,         /* the answer to EVENT_QUERY */
-    EFFECT_PUBLISH,         /* a new global board; the reference is the receiver's */
-    EFFECT_SNAPSHOT_BEGIN,  /* a snapshot of a group begins: chunks follow */
-    EFFECT_SNAPSHOT_CHUNK,  /* one more chunk; answer with EVENT_SNAPSHOT_WRITTEN */
-    EFFECT_SNAPSHOT_COMMIT, /* it is whole: make it durable, answer with EVENT_SNAPSHOT_STORED */
-    EFFECT_SNAPSHOT_ABORT,  /* it will not be finished: drop what is there of it */
-    EFFECT_MARK,     /* write: no program that does not know a level may start with these data */
-    EFFECT_COMPACT,  /* write: the group's snapshot is this one, and the log behind it goes */
-    EFFECT_DROP,     /* write: nothing of the group is here any more, its snapshots included */
-    EFFECT_DIAL,     /* link to a node at an address, until HANG_UP; at most LINKS_MAX at a time */
-    EFFECT_HANG_UP,  /* close the link to a node and forget its address */
-    EFFECT_NOTE,     /* something to log */
-    EFFECT_FOUND,    /* nobody has a cluster for this node: step EVENT_FOUND */
-    EFFECT_REFUSE,   /* it must not go on: end, and say why */
-    EFFECT_REMEMBER, /* write: what the next start shall know */
+    EFFECT_DEFINED,         /* the result of EVENT_DEFINE */
+    EFFECT_QUERIED,         /* the result of EVENT_QUERY */
+    EFFECT_PUBLISH,         /* a new global board; the caller owns the reference */
+    EFFECT_SNAPSHOT_BEGIN,  /* begin a group's snapshot; chunks follow */
+    EFFECT_SNAPSHOT_CHUNK,  /* write a chunk; answered by EVENT_SNAPSHOT_WRITTEN */
+    EFFECT_SNAPSHOT_COMMIT, /* make it durable; answered by EVENT_SNAPSHOT_STORED */
+    EFFECT_SNAPSHOT_ABORT,  /* discard the partial snapshot */
+    EFFECT_MARK,            /* persist a level, so that older programs refuse the data directory */
+    EFFECT_COMPACT,         /* persist the group's current snapshot, and compact its log */
+    EFFECT_DROP,            /* delete all of the group's data, including its snapshots */
+    EFFECT_DIAL,            /* connect to a node until HANG_UP; at most LINKS_MAX at a time */
+    EFFECT_HANG_UP,         /* close the link to a node and forget its address */
+    EFFECT_NOTE,            /* write a log message */
+    EFFECT_FOUND,           /* no cluster exists for this node: step EVENT_FOUND */
+    EFFECT_REFUSE,          /* the node must not continue: report why and exit */
+    EFFECT_REMEMBER,        /* persist a fact for the next start */
 };
 
 enum remembered {
-    REMEMBER_CHECKED,  /* the others have heard of no later write than what this start found */
-    REMEMBER_OLD,      /* they have: the directory is old, whatever is written to it later */
-    REMEMBER_REPLACED, /* another cluster was recovered from ours, without this node */
-    REMEMBER_HEARD,    /* what was heard of the others */
-    REMEMBER_DROPPED,  /* with DROP: as of which entry of the system group's log; where replicas are
-                        * to be is not read from an older state */
+    REMEMBER_CHECKED,  /* no peer has seen a later write than this start found */
+    REMEMBER_OLD,      /* a peer has: the directory was rolled back, whatever is written later */
+    REMEMBER_REPLACED, /* another cluster was recovered from this one, without this node */
+    REMEMBER_HEARD,    /* the peers' watermarks */
+    REMEMBER_DROPPED,  /* with DROP: the system group's log index that caused it; placement is never
+                          read from an older state */
 };
 
-/* The result of the action at `place` of the request `token`. */
+/* The result of the action at index `place` in the request `token`. */
 struct reply {
     uint64_t token;
     uint32_t place;
     struct result result;
 };
 
-/* A snapshot of a group is known by the index at which it was taken: the state is a function of the
- * log, so there is one for each index. Chunks are at most this long, canonical and not compressed.
- * At most so many are on their way to the file: further ones wait for EVENT_SNAPSHOT_WRITTEN. */
+/* A group's snapshot is identified by its log index, since the state is a function of the log.
+ * Chunks are canonical and uncompressed. At most SNAPSHOT_CHUNKS_AHEAD are in flight to the file;
+ * further ones wait for EVENT_SNAPSHOT_WRITTEN. */
 #define SNAPSHOT_CHUNK_BYTES_MAX (UINT32_C(256) << 10)
 #define SNAPSHOT_CHUNKS_AHEAD    8
 
@@ -73,19 +74,19 @@ enum note_level {
 struct effect {
     enum effect_kind kind;
     uint32_t group;  /* HARD_STATE, APPEND, TRUNCATE, READ_LOG, SNAPSHOT_*, COMPACT, DROP */
-    uint64_t ticket; /* HARD_STATE, APPEND, TRUNCATE, COMPACT, MARK, DROP: all writes of one ticket
-                      * become durable together, in order, and EVENT_PERSISTED says so */
+    uint64_t ticket; /* HARD_STATE, APPEND, TRUNCATE, COMPACT, MARK, DROP: all writes of a ticket
+                        become durable together and in order, then EVENT_PERSISTED follows */
     union {
         struct {
             uint64_t node;
-            const char *address; /* NULL, or where to send it instead of to a node */
-            bool former; /* it is for a member of the cluster that ours was recovered from, who
-                          * takes messages of that one only */
+            const char *address; /* if not NULL, send to this address instead of to `node` */
+            bool former; /* the recipient belongs to the cluster that this one was recovered from,
+                            and accepts only that cluster's messages */
             const struct message *message;
         } send;
         struct hard_state hard_state;
         struct {
-            uint64_t first; /* index of the first */
+            uint64_t first; /* index of the first entry */
             const struct log_entry *entries;
             uint32_t count;
         } append;
@@ -93,7 +94,7 @@ struct effect {
             uint64_t from;
         } truncate;
         struct {
-            uint64_t first, last; /* both included; fewer may be given, at least one */
+            uint64_t first, last; /* inclusive; the caller may return fewer, but at least one */
             uint32_t bytes_max;
         } read_log;
         struct {
@@ -103,17 +104,18 @@ struct effect {
         struct {
             uint64_t token;
             enum status
-                status; /* OK; CONFLICT: another change of it is under way; NOT_LEADER; FULL:
-                         * no room for a hunt or its numbers; INVALID: what may not change;
-                         * NOT_FOUND: not all ranges took it in time, it was cancelled */
+                status; /* OK; CONFLICT: another change is in progress; NOT_LEADER; FULL: too many
+                           hunts or treasure numbers; INVALID: a forbidden change; NOT_FOUND:
+                           cancelled, because not all ranges acknowledged it in time */
             uint32_t version;
             uint64_t active_from_epoch;
-            const uint32_t *missing; /* the ranges that did not take it: NOT_FOUND; OK of a pause */
+            const uint32_t
+                *missing; /* ranges that did not acknowledge: NOT_FOUND, or a pause's OK */
             uint32_t missing_count;
         } defined;
         struct {
             uint64_t token;
-            const struct query_reply *reply; /* ranges/query.h */
+            const struct query_reply *reply; /* cluster/query.h */
         } queried;
         struct {
             struct global_board *board; /* epochs/merge.h */
@@ -122,13 +124,13 @@ struct effect {
             uint64_t index, term; /* of the last entry that the snapshot contains */
             const uint8_t *data;  /* CHUNK */
             uint32_t bytes;       /* CHUNK: 1 to SNAPSHOT_CHUNK_BYTES_MAX */
-            uint32_t chunk;       /* CHUNK: its number, from 0; COMMIT: how many there are */
-            bool ours; /* BEGIN: of the state that this replica has come to by its own log, which is
-                        * committed up to there; else it comes from the leader */
+            uint32_t chunk;       /* CHUNK: its number, from 0; COMMIT: the number of chunks */
+            bool ours; /* BEGIN: taken from this replica's own state, whose log is committed up to
+                          `index`; otherwise received from the leader */
         } snapshot;    /* SNAPSHOT_* */
         struct {
-            uint64_t index, term; /* of the snapshot, which is stored */
-            uint64_t through;     /* entries up to and including this one go; at most index */
+            uint64_t index, term; /* of the stored snapshot */
+            uint64_t through;     /* last entry to remove; at most `index` */
         } compact;
         struct {
             uint32_t level;
@@ -145,7 +147,7 @@ struct effect {
             const char *text;
         } note;
         struct {
-            uint64_t cluster; /* that was heard of; 0: its number is not known */
+            uint64_t cluster; /* the other cluster's id; 0: unknown */
         } refuse;
         struct {
             enum remembered what;
@@ -153,22 +155,22 @@ struct effect {
             uint32_t count;
             bool deferred;    /* HEARD: it can wait for the next write */
             uint64_t index;   /* DROPPED */
-            uint64_t cluster; /* REPLACED: the other one */
+            uint64_t cluster; /* REPLACED: the new cluster's id */
         } remember;
     };
 };
 
 struct effects {
     uint32_t count;
-    bool more;      /* carry these out, end the turn, and step EVENT_CONTINUE */
-    uint64_t stamp; /* our HLC: goes with every message of this step */
+    bool more;      /* execute these, end the turn, then step EVENT_CONTINUE */
+    uint64_t stamp; /* the local HLC, sent with every message of this step */
     struct effect list[EFFECTS_MAX];
 };
 
-/* Room for at least `n` more. */
+/* Returns true if at least `n` more effects fit. */
 bool effects_capacity(const struct effects *effects, uint32_t n);
 
-/* The next effect, zeroed but for its kind. There must be room. */
+/* Appends an effect, zeroed except for its kind. The list must not be full. */
 struct effect *effects_add(struct effects *effects, enum effect_kind kind);
 
 #endif

@@ -1,5 +1,5 @@
-/* cluster/values/gossip.h -- What nodes tell each other about nodes, as values. Bytes are proto's
- * business (proto/gossip.h); who says what when is cluster/members'. */
+/* cluster/values/gossip.h -- Membership (SWIM) messages as values. The wire format is in
+ * proto/gossip.h, and the protocol in cluster/members. */
 #ifndef CAIRN_CLUSTER_VALUES_GOSSIP_H
 #define CAIRN_CLUSTER_VALUES_GOSSIP_H
 
@@ -9,34 +9,34 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/ids.h"
 
-/* In the order in which one outdoes the other about the same incarnation. */
+/* In ascending order of precedence for the same incarnation. */
 enum liveness {
-    LIVENESS_UNHEARD = 0, /* listed, but never heard of; in a rumour: says nothing of liveness */
+    LIVENESS_UNHEARD = 0, /* listed, but never heard from; in a rumour: no liveness information */
     LIVENESS_ALIVE,
     LIVENESS_SUSPECT,
     LIVENESS_FAILED,
-    LIVENESS_LEFT, /* said so itself */
+    LIVENESS_LEFT, /* announced its own departure */
 };
 #define LIVENESS_COUNT 5
 
-/* A lower-case word for logs: "alive", "suspect", ... */
+/* Returns a lower-case name for logs: "alive", "suspect", ... */
 const char *liveness_name(enum liveness liveness);
 
-/* What is known of a node's life. It only ever grows, in the order of life_compare, whatever kind
- * of evidence makes it grow. */
+/* A node's versioned liveness. It only increases in the order of life_compare, whatever the kind of
+ * evidence. */
 struct life {
     uint64_t boot;        /* how many times the node has started; 0: unheard */
-    uint64_t incarnation; /* raised by the node itself only, to refute what is said of it */
+    uint64_t incarnation; /* incremented only by the node itself, to refute a suspicion */
     enum liveness liveness;
 };
 
-/* By boot, incarnation, liveness: below, equal to or above zero. */
+/* Compares by boot, then incarnation, then liveness. Returns a value like memcmp's. */
 int life_compare(const struct life *a, const struct life *b);
 
-/* The same life, whatever is said of it. */
+/* Returns true if boot and incarnation are equal, regardless of liveness. */
 bool life_same(const struct life *a, const struct life *b);
 
-/* Where a node is found. New details come with a new incarnation or boot. */
+/* A node's name, zone and addresses. They change only with a new incarnation or boot. */
 struct member_details {
     struct name name;
     struct name zone;                  /* may be empty */
@@ -44,14 +44,14 @@ struct member_details {
     char http[ADDRESS_LENGTH_MAX + 1];
 };
 
-/* What a node says of its work. Nothing is decided by it: it helps to route and to plan. */
+/* A node's self-reported load and clock. Advisory only: used for routing and planning. */
 struct member_hints {
-    uint32_t version; /* raised by the node with each change, from 0 (nothing said) at its boot */
+    uint32_t version; /* incremented with each change; 0 at boot, meaning no hints */
     uint32_t actions_per_s;
     uint32_t players;
-    int32_t clock_offset_us; /* of the others' clocks from its own, as it measures the majority */
+    int32_t clock_offset_us; /* of the majority's clocks from its own, as it measures them */
     uint32_t clock_error_us;
-    bool skewed;                   /* it is the one whose clock is off */
+    bool skewed;                   /* its own clock is the one that is off */
     uint8_t leads[RANGES_MAX / 8]; /* bit (range % 8) of byte (range / 8): it leads the range */
 };
 
@@ -59,12 +59,12 @@ bool member_hints_lead(const struct member_hints *hints, uint32_t range);
 
 struct accusation {
     uint64_t observer;
-    bool refused; /* a connection was; else a probe stayed unanswered */
+    bool refused; /* a connection was refused; otherwise a probe timed out */
 };
 
-/* One member, as one node knows it. A rumour without liveness (UNHEARD) carries hints only, about
- * that boot. One with liveness has the details of that incarnation, so that nobody ever knows of an
- * incarnation without knowing where it lives. */
+/* One node's view of one member. An UNHEARD rumour carries only hints for that boot. Any other
+ * carries the details of that incarnation, so a node never learns of an incarnation without its
+ * addresses. */
 struct rumour {
     uint64_t id;
     struct life life;
@@ -75,23 +75,23 @@ struct rumour {
 };
 
 enum gossip_kind {
-    GOSSIP_PING = 1,     /* are you there? */
-    GOSSIP_ACK = 2,      /* I am; or, with `target`: that node is */
-    GOSSIP_PING_REQ = 3, /* ask `target` for me */
-    GOSSIP_NACK = 4,     /* I did, it has not answered yet; I am there myself */
+    GOSSIP_PING = 1,     /* a direct probe */
+    GOSSIP_ACK = 2,      /* the sender is alive; or, with `target`, that node is */
+    GOSSIP_PING_REQ = 3, /* a request to probe `target` indirectly */
+    GOSSIP_NACK = 4,     /* `target` has not responded yet, but the sender is alive */
     GOSSIP_NEWS = 5,     /* rumours only */
-    GOSSIP_PULL = 7,     /* our views differ: these are the digests of the parts of mine */
-    GOSSIP_VIEW = 8,     /* rumours: what is in the parts that differ */
+    GOSSIP_PULL = 7,     /* the views differ: the digests of the sender's buckets */
+    GOSSIP_VIEW = 8,     /* the rumours in the buckets that differ */
 };
 
 struct gossip {
     enum gossip_kind kind;
-    uint32_t probe;          /* PING, ACK, PING_REQ, NACK: a number of the one who asked */
-    uint64_t target;         /* PING_REQ, and the ACK and NACK to it; else 0 */
+    uint32_t probe;          /* PING, ACK, PING_REQ, NACK: the prober's sequence number */
+    uint64_t target;         /* PING_REQ, and its ACK and NACK; else 0 */
     uint64_t digest;         /* PING, ACK: of the sender's view */
     uint64_t physical_us;    /* ACK without target: the sender's clock, between ping and ack */
     const uint64_t *buckets; /* PULL: GOSSIP_BUCKETS digests; else NULL */
-    uint64_t wanted;         /* VIEW: bits of the parts that the sender wants in return */
+    uint64_t wanted;         /* VIEW: bit mask of the buckets that the sender wants in return */
     const struct rumour *rumours;
     uint32_t rumour_count; /* at most GOSSIP_RUMOURS_MAX */
 };

@@ -1,9 +1,8 @@
-/* cluster/values/hunt_event.h -- Something that happened to a player of a hunt, as those are told
- * who follow it (docs/back-ends.md).
+/* cluster/values/hunt_event.h -- An item of a hunt's event feed (docs/back-ends.md#events).
  *
- * A range and a stamp name an event for ever: after a failover, a restart, a move, on each node.
- * All else of it stays, too, but what its player is called, and his id when he is erased. The
- * points of all events up to an epoch, added up for each player, are the board of that epoch. */
+ * (range, stamp) identifies an event permanently and on every node, across failovers, restarts and
+ * moves. Events are immutable, except for the player's name, and the player's id after an erasure.
+ * Summing each player's points over all events up to an epoch gives that epoch's board. */
 #ifndef CAIRN_CLUSTER_VALUES_HUNT_EVENT_H
 #define CAIRN_CLUSTER_VALUES_HUNT_EVENT_H
 
@@ -14,7 +13,7 @@
 #include "cluster/base/ids.h"
 #include "cluster/values/correction.h"
 
-/* Numbers as nodes tell them to each other; never reused. */
+/* The values are sent between nodes and are never reused. */
 enum hunt_event_type {
     HUNT_EVENT_FOUND = 1,
     HUNT_EVENT_PENDING = 2, /* WON or LOST follows */
@@ -27,15 +26,15 @@ enum hunt_event_type {
     HUNT_EVENT_TYPES,
 };
 
-/* A set of types has a bit for each. */
+/* A set of types is a bit mask. */
 #define HUNT_EVENTS_ALL ((UINT32_C(1) << HUNT_EVENT_TYPES) - 2)
 
-/* "found" */
+/* Returns the type's public name, such as "found". */
 const char *hunt_event_name(enum hunt_event_type type);
-/* False: there is no such type. */
+/* Looks up a type by name. Returns false if there is none. */
 bool hunt_event_find(const char *name, size_t length, enum hunt_event_type *ret_type);
 
-/* Of what was done by hand. */
+/* The texts of a correction. */
 struct hunt_event_texts {
     struct name key; /* ADJUSTED; else "" */
     struct reason reason;
@@ -46,10 +45,10 @@ struct hunt_event {
     uint32_t range;
     uint64_t hlc;
     uint64_t log_index;
-    uint64_t epoch; /* the first whose board counts it */
+    uint64_t epoch; /* the first epoch whose board includes it */
     struct player_id player;
-    struct player_name name; /* as it is now; "": he has none */
-    int32_t points;          /* that it gives, or takes */
+    struct player_name name; /* the current name; "": none */
+    int32_t points;          /* the change in score */
     /* FOUND, PENDING, WON, LOST, VOIDED: the claim. */
     uint32_t seq;
     uint16_t treasure;
@@ -62,7 +61,8 @@ struct hunt_event {
     const struct hunt_event_texts *texts;
 };
 
-/* Names and texts that all events of a list may have together, at least what one can have. */
+/* The limit on the total size of the names and texts in a list of events. A single event always
+ * fits. */
 #define HUNT_EVENT_TEXTS_MAX (UINT32_C(128) << 10)
 uint32_t hunt_event_text_bytes(const struct hunt_event *event);
 

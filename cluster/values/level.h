@@ -1,6 +1,5 @@
-/* cluster/values/level.h -- The next level, as nodes and operators speak of it
- * (step/nodes/level.c).
- */
+/* cluster/values/level.h -- Operator commands that hold or raise the cluster's level
+ * (cluster/step/nodes/level.c). The levels of features are in levels.h. */
 #ifndef CAIRN_CLUSTER_VALUES_LEVEL_H
 #define CAIRN_CLUSTER_VALUES_LEVEL_H
 
@@ -9,18 +8,18 @@
 #include "cluster/base/bounds.h"
 
 enum level_wish {
-    LEVEL_WAIT = 0,  /* it rises when no node has been restarted for a while */
-    LEVEL_HOLD = 1,  /* it does not, until `until_us` */
-    LEVEL_RAISE = 2, /* it does as soon as it can, without the nodes that are named */
+    LEVEL_WAIT = 0,  /* raise it once no node has restarted for a while */
+    LEVEL_HOLD = 1,  /* do not raise it before `until_us` */
+    LEVEL_RAISE = 2, /* raise it as soon as possible, excluding the listed nodes */
 };
 
 #define LEVEL_HELD_FOR_EVER UINT64_MAX
 
-/* What an operator wants. The newest order counts, and every node tells it to all others. */
+/* The newest command wins. Every node propagates it to all others. */
 struct level_command {
-    uint64_t stamp; /* when it was given, by the HLC of the node that took it; 0: never */
+    uint64_t stamp; /* HLC of the node that accepted the command; 0: no command */
     enum level_wish wish;
-    uint32_t level;    /* RAISE: which level; it says nothing of later ones */
+    uint32_t level;    /* RAISE: the target level; later levels are unaffected */
     uint64_t until_us; /* HOLD: physical time, or LEVEL_HELD_FOR_EVER */
     uint32_t without_count;
     uint64_t without[NODES_MAX]; /* RAISE: members to exclude if they hold the level back */

@@ -1,5 +1,4 @@
-/* cluster/values/message.h -- What nodes say to each other, as values. Bytes are proto/'s business.
- */
+/* cluster/values/message.h -- Peer messages as values. The wire format is in proto/. */
 #ifndef CAIRN_CLUSTER_VALUES_MESSAGE_H
 #define CAIRN_CLUSTER_VALUES_MESSAGE_H
 
@@ -14,7 +13,7 @@
 #include "cluster/values/log_entry.h"
 #include "cluster/values/result.h"
 
-/* Messages of Raft (Ongaro, 2014, figures 3.1 and 5.3), one group's. Numbers equal libraft's. */
+/* Raft messages of one group (Ongaro, 2014, figures 3.1 and 5.3). The values equal libraft's. */
 enum group_message_type {
     GROUP_APPEND = 1,
     GROUP_APPEND_RESULT = 2,
@@ -27,7 +26,7 @@ struct group_message {
     uint32_t group;
     enum group_message_type type;
     uint64_t from, to;  /* replica numbers */
-    uint64_t from_node; /* where an answer goes; 0: the sender does not know its own node yet */
+    uint64_t from_node; /* the node to reply to; 0: the sender does not know its node yet */
     uint64_t term;
     union {
         struct {
@@ -39,7 +38,7 @@ struct group_message {
         } vote_result;
         struct {
             uint64_t previous_index, previous_term, commit;
-            uint64_t everywhere; /* all replicas have the log up to it on disk; 0: not known */
+            uint64_t everywhere; /* the log is durable on all replicas up to here; 0: unknown */
             const struct log_entry *entries;
             uint32_t count;
         } append;
@@ -52,8 +51,8 @@ struct group_message {
     };
 };
 
-/* A range's leader tells the system group's: version `version` of hunt `hunt` is in my log, and no
- * epoch after `promise` opens before I know from when it is active. */
+/* From a range's leader to the system group's: the range has logged this version of the hunt, and
+ * will not open an epoch after `promise` until it knows when the version becomes active. */
 struct learned_message {
     uint32_t range;
     uint16_t hunt;
@@ -61,47 +60,47 @@ struct learned_message {
     uint64_t promise;
 };
 
-/* A range's leader tells the system group's: this pause of the hunt holds in my range. */
+/* From a range's leader to the system group's: this pause of the hunt is in effect in the range. */
 struct paused_message {
     uint32_t range;
     uint16_t hunt;
     uint32_t number;
 };
 
-/* Something that is to be done to a player of a range that the receiver is believed to lead. */
+/* A player command, sent to the presumed leader of the player's range. */
 struct player_command_message {
-    uint64_t number; /* the sender's; comes back */
+    uint64_t number; /* chosen by the sender, echoed in the result */
     struct player_command command;
 };
 
 struct player_command_result_message {
     uint64_t number;
-    bool known;                        /* what came of it; else it was not done here */
-    struct player_command_result done; /* known */
-    uint64_t leader, leader_term; /* not known: who leads, as far as the sender knows; 0: nobody */
+    bool known;                        /* false: the command was not executed here */
+    struct player_command_result done; /* if `known` */
+    uint64_t leader, leader_term;      /* if not `known`: the sender's leader hint; 0: none */
 };
 
-/* A range's leader tells the system group's: as many players have entered this hunt in my range as
- * may, and there are more. */
+/* From a range's leader to the system group's: the range has used up its join quota for this hunt,
+ * and more players want to join. */
 struct quota_request_message {
     uint32_t range;
     uint16_t hunt;
-    uint32_t entered; /* so many have */
+    uint32_t entered; /* players who have joined in the range */
 };
 
-/* A group's leader tells the system group's: this replica is out of my group's configuration, and
- * cannot come back. */
+/* From a group's leader to the system group's: this replica has permanently left the group's
+ * configuration. */
 struct left_message {
     uint32_t group;
     uint64_t replica; /* its number */
 };
 
-/* Actions of clients for ranges that the receiver is believed to lead. Numbers are the sender's,
- * and come back in the answers. */
+/* Client actions, forwarded to the presumed leader of their ranges. The sender numbers them, and
+ * the results echo the numbers. */
 #define FORWARD_ACTIONS_MAX 1000
 
-/* Where one of them came with a player's token, all go as MESSAGE_FORWARD_TOKENS, which says with
- * which: from level 4 on. */
+/* If any action came with a player token, the whole batch is sent as MESSAGE_FORWARD_TOKENS, which
+ * adds the token generations and requires LEVEL_TOKENS. */
 struct forwarded_action {
     uint64_t number;
     struct action action;
@@ -112,15 +111,15 @@ struct forward_message {
     uint32_t count; /* 1 to FORWARD_ACTIONS_MAX */
 };
 
-/* What became of them. An action that the receiver does not lead is not judged; it says who does,
- * as far as it knows. */
+/* The result of a forwarded action. A receiver that does not lead the range returns a leader hint
+ * instead. */
 struct forwarded_result {
     uint64_t number;
     bool judged;
     union {
-        struct result result; /* judged; without the treasure's name, which its number tells */
+        struct result result; /* if `judged`; identifies the treasure by number, not name */
         struct {
-            uint64_t node, term; /* 0: not known */
+            uint64_t node, term; /* 0: unknown */
         } leader;
     };
 };
@@ -130,11 +129,11 @@ struct results_message {
     uint32_t count; /* 1 to FORWARD_ACTIONS_MAX */
 };
 
-/* What results have beside that, where a seq was not taken: sent before them, since a
- * results_message has no room for it. */
+/* The remark of a result whose seq was rejected. Remarks are sent just before the results, because
+ * the wire format of results_message has no field for them. */
 struct forwarded_remark {
     uint64_t number; /* the action's */
-    uint64_t hlc;    /* the result's: an action that is sent again may have another one */
+    uint64_t hlc;    /* the result's, since a retried action may get a different result */
     struct remark remark;
 };
 
@@ -143,24 +142,25 @@ struct remarks_message {
     uint32_t count; /* 1 to FORWARD_ACTIONS_MAX */
 };
 
-/* A summary in its canonical form: pushed when its epochs are over, or pulled. */
+/* An epoch summary in its canonical encoding: pushed when its epochs close, or pulled. */
 struct summary_message {
-    bool whole; /* false: only its ledger is left, and it says nothing of boards */
+    bool whole; /* false: only the ledger is left, without boards */
     const uint8_t *data;
     uint32_t bytes;
 };
 
-/* Asks for the range's summary that covers an epoch. */
+/* Requests the range's summary that covers an epoch. */
 struct pull_message {
     uint32_t range;
     uint64_t epoch;
 };
 
-/* A summary above this size is sent in parts, to nodes that know level 6
- * (step/hunts/summary_parts.h). */
+/* A summary above this size is sent in parts to nodes that support LEVEL_SUMMARY_PARTS
+ * (cluster/step/hunts/summary_parts.h). */
 #define SUMMARY_PART_BYTES (UINT32_C(1) << 20)
 
-/* A place in the bytes of a summary. As MESSAGE_SUMMARY_PART_PULL it asks for the part there. */
+/* An offset in an encoded summary. As MESSAGE_SUMMARY_PART_PULL, it requests the part at that
+ * offset. */
 struct summary_place {
     uint32_t range;
     uint64_t from, through; /* the summary's epochs */
@@ -173,31 +173,32 @@ struct summary_part_message {
     bool whole;    /* as in a summary_message */
     uint32_t size; /* of the summary; 0: the sender no longer has it */
     const uint8_t *data;
-    uint32_t bytes; /* SUMMARY_PART_BYTES, or the rest of the summary; 0 where `size` is */
+    uint32_t bytes; /* SUMMARY_PART_BYTES, or the rest of the summary; 0 if `size` is 0 */
 };
 
-/* A node asks to be on the members' list as it is now: a new one joins, a known one has moved. Any
- * member may be asked, and passes it on to the system group's leader. */
+/* A request to add a new member or to update a known member's details. Any member accepts it, and
+ * forwards it to the system group's leader. */
 struct join_message {
-    const uint8_t *member; /* member_encode's */
+    const uint8_t *member; /* encoded by member_encode */
     uint32_t bytes;
 };
 
-/* The answer to one that cannot join: CONFLICT, another member has its name; FULL;
- * UNSUPPORTED, the cluster's level is higher than its program knows. */
+/* The rejection of a join. CONFLICT: another member has the name. FULL: too many members.
+ * UNSUPPORTED: the node's program does not support the cluster's level. */
 struct refused_message {
     enum status status;
 };
 
-/* Asks for the system group's state, where it is newer than what the sender has. */
+/* Requests the system group's state, if it is newer than the sender's. */
 struct system_pull_message {
-    uint64_t have;  /* index of the last entry applied to it; 0: none */
-    uint64_t index; /* of the one that the sender is putting together; 0: none */
-    uint32_t chunk; /* the next one of it that the sender lacks */
+    uint64_t have;  /* the sender's last applied index; 0: none */
+    uint64_t index; /* of the snapshot that the sender is receiving; 0: none */
+    uint32_t chunk; /* the next chunk that the sender needs */
 };
 
-/* A chunk of a snapshot, in order: of the system group's state for nodes that hold no replica of it
- * (`to` is 0 then), or of a group for a replica whose log does not reach back far enough. */
+/* One chunk of a snapshot; chunks are sent in order. It carries either the system group's state to
+ * a node without a replica of it (`to` is 0), or a group's state to a replica that is too far
+ * behind to catch up from the log. */
 struct snapshot_message {
     uint32_t group;
     uint64_t to;          /* replica number */
@@ -210,57 +211,58 @@ struct snapshot_message {
     uint32_t bytes; /* 1 to SNAPSHOT_CHUNK_BYTES_MAX */
 };
 
-/* So many chunks have come, so more may be sent. */
+/* Acknowledges `chunks` chunks, so that more may be sent. */
 struct snapshot_taken_message {
     uint32_t group;
-    uint64_t from, to; /* replica numbers; 0 where there are none */
+    uint64_t from, to; /* replica numbers; 0 if not a replica */
     uint64_t index;
     uint32_t chunks;
 };
 
-/* Which levels a node knows, as far as the sender can say: of itself, or of one whose JOIN it
- * passes on. Nodes that say nothing of it know level 1. */
+/* The level that a node supports: the sender itself, or a node whose JOIN it forwards. A node that
+ * never sends this is assumed to support level 1. */
 struct level_message {
-    uint64_t node, boot; /* of whom; and which start of it */
-    uint32_t known;      /* the highest that its program knows */
-    uint32_t marked;     /* no program that does not know this one starts with its directory */
-    bool asks;           /* the sender does not know it of the receiver */
-    bool left_out;       /* the receiver does not count any more, and is not listened to */
-    uint32_t mark;       /* the receiver shall mark its directory with this level; 0: nothing */
-    const struct level_command *command; /* the newest that the sender has heard of */
+    uint64_t node, boot; /* the node described, and its boot number */
+    uint32_t known;      /* the highest level that its program supports */
+    uint32_t marked;     /* the level that its data directory is marked with */
+    bool asks;           /* the sender requests the receiver's level */
+    bool left_out;       /* the receiver has been excluded, and its messages are ignored */
+    uint32_t mark;       /* the receiver must mark its directory with this level; 0: none */
+    const struct level_command *command; /* the newest that the sender knows */
 };
 
-/* How far disks are, and who is there: what a start is judged by (cluster/step/nodes/start.h). */
+/* Durable-write watermarks and peer discovery, used by the checks at startup
+ * (docs/durability.md#checks-at-startup). */
 enum watermark_kind {
-    WATERMARK_REPORT = 1,   /* the sender's last durable write has this number */
-    WATERMARK_REQUEST = 2,  /* a start asks what was heard of its node, and who answers */
-    WATERMARK_RESPONSE = 3, /* to that */
+    WATERMARK_REPORT = 1,  /* the number of the sender's last durable write */
+    WATERMARK_REQUEST = 2, /* a starting node asks for its watermark and the responder's identity */
+    WATERMARK_RESPONSE = 3,
 };
 
 struct watermark_message {
     enum watermark_kind kind;
-    uint64_t node, boot; /* the sender's; ANSWERED: of the node that asked */
-    uint64_t write;      /* ANSWERED: the highest that was heard of the node; 0: none */
-    uint32_t place;      /* ASKED: the sender's word for the receiver; comes back */
-    bool founds;         /* ASKED, ANSWERED: the sender is empty, and may found */
-    /* ANSWERED */
-    uint64_t from;       /* who answers */
-    uint64_t cluster;    /* its cluster; 0: not known */
-    bool member;         /* it is in one */
-    bool forgot;         /* its own directory is old */
-    bool votes;          /* it votes in a group */
-    bool hears;          /* it hears another start of the node, which has not ended */
-    bool replaced;       /* `cluster` was recovered from the one that the node speaks of */
-    const char *address; /* ASKED: where the answer goes, "tcp://..."; ANSWERED: where the member
-                          * list has the node, if that is known; else "" */
+    uint64_t node, boot; /* the sender's; RESPONSE: the requester's */
+    uint64_t write;      /* RESPONSE: the requester's highest known watermark; 0: none */
+    uint32_t place;      /* REQUEST: the sender's handle for the receiver; echoed */
+    bool founds;         /* REQUEST, RESPONSE: the sender is empty and may found a cluster */
+    /* RESPONSE */
+    uint64_t from;       /* the responder */
+    uint64_t cluster;    /* its cluster; 0: unknown */
+    bool member;         /* it is a member of a cluster */
+    bool forgot;         /* its own directory was rolled back */
+    bool votes;          /* it is a voter in some group */
+    bool hears;          /* it hears from another running process with the requester's id */
+    bool replaced;       /* `cluster` was recovered from the requester's cluster */
+    const char *address; /* REQUEST: the reply address, "tcp://..."; RESPONSE: the requester's
+                            address in the member list, or "" if unknown */
 };
 
-/* The highest write that was heard of a node. */
+/* The highest watermark received from a node. */
 struct heard_write {
     uint64_t node, write;
 };
 
-/* Questions to all ranges, and what those of one node say (cluster/query_message.h). */
+/* A scatter query, and one node's reply to it (cluster/query_message.h). */
 struct query_message;
 struct query_reply_message;
 
@@ -320,7 +322,7 @@ struct message {
         struct snapshot_message snapshot;
         struct snapshot_taken_message snapshot_taken;
         struct watermark_message watermark;
-        const struct gossip *gossip; /* of membership; what it points to lives as long */
+        const struct gossip *gossip; /* membership; the data it points to has the same lifetime */
         const struct query_message *ask;
         const struct query_reply_message *told;
         const struct player_command_message *command;

@@ -7,7 +7,7 @@
 struct now {
     uint64_t monotonic_us;   /* never runs backwards; for timers */
     uint64_t physical_us;    /* since 1970 UTC, slewed; for stamps */
-    uint32_t uncertainty_us; /* how far physical_us may be off, as far as known */
+    uint32_t uncertainty_us; /* estimated error bound of physical_us */
 };
 
 #endif

@@ -1,12 +1,11 @@
-/* cluster/values/player_command.h -- What is done to a player by hand: he is named, or erased, lets
- * himself in, or gets another token. It stands in his range's log as one record (record.h),
- * whichever node was asked for it, and twice is the same as once.
+/* cluster/values/player_command.h -- Player commands: set a name, erase a player, join a hunt, or
+ * replace a token. Each is idempotent, and is logged as one record (record.h) in the player's
+ * range, whichever node received the request.
  *
  * Bodies (little-endian):
- *   ENTER: u32 how many players may have entered the hunt in this range, which its leader fills in;
- *          then his name, or nothing
- *   RENEW: u16 the generation of his token from now on, unless it is a later one already; 0, as it
- *          is asked for: the one after the present, which whoever asks then learns first */
+ *   ENTER: u32 the range's join quota for the hunt, filled in by its leader; then an optional name
+ *   RENEW: u16 the token's new generation, ignored if the current one is higher. A request
+ *          carries 0, meaning the next generation, which is looked up first */
 #ifndef CAIRN_CLUSTER_VALUES_PLAYER_COMMAND_H
 #define CAIRN_CLUSTER_VALUES_PLAYER_COMMAND_H
 
@@ -20,34 +19,35 @@
 #define PLAYER_COMMAND_BYTES_MAX 512
 
 struct player_command {
-    enum record_kind kind; /* one that is done to a player */
+    enum record_kind kind; /* satisfies is_player_command */
     uint16_t hunt;
     struct player_id player;
-    uint16_t generation; /* of the player's own token that it came with; no part of the record. 0:
-                          * who asks for it may do it to everybody */
+    uint16_t generation; /* of the player token that came with it; not logged. 0: the caller may act
+                            for any player */
     uint32_t bytes;
     uint8_t body[PLAYER_COMMAND_BYTES_MAX]; /* of the record */
 };
 
-/* Whether a record of this kind is one. */
+/* Returns true if records of this kind are player commands. */
 bool is_player_command(unsigned kind);
-/* From which level on. */
+/* Returns the level that this kind of command requires. */
 uint32_t player_command_level(enum record_kind kind);
-/* The same of what it says: an erased player has a tag from level 4 on. */
+/* Like player_command_level, but also considers the body: an erasure with a tag needs
+ * LEVEL_TOKENS. */
 uint32_t player_command_body_level(const struct player_command *command);
 
-#define ENTER_NAME_AT 4 /* in the body */
+#define ENTER_NAME_AT 4 /* offset in the body */
 #define RENEW_BYTES   2
 
-/* What came of it, when it was applied. */
+/* The result of applying a command. */
 struct player_command_result {
-    enum status status; /* what it means is the kind's; OK: it holds */
+    enum status status; /* OK: in effect; the meaning of errors depends on the kind */
     uint64_t hlc;       /* the record's own stamp */
-    int64_t score;      /* the player's, now */
+    int64_t score;      /* the player's current score */
     /* ENTER, RENEW: */
-    uint16_t generation;     /* of his token, now; 0: he has none */
-    uint32_t last_seq;       /* he goes on above it */
-    struct player_name name; /* as it is now */
+    uint16_t generation;     /* of the current token; 0: none */
+    uint32_t last_seq;       /* the player's next seq must be higher */
+    struct player_name name; /* the current name */
 };
 
 #endif

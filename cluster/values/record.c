@@ -11,11 +11,11 @@ enum {
     HAS_HUNT = 1,    /* hunt u16, zero u16, version u32 */
     HAS_EPOCH = 2,   /* epoch u64 */
     HAS_BODY = 4,    /* the rest */
-    HAS_COUNT = 8,   /* `count` may be above zero */
+    HAS_COUNT = 8,   /* `count` may be non-zero */
     HAS_PLAYER = 16, /* 16 bytes player */
 };
 
-/* What the body of each kind holds, in this order; 0: no such kind in this version. */
+/* Returns the fields in the body of a kind, or 0 if the kind does not exist in this version. */
 static unsigned record_parts(unsigned kind, uint32_t rules)
 {
     switch (kind) {
@@ -140,7 +140,7 @@ static void take_player(struct record *record, struct reader *content)
         memcpy(record->player.bytes, bytes, sizeof record->player.bytes);
 }
 
-/* Reads what stands before the body proper; `content` is a reader over the content alone. */
+/* Decodes the fields that precede `body`. `content` covers only the record's content. */
 static bool decode_content(struct record *record, struct reader *content, unsigned parts)
 {
     if (parts & HAS_HUNT) {

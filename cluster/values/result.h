@@ -1,4 +1,5 @@
-/* cluster/values/result.h -- The answer to one action, and the receipt read later. */
+/* cluster/values/result.h -- The result of an action, which is also the receipt that can be read
+ * later. */
 #ifndef CAIRN_CLUSTER_VALUES_RESULT_H
 #define CAIRN_CLUSTER_VALUES_RESULT_H
 
@@ -11,33 +12,33 @@
 /* No treasure was hit. */
 #define TREASURE_NONE UINT16_MAX
 
-/* Why a hunt that is there is not open, or over, for somebody. Numbers as in the public schema. */
+/* The reason behind an outcome. The values match the public schema. */
 enum why {
     WHY_NONE = 0,
     WHY_PAUSED = 1, /* not_open */
     WHY_BANNED = 2, /* ended */
-    WHY_TOKEN = 3,  /* invalid: the token is not the player's present one. Clients are told by a
-                     * refusal of their whole request */
+    WHY_TOKEN = 3, /* invalid: the token is not the player's current one. The client's whole request
+                      is rejected */
     WHY_COUNT,
 };
 
-/* "paused", ...; NULL for WHY_NONE. */
+/* Returns "paused", ...; NULL for WHY_NONE. */
 const char *why_name(enum why why);
 
-/* What became of the action that has the seq already. */
+/* The result of the earlier action that used the same seq. */
 struct stored {
-    enum outcome outcome; /* OUTCOME_NONE: not known */
+    enum outcome outcome; /* OUTCOME_NONE: unknown */
     uint16_t treasure;
     bool final;
     uint32_t points;
 };
 
-/* For a client whose seq was not taken: how it can go on. Read for the answer only, and no part of
- * what replicas compare. */
+/* Recovery information for a client whose seq was rejected. It is only returned to the client, and
+ * is not part of what replicas compare. */
 struct remark {
-    bool known;          /* of stale and conflict, if the leader says it */
-    uint32_t last_seq;   /* this player goes on above it in this hunt */
-    struct stored first; /* of conflict */
+    bool known;          /* set for stale and conflict, if the leader provided it */
+    uint32_t last_seq;   /* the player's next seq in this hunt must be higher */
+    struct stored first; /* for conflict */
 };
 
 struct result {
@@ -47,10 +48,10 @@ struct result {
     enum why why;
     uint16_t treasure;  /* the treasure's number in its hunt, or TREASURE_NONE */
     bool final;         /* false while pending, and for reacted until delivered */
-    bool replayed;      /* answered from what was stored before */
-    bool voided;        /* found, won: by hand; it brings nothing any more */
-    uint32_t points;    /* pending: what it would bring */
-    int64_t score;      /* the player's score after this action; a replay: the present one */
+    bool replayed;      /* a retry, answered from the stored result */
+    bool voided;        /* found, won: voided by the organiser, and worth no points */
+    uint32_t points;    /* pending: the points if it wins */
+    int64_t score;      /* the player's score after this action; if replayed, the current score */
     uint64_t epoch;     /* of the hlc */
     uint64_t hlc;       /* 0: absent (full, unavailable) */
     uint32_t range;     /* with hlc */
@@ -58,12 +59,12 @@ struct result {
     uint32_t definition_version; /* 0: absent */
     uint64_t final_epoch;        /* won, lost: the epoch that settled it; else 0 */
     struct remark remark;
-    /* The name of the treasure, or of the remark's; NULL: there is none. It belongs to the hunt's
-     * registry and is valid this turn. */
+    /* The name of the treasure, or of the remark's treasure; NULL if none. Owned by the hunt's
+     * registry, and valid until the end of the turn. */
     const char *treasure_id;
 };
 
-/* Of an action that no range has judged. */
+/* Returns the result of an action that was rejected before any range judged it. */
 struct result result_refused(const struct player_id *player, uint32_t seq, enum outcome outcome);
 
 #endif

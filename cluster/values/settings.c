@@ -25,7 +25,7 @@ static void put_text(struct writer *writer, const char *text)
     put_bytes(writer, text, length);
 }
 
-/* `text` has room for `capacity` characters and a zero. A zero inside is refused. */
+/* `text` must hold `capacity` characters and a terminator. An embedded zero fails the reader. */
 static void take_text(struct reader *reader, char *text, size_t capacity)
 {
     const size_t length = take_u8(reader);
