@@ -34,7 +34,7 @@ static struct award *award_open(struct awards *awards, uint32_t reference)
     return &awards->list[reference - 1];
 }
 
-/* The link that is to hold the new award's reference. */
+/* Returns the link that must point to the new award. */
 static uint32_t *find_link(struct awards *awards, struct award_chain *chain, uint32_t place)
 {
     const struct award *last = awards_at(awards, chain->last);

@@ -1,7 +1,7 @@
-/* cluster/hunt/awards.h -- Which claims of a range have won, for ever.
+/* cluster/hunt/awards.h -- The awards won by a range's claims, kept permanently.
  *
- * One array of fixed capacity; those of each treasure are a chain in it, by rising place. A chain
- * is held by references that are 0 when it is empty. */
+ * A fixed-capacity array in which each treasure's awards form a linked list, in ascending order of
+ * place. A reference is an index plus 1; 0 means none. */
 #ifndef CAIRN_CLUSTER_HUNT_AWARDS_H
 #define CAIRN_CLUSTER_HUNT_AWARDS_H
 
@@ -13,9 +13,9 @@
 #include "cluster/base/status.h"
 
 struct award {
-    uint32_t receipt; /* reference to it, never 0 */
-    uint32_t player;  /* his slot */
-    uint32_t place;   /* from 1, in the whole cluster */
+    uint32_t receipt; /* reference, never 0 */
+    uint32_t player;  /* slot in the player array */
+    uint32_t place;   /* from 1, cluster-wide */
     uint32_t uncertainty_us;
     uint32_t next; /* reference to the next place; 0: none */
 };
@@ -31,15 +31,15 @@ struct awards {
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* STATUS_NO_MEMORY. */
+/* May return STATUS_NO_MEMORY. */
 MUST_USE enum status awards_init(struct awards *awards, uint32_t capacity);
 void awards_fini(struct awards *awards);
 
-/* NULL for reference 0. Walk a chain from its first by award->next. */
+/* Returns NULL for reference 0. Follow award->next to walk a chain. */
 const struct award *awards_at(const struct awards *awards, uint32_t reference);
 
-/* Stores a copy where its place is in the chain, which is the end unless somebody gives places out
- * of order; after those with the same place. There must be room. */
+/* Inserts a copy into the chain by place, after any award with the same place. This is an append
+ * unless places arrive out of order. The array must not be full. */
 void awards_add(struct awards *awards, struct award_chain *chain, const struct award *award);
 
 #endif

@@ -5,11 +5,11 @@
 
 #include "cluster/base/check.h"
 
-/* The tree of counters. A leaf counts the players of 128 neighbouring scores; an inner node counts
- * those below each of its 64 children. Both are 512 bytes, so one pool serves them. The root is a
- * leaf at first, and gets a new root above it when a score does not fit; most hunts stay below
- * 2^19, which is three levels. Nodes are numbered from 1; 0 is no node. A node that counts nobody
- * is all zeros and goes back to the pool as it is. */
+/* The tree of counters. A leaf counts the players at each of 128 consecutive scores; an inner node
+ * counts the players under each of its 64 children. Both take 512 bytes, so they share one pool.
+ * The root starts as a leaf, and a new root is added above it when a score does not fit; most hunts
+ * stay below 2^19, which takes three levels. Nodes are numbered from 1; 0 means none. An empty node
+ * is all zeros, so it returns to the pool without being cleared. */
 #define LEAF_BITS   7
 #define FAN_BITS    6
 #define LEAF_SCORES (UINT32_C(1) << LEAF_BITS)
@@ -29,17 +29,17 @@ struct inner {
 union node {
     struct leaf leaf;
     struct inner inner;
-    uint32_t next_free; /* in the pool's list only */
+    uint32_t next_free; /* only while on the free list */
 };
 
 struct pool {
     union node **chunks; /* nodes never move */
     uint32_t chunk_count, chunk_capacity;
-    uint32_t used; /* numbers given out so far */
-    uint32_t free; /* head of the list of nodes given back */
+    uint32_t used; /* node numbers allocated so far */
+    uint32_t free; /* head of the free list */
 };
 
-/* The top list's map from slot to position: four times as many places as candidates need. */
+/* The top list's hash index from slot to position has about four cells per top entry. */
 #define CANDIDATES_MAX (2 * BOARD_TOP)
 #define INDEX_BITS     12
 #define INDEX_PLACES   (UINT32_C(1) << INDEX_BITS)
@@ -64,10 +64,10 @@ struct board {
     unsigned levels; /* of inner nodes above the leaves */
     struct pool pool;
 
-    struct board_entry threshold; /* after a cut: who stands after it is no candidate */
-    bool was_cut, sorted;
+    struct board_entry threshold; /* after pruning: entries that rank after it are not candidates */
+    bool was_pruned, sorted;
     uint32_t candidate_count;
-    uint16_t order[CANDIDATES_MAX]; /* positions, the best first; when sorted */
+    uint16_t order[CANDIDATES_MAX]; /* positions, best first; valid if `sorted` */
     uint16_t index[INDEX_PLACES];   /* position + 1; 0: free */
     struct board_candidate candidates[CANDIDATES_MAX];
 };
@@ -105,7 +105,7 @@ static bool pool_grow(struct pool *pool)
     return true;
 }
 
-/* A node of zeros. */
+/* Allocates a zeroed node. */
 static uint32_t node_take(struct pool *pool)
 {
     const uint32_t number = pool->free;
@@ -122,7 +122,7 @@ static uint32_t node_take(struct pool *pool)
     return ++pool->used;
 }
 
-static void node_give_back(struct pool *pool, uint32_t number)
+static void node_release(struct pool *pool, uint32_t number)
 {
     node_at(pool, number)->next_free = pool->free;
     pool->free = number;
@@ -153,8 +153,8 @@ void board_free(struct board *board)
     free(board);
 }
 
-/* Scores lie below 2^this in a tree of so many inner levels; one child of a node of that level
- * spans FAN_BITS less. */
+/* A tree with this many inner levels covers the scores below 2^span_bits. Each child of its root
+ * covers FAN_BITS fewer bits. */
 static unsigned span_bits(unsigned levels)
 {
     return LEAF_BITS + FAN_BITS * levels;
@@ -182,13 +182,13 @@ static void grow_to_fit(struct board *board, uint64_t score)
         grow_root(board);
 }
 
-/* A node and how many inner levels it has, itself included; 0: a leaf. */
+/* A node and its height; 0 is a leaf. */
 struct board_spot {
     uint32_t number;
     unsigned level;
 };
 
-static void count_in(struct board *board, struct board_spot spot, uint64_t score)
+static void count_add(struct board *board, struct board_spot spot, uint64_t score)
 {
     uint32_t number = spot.number;
     for (unsigned level = spot.level; level > 0; level--) {
@@ -203,8 +203,8 @@ static void count_in(struct board *board, struct board_spot spot, uint64_t score
         board->buckets++;
 }
 
-/* Gives back each node below the spot that counted only this player, after its last use. */
-static void count_out(struct board *board, struct board_spot spot, uint64_t score)
+/* Decrements the score's counters, and frees each node below `spot` that becomes empty. */
+static void count_remove(struct board *board, struct board_spot spot, uint64_t score)
 {
     uint32_t number = spot.number;
     bool emptied = false;
@@ -217,7 +217,7 @@ static void count_out(struct board *board, struct board_spot spot, uint64_t scor
         if (empties)
             inner->child[slot] = 0;
         if (emptied)
-            node_give_back(&board->pool, number);
+            node_release(&board->pool, number);
         emptied = empties;
         number = child;
     }
@@ -226,11 +226,12 @@ static void count_out(struct board *board, struct board_spot spot, uint64_t scor
     if (--*players == 0)
         board->buckets--;
     if (emptied)
-        node_give_back(&board->pool, number);
+        node_release(&board->pool, number);
 }
 
-/* The lowest node above both scores: no counter above it changes. */
-static struct board_spot find_fork(const struct board *board, uint64_t before, uint64_t after)
+/* Returns the lowest common ancestor of both scores. No counter above it changes. */
+static struct board_spot find_common_ancestor(const struct board *board, uint64_t before,
+                                              uint64_t after)
 {
     struct board_spot spot = {.number = board->root, .level = board->levels};
     while (spot.level > 0 && (before ^ after) >> span_bits(spot.level - 1) == 0) {
@@ -245,11 +246,11 @@ static struct board_spot find_fork(const struct board *board, uint64_t before, u
 void board_join(struct board *board)
 {
     CHECK(board->players < UINT32_MAX);
-    count_in(board, (struct board_spot){.number = board->root, .level = board->levels}, 0);
+    count_add(board, (struct board_spot){.number = board->root, .level = board->levels}, 0);
     board->players++;
 }
 
-/* Where the map has the slot, or has room for it. */
+/* Returns the index cell that holds the slot, or the free cell where it belongs. */
 static uint16_t *index_place(struct board *board, uint32_t slot)
 {
     uint32_t place = (slot * UINT32_C(2654435769)) >> (32 - INDEX_BITS);
@@ -261,7 +262,7 @@ static uint16_t *index_place(struct board *board, uint32_t slot)
     return &board->index[place];
 }
 
-/* Below zero: a stands before b. Both are of this range. */
+/* Returns a negative value if `a` ranks before `b`. Both belong to this range. */
 static int compare_candidates(const struct board_candidate *a, const struct board_candidate *b)
 {
     if (a->score != b->score)
@@ -271,7 +272,7 @@ static int compare_candidates(const struct board_candidate *a, const struct boar
     return player_id_compare(&a->player, &b->player);
 }
 
-/* Restores the heap of positions (the worst first) below `at`. */
+/* Restores the heap of positions (worst first) below `at`. */
 static void sift_down(const struct board_candidate *candidates, uint16_t *heap, uint32_t at,
                       uint32_t count)
 {
@@ -317,8 +318,8 @@ static void sort_by_insertion(const struct board_candidate *candidates, uint16_t
     }
 }
 
-/* Of candidates that lie by falling score, those of one score by the rest of the order. Few share a
- * score, but players can bring it about that all do: then a sort that no order makes slow. */
+/* Breaks ties among candidates that are already sorted by score. Ties are usually few, but players
+ * can make all scores equal, so long runs use heapsort, which has no quadratic case. */
 #define FEW 32
 
 static void sort_equals(struct board *board)
@@ -338,7 +339,8 @@ static void sort_equals(struct board *board)
     }
 }
 
-/* One round of sorting by digits. A key is the distance from the best score, above the position. */
+/* One radix sort pass. A key is the distance from the best score, with the position in its low
+ * bits. */
 #define POSITION_BITS 16
 #define DIGIT_BITS    11
 #define DIGITS        (1U << DIGIT_BITS)
@@ -369,14 +371,13 @@ static uint32_t best_score(const struct board *board)
     return best;
 }
 
-/* Brings `order` up to date: by score in as many rounds as the span of the scores has digits,
- * mostly one or two, and then those of one score. */
+/* Updates `order`: a radix sort by score, usually of one or two passes, and then the ties. */
 static void sort_candidates(struct board *board)
 {
     if (board->sorted)
         return;
-    uint64_t rooms[2][CANDIDATES_MAX];
-    uint64_t *keys = rooms[0], *spare = rooms[1];
+    uint64_t buffers[2][CANDIDATES_MAX];
+    uint64_t *keys = buffers[0], *spare = buffers[1];
     const uint32_t count = board->candidate_count, best = best_score(board);
     uint64_t highest = 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -417,8 +418,9 @@ static void index_candidates(struct board *board)
     }
 }
 
-/* Back to the best BOARD_TOP; from now on nobody who stands after the last of them is entered. */
-static void cut_candidates(struct board *board)
+/* Prunes the list to the best BOARD_TOP, and makes the last of them the threshold for new
+ * entries. */
+static void prune_candidates(struct board *board)
 {
     CHECK(board->candidate_count > BOARD_TOP);
     sort_candidates(board);
@@ -430,27 +432,26 @@ static void cut_candidates(struct board *board)
     memcpy(board->candidates, best, sizeof best);
     board->candidate_count = BOARD_TOP;
     board->threshold = entry_of(board, &best[BOARD_TOP - 1]);
-    board->was_cut = true;
+    board->was_pruned = true;
     index_candidates(board);
 }
 
-static bool has_a_chance(const struct board *board, const struct board_candidate *candidate)
+static bool beats_threshold(const struct board *board, const struct board_candidate *candidate)
 {
-    if (!board->was_cut)
+    if (!board->was_pruned)
         return true;
     const struct board_entry entry = entry_of(board, candidate);
     return board_entry_compare(&entry, &board->threshold) < 0;
 }
 
-/* No candidate stands after the threshold, so whoever does is none and need not be looked up: the
- * common case. */
+/* No candidate ranks after the threshold, so in the common case no lookup is needed. */
 static void enter_candidate(struct board *board, const struct board_candidate *candidate)
 {
-    if (!has_a_chance(board, candidate))
+    if (!beats_threshold(board, candidate))
         return;
     if (board->candidate_count == CANDIDATES_MAX && *index_place(board, candidate->slot) == 0) {
-        cut_candidates(board);
-        if (!has_a_chance(board, candidate))
+        prune_candidates(board);
+        if (!beats_threshold(board, candidate))
             return;
     }
     uint16_t *place = index_place(board, candidate->slot);
@@ -480,16 +481,16 @@ void board_score(struct board *board, const struct board_change *change)
     CHECK(board->players > 0);
     const uint64_t before = (uint64_t)change->before, after = (uint64_t)change->after;
     grow_to_fit(board, after);
-    const struct board_spot fork = find_fork(board, before, after);
-    count_out(board, fork, before);
-    count_in(board, fork, after);
-    if (board->was_cut && change->after < board->threshold.score)
+    const struct board_spot fork = find_common_ancestor(board, before, after);
+    count_remove(board, fork, before);
+    count_add(board, fork, after);
+    if (board->was_pruned && change->after < board->threshold.score)
         return;
     const struct board_candidate candidate = candidate_of(change);
     enter_candidate(board, &candidate);
 }
 
-/* The last candidate takes his place. */
+/* Removes a candidate by moving the last one into its position. */
 static void drop_candidate(struct board *board, uint32_t slot)
 {
     const uint16_t listed = *index_place(board, slot);
@@ -509,12 +510,12 @@ void board_correct(struct board *board, const struct board_change *change)
     const uint64_t before = (uint64_t)change->before, after = (uint64_t)change->after;
     if (after != before) {
         grow_to_fit(board, after);
-        const struct board_spot fork = find_fork(board, before, after);
-        count_out(board, fork, before);
-        count_in(board, fork, after);
+        const struct board_spot fork = find_common_ancestor(board, before, after);
+        count_remove(board, fork, before);
+        count_add(board, fork, after);
     }
     const struct board_candidate candidate = candidate_of(change);
-    if (after > 0 && has_a_chance(board, &candidate))
+    if (after > 0 && beats_threshold(board, &candidate))
         enter_candidate(board, &candidate);
     else
         drop_candidate(board, change->slot);
@@ -525,19 +526,19 @@ void board_leave(struct board *board, const struct board_change *change)
     CHECK(board->players > 0);
     CHECK(change->before >= 0);
     const struct board_spot root = {.number = board->root, .level = board->levels};
-    count_out(board, root, (uint64_t)change->before);
+    count_remove(board, root, (uint64_t)change->before);
     board->players--;
     drop_candidate(board, change->slot);
 }
 
 bool board_lacks(const struct board *board)
 {
-    return board->was_cut && board->candidate_count < BOARD_TOP;
+    return board->was_pruned && board->candidate_count < BOARD_TOP;
 }
 
 void board_empty_top(struct board *board)
 {
-    board->was_cut = false;
+    board->was_pruned = false;
     board->sorted = true;
     board->candidate_count = 0;
     index_candidates(board);
@@ -583,7 +584,7 @@ uint32_t board_top_slot(const struct board *board, uint32_t place)
     return board->candidates[board->order[place]].slot;
 }
 
-/* The first of the counters from `from` on that counts somebody, or `count`. */
+/* Returns the index of the first non-zero counter at or after `from`, or `count`. */
 static uint32_t first_occupied(const uint32_t *players, uint32_t from, uint32_t count)
 {
     CHECK(count % 8 == 0);
@@ -601,9 +602,9 @@ static uint32_t first_occupied(const uint32_t *players, uint32_t from, uint32_t 
     return from;
 }
 
-/* Goes down once from the root to the leaf of the first occupied score from *score on; it may have
- * such a score only before *score. Where the subtree that holds *score has nothing left, moves
- * *score behind that subtree and answers NULL. */
+/* Descends once from the root to the first occupied leaf at or after *score; the leaf's occupied
+ * scores may all be below *score. If the subtree that contains *score is exhausted, advances *score
+ * past it and returns NULL. */
 static const struct leaf *seek_leaf(const struct board *board, uint64_t *score)
 {
     uint32_t number = board->root;

@@ -34,7 +34,7 @@ void claims_push(struct claims *claims, const struct pending_claim *claim)
 {
     CHECK(claims->end < claims->capacity);
     CHECK(claim->receipt > 0);
-    /* Where all were dropped the places serve again. */
+    /* Elements are reused after the queue has been emptied. */
     cut_touch(&claims->cut, claims->end);
     claims->list[claims->end++] = *claim;
 }
@@ -43,7 +43,7 @@ void claims_drop(struct claims *claims, uint32_t n)
 {
     CHECK(n <= claims_count(claims));
     claims->first += n;
-    /* Mostly all of them are settled, and the memory that was touched serves again. */
+    /* Usually all claims are settled; reuse the memory that is already resident. */
     if (claims->first == claims->end) {
         claims->first = 0;
         claims->end = 0;

@@ -1,7 +1,7 @@
-/* cluster/hunt/claims.h -- The claims of a range that are pending, in the order of its log.
+/* cluster/hunt/claims.h -- The queue of a range's pending claims, in log order.
  *
- * New ones come at the end, and settling takes from the front. Each has a receipt of its own, and a
- * receipt is pending once, so a list as long as the receipts never runs out. */
+ * Claims are appended, and settlement removes them from the front. Each has its own receipt, and a
+ * receipt is pending only once, so a queue with the capacity of the receipts never overflows. */
 #ifndef CAIRN_CLUSTER_HUNT_CLAIMS_H
 #define CAIRN_CLUSTER_HUNT_CLAIMS_H
 
@@ -11,31 +11,31 @@
 #include "cluster/base/status.h"
 
 struct pending_claim {
-    uint32_t receipt; /* reference to it, never 0 */
-    uint32_t player;  /* his slot */
+    uint32_t receipt; /* reference, never 0 */
+    uint32_t player;  /* slot in the player array */
     uint32_t uncertainty_us;
 };
 
 struct claims {
     struct pending_claim *list; /* memory is touched as it fills */
-    uint32_t first, end;        /* those in between are pending */
+    uint32_t first, end;        /* the pending claims are [first, end) */
     uint32_t capacity;
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* STATUS_NO_MEMORY. */
+/* May return STATUS_NO_MEMORY. */
 MUST_USE enum status claims_init(struct claims *claims, uint32_t capacity);
 void claims_fini(struct claims *claims);
 
 uint32_t claims_count(const struct claims *claims);
 
-/* The n-th from the front, n below the count. */
+/* Returns the n-th claim from the front; `n` must be below the count. */
 const struct pending_claim *claims_at(const struct claims *claims, uint32_t n);
 
-/* At most `capacity` in the list's life. */
+/* At most `capacity` claims may be pushed over the queue's lifetime. */
 void claims_push(struct claims *claims, const struct pending_claim *claim);
 
-/* Takes the first n away. */
+/* Removes the first `n` claims. */
 void claims_drop(struct claims *claims, uint32_t n);
 
 #endif

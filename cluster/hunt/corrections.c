@@ -8,11 +8,11 @@
 
 _Static_assert(sizeof(struct corrected) == 32, "a correction is small and has no hidden padding");
 
-/* Room: two for each player, and some more where there are few. */
+/* The capacity is two corrections per player, plus a reserve for small ranges. */
 #define FOR_EACH_PLAYER 2
 #define AT_LEAST        1024
 #define CORRECTIONS_MAX (UINT32_C(1) << 29)
-#define TEXT_EACH       64 /* on average; most say little */
+#define TEXT_EACH       64 /* bytes on average; most texts are short */
 #define TEXTS_MAX       (UINT32_C(1) << 30)
 
 enum status corrections_init(struct corrections *corrections, uint32_t players)
@@ -59,7 +59,7 @@ bool corrections_crowded(const struct corrections *corrections)
            corrections->text_bytes >= corrections->text_capacity / 4 * 3;
 }
 
-/* The golden ratio spreads slots, which lie side by side, over the index. */
+/* Fibonacci hashing spreads consecutive slots over the index. */
 static uint64_t index_hash(uint32_t player)
 {
     return (player + UINT64_C(1)) * UINT64_C(0x9e3779b97f4a7c15) >> 32;
@@ -72,17 +72,17 @@ static void put_text(struct writer *writer, const char *text, size_t bytes)
 }
 
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
-                         const struct correction *asked)
+                         const struct correction *request)
 {
-    CHECK(corrections_fit(corrections, asked));
+    CHECK(corrections_fit(corrections, request));
     struct corrected *added = &corrections->list[corrections->count];
     *added = *corrected;
     added->text = corrections->text_bytes;
     struct writer writer;
-    writer_init(&writer, corrections->texts + corrections->text_bytes, text_bytes(asked));
-    put_text(&writer, asked->key.text, strlen(asked->key.text));
-    put_text(&writer, asked->reason.text, asked->reason.text_bytes);
-    put_text(&writer, asked->reason.by, asked->reason.by_bytes);
+    writer_init(&writer, corrections->texts + corrections->text_bytes, text_bytes(request));
+    put_text(&writer, request->key.text, strlen(request->key.text));
+    put_text(&writer, request->reason.text, request->reason.text_bytes);
+    put_text(&writer, request->reason.by, request->reason.by_bytes);
     CHECK(writer_ok(&writer));
     corrections->text_bytes += (uint32_t)writer.used;
     table_insert(&corrections->index, index_hash(added->player), corrections->count);
@@ -146,10 +146,10 @@ void corrections_texts(const struct corrections *corrections, const struct corre
                        struct name *ret_key, struct reason *ret_reason)
 {
     const bool taken = take_texts(corrections, corrected, ret_key, ret_reason);
-    CHECK(taken); /* they were written here, or looked at when they were restored */
+    CHECK(taken); /* they were written here, or validated on restore */
 }
 
-/* Where the texts of one that is sound end. */
+/* Returns the offset after the texts of a valid correction. */
 static uint32_t text_end(const struct corrections *corrections, const struct corrected *corrected)
 {
     uint32_t at = corrected->text;

@@ -1,9 +1,8 @@
-/* cluster/hunt/decisions.h -- What became of a range's claims after they were judged, and what was
- * done by hand: in the order of the log, each with a stamp of its own. With the receipts, which say
- * what was judged, that is all that ever happened to a player.
+/* cluster/hunt/decisions.h -- A range's decisions: settlement results and corrections, in log
+ * order, each with its own stamp. Together with the receipts they form a player's complete history.
  *
- * One array of fixed capacity, from rules 3 on (values/record.h). What was settled before is
- * entered when a log comes to them, so that it can be told too. */
+ * A fixed-capacity array, used from LEVEL_DECISIONS. Earlier settlements are added when the log
+ * reaches that level, so that they appear in the event feed too. */
 #ifndef CAIRN_CLUSTER_HUNT_DECISIONS_H
 #define CAIRN_CLUSTER_HUNT_DECISIONS_H
 
@@ -12,7 +11,7 @@
 #include "cluster/base/cut.h"
 #include "cluster/base/status.h"
 
-/* Numbers as in snapshots. */
+/* The values are stored in snapshots. */
 enum decision_kind {
     DECISION_WON = 1,       /* `of`: the award */
     DECISION_LOST = 2,      /* `of`: the receipt */
@@ -20,7 +19,7 @@ enum decision_kind {
 };
 
 struct decision {
-    uint64_t hlc; /* rises in the list */
+    uint64_t hlc; /* strictly increasing in the list */
     uint64_t log_index;
     uint32_t of; /* reference, never 0 */
     uint8_t kind;
@@ -34,11 +33,11 @@ struct decisions {
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* STATUS_NO_MEMORY. */
+/* May return STATUS_NO_MEMORY. */
 MUST_USE enum status decisions_init(struct decisions *decisions, uint32_t capacity);
 void decisions_fini(struct decisions *decisions);
 
-/* There must be room. */
+/* The array must not be full. */
 void decisions_add(struct decisions *decisions, const struct decision *decision);
 
 #endif

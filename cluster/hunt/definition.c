@@ -9,7 +9,7 @@
 #include "cluster/hunt/definition_index.h"
 #include "cluster/values/record.h"
 
-/* Texts lie in blocks that never move, so that pointers to them last. */
+/* Texts are stored in blocks that never move, so pointers to them stay valid. */
 #define TEXT_BLOCK_BYTES 4096
 
 struct definition_texts {
@@ -24,7 +24,7 @@ struct definition *definition_new(uint16_t treasures)
     struct definition *definition = calloc(1, sizeof *definition);
     if (definition == NULL)
         return NULL;
-    /* One at least: calloc(0) may answer NULL, and that would look like a failure. */
+    /* Allocate at least one: calloc(0) may return NULL, which would look like a failure. */
     definition->treasures = calloc(treasures > 0 ? treasures : 1, sizeof definition->treasures[0]);
     if (definition->treasures == NULL) {
         free(definition);
@@ -157,7 +157,7 @@ static void index_names(struct name_index *index, const struct definition_names 
     name_index_sort(index);
 }
 
-/* What one treasure may not become: limited, when it was not, or the other way round. */
+/* A treasure must not change between limited and unlimited. */
 static void check_limit(bool was_limited, const struct treasure *after, uint16_t at,
                         struct definition_faults *faults)
 {
@@ -171,7 +171,7 @@ static void check_limit(bool was_limited, const struct treasure *after, uint16_t
                          : "the treasure is unlimited in the version before; that may not change");
 }
 
-/* A treasure that an earlier version had, and the one before this has not. */
+/* Checks a treasure that an earlier version had and the active version omits. */
 static void check_return(const struct treasure *treasure, bool was_limited, uint16_t at,
                          uint32_t rules, struct definition_faults *faults)
 {
@@ -230,7 +230,7 @@ enum status definition_number(struct definition *definition, struct definition_n
     struct name_index known;
     index_names(&known, names);
 
-    /* Ids are distinct, so those that are not known yet need a number each. */
+    /* Ids are distinct, so each unknown one needs a new number. */
     uint32_t needed = names->count;
     for (uint16_t i = 0; i < definition->treasure_count; i++)
         needed += name_index_find(&known, &definition->treasures[i].id) == NAME_INDEX_NONE;

@@ -1,8 +1,9 @@
-/* cluster/hunt/definition.h -- One version of a hunt: its rules and treasures.
+/* cluster/hunt/definition.h -- A hunt definition: one version of a hunt's rules and treasures.
  *
- * The file is parsed in node/ into this struct, checked here, and replicated in the canonical form
- * of definition_encode; the same definition has the same bytes everywhere. Times are ms since 1970
- * UTC. A definition owns its texts and treasures and does not change once it is in the log. */
+ * node/ parses the hunt file into this struct. It is validated here, and replicated in the
+ * canonical encoding of definition_encode, so equal definitions have equal bytes everywhere. Times
+ * are milliseconds since 1970 UTC. A definition owns its texts and treasures, and is immutable once
+ * it is in the log. */
 #ifndef CAIRN_CLUSTER_HUNT_DEFINITION_H
 #define CAIRN_CLUSTER_HUNT_DEFINITION_H
 
@@ -16,8 +17,8 @@
 #include "cluster/values/action.h"
 #include "cluster/values/code.h"
 
-/* Limits that the contract leaves to us; the others are in bounds.h. Far above what hunts need, and
- * low enough that a token bucket's claims x per_ms x 1000 units fit into 64 bits. */
+/* Implementation limits; the others are in bounds.h. They are far above what hunts need, and low
+ * enough that a token bucket's claims x per_ms x 1000 units fit into 64 bits. */
 #define CLAIM_TTL_MS_MAX       86400000 /* a day */
 #define CLOCK_TOLERANCE_MS_MAX 86400000 /* a day */
 #define SPEED_MAX              1000000  /* units or metres a second */
@@ -41,32 +42,32 @@ enum ties {
 
 struct treasure {
     struct name id;
-    uint16_t number;  /* in its hunt, over all versions; given by definition_number, until then 0 */
+    uint16_t number;  /* stable across versions; 0 until assigned by definition_number */
     int32_t x, y;     /* geo: longitude, latitude in 1e-7 degrees */
     uint32_t radius;  /* units or metres */
-    struct code code; /* only claims that bring it come to this treasure; none: all do */
-    bool placeless;   /* the code will do: x, y and radius are 0 */
+    struct code code; /* if set, only claims with this code match the treasure */
+    bool placeless;   /* the code alone suffices: x, y and radius are 0 */
     uint32_t points;
-    uint32_t supply; /* 0: unlimited, everyone once */
+    uint32_t supply; /* 0: unlimited, once per player */
     bool shown;
-    const char *hint; /* NULL: none; belongs to the definition */
+    const char *hint; /* NULL: none; owned by the definition */
     uint16_t requires_count;
-    uint16_t requires[REQUIRES_MAX]; /* places in the definition's list of treasures */
+    uint16_t requires[REQUIRES_MAX]; /* indexes into the definition's treasures */
     bool has_window;
-    int64_t window_from_ms, window_to_ms; /* in it: from <= t < to */
-    uint32_t taps_count;                  /* 0: a single click */
+    int64_t window_from_ms, window_to_ms; /* open while from <= t < to */
+    uint32_t taps_count;                  /* 0: a single claim suffices */
     uint32_t taps_within_ms;
     uint32_t unlock_reactions; /* 0: none */
     uint32_t decay_per_ms;     /* 0: no decay */
     uint32_t decay_points;
     uint32_t decay_floor;
-    int64_t decay_delay_ms; /* it begins so much later */
+    int64_t decay_delay_ms; /* postpones the start of the decay */
 };
 
-/* How players let themselves in. */
+/* The settings for self-registration (`join`). */
 struct entrance {
-    struct code code; /* none: they cannot, and claims come from a trusted back end */
-    uint32_t max;     /* so many people; 0: as many as come */
+    struct code code; /* none: players cannot join, and claims come from a trusted back end */
+    uint32_t max;     /* maximum number of players; 0: unlimited */
 };
 
 struct definition {
@@ -77,85 +78,87 @@ struct definition {
     bool has_opens_at, has_closes_at;
     int64_t opens_at_ms, closes_at_ms;
     bool has_frozen_at;
-    int64_t frozen_at_ms;        /* from then on boards are for organisers only */
+    int64_t frozen_at_ms;        /* from then on only organisers see newer boards */
     uint32_t claim_ttl_ms;       /* 0: off */
     uint32_t clock_tolerance_ms; /* 0: off */
     uint32_t max_speed;          /* units or metres a second; 0: off */
-    bool player_timing;          /* speed and rate go by the players' own times, no older than
-                                  * claim_ttl_ms; judged so by rules 2 (values/record.h) */
-    uint32_t rate_claims;        /* 0: off */
+    bool player_timing;   /* speed and rate use the player's own time, at most claim_ttl_ms old;
+                             requires LEVEL_PLAYER_TIMING */
+    uint32_t rate_claims; /* 0: off */
     uint32_t rate_per_ms;
     struct entrance join;
-    bool tells_finds; /* everybody may know who found what */
+    bool tells_finds; /* `public: [finds]`: anyone may see who found what */
     uint16_t emoji_count;
     struct emoji emoji[EMOJI_MAX];
     uint16_t treasure_count;
     struct treasure *treasures;
 
-    /* What no file says: versions that an organiser's order has entered. */
-    uint32_t resumes;     /* it ends the hunt's pause of this number; 0: none */
-    int64_t paused_at_ms; /* of one that resumes: its times are yet to move by the pause, which
-                           * began then; 0: they are not */
-    bool ends;            /* the hunt is deleted with it */
+    /* Set only in versions that a hunt command creates, never by a file. */
+    uint32_t resumes;     /* the number of the pause that this version ends; 0: none */
+    int64_t paused_at_ms; /* with `resumes`: the start of the pause by which the times must still be
+                             shifted; 0: no shift */
+    bool ends;            /* this version deletes the hunt */
 
     struct definition_texts *texts; /* storage of title and hints */
 };
 
-/* The lowest rules (values/record.h) that know all of it. */
+/* Returns the lowest level (values/levels.h) that supports the whole definition. */
 uint32_t definition_rules(const struct definition *definition);
 
-/* What needs these rules, as people know it: a member of the hunt file, and what it says. */
+/* The feature that requires that level, for error messages: its field in the hunt file, and its
+ * name. */
 struct definition_news {
     const char *field, *what;
 };
 struct definition_news definition_news(const struct definition *definition);
 
-/* The last epoch whose board anybody may see; false: they may see all. */
+/* Returns true if the hunt has `frozen_at`, and sets *ret_last to the last epoch whose board is
+ * public. */
 bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, uint64_t *ret_last);
 
-/* ---- What is done with a whole hunt (definition_order.c). Both are new ones; NULL: no memory. */
+/* Returns a deep copy, or NULL if out of memory. */
 
 struct definition *definition_copy(const struct definition *definition);
 
-/* A version that is active from `start_ms` on: where its times are to move by the pause, they have.
- * All move by as much, and none beyond MOMENT_MS_MAX. */
+/* Returns a copy for activation at `start_ms`, with any pending shift by the pause applied. All
+ * times shift equally, and none beyond MOMENT_MS_MAX. Returns NULL if out of memory. */
 struct definition *definition_resumed(const struct definition *definition, uint64_t start_ms);
 
-/* A zeroed definition with `treasures` zeroed treasures. NULL: no memory. */
+/* Returns a zeroed definition with `treasures` zeroed treasures, or NULL if out of memory. */
 struct definition *definition_new(uint16_t treasures);
 void definition_free(struct definition *definition);
 
-/* Copies a text into the definition and ends it with a zero; NULL: no memory. The pointer stays
- * valid until free. A text with a zero inside would end there: the caller refuses it. */
+/* Copies a text into the definition and zero-terminates it. The pointer is valid until
+ * definition_free; NULL if out of memory. The caller must reject texts with an embedded zero. */
 const char *definition_text(struct definition *definition, const char *text, size_t length);
 
-/* How many of the bytes, from the first on, are UTF-8 (RFC 3629); `length` when all are. */
+/* Returns the length of the longest prefix that is valid UTF-8 (RFC 3629). */
 size_t utf8_prefix(const char *text, size_t length);
 
-/* A fault in a definition: where, and what about it. */
+/* A validation error in a definition. */
 struct definition_fault {
     char field[80];   /* "treasures[3].radius" */
-    char detail[160]; /* a sentence for people */
+    char detail[160]; /* a human-readable description */
 };
 
 struct definition_faults {
-    struct definition_fault *list; /* the caller's */
+    struct definition_fault *list; /* owned by the caller */
     uint32_t capacity;
-    uint32_t count; /* may exceed the capacity: so many were found */
+    uint32_t count; /* faults found; may exceed the capacity */
 };
 
-/* Adds a fault; past the capacity it is counted only. */
+/* Adds a fault. Beyond the capacity, it is only counted. */
 PRINTF_LIKE(3, 4)
 void definition_fault(struct definition_faults *faults, const char *field, const char *detail, ...);
 
-/* Finds every fault that the definition shows by itself: limits, characters, order of times, double
- * ids, and `requires` that name nothing, themselves, twice the same or each other in a circle. No
- * fault: it may be logged. Of more than TREASURES_MAX treasures only so many are looked at. */
+/* Reports every fault within the definition: limits, characters, the order of times, duplicate ids,
+ * and `requires` entries that are unknown, self-referential, repeated or cyclic. A definition
+ * without faults may be logged. Only the first TREASURES_MAX treasures are examined. */
 void definition_check(const struct definition *definition, struct definition_faults *faults);
 
-/* Every id that a hunt's versions have ever used: names[i] has the number i. One that was entered
- * by a version that never became active keeps its number and may be used again; one that was in an
- * active version and left it is retired. All zeros: a new hunt. */
+/* Every treasure id that a hunt's versions have used; names[i] has number i. An id from a version
+ * that never became active keeps its number and may be used again. An id that was active and then
+ * removed is retired. All zeros for a new hunt. */
 struct definition_names {
     uint16_t count;
     struct name names[TREASURE_NUMBERS_MAX];
@@ -163,31 +166,31 @@ struct definition_names {
     bool retired[TREASURE_NUMBERS_MAX];
 };
 
-/* Finds what may not change against the version before it: the hunt, the plane, whether a treasure
- * is limited, more numbers than there are. `before` is the active version; NULL: there is none yet.
- * Both have passed definition_check. A retired id comes back as the treasure that it was: who found
- * it has it. With `rules` 1 (values/record.h) it is a fault. */
+/* Reports forbidden changes from the active version `before` (NULL if there is none): a different
+ * hunt or plane, a change between limited and unlimited, or too many treasure numbers. Both must
+ * have passed definition_check. A retired id returns as the same treasure, so players who found it
+ * still have it; below LEVEL_TREASURES_KEPT, reusing it is a fault. */
 void definition_check_change(const struct definition *before, const struct definition *after,
                              const struct definition_names *names, uint32_t rules,
                              struct definition_faults *faults);
 
-/* Gives each treasure its number: the one its id has in `names`, else the next free one, which is
- * entered. STATUS_FULL: TREASURE_NUMBERS_MAX do not suffice; nothing has changed. */
+/* Assigns each treasure the number of its id in `names`, or else registers the next free number.
+ * Returns STATUS_FULL, changing nothing, if TREASURE_NUMBERS_MAX would be exceeded. */
 MUST_USE enum status definition_number(struct definition *definition,
                                        struct definition_names *names);
 
-/* `after` has become active in place of `before`: retires the ids that only `before` has, and takes
- * back those that were retired and are in `after`. */
+/* Records that `after` has replaced `before`: retires the ids that only `before` has, and
+ * reinstates the retired ids that `after` has. */
 void definition_retire(const struct definition *before, const struct definition *after,
                        struct definition_names *names);
 
-/* The canonical form: equal definitions have equal bytes. Numbers belong to it. Meant for what
- * definition_check has nothing to say about. */
+/* The canonical encoding, including the treasure numbers: equal definitions have equal bytes. The
+ * definition must have passed definition_check. */
 size_t definition_bytes(const struct definition *definition);
 void definition_encode(const struct definition *definition, struct writer *writer);
 
-/* Reads the canonical form into a new definition that passes definition_check; encoded again it
- * gives the same bytes. STATUS_INVALID: it is none; STATUS_NO_MEMORY. */
+/* Decodes into a new definition that passes definition_check and encodes to the same bytes again.
+ * Returns STATUS_INVALID for any other input, or STATUS_NO_MEMORY. */
 MUST_USE enum status definition_decode(struct definition **ret_definition, const void *data,
                                        size_t size);
 

@@ -7,8 +7,8 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition_index.h"
 
-/* The length of the UTF-8 sequence at `bytes`, 0 where there is none: RFC 3629, table 3-7 of the
- * Unicode standard (no surrogates, nothing above U+10FFFF, no longer form than needed). */
+/* Returns the length of the UTF-8 sequence at `bytes`, or 0 if it is invalid: RFC 3629, table 3-7
+ * of the Unicode standard (no surrogates, nothing above U+10FFFF, no overlong forms). */
 static size_t utf8_sequence(const uint8_t *bytes, size_t left)
 {
     const uint8_t first = bytes[0];
@@ -43,8 +43,8 @@ size_t utf8_prefix(const char *text, size_t length)
     return at;
 }
 
-/* Control characters but line feed and tab: texts end up on operators' terminals, where such
- * characters are commands. */
+/* Detects control characters other than line feed and tab. Texts end up on operators' terminals,
+ * which would interpret them. */
 static bool has_control(const char *text)
 {
     for (const uint8_t *at = (const uint8_t *)text; *at != 0; at++) {
@@ -57,7 +57,7 @@ static bool has_control(const char *text)
     return false;
 }
 
-/* What is wrong with a text as such; NULL: nothing. */
+/* Returns a description of what is wrong with the text, or NULL. */
 static const char *text_fault(const char *text)
 {
     const size_t length = strlen(text);
@@ -90,7 +90,7 @@ static void check_name(const struct name *name, const char *field, struct defini
         definition_fault(faults, field, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
 }
 
-/* What is being looked at: treasures report below their own field. */
+/* The context of a check: a treasure's faults are reported under its own field. */
 struct definition_position {
     struct definition_faults *faults;
     const char *prefix; /* "treasures[3]." or "" */
@@ -121,7 +121,7 @@ static void check_moment(const struct definition_position *place, const char *fi
         fault_at(place, field, "must lie in the years 1970 to 9999");
 }
 
-static bool emoji_in_shape(const struct emoji *emoji)
+static bool emoji_is_well_formed(const struct emoji *emoji)
 {
     if (emoji->length < 1 || emoji->length > EMOJI_BYTES_MAX)
         return false;
@@ -140,7 +140,7 @@ static void check_emoji(const struct definition *definition, struct definition_f
         char field[24];
         (void)snprintf(field, sizeof field, "reactions[%u]", (unsigned)i);
         const struct emoji *emoji = &definition->emoji[i];
-        if (!emoji_in_shape(emoji)) {
+        if (!emoji_is_well_formed(emoji)) {
             definition_fault(faults, field, "must be 1 to %d bytes", EMOJI_BYTES_MAX);
             continue;
         }
@@ -240,7 +240,7 @@ static void check_code(const struct definition_position *place, const struct tre
         fault_at(place, "code", "must be 1 to 24 letters A-Z and digits");
 }
 
-/* Where it is and how far it reaches, or that it is found by its code alone. */
+/* Checks the treasure's position and radius, or that its code alone suffices. */
 static void check_site(const struct definition_position *place, const struct treasure *treasure,
                        enum plane plane)
 {
@@ -326,7 +326,7 @@ static void check_treasure(const struct definition *definition, uint16_t at,
     check_name(&treasure->id, field, faults);
     check_site(&place, treasure, definition->plane);
     check_range(&place, "points", treasure->points, (const int64_t[]){0, POINTS_MAX});
-    /* Absent is 0 here, so the lower limit is the file's to keep. */
+    /* 0 means absent here, so the file parser must reject an explicit 0. */
     if (treasure->supply != 0)
         check_range(&place, "supply", treasure->supply, (const int64_t[]){SUPPLY_MIN, SUPPLY_MAX});
     (void)snprintf(field, sizeof field, "%shint", prefix);
@@ -340,8 +340,8 @@ static void check_treasure(const struct definition *definition, uint16_t at,
     check_decay(&place, treasure);
 }
 
-/* Two with one id, and, in a definition that has numbers, two with one number. One without has
- * zeros. Expects at most TREASURES_MAX treasures. */
+/* Reports duplicate ids and, in a numbered definition, duplicate numbers (an unnumbered one has all
+ * zeros). Expects at most TREASURES_MAX treasures. */
 static void check_distinct(const struct definition *definition, struct definition_faults *faults)
 {
     _Static_assert(TREASURES_MAX <= TREASURE_NUMBERS_MAX, "the index holds every treasure");
@@ -379,7 +379,7 @@ static void check_distinct(const struct definition *definition, struct definitio
     }
 }
 
-/* Two with one code: whoever sends it could only ever come to the first. */
+/* Reports duplicate codes: a claim could only ever match one of the treasures. */
 static void check_codes(const struct definition *definition, struct definition_faults *faults)
 {
     uint64_t hashes[TREASURES_MAX];
@@ -406,7 +406,7 @@ static void check_codes(const struct definition *definition, struct definition_f
 
 enum colour {
     COLOUR_NEW = 0,
-    COLOUR_OPEN, /* on the way from where the walk began */
+    COLOUR_OPEN, /* on the current path */
     COLOUR_DONE,
 };
 
@@ -414,8 +414,8 @@ struct definition_check_walk {
     const struct definition *definition;
     struct definition_faults *faults;
     uint8_t colour[TREASURES_MAX];
-    uint8_t next[TREASURES_MAX]; /* which of its requirements is followed next */
-    uint16_t way[TREASURES_MAX];
+    uint8_t next[TREASURES_MAX]; /* the next requirement to follow */
+    uint16_t path[TREASURES_MAX];
     uint16_t depth;
 };
 
@@ -423,15 +423,15 @@ static void walk_enter(struct definition_check_walk *walk, uint16_t at)
 {
     CHECK(walk->depth < TREASURES_MAX);
     walk->colour[at] = COLOUR_OPEN;
-    walk->way[walk->depth++] = at;
+    walk->path[walk->depth++] = at;
 }
 
-/* Follows one requirement of the treasure at the end of the way, or leaves it when there is none
- * left. A requirement that leads back onto the way closes a circle. */
+/* Follows one requirement of the last treasure on the path, or backtracks if none is left. A
+ * requirement that leads back onto the path closes a cycle. */
 static void walk_step(struct definition_check_walk *walk)
 {
     CHECK(walk->depth > 0);
-    const uint16_t at = walk->way[walk->depth - 1];
+    const uint16_t at = walk->path[walk->depth - 1];
     const struct treasure *treasure = &walk->definition->treasures[at];
     if (walk->next[at] >= treasure->requires_count || walk->next[at] >= REQUIRES_MAX) {
         walk->colour[at] = COLOUR_DONE;
@@ -453,8 +453,8 @@ static void walk_step(struct definition_check_walk *walk)
     }
 }
 
-/* Treasures that wait for each other could never be found. Depth first, without recursion. */
-static void check_circles(const struct definition *definition, struct definition_faults *faults)
+/* Treasures that require each other could never be found. Iterative depth-first search. */
+static void check_cycles(const struct definition *definition, struct definition_faults *faults)
 {
     CHECK(definition->treasure_count <= TREASURES_MAX);
     struct definition_check_walk walk = {.definition = definition, .faults = faults};
@@ -485,5 +485,5 @@ void definition_check(const struct definition *definition, struct definition_fau
         return;
     check_distinct(definition, faults);
     check_codes(definition, faults);
-    check_circles(definition, faults);
+    check_cycles(definition, faults);
 }

@@ -1,17 +1,16 @@
-/* The canonical form of a definition, little-endian, without padding:
+/* The canonical encoding of a definition, little-endian, without padding:
  *
  *   u8 format (DEFINITION_FORMAT)   u8 plane   u8 ties
- *   u8 flags: 1 opens_at, 2 closes_at, 4 player_timing (not before rules 2); not before rules 3:
- *             8 frozen_at, 16 resumes, 32 paused_at, 64 ends; not before rules 4: 128 more, and
- *             then u8 flags, not 0: 1 join, 2 finds are public
+ *   u8 flags: 1 opens_at, 2 closes_at; from level 2: 4 player_timing; from level 3: 8 frozen_at,
+ *             16 resumes, 32 paused_at, 64 ends; from level 4: 128 more flags follow
+ *   u8 more flags, never 0: 1 join, 2 finds are public      only with flag 128
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
  *   code join (code_encode)   u32 max           each only with its flag
  *   u32 claim_ttl_ms, clock_tolerance_ms, max_speed, rate_claims, rate_per_ms
  *   u8 emoji_count, then each as a name
  *   u16 treasure_count, then each:
- *     u8 flags: 1 shown, 2 window, 4 decay_delay (not before rules 3); not before rules 4: 8 code,
- *               16 placeless
+ *     u8 flags: 1 shown, 2 window; from level 3: 4 decay_delay; from level 4: 8 code, 16 placeless
  *     name id   u16 number   i32 x   i32 y
  *     u32 radius, points, supply   text hint   u8 requires_count, u16 each
  *     i64 from   i64 to                         only with the window flag
@@ -19,8 +18,8 @@
  *     i64 decay_delay_ms                        only with its flag
  *     code (code_encode)                        only with its flag
  *
- * A name is a u8 length and its bytes; a text a u16 length and its bytes, 0 for none. Every field
- * has exactly one way to be written, so reading and writing again gives the same bytes. */
+ * A name is a u8 length and its bytes; a text is a u16 length (0 for none) and its bytes. Every
+ * field has exactly one encoding, so decoding and encoding again gives the same bytes. */
 #include "cluster/hunt/definition.h"
 
 #include <stdlib.h>
@@ -30,23 +29,23 @@
 
 #define DEFINITION_FORMAT 1
 
-#define FLAG_OPENS   1u
-#define FLAG_CLOSES  2u
-#define FLAG_TIMING  4u
-#define FLAG_FROZEN  8u
-#define FLAG_RESUMES 16u
-#define FLAG_PAUSED  32u
-#define FLAG_ENDS    64u
-#define FLAG_MORE    128u
-#define FLAG_JOIN    1u
-#define FLAG_FINDS   2u
-#define FLAG_SHOWN   1u
-#define FLAG_WINDOW  2u
-#define FLAG_DELAY   4u
-#define FLAG_CODE    8u
-#define FLAG_NOWHERE 16u
+#define FLAG_OPENS     1u
+#define FLAG_CLOSES    2u
+#define FLAG_TIMING    4u
+#define FLAG_FROZEN    8u
+#define FLAG_RESUMES   16u
+#define FLAG_PAUSED    32u
+#define FLAG_ENDS      64u
+#define FLAG_MORE      128u
+#define FLAG_JOIN      1u
+#define FLAG_FINDS     2u
+#define FLAG_SHOWN     1u
+#define FLAG_WINDOW    2u
+#define FLAG_DELAY     4u
+#define FLAG_CODE      8u
+#define FLAG_PLACELESS 16u
 
-/* Before the texts, names and lists of variable length. */
+/* Sizes without the variable-length texts, names and lists. */
 #define DEFINITION_FIXED_BYTES (4 + 1 + 2 + 5 * 4 + 1 + 2)
 #define TREASURE_FIXED_BYTES   (1 + 1 + 2 + 2 * 4 + 3 * 4 + 2 + 1 + 6 * 4)
 
@@ -109,7 +108,7 @@ static void put_treasure(struct writer *writer, const struct treasure *treasure)
                              (treasure->has_window ? FLAG_WINDOW : 0u) |
                              (treasure->decay_delay_ms != 0 ? FLAG_DELAY : 0u) |
                              (code_given(&treasure->code) ? FLAG_CODE : 0u) |
-                             (treasure->placeless ? FLAG_NOWHERE : 0u)));
+                             (treasure->placeless ? FLAG_PLACELESS : 0u)));
     put_name(writer, &treasure->id);
     put_u16(writer, treasure->number);
     put_i32(writer, treasure->x);
@@ -201,7 +200,7 @@ static uint8_t take_flags(struct reader *reader, uint8_t known)
     return flags;
 }
 
-/* STATUS_OK with a failed reader: there was no such text. */
+/* A malformed text fails the reader, and returns STATUS_OK. */
 static enum status take_text(struct reader *reader, struct definition *definition,
                              const char **ret_text)
 {
@@ -250,8 +249,8 @@ static void take_requires(struct reader *reader, struct treasure *treasure)
     treasure->requires[i] = take_u16(reader);
 }
 
-/* A number that is there only where it is not 0. */
-static int64_t take_set(struct reader *reader)
+/* Reads an optional number, which is encoded only if it is not 0. */
+static int64_t take_nonzero(struct reader *reader)
 {
     const int64_t value = take_i64(reader);
     if (value == 0)
@@ -263,10 +262,10 @@ static enum status take_treasure(struct reader *reader, struct definition *defin
                                  struct treasure *treasure)
 {
     const uint8_t flags =
-        take_flags(reader, FLAG_SHOWN | FLAG_WINDOW | FLAG_DELAY | FLAG_CODE | FLAG_NOWHERE);
+        take_flags(reader, FLAG_SHOWN | FLAG_WINDOW | FLAG_DELAY | FLAG_CODE | FLAG_PLACELESS);
     treasure->shown = (flags & FLAG_SHOWN) != 0;
     treasure->has_window = (flags & FLAG_WINDOW) != 0;
-    treasure->placeless = (flags & FLAG_NOWHERE) != 0;
+    treasure->placeless = (flags & FLAG_PLACELESS) != 0;
     take_name(reader, &treasure->id);
     treasure->number = take_u16(reader);
     treasure->x = take_i32(reader);
@@ -289,14 +288,14 @@ static enum status take_treasure(struct reader *reader, struct definition *defin
     treasure->decay_points = take_u32(reader);
     treasure->decay_floor = take_u32(reader);
     if ((flags & FLAG_DELAY) != 0)
-        treasure->decay_delay_ms = take_set(reader);
+        treasure->decay_delay_ms = take_nonzero(reader);
     if ((flags & FLAG_CODE) != 0)
         (void)code_decode(&treasure->code, reader);
     return reader_ok(reader) ? STATUS_OK : STATUS_INVALID;
 }
 
-/* What is there with its flag only. */
-static void take_marked(struct reader *reader, struct definition *definition, uint8_t flags)
+/* Reads the fields that are present only if their flag is set. */
+static void take_optional(struct reader *reader, struct definition *definition, uint8_t flags)
 {
     definition->has_opens_at = (flags & FLAG_OPENS) != 0;
     definition->has_closes_at = (flags & FLAG_CLOSES) != 0;
@@ -312,7 +311,7 @@ static void take_marked(struct reader *reader, struct definition *definition, ui
         reader->failed |= definition->resumes == 0;
     }
     if ((flags & FLAG_PAUSED) != 0)
-        definition->paused_at_ms = take_set(reader);
+        definition->paused_at_ms = take_nonzero(reader);
 }
 
 static uint8_t take_more(struct reader *reader, struct definition *definition, uint8_t flags)
@@ -325,7 +324,7 @@ static uint8_t take_more(struct reader *reader, struct definition *definition, u
     return more;
 }
 
-/* All but the treasures; the reader then stands before their count. */
+/* Reads everything up to the treasure count. */
 static enum status take_head(struct reader *reader, struct definition *definition)
 {
     if (take_u8(reader) != DEFINITION_FORMAT)
@@ -346,7 +345,7 @@ static enum status take_head(struct reader *reader, struct definition *definitio
     const enum status status = take_text(reader, definition, &definition->title);
     if (status != STATUS_OK)
         return status;
-    take_marked(reader, definition, flags);
+    take_optional(reader, definition, flags);
     if ((more & FLAG_JOIN) != 0 && code_decode(&definition->join.code, reader))
         definition->join.max = take_u32(reader);
     definition->claim_ttl_ms = take_u32(reader);
@@ -358,8 +357,8 @@ static enum status take_head(struct reader *reader, struct definition *definitio
     return reader_ok(reader) ? STATUS_OK : STATUS_INVALID;
 }
 
-/* The declared number decides how much is allocated, so the bytes that are left must be able to
- * hold as many. */
+/* The declared count determines the allocation, so it is checked against the remaining bytes
+ * first. */
 static enum status take_treasures(struct reader *reader, struct definition *definition)
 {
     const uint16_t count = take_u16(reader);

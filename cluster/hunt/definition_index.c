@@ -18,7 +18,7 @@ void name_index_add(struct name_index *index, const struct name *name, uint16_t 
     index->entries[index->count++] = (struct name_index_entry){.name = name, .place = place};
 }
 
-/* No two entries are equal, so the order does not depend on how qsort works. */
+/* No two entries are equal, so the result does not depend on qsort's stability. */
 static int compare_entries(const void *left, const void *right)
 {
     const struct name_index_entry *a = left;

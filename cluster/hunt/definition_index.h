@@ -1,5 +1,5 @@
-/* cluster/hunt/definition_index.h -- Names in order, so that a thousand ids are looked up among
- * thousands without comparing each with each. Points into the caller's names. */
+/* cluster/hunt/definition_index.h -- A sorted index of names, which avoids quadratic comparisons
+ * among thousands of treasure ids. It points into the caller's names. */
 #ifndef CAIRN_CLUSTER_HUNT_DEFINITION_INDEX_H
 #define CAIRN_CLUSTER_HUNT_DEFINITION_INDEX_H
 
@@ -14,19 +14,19 @@ struct name_index {
     uint16_t count;
     struct name_index_entry {
         const struct name *name;
-        uint16_t place; /* the caller's number for it */
+        uint16_t place; /* the caller's value for the name */
     } entries[TREASURE_NUMBERS_MAX];
 };
 
 void name_index_init(struct name_index *index);
 
-/* At most TREASURE_NUMBERS_MAX of them. */
+/* The index holds at most TREASURE_NUMBERS_MAX names. */
 void name_index_add(struct name_index *index, const struct name *name, uint16_t place);
 
-/* After the last add, before the first find. */
+/* Must be called after the last add and before the first find. */
 void name_index_sort(struct name_index *index);
 
-/* The place of this name, the lowest where several have it; NAME_INDEX_NONE: nobody has it. */
+/* Returns the lowest `place` added with this name, or NAME_INDEX_NONE. */
 uint16_t name_index_find(const struct name_index *index, const struct name *name);
 
 #endif

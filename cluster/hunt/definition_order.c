@@ -1,11 +1,11 @@
-/* Versions that no file is the source of: what an organiser does with a whole hunt enters them.
- * They are the version before, with a mark or with other times. */
+/* Versions that hunt commands create. Each is a copy of the previous version, with a flag set or
+ * its times shifted. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition.h"
 
-/* Of those that have closed by then; 0, which no cluster has: none. */
+/* The last epoch that closes by `frozen_at`. If there is none, 0, which no cluster has. */
 bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, uint64_t *ret_last)
 {
     if (!definition->has_frozen_at)
@@ -32,8 +32,9 @@ struct definition *definition_copy(const struct definition *definition)
     return status == STATUS_OK ? copy : NULL;
 }
 
-/* Decay counts from a treasure's window, else from the hunt's opening, which move; else from when
- * the treasure first was active, which does not: it is delayed. */
+/* Decay starts at the treasure's window, or else at the hunt's opening, and both are shifted.
+ * Otherwise it starts at the treasure's first activation, which cannot be shifted, so the decay is
+ * delayed instead. */
 static bool decays_from_activation(const struct definition *definition,
                                    const struct treasure *treasure)
 {

@@ -8,7 +8,7 @@
 #include "cluster/hunt/rules.h"
 #include "cluster/values/record.h"
 
-/* What a player has who has not been judged yet. */
+/* The state of a player without any judged action. */
 static const struct player newcomer;
 
 static enum status make_lists(struct engine *engine)
@@ -113,7 +113,7 @@ static void fill_treasure(const struct hunt_state *hunt, uint16_t treasure, stru
     result->treasure_id = treasure != TREASURE_NONE ? hunt_state_treasure_id(hunt, treasure) : NULL;
 }
 
-/* What stays open until its epoch is settled: a pending claim, and a reaction. */
+/* Pending claims and reactions are not final until their epoch is settled. */
 static bool is_final(const struct engine *engine, const struct result *result)
 {
     if (result->outcome == OUTCOME_REACTED)
@@ -147,13 +147,13 @@ static void replay_entry(const struct engine *engine, const struct hunt_state *h
     result->definition_version = 0;
 }
 
-/* What is kept of a seq: the receipt where it was accepted, else its place in the window. */
+/* The stored result of a seq: its receipt if it was accepted, else its window entry. */
 struct engine_kept {
     const struct receipt *receipt;
     const struct window_entry *entry;
 };
 
-/* Nothing of his has this seq or a higher one. */
+/* Returns true if `seq` is higher than every seq that the player has used. */
 static bool is_above_all(const struct player *player, uint32_t seq)
 {
     return seq > player->window.highest && !player->window.again;
@@ -190,13 +190,13 @@ static void refuse_seq(const struct player *player, enum outcome outcome, uint32
                        struct result *result)
 {
     const uint32_t last = window_last(&player->window, rules);
-    /* Where a window has begun again, receipts from before may lie in the player's way. */
+    /* After a window has wrapped, older receipts may occupy the player's next seqs. */
     const bool in_the_way = result->seq > last && result->seq - last <= SEQ_STEP_MAX;
     result->outcome = outcome;
     result->remark = (struct remark){.known = true, .last_seq = in_the_way ? result->seq : last};
 }
 
-/* The seq was used for something else: that is told, but not as this action's result. */
+/* The seq was used for a different action, whose result is returned as a remark. */
 static void refuse_content(const struct engine *engine, const struct player *player,
                            const struct engine_kept *kept, uint32_t rules, struct result *result)
 {
@@ -212,7 +212,8 @@ static void refuse_content(const struct engine *engine, const struct player *pla
     result->treasure_id = stored.treasure_id;
 }
 
-/* Line 1 (docs/hunts.md): true when the seq is none to be judged now. */
+/* Rule 1 (docs/hunts.md#how-an-action-is-judged). Returns true, with the result filled in, if the
+ * action is a retry or its seq is unusable. */
 static bool answer_known_seq(const struct engine *engine, const struct player *player,
                              const struct action *action, uint32_t rules, struct result *result)
 {
@@ -234,7 +235,7 @@ static bool answer_known_seq(const struct engine *engine, const struct player *p
     return true;
 }
 
-/* A new action with what was decided about it. */
+/* A new action and its verdict. */
 struct judgement {
     const struct action *action;
     const struct moment *moment;
@@ -269,7 +270,7 @@ void engine_gain(struct engine *engine, struct player *player, const struct gain
     engine_rank_moved(engine, player);
 }
 
-/* Returns the reference to it. */
+/* Returns the new receipt's reference. */
 static uint32_t add_receipt(struct engine *engine, struct player *player,
                             const struct judgement *judgement)
 {
@@ -292,7 +293,7 @@ static uint32_t add_receipt(struct engine *engine, struct player *player,
     return engine->receipts.count;
 }
 
-/* Where he was last, for the next claim's speed. */
+/* Records the player's position, for the speed check of the next claim. */
 static void move_player(struct player *player, const struct judgement *judgement)
 {
     if (judgement->action->placeless)
@@ -329,8 +330,8 @@ static void accept_claim(struct engine *engine, struct player *player,
         engine_gain(engine, player, &gain);
 }
 
-static void write_down(struct engine *engine, struct player *player,
-                       const struct judgement *judgement)
+static void record_action(struct engine *engine, struct player *player,
+                          const struct judgement *judgement)
 {
     const struct verdict *verdict = &judgement->verdict;
     players_touch(&engine->players, player);
@@ -358,7 +359,7 @@ static void write_down(struct engine *engine, struct player *player,
     window_enter(&player->window, &judged);
 }
 
-/* What is missing to write a new action down; OUTCOME_NONE: nothing. */
+/* Returns the outcome if there is no capacity to record the action, else OUTCOME_NONE. */
 static enum outcome find_shortage(const struct engine *engine, const struct player *player,
                                   const struct judgement *judgement)
 {
@@ -392,7 +393,7 @@ struct player *engine_add_player(struct engine *engine, uint16_t hunt,
     return added;
 }
 
-/* Lines 2 to 9, for a seq that is new; `player` is NULL for a newcomer. */
+/* Rules 2 to 9, for a new seq. `player` is NULL for a newcomer. */
 static void judge_new(struct engine *engine, struct player *player, const struct action *action,
                       const struct moment *moment, struct result *result)
 {
@@ -421,7 +422,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
     }
     if (player == NULL)
         player = engine_add_player(engine, action->hunt, &action->player, moment->hlc);
-    write_down(engine, player, &judgement);
+    record_action(engine, player, &judgement);
     if (verdict->treasure != NULL)
         fill_treasure(hunt, verdict->treasure->number, result);
     result->outcome = verdict->outcome;
@@ -430,7 +431,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
     result->score = player->score;
 }
 
-/* What no version of the hunt judges. */
+/* Returns the result for a hunt without an active version. */
 static struct result not_open(const struct engine *engine, const struct player *player,
                               const struct action *action, const struct moment *moment)
 {
@@ -448,7 +449,7 @@ static struct result not_open(const struct engine *engine, const struct player *
     };
 }
 
-/* `player` is NULL for somebody who is not known yet. */
+/* `player` is NULL for a newcomer. */
 static void judge(struct engine *engine, struct player *player, const struct action *action,
                   const struct moment *moment, struct result *ret_result)
 {
@@ -460,7 +461,7 @@ static void judge(struct engine *engine, struct player *player, const struct act
     ret_result->definition_version = hunt->version;
     if (player != NULL && answer_known_seq(engine, player, action, moment->rules, ret_result))
         return;
-    /* Neither takes a place in the window: the same seq may come again. */
+    /* Neither case is recorded in the window, so the same seq may be retried. */
     if (player != NULL && player->banned) {
         ret_result->outcome = OUTCOME_ENDED;
         ret_result->why = WHY_BANNED;
@@ -475,7 +476,7 @@ bool engine_guards_seq(const struct engine *engine, const struct action *action,
                        const struct moment *moment, struct result *ret_result)
 {
     if (!window_guards(&newcomer.window, action->seq))
-        return false; /* nobody need be sought for nearly all */
+        return false; /* fast path without a player lookup */
     const struct player *player = players_find(&engine->players, action->hunt, &action->player);
     if (player == NULL)
         player = &newcomer;
@@ -501,64 +502,64 @@ bool engine_needs_settling(const struct engine *engine, const struct action *act
     return action->kind == ACTION_REACTION || rules_at_limited(hunt, action);
 }
 
-/* Actions are taken in blocks: while one is judged, the players of the next are sought, one step a
- * block. All of a block take a step together, so that the memory answers them together: each is a
- * page of its own, and waiting for one page after the other would be most of the time. */
-#define BLOCK       8
-#define SEEK_BLOCKS 3 /* steps before judging */
+/* Software prefetching. Actions are processed in blocks: while one block is judged, the player
+ * lookups of the following blocks each advance by one stage. A block's loads are issued together so
+ * that they overlap. Each touches a different page, and waiting for them one by one would dominate
+ * the time. */
+#define BLOCK           8
+#define PREFETCH_BLOCKS 3 /* prefetch stages before judging */
 
-struct seeking {
+struct prefetch {
     const struct players *players;
     const struct action *actions;
     uint32_t count;
-    struct players_search searches[(SEEK_BLOCKS + 1) * BLOCK]; /* a ring of blocks */
+    struct players_search searches[(PREFETCH_BLOCKS + 1) * BLOCK]; /* a ring of blocks */
 };
 
-static struct players_search *search_of(struct seeking *seeking, uint32_t i)
+static struct players_search *search_of(struct prefetch *prefetch, uint32_t i)
 {
-    return &seeking->searches[i % ((SEEK_BLOCKS + 1) * BLOCK)];
+    return &prefetch->searches[i % ((PREFETCH_BLOCKS + 1) * BLOCK)];
 }
 
-static uint32_t block_end(const struct seeking *seeking, uint32_t first)
+static uint32_t block_end(const struct prefetch *prefetch, uint32_t first)
 {
-    return seeking->count - first > BLOCK ? first + BLOCK : seeking->count;
+    return prefetch->count - first > BLOCK ? first + BLOCK : prefetch->count;
 }
 
-/* The steps that are due while the block that begins at `first` is judged; it may lie before the
- * first action. */
-static void seek_ahead(struct seeking *seeking, int64_t first)
+/* Runs the prefetch stages that are due while the block at `first` is judged. `first` is negative
+ * while the pipeline fills. */
+static void prefetch_ahead(struct prefetch *prefetch, int64_t first)
 {
     const int64_t index = first + 3 * BLOCK, record = first + 2 * BLOCK, window = first + BLOCK;
-    if (index < seeking->count) {
-        for (uint32_t i = (uint32_t)index; i < block_end(seeking, (uint32_t)index); i++)
-            players_seek_index(seeking->players, seeking->actions[i].hunt,
-                               &seeking->actions[i].player, search_of(seeking, i));
+    if (index < prefetch->count) {
+        for (uint32_t i = (uint32_t)index; i < block_end(prefetch, (uint32_t)index); i++)
+            players_seek_index(prefetch->players, prefetch->actions[i].hunt,
+                               &prefetch->actions[i].player, search_of(prefetch, i));
     }
-    if (record >= 0 && record < seeking->count) {
-        for (uint32_t i = (uint32_t)record; i < block_end(seeking, (uint32_t)record); i++)
-            players_seek_record(seeking->players, search_of(seeking, i));
+    if (record >= 0 && record < prefetch->count) {
+        for (uint32_t i = (uint32_t)record; i < block_end(prefetch, (uint32_t)record); i++)
+            players_seek_record(prefetch->players, search_of(prefetch, i));
     }
-    if (window >= 0 && window < seeking->count) {
-        for (uint32_t i = (uint32_t)window; i < block_end(seeking, (uint32_t)window); i++)
-            players_seek_window(seeking->players, search_of(seeking, i));
+    if (window >= 0 && window < prefetch->count) {
+        for (uint32_t i = (uint32_t)window; i < block_end(prefetch, (uint32_t)window); i++)
+            players_seek_window(prefetch->players, search_of(prefetch, i));
     }
 }
 
-/* What the coming actions need is asked of the memory ahead of their turn. */
 void engine_judge_all(struct engine *engine, const struct action *actions, uint32_t count,
                       const struct moment *moment, struct result *results)
 {
     CHECK(count > 0);
     CHECK(moment->epoch == epoch_of(moment->hlc, engine->config.epoch_ms));
     CHECK(moment->epoch == epoch_of(moment->hlc + (count - 1), engine->config.epoch_ms));
-    struct seeking seeking = {.players = &engine->players, .actions = actions, .count = count};
-    for (int64_t first = -SEEK_BLOCKS * BLOCK; first < count; first += BLOCK) {
-        seek_ahead(&seeking, first);
+    struct prefetch prefetch = {.players = &engine->players, .actions = actions, .count = count};
+    for (int64_t first = -PREFETCH_BLOCKS * BLOCK; first < count; first += BLOCK) {
+        prefetch_ahead(&prefetch, first);
         for (int64_t i = first; i >= 0 && i < first + BLOCK && i < count; i++) {
             struct moment at = *moment;
             at.hlc += (uint64_t)i;
             struct player *player =
-                players_sought(&engine->players, search_of(&seeking, (uint32_t)i), actions[i].hunt,
+                players_sought(&engine->players, search_of(&prefetch, (uint32_t)i), actions[i].hunt,
                                &actions[i].player);
             judge(engine, player, &actions[i], &at, &results[i]);
         }

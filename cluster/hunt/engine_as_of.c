@@ -1,11 +1,11 @@
-/* What a player had when an epoch began. */
+/* A player's state as of the start of an epoch. */
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* NONE: it came later. */
+/* Returns OUTCOME_NONE if the claim came later. */
 static enum outcome outcome_before(const struct engine *engine, const struct receipt *receipt,
                                    uint64_t before)
 {

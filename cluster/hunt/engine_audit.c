@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* Each correction is a decision, too, which knows its place in the log. */
+/* Each correction is also a decision, which records its log index. */
 static uint64_t log_index_of(const struct decisions *decisions, uint64_t hlc)
 {
     uint32_t low = 0, high = decisions->count;
@@ -21,7 +21,8 @@ static uint64_t log_index_of(const struct decisions *decisions, uint64_t hlc)
                : 0;
 }
 
-/* The newest references, by rising one; most come in that order. Returns how many there are. */
+/* Collects the newest references in ascending order, by insertion since most arrive sorted. Returns
+ * their number. */
 static uint32_t newest(const struct engine *engine, uint32_t slot, uint32_t list[ENGINE_AUDIT_MAX],
                        uint32_t *ret_all)
 {

@@ -1,10 +1,10 @@
-/* What is done to players by hand, and what follows from it for their scores.
+/* Corrections and their effect on scores.
  *
- * A score is what stands: the points of finds and wins that were not voided, and adjustments that
- * were not withdrawn; it is shown within 0 and BOARD_SCORE_MAX, and the sum itself is kept by never
- * being written down. The stamp beside it is that of the latest claim that brought points and
- * stands; where there is none, that of the earliest adjustment that gave some. So whoever is
- * corrected stands where he would stand had it been so all along. */
+ * A score is the sum of the finds and wins that are not voided, and of the adjustments that are not
+ * withdrawn. It is clamped to [0, BOARD_SCORE_MAX]; the unclamped sum is not stored but recomputed.
+ * Its tie-break stamp is that of the latest valid claim that scored or, failing that, of the
+ * earliest positive adjustment. A corrected player therefore ranks as if the correction had always
+ * been in effect. */
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
@@ -59,7 +59,7 @@ static struct board_change change_of(const struct engine *engine, const struct p
     };
 }
 
-/* Boards from this stamp on have him elsewhere, or not at all: it has been written down already. */
+/* Notes that the player's rank or ban, already updated, differs on boards from the stamp `from`. */
 static void note_change(struct engine *engine, struct player *player, uint64_t from)
 {
     struct hunt_state *hunt = engine_hunt(engine, player->hunt);
@@ -101,23 +101,24 @@ void engine_fill_board(struct engine *engine, uint16_t hunt)
 
 /* --- Corrections ------------------------------------------------------------------------------ */
 
-/* What is to be done, and to whom. */
+/* A correction being applied, and its player. */
 struct engine_correct_work {
     struct engine *engine;
-    const struct correction *asked;
+    const struct correction *request;
     const struct moment *moment;
     struct player *player;
 };
 
-/* Returns the reference to it. */
-static uint32_t enter(const struct engine_correct_work *work, const struct corrected *corrected)
+/* Records the correction and its decision. Returns the correction's reference. */
+static uint32_t record_correction(const struct engine_correct_work *work,
+                                  const struct corrected *corrected)
 {
     struct engine *engine = work->engine;
     struct corrected entered = *corrected;
     entered.hlc = work->moment->hlc;
     entered.player = players_slot(&engine->players, work->player);
-    entered.kind = (uint8_t)work->asked->kind;
-    const uint32_t reference = corrections_add(&engine->corrections, &entered, work->asked);
+    entered.kind = (uint8_t)work->request->kind;
+    const uint32_t reference = corrections_add(&engine->corrections, &entered, work->request);
     const struct decision decision = {
         .hlc = work->moment->hlc,
         .log_index = work->moment->log_index,
@@ -149,7 +150,7 @@ static enum status ban(const struct engine_correct_work *work)
     const struct board_change change = change_of(work->engine, player);
     if (player->banned)
         return STATUS_OK;
-    (void)enter(work, &(struct corrected){0});
+    (void)record_correction(work, &(struct corrected){0});
     player->banned = true;
     note_change(work->engine, player, work->moment->hlc);
     board_leave(engine_hunt(work->engine, player->hunt)->board, &change);
@@ -163,7 +164,7 @@ static enum status unban(const struct engine_correct_work *work)
     struct board_change change = change_of(work->engine, player);
     if (!player->banned)
         return STATUS_OK;
-    (void)enter(work, &(struct corrected){0});
+    (void)record_correction(work, &(struct corrected){0});
     player->banned = false;
     note_change(work->engine, player, work->moment->hlc);
     board_join(board);
@@ -173,7 +174,8 @@ static enum status unban(const struct engine_correct_work *work)
     return STATUS_OK;
 }
 
-/* The adjustment under this key that stands; 0: there is none. *ret_count: how many he has. */
+/* Returns the reference of the active adjustment with the requested key, or 0. *ret_count is the
+ * player's number of active adjustments. */
 static uint32_t find_adjustment(const struct engine_correct_work *work, uint32_t *ret_count)
 {
     const struct corrections *corrections = &work->engine->corrections;
@@ -189,7 +191,7 @@ static uint32_t find_adjustment(const struct engine_correct_work *work, uint32_t
             continue;
         corrections_texts(corrections, corrected, &key, &reason);
         (*ret_count)++;
-        if (name_equal(&key, &work->asked->key))
+        if (name_equal(&key, &work->request->key))
             found = walk.reference;
     }
     return found;
@@ -199,14 +201,14 @@ static enum status adjust(const struct engine_correct_work *work)
 {
     uint32_t count;
     const uint32_t known = find_adjustment(work, &count);
-    const int32_t points = work->asked->points;
+    const int32_t points = work->request->points;
     if (known != 0)
         return corrections_at(&work->engine->corrections, known)->points == points
                    ? STATUS_OK
                    : STATUS_CONFLICT;
     if (count == ADJUSTMENTS_MAX || corrections_crowded(&work->engine->corrections))
         return STATUS_FULL;
-    (void)enter(work, &(struct corrected){.points = points});
+    (void)record_correction(work, &(struct corrected){.points = points});
     engine_stand(work->engine, work->player, work->moment->hlc);
     return STATUS_OK;
 }
@@ -215,7 +217,7 @@ static bool has_all_adjustments(const struct engine_correct_work *work)
 {
     uint32_t count;
     (void)find_adjustment(work, &count);
-    return work->asked->kind == CORRECTION_ADJUST && count == ADJUSTMENTS_MAX;
+    return work->request->kind == CORRECTION_ADJUST && count == ADJUSTMENTS_MAX;
 }
 
 static enum status withdraw(const struct engine_correct_work *work)
@@ -224,7 +226,7 @@ static enum status withdraw(const struct engine_correct_work *work)
     const uint32_t known = find_adjustment(work, &count);
     if (known == 0)
         return STATUS_OK;
-    const uint32_t by = enter(work, &(struct corrected){.of = known});
+    const uint32_t by = record_correction(work, &(struct corrected){.of = known});
     corrections_undo(&work->engine->corrections, known, by);
     engine_stand(work->engine, work->player, work->moment->hlc);
     return STATUS_OK;
@@ -234,30 +236,31 @@ static enum status void_claim(const struct engine_correct_work *work)
 {
     struct engine *engine = work->engine;
     struct player *player = work->player;
-    const uint32_t reference = receipts_seek(&engine->receipts, player->receipts, work->asked->seq);
+    const uint32_t reference =
+        receipts_seek(&engine->receipts, player->receipts, work->request->seq);
     const struct receipt *receipt = receipts_at(&engine->receipts, reference);
     if (receipt == NULL) {
         struct result judged;
         const enum status status =
-            engine_receipt(engine, player->hunt, &player->id, work->asked->seq, &judged);
+            engine_receipt(engine, player->hunt, &player->id, work->request->seq, &judged);
         return status == STATUS_OK ? STATUS_CONFLICT : status;
     }
     if (receipt->voided != 0)
         return STATUS_OK;
     if (!receipt_stands(receipt))
         return STATUS_CONFLICT;
-    (void)enter(work, &(struct corrected){.of = reference});
+    (void)record_correction(work, &(struct corrected){.of = reference});
     receipts_open(&engine->receipts, reference)->voided = 1;
     player->own &= ~player_bit(receipt->treasure);
     engine_stand(engine, player, work->moment->hlc);
     return STATUS_OK;
 }
 
-static enum status carry_out(const struct engine_correct_work *work)
+static enum status apply_correction(const struct engine_correct_work *work)
 {
-    if (!corrections_fit(&work->engine->corrections, work->asked))
+    if (!corrections_fit(&work->engine->corrections, work->request))
         return STATUS_FULL;
-    switch (work->asked->kind) {
+    switch (work->request->kind) {
     case CORRECTION_BAN:
         return ban(work);
     case CORRECTION_UNBAN:
@@ -280,7 +283,7 @@ void engine_correct(struct engine *engine, const struct correction *correction,
     CHECK(engine->rules >= LEVEL_CORRECTIONS);
     const struct engine_correct_work work = {
         .engine = engine,
-        .asked = correction,
+        .request = correction,
         .moment = moment,
         .player = players_find(&engine->players, correction->hunt, &correction->player),
     };
@@ -288,7 +291,7 @@ void engine_correct(struct engine *engine, const struct correction *correction,
     if (work.player == NULL)
         return;
     ret_corrected->known = true;
-    ret_corrected->status = carry_out(&work);
+    ret_corrected->status = apply_correction(&work);
     ret_corrected->range_full = ret_corrected->status == STATUS_FULL && !has_all_adjustments(&work);
     ret_corrected->score = work.player->score;
     if (work.player->banned)
@@ -299,14 +302,14 @@ void engine_correct(struct engine *engine, const struct correction *correction,
         ret_corrected->receipt = (struct result){0};
 }
 
-/* --- What goes back to be won again ----------------------------------------------------------- */
+/* --- Returned awards -------------------------------------------------------------------------- */
 
 static uint32_t order_of(const struct engine_returned *returned)
 {
     return (uint32_t)returned->hunt << 16 | returned->treasure;
 }
 
-/* Counts one more award of a treasure in the list, or finds its place there. */
+/* Counts one returned award in the sorted list, and returns the list's new length. */
 static uint32_t count_returned(struct engine_returned *list, uint32_t count,
                                const struct engine_returned *one)
 {

@@ -1,26 +1,26 @@
-/* A hunt is deleted: all lists are written anew without what is of it, and references follow.
+/* Hunt deletion: copies all lists without the hunt's entries, and remaps the references.
  *
- * That takes as long as a snapshot of the range takes to be read, some tens of milliseconds for a
- * hundred thousand players; it happens once for each hunt that is deleted. */
+ * This takes about as long as restoring a snapshot of the range: some tens of milliseconds for a
+ * hundred thousand players, once per deleted hunt. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/engine_snapshot.h"
 
-/* A new list has to be taken over here, too. */
+/* A new list must be copied here too. */
 _Static_assert(ENGINE_LISTS == 9, "players, receipts, claims, awards, received, given, decisions, "
                                   "corrections, texts");
 
-/* By old place or reference; 0: it is not taken over. */
-struct moved {
-    uint64_t gone; /* a bit for each hunt */
+/* Maps old slots and references to new ones; 0: not copied. */
+struct remap {
+    uint64_t gone; /* bit mask of deleted hunts */
     uint32_t *slots /* + 1 */, *receipts, *awards, *received, *corrections;
 };
 
-static bool is_gone(const struct moved *moved, uint16_t hunt)
+static bool is_gone(const struct remap *remap, uint16_t hunt)
 {
-    return (moved->gone >> hunt & 1) != 0;
+    return (remap->gone >> hunt & 1) != 0;
 }
 
 static void number(uint32_t *references, uint32_t count)
@@ -32,11 +32,11 @@ static void number(uint32_t *references, uint32_t count)
     }
 }
 
-static void take_players(struct engine *to, const struct engine *from, struct moved *moved)
+static void take_players(struct engine *to, const struct engine *from, struct remap *remap)
 {
     for (uint32_t slot = 0; slot < from->players.count; slot++) {
         const struct player *old = &from->players.records[slot];
-        if (is_gone(moved, old->hunt))
+        if (is_gone(remap, old->hunt))
             continue;
         struct player *player = players_add(&to->players, old->hunt, &old->id);
         *player = *old;
@@ -50,29 +50,29 @@ static void take_players(struct engine *to, const struct engine *from, struct mo
             names_set(&to->names, to->players.count - 1, &name);
         if (names_get(&from->tags, slot, &name))
             names_set(&to->tags, to->players.count - 1, &name);
-        moved->slots[slot] = to->players.count;
+        remap->slots[slot] = to->players.count;
         for (uint32_t at = old->receipts; at != 0; at = from->receipts.list[at - 1].next)
-            moved->receipts[at] = 1;
+            remap->receipts[at] = 1;
         for (uint32_t at = old->received; at != 0; at = from->received.list[at - 1].next)
-            moved->received[at] = 1;
+            remap->received[at] = 1;
     }
-    number(moved->receipts, from->receipts.count);
-    number(moved->received, from->received.count);
+    number(remap->receipts, from->receipts.count);
+    number(remap->received, from->received.count);
     for (uint32_t slot = 0; slot < to->players.count; slot++) {
         struct player *player = &to->players.records[slot];
-        player->receipts = moved->receipts[player->receipts];
-        player->received = moved->received[player->received];
+        player->receipts = remap->receipts[player->receipts];
+        player->received = remap->received[player->received];
     }
 }
 
-static void take_claims(struct engine *to, const struct engine *from, const struct moved *moved)
+static void take_claims(struct engine *to, const struct engine *from, const struct remap *remap)
 {
     for (uint32_t at = 1; at <= from->receipts.count; at++) {
-        if (moved->receipts[at] == 0)
+        if (remap->receipts[at] == 0)
             continue;
         struct receipt *receipt = &to->receipts.list[to->receipts.count++];
         *receipt = from->receipts.list[at - 1];
-        receipt->next = moved->receipts[receipt->next];
+        receipt->next = remap->receipts[receipt->next];
     }
     for (uint32_t slot = 0; slot < to->players.count; slot++) {
         const struct player *player = &to->players.records[slot];
@@ -80,64 +80,64 @@ static void take_claims(struct engine *to, const struct engine *from, const stru
             receipts_own(&to->receipts, at, slot, player->hunt);
     }
     for (uint32_t at = 1; at <= from->received.count; at++) {
-        if (moved->received[at] == 0)
+        if (remap->received[at] == 0)
             continue;
         struct received_emoji *received = &to->received.list[to->received.count++];
         *received = from->received.list[at - 1];
-        received->next = moved->received[received->next];
+        received->next = remap->received[received->next];
     }
     for (uint32_t n = from->claims.first; n < from->claims.end; n++) {
         struct pending_claim claim = from->claims.list[n];
-        if (moved->receipts[claim.receipt] == 0)
+        if (remap->receipts[claim.receipt] == 0)
             continue;
-        claim.receipt = moved->receipts[claim.receipt];
-        claim.player = moved->slots[claim.player] - 1;
+        claim.receipt = remap->receipts[claim.receipt];
+        claim.player = remap->slots[claim.player] - 1;
         claims_push(&to->claims, &claim);
     }
 }
 
-static void take_awards(struct engine *to, const struct engine *from, struct moved *moved)
+static void take_awards(struct engine *to, const struct engine *from, struct remap *remap)
 {
     for (uint32_t at = 1; at <= from->awards.count; at++)
-        moved->awards[at] = moved->receipts[from->awards.list[at - 1].receipt];
-    number(moved->awards, from->awards.count);
+        remap->awards[at] = remap->receipts[from->awards.list[at - 1].receipt];
+    number(remap->awards, from->awards.count);
     for (uint32_t at = 1; at <= from->awards.count; at++) {
-        if (moved->awards[at] == 0)
+        if (remap->awards[at] == 0)
             continue;
         struct award *award = &to->awards.list[to->awards.count++];
         *award = from->awards.list[at - 1];
-        award->receipt = moved->receipts[award->receipt];
-        award->player = moved->slots[award->player] - 1;
-        award->next = moved->awards[award->next];
+        award->receipt = remap->receipts[award->receipt];
+        award->player = remap->slots[award->player] - 1;
+        award->next = remap->awards[award->next];
     }
 }
 
-static void take_corrections(struct engine *to, const struct engine *from, struct moved *moved)
+static void take_corrections(struct engine *to, const struct engine *from, struct remap *remap)
 {
     for (uint32_t at = 1; at <= from->corrections.count; at++) {
         struct corrected corrected = *corrections_at(&from->corrections, at);
-        if (moved->slots[corrected.player] == 0)
+        if (remap->slots[corrected.player] == 0)
             continue;
         struct correction texts = {0};
         corrections_texts(&from->corrections, &corrected, &texts.key, &texts.reason);
-        corrected.player = moved->slots[corrected.player] - 1;
+        corrected.player = remap->slots[corrected.player] - 1;
         if (corrected.kind == CORRECTION_VOID)
-            corrected.of = moved->receipts[corrected.of];
+            corrected.of = remap->receipts[corrected.of];
         else if (corrected.kind == CORRECTION_WITHDRAW)
-            corrected.of = moved->corrections[corrected.of];
+            corrected.of = remap->corrections[corrected.of];
         corrected.undone = 0;
-        moved->corrections[at] = corrections_add(&to->corrections, &corrected, &texts);
+        remap->corrections[at] = corrections_add(&to->corrections, &corrected, &texts);
         if (corrected.kind == CORRECTION_WITHDRAW)
-            corrections_undo(&to->corrections, corrected.of, moved->corrections[at]);
+            corrections_undo(&to->corrections, corrected.of, remap->corrections[at]);
     }
 }
 
-static void take_decisions(struct engine *to, const struct engine *from, const struct moved *moved)
+static void take_decisions(struct engine *to, const struct engine *from, const struct remap *remap)
 {
     const uint32_t *const by_kind[] = {
-        [DECISION_WON] = moved->awards,
-        [DECISION_LOST] = moved->receipts,
-        [DECISION_CORRECTED] = moved->corrections,
+        [DECISION_WON] = remap->awards,
+        [DECISION_LOST] = remap->receipts,
+        [DECISION_CORRECTED] = remap->corrections,
     };
     for (uint32_t i = 0; i < from->decisions.count; i++) {
         struct decision decision = from->decisions.list[i];
@@ -147,7 +147,7 @@ static void take_decisions(struct engine *to, const struct engine *from, const s
     }
 }
 
-/* False: no memory. */
+/* Returns false if out of memory. */
 static bool take_boards(struct engine *to)
 {
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
@@ -174,46 +174,46 @@ static bool take_boards(struct engine *to)
     return true;
 }
 
-static void take_hunts(struct engine *to, struct engine *from, const struct moved *moved)
+static void take_hunts(struct engine *to, struct engine *from, const struct remap *remap)
 {
     for (uint16_t i = 0; i < HUNTS_MAX; i++) {
-        struct hunt_state *hunt = is_gone(moved, i) ? NULL : from->hunts[i];
+        struct hunt_state *hunt = is_gone(remap, i) ? NULL : from->hunts[i];
         if (hunt == NULL)
             continue;
         to->hunts[i] = hunt;
         from->hunts[i] = NULL;
         for (uint32_t number = 0; number < hunt->names_count; number++) {
-            hunt->awards[number].first = moved->awards[hunt->awards[number].first];
-            hunt->awards[number].last = moved->awards[hunt->awards[number].last];
+            hunt->awards[number].first = remap->awards[hunt->awards[number].first];
+            hunt->awards[number].last = remap->awards[hunt->awards[number].last];
         }
     }
     for (uint32_t i = 0; i < from->given.count; i++) {
         const struct given_reaction *reaction = &from->given.list[i];
-        if (!is_gone(moved, reaction->hunt)) {
+        if (!is_gone(remap, reaction->hunt)) {
             const bool taken = given_restore(&to->given, reaction);
             CHECK(taken);
         }
     }
 }
 
-static bool take_all(struct engine *to, struct engine *from, struct moved *moved)
+static bool take_all(struct engine *to, struct engine *from, struct remap *remap)
 {
     to->settled_next = from->settled_next;
     to->settled_digest = from->settled_digest;
     to->tally = from->tally;
     to->rules = from->rules;
-    take_players(to, from, moved);
-    take_claims(to, from, moved);
-    take_awards(to, from, moved);
-    take_corrections(to, from, moved);
-    take_decisions(to, from, moved);
-    take_hunts(to, from, moved);
+    take_players(to, from, remap);
+    take_claims(to, from, remap);
+    take_awards(to, from, remap);
+    take_corrections(to, from, remap);
+    take_decisions(to, from, remap);
+    take_hunts(to, from, remap);
     return take_boards(to);
 }
 
 struct engine *engine_delete_hunt(struct engine *engine, uint64_t hunts)
 {
-    struct moved moved = {
+    struct remap remap = {
         .gone = hunts,
         .slots = calloc((size_t)engine->players.count + 1, sizeof(uint32_t)),
         .receipts = calloc((size_t)engine->receipts.count + 1, sizeof(uint32_t)),
@@ -222,18 +222,18 @@ struct engine *engine_delete_hunt(struct engine *engine, uint64_t hunts)
         .corrections = calloc((size_t)engine->corrections.count + 1, sizeof(uint32_t)),
     };
     struct engine *left = engine_new(&engine->config);
-    const bool capacity = left != NULL && moved.slots != NULL && moved.receipts != NULL &&
-                          moved.awards != NULL && moved.received != NULL &&
-                          moved.corrections != NULL;
-    if (!capacity || !take_all(left, engine, &moved)) {
+    const bool allocated = left != NULL && remap.slots != NULL && remap.receipts != NULL &&
+                           remap.awards != NULL && remap.received != NULL &&
+                           remap.corrections != NULL;
+    if (!allocated || !take_all(left, engine, &remap)) {
         engine_free(left);
         left = NULL;
     }
-    free(moved.slots);
-    free(moved.receipts);
-    free(moved.awards);
-    free(moved.received);
-    free(moved.corrections);
+    free(remap.slots);
+    free(remap.receipts);
+    free(remap.awards);
+    free(remap.received);
+    free(remap.corrections);
     return left;
 }
 

@@ -4,8 +4,8 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* Both lists at once: the first records that have not been looked at, or, on the way back, those
- * behind the last. */
+/* A cursor over both lists: the next unvisited records or, going backwards, the last visited
+ * ones. */
 struct engine_events_walk {
     const struct engine *engine;
     struct engine_events *events;
@@ -59,7 +59,7 @@ static enum hunt_event_type correction_type(const struct corrected *corrected)
     UNREACHABLE();
 }
 
-/* The type of what was decided, and the slot of its player. */
+/* Returns the decision's event type, and its player's slot. */
 static enum hunt_event_type decided_type(const struct engine *engine,
                                          const struct decision *decision, uint32_t *ret_player)
 {
@@ -85,14 +85,14 @@ static void enter(struct engine_events_walk *walk, enum hunt_event_type type, ui
         events->places[events->count++] = *place;
 }
 
-static void look_at_receipt(struct engine_events_walk *walk, uint32_t at)
+static void visit_receipt(struct engine_events_walk *walk, uint32_t at)
 {
     const struct receipt *receipt = &walk->engine->receipts.list[at];
     enter(walk, judged_type(receipt), receipt->player,
           &(struct engine_event_place){.hlc = receipt->hlc, .at = at});
 }
 
-static void look_at_decision(struct engine_events_walk *walk, uint32_t at)
+static void visit_decision(struct engine_events_walk *walk, uint32_t at)
 {
     const struct decision *decision = &walk->engine->decisions.list[at];
     uint32_t player;
@@ -125,9 +125,9 @@ static void step(struct engine_events_walk *walk)
 {
     const struct receipts *receipts = &walk->engine->receipts;
     if (next_decision(walk) < next_receipt(walk))
-        look_at_decision(walk, walk->decision++);
+        visit_decision(walk, walk->decision++);
     else if (receipts_may_share(receipts, walk->receipt, &walk->marks))
-        look_at_receipt(walk, walk->receipt++);
+        visit_receipt(walk, walk->receipt++);
     else
         walk->receipt = (walk->receipt / RECEIPTS_BLOCK + 1) * RECEIPTS_BLOCK;
 }
@@ -159,9 +159,9 @@ static void step_back(struct engine_events_walk *walk)
 {
     const struct receipts *receipts = &walk->engine->receipts;
     if (last_decision(walk) > last_receipt(walk))
-        look_at_decision(walk, --walk->decision);
+        visit_decision(walk, --walk->decision);
     else if (receipts_may_share(receipts, walk->receipt - 1, &walk->marks))
-        look_at_receipt(walk, --walk->receipt);
+        visit_receipt(walk, --walk->receipt);
     else
         walk->receipt = (walk->receipt - 1) / RECEIPTS_BLOCK * RECEIPTS_BLOCK;
 }
@@ -180,26 +180,26 @@ void engine_last_events(const struct engine *engine, struct engine_events *event
     }
 }
 
-/* --- Telling ---------------------------------------------------------------------------------- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
-static void tell_claim(const struct receipt *receipt, struct hunt_event *event)
+static void fill_claim(const struct receipt *receipt, struct hunt_event *event)
 {
     event->seq = receipt->seq;
     event->treasure = receipt->treasure;
 }
 
-static void tell_judged(const struct receipt *receipt, struct hunt_event *event)
+static void fill_judged(const struct receipt *receipt, struct hunt_event *event)
 {
     event->type = judged_type(receipt);
     event->log_index = receipt->log_index;
     event->version = receipt->version;
     event->points = event->type == HUNT_EVENT_FOUND ? (int32_t)receipt->points : 0;
-    tell_claim(receipt, event);
+    fill_claim(receipt, event);
 }
 
-/* Boards count an award from the epoch in which it was settled, which is that of its stamp; what
- * was settled before there were decisions has a later stamp. */
-static void tell_won(const struct engine *engine, const struct award *award,
+/* Boards count an award from the epoch in which it was settled. That is the epoch of the decision's
+ * stamp, except for awards settled before LEVEL_DECISIONS, whose stamps are later. */
+static void fill_won(const struct engine *engine, const struct award *award,
                      struct hunt_event *event)
 {
     const struct receipt *receipt = receipts_at(&engine->receipts, award->receipt);
@@ -208,10 +208,10 @@ static void tell_won(const struct engine *engine, const struct award *award,
     event->place = award->place;
     event->uncertainty_us = award->uncertainty_us;
     event->claim_hlc = receipt->hlc;
-    tell_claim(receipt, event);
+    fill_claim(receipt, event);
 }
 
-static void tell_corrected(const struct engine *engine, const struct corrected *corrected,
+static void fill_corrected(const struct engine *engine, const struct corrected *corrected,
                            struct hunt_event_texts *texts, struct hunt_event *event)
 {
     const struct corrections *corrections = &engine->corrections;
@@ -226,7 +226,7 @@ static void tell_corrected(const struct engine *engine, const struct corrected *
     const struct receipt *receipt = receipts_at(&engine->receipts, corrected->of);
     event->points = -(int32_t)receipt->points;
     event->claim_hlc = receipt->hlc;
-    tell_claim(receipt, event);
+    fill_claim(receipt, event);
 }
 
 void engine_read_event(const struct engine *engine, const struct engine_event_place *place,
@@ -243,15 +243,15 @@ void engine_read_event(const struct engine *engine, const struct engine_event_pl
         event.type = decided_type(engine, decision, &player);
         event.log_index = decision->log_index;
         if (decision->kind == DECISION_WON)
-            tell_won(engine, awards_at(&engine->awards, decision->of), &event);
+            fill_won(engine, awards_at(&engine->awards, decision->of), &event);
         else if (decision->kind == DECISION_LOST)
-            tell_claim(receipts_at(&engine->receipts, decision->of), &event);
+            fill_claim(receipts_at(&engine->receipts, decision->of), &event);
         else
-            tell_corrected(engine, corrections_at(&engine->corrections, decision->of), texts,
+            fill_corrected(engine, corrections_at(&engine->corrections, decision->of), texts,
                            &event);
     } else {
         player = engine->receipts.list[place->at].player;
-        tell_judged(&engine->receipts.list[place->at], &event);
+        fill_judged(&engine->receipts.list[place->at], &event);
     }
     event.player = engine->players.records[player].id;
     (void)engine_name_at(engine, player, &event.name);

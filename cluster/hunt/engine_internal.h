@@ -1,4 +1,4 @@
-/* cluster/hunt/engine_internal.h -- What the engine consists of. Only for its own files. */
+/* cluster/hunt/engine_internal.h -- The engine's internal state, shared by its own files only. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_INTERNAL_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_INTERNAL_H
 
@@ -16,7 +16,7 @@
 #include "cluster/hunt/receipts.h"
 #include "cluster/hunt/received.h"
 
-/* Different emoji that players receive, on average: few hunts have more. */
+/* Average capacity for distinct emoji per player; few hunts have more. */
 #define RECEIVED_PER_PLAYER 4
 
 struct engine {
@@ -33,24 +33,25 @@ struct engine {
     struct corrections corrections;
     uint32_t rules;                      /* of the log so far */
     struct hunt_state *hunts[HUNTS_MAX]; /* NULL: not learned */
-    uint64_t settled_next;               /* every epoch before it is settled */
+    uint64_t settled_next;               /* the first unsettled epoch */
     uint64_t settled_digest;
     struct engine_tally tally;
     struct engine_rank *ranks;
 };
 
-/* NULL: no version of it has been learned. */
+/* Returns NULL if no version of the hunt has been learned. */
 struct hunt_state *engine_hunt(const struct engine *engine, uint16_t hunt);
 
-/* One who is not known yet, from the stamp `hlc` on; there must be room. */
+/* Adds an unknown player at the stamp `hlc`. The range must not be full. */
 struct player *engine_add_player(struct engine *engine, uint16_t hunt,
                                  const struct player_id *player, uint64_t hlc);
 
-/* The first of `count` records whose stamp is not before `from`. They lie `stride` bytes apart, by
- * rising stamp; `stamp` is the first one's. */
+/* Returns the index of the first of `count` records whose stamp is at least `from`. The records are
+ * sorted by stamp and `stride` bytes apart; `stamp` points to the first one's. */
 uint32_t engine_seek(const uint64_t *stamp, size_t stride, uint32_t count, uint64_t from);
 
-/* Points (at least 1) that a claim stamped `hlc` brings, and that boards count from a stamp on. */
+/* Points (at least 1) scored by the claim stamped `hlc`, which boards count from the stamp
+ * `from`. */
 struct gain {
     uint32_t points;
     uint64_t hlc;
@@ -58,32 +59,33 @@ struct gain {
 };
 void engine_gain(struct engine *engine, struct player *player, const struct gain *gain);
 
-/* Where he stands now. */
+/* Returns the player's current board entry. */
 struct board_entry engine_place_of(const struct engine *engine, const struct player *player);
 
-/* The stamp from which on boards count the points of a receipt. */
+/* Returns the stamp from which boards count a receipt's points. */
 uint64_t engine_counts_from(const struct engine *engine, const struct receipt *receipt);
 
-/* Whether boards up to that stamp, an epoch's start, knew of what was done by hand. */
+/* These return true if the void or ban was in effect before `before`, the first stamp of an
+ * epoch. */
 bool engine_voided_before(const struct engine *engine, const struct receipt *receipt,
                           uint64_t before);
 bool engine_banned_before(const struct engine *engine, const struct player *player,
                           uint64_t before);
 
-/* The same for a player with corrections: his score and its stamp follow from all that stands. */
+/* The counterpart of engine_gain for a corrected player: recomputes the score and its stamp. */
 void engine_stand(struct engine *engine, struct player *player, uint64_t from);
 
-/* Makes a board's top list again of all players. */
+/* Rebuilds a board's top list from all players. */
 void engine_fill_board(struct engine *engine, uint16_t hunt);
 
-/* Of what stands: his score, and the stamp beside it. */
+/* A player's score and tie-break stamp, computed from all valid claims and adjustments. */
 struct engine_total {
     int64_t score;
     uint64_t hlc;
 };
 struct engine_total engine_add_up(const struct engine *engine, const struct player *player);
 
-/* False: the player of this slot has no tag. */
+/* Returns false if the player in this slot has no tag. */
 bool engine_tag(const struct engine *engine, uint32_t slot, struct player_id *ret_tag);
 
 #endif

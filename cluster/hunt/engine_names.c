@@ -1,4 +1,4 @@
-/* What players are called, and forgetting who they are. */
+/* Player names and erasure. */
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -18,7 +18,7 @@ enum status engine_name_player(struct engine *engine, uint16_t hunt, const struc
         named = engine_add_player(engine, hunt, player, hlc);
     struct player_id tag;
     if (engine_tag(engine, players_slot(&engine->players, named), &tag))
-        return STATUS_INVALID; /* nobody knows any more who he was */
+        return STATUS_INVALID; /* the player was erased */
     names_set(&engine->names, players_slot(&engine->players, named), name);
     return STATUS_OK;
 }
@@ -52,7 +52,7 @@ static bool is_pending(const struct engine *engine, const struct player *player)
     return receipt != NULL;
 }
 
-/* Where he was last, and what he clicked at, is nobody's business any more. */
+/* The last position and the tap patterns are personal data too. */
 static void forget_places(struct players *players, struct player *player)
 {
     while (player->taps != 0)
@@ -70,7 +70,7 @@ enum status engine_erase_player(struct engine *engine, uint16_t hunt,
     struct player *known = players_find(players, hunt, player);
     const bool taken = players_find(players, hunt, other) != NULL;
     if (taken)
-        return STATUS_OK; /* and whoever has his old id by now is new */
+        return STATUS_OK; /* a retry; the old id may belong to a new player by now */
     if (known == NULL)
         return STATUS_NOT_FOUND;
     if (is_pending(engine, known))

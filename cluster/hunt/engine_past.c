@@ -1,5 +1,5 @@
-/* What boards of earlier epochs counted. Most players' scores only rise, so the points of their
- * latest claims are taken off; of those with corrections all that stood by then is added up. */
+/* Scores and bans as the boards of earlier epochs counted them. A score that has changed since is
+ * recomputed from the claims and corrections before that time. */
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 
@@ -27,8 +27,7 @@ static int64_t sum_of_claims(const struct engine *engine, const struct player *p
     return sum;
 }
 
-/* What corrections before the stamp gave and took, the points of claims that they voided included.
- */
+/* Sums the corrections before the stamp, including the points of the claims that they voided. */
 static int64_t sum_of_corrections(const struct engine *engine, const struct player *player,
                                   uint64_t before)
 {
@@ -78,7 +77,7 @@ bool engine_voided_before(const struct engine *engine, const struct receipt *rec
     return false;
 }
 
-/* The last word on it before the stamp. */
+/* The latest ban or unban before the stamp decides. */
 bool engine_banned_before(const struct engine *engine, const struct player *player, uint64_t before)
 {
     uint64_t last = 0;

@@ -7,25 +7,25 @@
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/rank_index.h"
 
-/* Changes that are put right together. */
+/* Changes are applied in batches of this size. */
 #define MOVED_MAX 1024
 
-/* So many lots of them without a question, and the order is forgotten. */
-#define UNASKED_MAX 64
+/* The index is dropped after this many batches without a query. */
+#define UNQUERIED_MAX 64
 
-/* A question puts so many players in who are not yet, and more where there are many: it reads all
- * of their records anyway. */
+/* Each query indexes at least ADDED_MIN more players, or 1/ADDED_SHARE of the remainder: it reads
+ * all of their records anyway. */
 #define ADDED_MIN   256
 #define ADDED_SHARE 32
 
-/* In a key the hunt is above the score. */
+/* A key holds the hunt in the bits above the score. */
 #define HUNT_SHIFT 48
 _Static_assert(BOARD_SCORE_MAX < INT64_C(1) << HUNT_SHIFT, "a score fits below");
 
 struct engine_rank {
     struct rank_index ranks;
-    uint32_t built; /* players with lower slots are in it */
-    uint32_t unasked;
+    uint32_t built; /* players with lower slots are indexed */
+    uint32_t unqueried;
     uint32_t moved_count;
     uint32_t moved[MOVED_MAX];
 };
@@ -39,7 +39,7 @@ void engine_rank_forget(struct engine_rank *ranks)
 {
     rank_index_fini(&ranks->ranks);
     ranks->built = 0;
-    ranks->unasked = 0;
+    ranks->unqueried = 0;
     ranks->moved_count = 0;
 }
 
@@ -50,19 +50,19 @@ void engine_rank_free(struct engine_rank *ranks)
     free(ranks);
 }
 
-/* --- Keeping it ------------------------------------------------------------------------------- */
+/* --- Maintenance ------------------------------------------------------------------------------ */
 
-/* Whoever is banned stands behind all hunts. */
+/* Banned players sort after all hunts. */
 #define BANNED UINT16_C(0x8000)
 
-/* Of a hunt the highest score is first. A place that another node names may have any. */
+/* Sorts by hunt, then by descending score. A score from another node may be out of range. */
 static uint64_t group_of(unsigned hunt, int64_t score)
 {
     const int64_t shown = score < 0 ? 0 : score > BOARD_SCORE_MAX ? BOARD_SCORE_MAX : score;
     return (uint64_t)hunt << HUNT_SHIFT | (uint64_t)(BOARD_SCORE_MAX - shown);
 }
 
-/* False: there is no memory, and nothing is in order any more. */
+/* Returns false, and drops the index, if out of memory. */
 static bool put(const struct engine *engine, uint32_t slot)
 {
     const struct player *player = &engine->players.records[slot];
@@ -78,7 +78,7 @@ static bool put(const struct engine *engine, uint32_t slot)
     return false;
 }
 
-static void put_right(const struct engine *engine)
+static void apply_moves(const struct engine *engine)
 {
     struct engine_rank *ranks = engine->ranks;
     const uint32_t count = ranks->moved_count;
@@ -98,13 +98,13 @@ void engine_rank_moved(struct engine *engine, const struct player *player)
     ranks->moved[ranks->moved_count++] = slot;
     if (ranks->moved_count < MOVED_MAX)
         return;
-    if (++ranks->unasked > UNASKED_MAX)
+    if (++ranks->unqueried > UNQUERIED_MAX)
         engine_rank_forget(ranks);
     else
-        put_right(engine);
+        apply_moves(engine);
 }
 
-static void add_some(const struct engine *engine)
+static void extend_index(const struct engine *engine)
 {
     struct engine_rank *ranks = engine->ranks;
     const uint32_t left = engine->players.count - ranks->built;
@@ -120,10 +120,9 @@ static void add_some(const struct engine *engine)
     }
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Queries ---------------------------------------------------------------------------------- */
 
-/* Where the place is among this range's players: between ranges equal ones stand by their number.
- */
+/* Locates `place` among this range's players. Ties between ranges are broken by range number. */
 static struct rank_cursor find_place(const struct engine *engine, uint16_t hunt,
                                      const struct board_entry *place)
 {
@@ -135,7 +134,8 @@ static struct rank_cursor find_place(const struct engine *engine, uint16_t hunt,
     return rank_index_find(&engine->ranks->ranks, &key);
 }
 
-/* The key says all that is wanted, so his record need not be read. False: he plays another hunt. */
+/* Builds the entry from the key, without reading the record. Returns false for another hunt's
+ * key. */
 static bool offer_key(const struct engine *engine, uint16_t hunt, const struct rank_key *key,
                       struct nearest *nearest)
 {
@@ -151,7 +151,7 @@ static bool offer_key(const struct engine *engine, uint16_t hunt, const struct r
     return true;
 }
 
-/* One more than are wanted, for he who stands exactly there is none of them. */
+/* Offers one more than the limit, since a player exactly at the place is excluded. */
 static void offer_ordered(const struct engine *engine, uint16_t hunt, struct nearest *nearest)
 {
     const struct rank_index *ranks = &engine->ranks->ranks;
@@ -173,9 +173,9 @@ static void offer_ordered(const struct engine *engine, uint16_t hunt, struct nea
 void engine_rank_offer(const struct engine *engine, uint16_t hunt, struct nearest *nearest)
 {
     struct engine_rank *ranks = engine->ranks;
-    ranks->unasked = 0;
-    put_right(engine);
-    add_some(engine);
+    ranks->unqueried = 0;
+    apply_moves(engine);
+    extend_index(engine);
     offer_ordered(engine, hunt, nearest);
     for (uint32_t slot = ranks->built; slot < engine->players.count; slot++) {
         const struct player *player = &engine->players.records[slot];

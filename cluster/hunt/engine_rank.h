@@ -1,9 +1,9 @@
-/* cluster/hunt/engine_rank.h -- Who stands near a place, without a look at everybody.
+/* cluster/hunt/engine_rank.h -- A lazily built rank index, which finds a board entry's neighbours
+ * without scanning all players.
  *
- * The order is an index, and no replicated state. It is made little by little while somebody asks:
- * of whoever is not in it yet each question reads the record, as it did before there was one. What
- * changes is noted, and put right before the next question. Who plays where nobody asks pays for
- * none of it: after many changes without a question it is forgotten. */
+ * The index is not replicated state. Each query extends it, and scans the players who are not in it
+ * yet. Changes are queued, and applied before the next query. After many changes without a query
+ * the index is dropped, so a range that is never queried pays nothing. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_RANK_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_RANK_H
 
@@ -15,17 +15,16 @@ struct engine;
 struct engine_rank;
 struct player;
 
-/* NULL: no memory. */
+/* Returns NULL if out of memory. */
 struct engine_rank *engine_rank_new(void);
 void engine_rank_free(struct engine_rank *ranks);
 
-/* What the board orders this player by has changed: his score, its stamp, his id,
- * or whether it has him at all. */
+/* Must be called when a player's sort key has changed: the score, its stamp, the id, or the ban. */
 void engine_rank_moved(struct engine *engine, const struct player *player);
-/* Players have got other slots. */
+/* Drops the index, for example because the players' slots have changed. */
 void engine_rank_forget(struct engine_rank *ranks);
 
-/* Offers at least those of the hunt who are nearest to its place, so many as it takes. */
+/* Offers `nearest` a superset of the hunt's players who are closest to its place. */
 void engine_rank_offer(const struct engine *engine, uint16_t hunt, struct nearest *nearest);
 
 #endif

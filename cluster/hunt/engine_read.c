@@ -1,4 +1,4 @@
-/* What can be read from the engine: players' pages, awards, neighbours. */
+/* Reads of the engine: player pages, awards and neighbours. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,8 +10,7 @@
 
 static const struct player newcomer;
 
-/* What became of a player's claims on a treasure: the best of them, if he claimed it again after
- * he had lost it. */
+/* Combines a player's outcomes on one treasure: a new claim takes precedence over a lost one. */
 static enum outcome better_outcome(enum outcome a, enum outcome b)
 {
     if (a == OUTCOME_NONE || a == OUTCOME_LOST)
@@ -43,8 +42,8 @@ static void list_claims(const struct engine *engine, const struct player *player
     }
 }
 
-/* The treasures that are neither his nor pending and whose window is now: what is open, and what
- * lacks reactions only. */
+/* Lists the treasures that the player can claim now as open, or as locked if only reactions are
+ * missing. */
 static void list_open(const struct engine *engine, const struct hunt_state *hunt,
                       const struct player *player, uint64_t t_us, struct player_page *page)
 {

@@ -1,5 +1,5 @@
-/* An engine made of a snapshot: reading its parts. What holds between them is checked at the end,
- * in engine_restore_check.c. */
+/* Decodes the parts of an engine's snapshot. engine_restore_check.c validates the invariants
+ * between them at the end. */
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -11,10 +11,10 @@
 
 #define FLAG_BUCKET 1
 #define FLAG_PLACE  2
-#define FLAG_AGAIN  4  /* not before rules 2 */
-#define FLAG_NAME   8  /* not before rules 3 */
-#define FLAG_TOKEN  16 /* not before rules 4 */
-#define FLAG_TAG    32 /* the same */
+#define FLAG_AGAIN  4  /* from LEVEL_SEQ_RECOVERY */
+#define FLAG_NAME   8  /* from LEVEL_PLAYER_COMMANDS */
+#define FLAG_TOKEN  16 /* from LEVEL_TOKENS */
+#define FLAG_TAG    32 /* from LEVEL_TOKENS */
 
 enum status engine_restore_head(struct engine_restore *restore, struct reader *reader)
 {
@@ -26,7 +26,7 @@ enum status engine_restore_head(struct engine_restore *restore, struct reader *r
     for (unsigned list = 0; list < engine_lists(restore->rules); list++)
         restore->expected[list] = take_u32(reader);
     const uint32_t *expected = restore->expected;
-    /* 0: nothing was settled yet. */
+    /* 0 means that nothing has been settled yet. */
     if (engine->settled_next == 0 ? engine->settled_digest != 0
                                   : engine->settled_next != restore->settle_next)
         return STATUS_CORRUPT;
@@ -90,7 +90,7 @@ static bool take_treasures(struct reader *reader, struct hunt_state *hunt, uint3
         hunt->awards[i].last = take_u32(reader);
         hunt->first_epoch_plus_1[i] = take_u64(reader);
     }
-    /* The last number is one that has a name. */
+    /* The last number must have a name. */
     return hunt->names_count == 0 || hunt->names[hunt->names_count - 1].text[0] != '\0';
 }
 
@@ -99,7 +99,7 @@ enum status engine_restore_hunt(struct engine_restore *restore, struct reader *r
     struct engine *engine = restore->engine;
     const uint16_t number = take_u16(reader);
     const uint32_t version = take_u32(reader);
-    /* By rising number. */
+    /* Hunts must be in ascending order. */
     if (!reader_ok(reader) || number >= HUNTS_MAX || restore->known_hunts >> number != 0)
         return STATUS_CORRUPT;
     struct hunt_state *hunt = hunt_state_new(engine->config.range);
@@ -140,7 +140,7 @@ static bool take_id(struct reader *reader, struct player_id *id)
     return bytes != NULL;
 }
 
-/* The ring begins anew: the highest seq at the end of what is used. */
+/* Rebuilds the ring from index 0, with the highest seq last. */
 static bool take_window(struct reader *reader, struct window *window)
 {
     const uint8_t count = take_u8(reader);
@@ -432,7 +432,7 @@ enum status engine_restore_finish(struct engine_restore *restore)
     const enum status status = engine_restore_check(restore);
     if (status != STATUS_OK)
         return status;
-    /* A board counts everybody at 0 first, and then where he came to. */
+    /* Rebuild the boards: each player joins with score 0, and is then moved to their score. */
     struct engine *engine = restore->engine;
     for (uint32_t slot = 0; slot < engine->players.count; slot++) {
         const struct player *player = &engine->players.records[slot];

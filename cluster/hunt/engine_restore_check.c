@@ -4,10 +4,10 @@
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/engine_restore.h"
 
-/* --- What was done by hand. ------------------------------------------------------------------ */
+/* --- Corrections ------------------------------------------------------------------------------ */
 
-/* Each can follow those before it. What players and receipts have of it is set: it is written
- * nowhere else. */
+/* Checks that the correction is valid after the earlier ones, and sets the ban and void flags,
+ * which the snapshot does not store separately. */
 static bool takes_effect(struct engine *engine, const struct corrected *corrected,
                          uint32_t reference)
 {
@@ -63,7 +63,7 @@ static bool restore_corrections(const struct engine_restore *restore)
     return true;
 }
 
-static bool names_something(const struct engine *engine, const struct decision *decision)
+static bool has_valid_target(const struct engine *engine, const struct decision *decision)
 {
     const struct corrections *corrections = &engine->corrections;
     switch (decision->kind) {
@@ -88,15 +88,15 @@ static uint32_t count_lost(const struct engine *engine)
     return lost;
 }
 
-/* Players have their claims by now. With more decisions than there was to decide, the room for
- * those to come would be too small. */
+/* Requires the receipts' owners to be set. Surplus decisions would use up the capacity needed for
+ * future ones. */
 static bool check_decisions(const struct engine *engine)
 {
     if (engine->decisions.count >
         (uint64_t)engine->awards.count + count_lost(engine) + engine->corrections.count)
         return false;
     for (uint32_t i = 0; i < engine->decisions.count; i++) {
-        if (!names_something(engine, &engine->decisions.list[i]))
+        if (!has_valid_target(engine, &engine->decisions.list[i]))
             return false;
     }
     for (uint32_t i = 0; i < engine->corrections.count; i++) {
@@ -108,15 +108,15 @@ static bool check_decisions(const struct engine *engine)
     return true;
 }
 
-/* --- Who has which receipt, and what was seen of the chains. ---------------------------------- */
+/* --- Receipt ownership and linked lists ------------------------------------------------------- */
 
 struct audit {
     struct engine *engine;
-    uint32_t *owners; /* by receipt: his slot plus 1; 0: nobody's yet */
-    bool *awarded;    /* by receipt: an award names it */
-    bool *chained;    /* by award, then by received emoji: it is in a chain */
+    uint32_t *owners; /* by receipt: the owner's slot plus 1; 0: none yet */
+    bool *awarded;    /* by receipt: an award refers to it */
+    bool *chained;    /* by received emoji, then by award: seen in a chain */
     uint32_t pending, won;
-    uint32_t had[TREASURE_NUMBERS_MAX]; /* by treasure: the last slot plus 1 that has it */
+    uint32_t had[TREASURE_NUMBERS_MAX]; /* by treasure: the last slot that holds it, plus 1 */
 };
 
 static struct audit *audit_new(struct engine *engine)
@@ -143,7 +143,7 @@ static void audit_free(struct audit *audit)
     free(audit);
 }
 
-/* Counts one receipt of the player's; his bits and points gather in *sum. */
+/* Adds one of the player's receipts to the treasure bits and the score in *sum. */
 static bool count_receipt(struct audit *audit, uint32_t slot, const struct receipt *receipt,
                           struct player *sum)
 {
@@ -169,7 +169,7 @@ static bool count_receipt(struct audit *audit, uint32_t slot, const struct recei
     return true;
 }
 
-/* His chain falls by seq, so it has an end; nobody else has any of it. */
+/* The player's chain must descend by seq, so it has no cycle, and must not share any receipt. */
 static bool check_receipts(struct audit *audit, uint32_t slot)
 {
     struct receipts *receipts = &audit->engine->receipts;
@@ -195,8 +195,8 @@ static bool check_receipts(struct audit *audit, uint32_t slot)
     return player->score == sum.score && (player->score > 0) == (player->score_hlc > 0);
 }
 
-/* What the window says was accepted has a receipt, and no receipt is above the window, unless it
- * has begun again. */
+/* Every accepted seq in the window has a receipt, and no receipt is above the window unless it has
+ * wrapped. */
 static bool check_window(const struct audit *audit, const struct player *player)
 {
     const struct receipts *receipts = &audit->engine->receipts;
@@ -245,7 +245,7 @@ static bool check_players(struct audit *audit)
     return received == engine->received.count;
 }
 
-/* In the order of their stamps and of the log; each pending receipt has one. */
+/* Pending claims must be in stamp and log order, with one for each pending receipt. */
 static bool check_claims(const struct audit *audit)
 {
     const struct engine *engine = audit->engine;

@@ -29,7 +29,7 @@ static void begin(struct engine_scan *scan)
     scan->through = UINT64_MAX;
 }
 
-static bool may_go_on(const struct engine_scan *scan)
+static bool may_continue(const struct engine_scan *scan)
 {
     return scan->looks > 0 && scan->count < scan->capacity;
 }
@@ -39,7 +39,7 @@ static void enter(struct engine_scan *scan, uint64_t hlc, uint32_t at)
     scan->entries[scan->count++] = (struct engine_scan_entry){.hlc = hlc, .at = at};
 }
 
-/* The first place of the next block. */
+/* Returns the first index of the next block. */
 static uint32_t next_block(uint32_t at, uint32_t block)
 {
     return (at / block + 1) * block;
@@ -51,7 +51,7 @@ void engine_scan_players(const struct engine *engine, uint16_t hunt, struct engi
     const struct player *records = players->records;
     uint32_t at = engine_seek(&records->joined, sizeof records[0], players->count, scan->from);
     begin(scan);
-    for (; at < players->count && may_go_on(scan); scan->looks--) {
+    for (; at < players->count && may_continue(scan); scan->looks--) {
         if ((players->hunts[at / PLAYERS_BLOCK] >> hunt & 1) == 0) {
             at = next_block(at, PLAYERS_BLOCK);
             continue;
@@ -73,7 +73,7 @@ void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t tre
     const struct receipt *list = receipts->list;
     uint32_t at = engine_seek(&list->hlc, sizeof list[0], receipts->count, scan->from);
     begin(scan);
-    for (; at < receipts->count && may_go_on(scan); scan->looks--) {
+    for (; at < receipts->count && may_continue(scan); scan->looks--) {
         if (!receipts_may_have(receipts, at, hunt, treasure)) {
             at = next_block(at, RECEIPTS_BLOCK);
             continue;
@@ -88,7 +88,7 @@ void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t tre
         scan->through = list[at - 1].hlc;
 }
 
-/* Treasures, by number. */
+/* A set of treasure numbers. */
 struct marked {
     uint64_t words[TREASURE_NUMBERS_MAX / 64];
 };
@@ -105,7 +105,7 @@ static uint16_t list_marked(const struct marked *marked, uint16_t *ret_list)
     for (uint32_t number = 0; number < TREASURE_NUMBERS_MAX; number++) {
         const uint64_t rest = marked->words[number / 64] >> number % 64;
         if (rest == 0)
-            number |= 63; /* the last one of this word */
+            number |= 63; /* skip the rest of this word */
         else if ((rest & 1) != 0)
             ret_list[count++] = (uint16_t)number;
     }

@@ -1,4 +1,4 @@
-/* What a range leaves to be settled, and what comes back. */
+/* Collects a range's ledger, and applies settlements. */
 #include <stddef.h>
 #include <string.h>
 
@@ -6,8 +6,8 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* How many of the pending claims are of epochs up to this one: they are in the order of their
- * stamps, so the first so many. */
+/* Returns the number of pending claims up to the end of `epoch`. They are sorted by stamp, so these
+ * form a prefix. */
 static uint32_t pending_through(const struct engine *engine, uint64_t epoch)
 {
     uint32_t low = 0;
@@ -24,7 +24,7 @@ static uint32_t pending_through(const struct engine *engine, uint64_t epoch)
     return low;
 }
 
-/* A stretch of the pending claims. */
+/* A slice of the pending claims. */
 struct engine_settle_stretch {
     uint32_t first, end;
 };
@@ -37,7 +37,7 @@ static struct engine_settle_stretch pending_in(const struct engine *engine, uint
     };
 }
 
-/* A claim with all that belongs to it. */
+/* A pending claim with its references resolved. */
 struct pending_view {
     const struct pending_claim *claim;
     const struct receipt *receipt;
@@ -56,8 +56,8 @@ static struct pending_view view_pending(const struct engine *engine, uint32_t n)
     return view;
 }
 
-/* Takes the next place of the claim's treasure, if one is left; its number in *ret_at, counted from
- * the treasure's first. */
+/* Takes the next candidate position of the claim's treasure, if one is left. *ret_at is its index
+ * in the list of candidates. */
 static bool take_place(const struct engine *engine, const struct pending_view *view,
                        uint32_t *ret_at)
 {
@@ -89,7 +89,7 @@ static uint32_t count_candidates(const struct engine *engine, struct engine_sett
     return count;
 }
 
-/* With the counts known, each treasure's stretch of the list is known too. */
+/* Turns the counts into each treasure's offset in the list. */
 static void lay_out_candidates(const struct engine *engine)
 {
     uint32_t first = 0;
@@ -172,7 +172,7 @@ static void take_awarded(struct engine *engine, const struct engine_awarded *awa
         hunt->returned[awarded->treasure] = awarded->returned;
 }
 
-/* Where the next claim that is decided stands in the log. */
+/* The stamp and log index for the next decision. */
 struct settle_position {
     uint64_t hlc, log_index;
 };
@@ -187,7 +187,7 @@ static void enter_decision(struct engine *engine, struct settle_position *place,
     decisions_add(&engine->decisions, &decision);
 }
 
-/* The claim is decided: the receipt says so from now on, and the player does not wait for it. */
+/* Records the epoch in which the claim became final, and clears the player's pending bit. */
 static void decide(struct engine *engine, struct player *player, struct receipt *receipt,
                    uint64_t final_epoch)
 {
@@ -199,9 +199,9 @@ static void decide(struct engine *engine, struct player *player, struct receipt 
     player->pending &= ~player_bit(receipt->treasure);
 }
 
-/* The reference to the pending claim that a winner names; 0: there is none. */
-static uint32_t find_named(const struct engine *engine, const struct engine_winner *winner,
-                           uint64_t through)
+/* Returns the reference of the winner's pending receipt, or 0 if there is none. */
+static uint32_t find_winning_claim(const struct engine *engine, const struct engine_winner *winner,
+                                   uint64_t through)
 {
     const struct player *player = players_find(&engine->players, winner->hunt, &winner->player);
     if (player == NULL)
@@ -214,10 +214,10 @@ static uint32_t find_named(const struct engine *engine, const struct engine_winn
     return named ? reference : 0;
 }
 
-static void crown(struct engine *engine, const struct engine_settlement *settlement,
-                  const struct engine_winner *winner, struct settle_position *place)
+static void apply_winner(struct engine *engine, const struct engine_settlement *settlement,
+                         const struct engine_winner *winner, struct settle_position *place)
 {
-    const uint32_t reference = find_named(engine, winner, settlement->through);
+    const uint32_t reference = find_winning_claim(engine, winner, settlement->through);
     if (reference == 0) {
         engine->tally.ignored++;
         return;
@@ -247,7 +247,7 @@ static void crown(struct engine *engine, const struct engine_settlement *settlem
     engine->tally.won++;
 }
 
-/* Whoever is pending still when the winners are crowned has lost. */
+/* Every claim that is still pending after the winners have been applied has lost. */
 static void drop_losers(struct engine *engine, const struct engine_settlement *settlement,
                         struct settle_position *place)
 {
@@ -280,7 +280,7 @@ static void deliver(struct engine *engine, const struct engine_reaction *reactio
 
     const uint16_t emoji = hunt_state_emoji(engine_hunt(engine, reaction->hunt), &reaction->emoji);
     if (emoji != EMOJI_NUMBER_NONE) {
-        /* Where there is no room for one more kind the total has it all the same. */
+        /* Without capacity for another kind, the reaction still counts in the total. */
         (void)received_add(&engine->received, &player->received, emoji, reaction->count);
     }
 }
@@ -294,7 +294,7 @@ enum status engine_settle(struct engine *engine, const struct engine_settlement 
         take_awarded(engine, &settlement->awarded[i]);
     struct settle_position place = {settlement->hlc, settlement->log_index};
     for (uint32_t i = 0; i < settlement->winner_count; i++)
-        crown(engine, settlement, &settlement->winners[i], &place);
+        apply_winner(engine, settlement, &settlement->winners[i], &place);
     drop_losers(engine, settlement, &place);
     for (uint32_t i = 0; i < settlement->reaction_count; i++)
         deliver(engine, &settlement->reactions[i]);
@@ -308,7 +308,8 @@ uint32_t engine_undecided(const struct engine *engine, uint64_t through)
     return pending_through(engine, through);
 }
 
-/* Winners in the order in which they were crowned, then losers in that of their claims. */
+/* Adds decisions for earlier settlements: the winners in award order, then the losers in claim
+ * order. */
 static void enter_settled(struct engine *engine, uint64_t last_hlc, uint64_t log_index)
 {
     struct settle_position place = {hlc_add(last_hlc, 1), log_index};
@@ -324,7 +325,7 @@ uint64_t engine_raise(struct engine *engine, uint32_t rules, uint64_t last_hlc, 
 {
     const bool begins = engine->rules < LEVEL_DECISIONS && rules >= LEVEL_DECISIONS;
     engine->rules = rules;
-    /* At the end of all stamps, where only a broken leader goes, none is left for them. */
+    /* Skip this if the stamps would overflow, which only a faulty leader can cause. */
     if (begins && last_hlc < UINT64_MAX - engine->receipts.count)
         enter_settled(engine, last_hlc, log_index);
     const uint32_t count = engine->decisions.count;

@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* Elements of one block: the most for which the longest element still fits, as a power of two. */
+/* Elements per block: the largest power of two that fits even if all have the maximum size. */
 static const uint32_t block_elements[ENGINE_LISTS] = {
     [ENGINE_PLAYERS] = 256,      /* of at most 870 bytes */
     [ENGINE_RECEIPTS] = 4096,    /* 43 */

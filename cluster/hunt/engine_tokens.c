@@ -1,9 +1,9 @@
-/* Players who let themselves in, and the generations of their tokens.
+/* Self-registration, and the generations of player tokens.
  *
- *   0 --enters--> 1 --renewed--> 2 --renewed--> 3 ...
+ *   0 --join--> 1 --renew--> 2 --renew--> 3 ...
  *
- * The first one is made of the key that his phone drew, so whoever has the key has it too: once it
- * is renewed, the key lets nobody in any more. */
+ * The first token is derived from the phone's random key, so anyone with the key can obtain it.
+ * Once the token is renewed, the key is rejected. */
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 

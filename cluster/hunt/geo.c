@@ -3,7 +3,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/wide.h"
 
-/* Angles are in radians, all fractions have 60 bits: ONE is 1. */
+/* Angles are in radians. Fixed-point numbers have 60 fractional bits. */
 #define FRACTION_BITS 60
 #define ONE           (UINT64_C(1) << FRACTION_BITS)
 #define QUARTER_PI    UINT64_C(905502432259640355)
@@ -14,17 +14,17 @@
 #define RIGHT_ANGLE      900000000 /* in 1e-7 degrees */
 #define FULL_ANGLE       (INT64_C(4) * RIGHT_ANGLE)
 
-/* The ellipsoid: semi-major axis 6 374 572.9 m, squared eccentricity e2 = 0.003347189995. The
- * radius of curvature in the prime vertical is AXIS / sqrt(1 - e2 s^2) with s the sine of the
- * latitude; its series AXIS + AXIS_S2 s^2 + AXIS_S4 s^4 is off by a centimetre at most, and so
- * smoothly that distances do not show it. In half millimetres. */
+/* The ellipsoid, in half millimetres: semi-major axis 6 374 572.9 m, squared eccentricity e2 =
+ * 0.003347189995. The radius of curvature in the prime vertical is AXIS / sqrt(1 - e2 s^2), where s
+ * is the sine of the latitude. The series AXIS + AXIS_S2 s^2 + AXIS_S4 s^4 is off by at most a
+ * centimetre, and the error varies too smoothly to affect distances. */
 #define AXIS            UINT64_C(12749145800)
 #define AXIS_S2         UINT64_C(21336907)
 #define AXIS_S4         UINT64_C(53713)
 #define ONE_LESS_E2     (ONE - UINT64_C(3859047325321089))
 #define STEPS_PER_METRE 2000
 
-/* The mean radius, for the little that a chord is shorter than its arc. */
+/* Constants for converting between chords and arcs, based on the mean radius R. */
 #define CHORD_DIVISOR  UINT64_C(487077037556)        /* 24 R^2 / STEPS_PER_METRE, in m^2 */
 #define HALF_TURN_UM   UINT64_C(20015114442036)      /* pi R */
 #define INVERSE_TWO_R  UINT64_C(1591773786566710630) /* 2^104 / (2 R in micrometres) */
@@ -34,15 +34,15 @@ _Static_assert(UINT64_C(3) * (UINT64_C(2000) * RADIUS_MAX) * (UINT64_C(2000) * R
                    UINT64_MAX,
                "the squares of three coordinates within a radius fit");
 
-/* The product of a number and a fraction, rounded. */
+/* Returns the rounded product of an integer and a fixed-point number. */
 static uint64_t scale(uint64_t number, uint64_t fraction)
 {
     const struct wide half = {.low = ONE / 2};
     return wide_shift(wide_add(wide_multiply(number, fraction), half), FRACTION_BITS);
 }
 
-/* Taylor's series up to x^13 and x^14; below 45 degrees they are good to 2e-14, that is a
- * thousandth of a step on the earth. */
+/* Taylor series up to x^13 and x^14. Below 45 degrees they are accurate to 2e-14, a thousandth of a
+ * step on the earth. */
 static const uint64_t sine_terms[] = {ONE,          ONE / 6,        ONE / 120,       ONE / 5040,
                                       ONE / 362880, ONE / 39916800, ONE / 6227020800};
 static const uint64_t cosine_terms[] = {
@@ -50,7 +50,7 @@ static const uint64_t cosine_terms[] = {
     ONE / 40320, ONE / 3628800, ONE / 479001600, ONE / 87178291200};
 #define TERMS(table) (sizeof(table) / sizeof(table)[0])
 
-/* terms[0] - terms[1] s + terms[2] s^2 - ...; the terms fall, so nothing is ever negative. */
+/* terms[0] - terms[1] s + terms[2] s^2 - ...; the terms decrease, so no partial sum is negative. */
 static uint64_t alternating_series(const uint64_t *terms, size_t count, uint64_t s)
 {
     uint64_t sum = terms[count - 1];
@@ -74,8 +74,8 @@ static struct direction octant(uint64_t angle)
     };
 }
 
-/* For 0 to 90 degrees, in 1e-7 degrees. It is folded at 45 degrees while it is a whole number: so
- * both sides of the fold meet exactly. */
+/* For 0 to 90 degrees, in 1e-7 degrees. The angle is reflected at 45 degrees while still an
+ * integer, so that both halves meet exactly. */
 static struct direction quadrant(uint64_t steps)
 {
     CHECK(steps <= RIGHT_ANGLE);
@@ -86,7 +86,6 @@ static struct direction quadrant(uint64_t steps)
     return folded ? (struct direction){.sine = near.cosine, .cosine = near.sine} : near;
 }
 
-/* An axis of the earth's equator: `value` with the sign that it has in that quarter. */
 static int64_t with_sign(uint64_t value, bool negative)
 {
     return negative ? -(int64_t)value : (int64_t)value;
@@ -145,10 +144,10 @@ static struct wide square_between(const struct spot *a, const struct spot *b, ui
     return wide_add(wide_add(first, second), third);
 }
 
-/* In millionths of a unit; two flat places are never further apart: 2^32 x sqrt(2). */
-#define FLAT_WAY_MAX UINT64_C(6074001000000000)
+/* The greatest distance on a flat hunt, 2^32 x sqrt(2), in millionths of a unit. */
+#define FLAT_DISTANCE_MAX UINT64_C(6074001000000000)
 
-/* The straight line that belongs to an arc of the earth: 2 R sin(arc / 2 R). */
+/* Returns the chord of an arc on the earth: 2 R sin(arc / 2 R). */
 static uint64_t chord_steps(uint64_t arc_um)
 {
     const uint64_t angle = wide_shift(wide_multiply(arc_um, INVERSE_TWO_R), 44);
@@ -161,11 +160,11 @@ bool geo_too_fast(enum plane plane, const struct spot *a, const struct spot *b, 
 {
     CHECK(speed > 0);
     CHECK(speed <= SPEED_MAX);
-    const uint64_t way_max = plane == PLANE_FLAT ? FLAT_WAY_MAX : HALF_TURN_UM;
-    const struct wide way = wide_multiply(speed, elapsed_us);
-    if (way.high != 0 || way.low >= way_max)
+    const uint64_t distance_max = plane == PLANE_FLAT ? FLAT_DISTANCE_MAX : HALF_TURN_UM;
+    const struct wide distance = wide_multiply(speed, elapsed_us);
+    if (distance.high != 0 || distance.low >= distance_max)
         return false;
     if (plane == PLANE_FLAT)
-        return wide_above(square_between(a, b, 1000000), wide_square(way.low));
-    return wide_above(square_between(a, b, 1), wide_square(chord_steps(way.low)));
+        return wide_above(square_between(a, b, 1000000), wide_square(distance.low));
+    return wide_above(square_between(a, b, 1), wide_square(chord_steps(distance.low)));
 }

@@ -1,13 +1,13 @@
-/* cluster/hunt/geo.h -- Places and distances, in integers only.
+/* cluster/hunt/geo.h -- Positions and distances, in integer arithmetic.
  *
- * A place becomes a spot: a point in space with integer coordinates. On flat hunts these are the
- * hunt's own units. On geo hunts latitude and longitude become a point of an ellipsoid, in half
- * millimetres from the earth's centre, so that the poles and the date line are places like any
- * other, and "within the radius" is a comparison of squared straight lines.
+ * A position is converted to a spot: a point in space with integer coordinates. Flat hunts use
+ * their own units. Geo hunts use a point on an ellipsoid, in half millimetres from the earth's
+ * centre, so the poles and the date line need no special cases, and a radius test compares squared
+ * chords.
  *
- * The ellipsoid lies half-way between WGS 84 and the sphere of the earth's mean radius (6 371 008.8
- * m). Those two differ by up to 0.56 %, and people check distances with either; from half-way none
- * of them is off by more than 0.3 %. Rounding adds less than 2 mm. */
+ * The ellipsoid is half-way between WGS 84 and the sphere of the earth's mean radius (6 371 008.8
+ * m). Those two differ by up to 0.56 %, and people check distances with either; this one is within
+ * 0.3 % of both. Rounding adds less than 2 mm. */
 #ifndef CAIRN_CLUSTER_HUNT_GEO_H
 #define CAIRN_CLUSTER_HUNT_GEO_H
 
@@ -16,18 +16,19 @@
 
 #include "cluster/hunt/definition.h"
 
-/* The first coordinate is the one that treasures are sorted by; on the earth, the polar axis. */
+/* Treasures are sorted by the first coordinate, which on the earth is the polar axis. */
 struct spot {
     int64_t first, second, third;
 };
 
-/* Any x, y will do: beyond the pole a latitude stands for the pole, and a longitude goes round. */
+/* Accepts any x and y: the latitude is clamped to the poles, and the longitude wraps around. */
 struct spot geo_spot(enum plane plane, int32_t x, int32_t y);
 
-/* A radius (at most RADIUS_MAX) as the length of a straight line between spots. */
+/* Converts a radius (at most RADIUS_MAX) to a straight-line distance between spots. */
 uint32_t geo_reach(enum plane plane, uint32_t radius);
 
-/* Whether b lies within `reach` of a; then *ret_square is the square of the straight line. */
+/* Returns true if `b` is within `reach` of `a`, and then sets *ret_square to the squared
+ * distance. */
 static inline bool geo_within(const struct spot *a, const struct spot *b, uint32_t reach,
                               uint64_t *ret_square)
 {
@@ -35,7 +36,7 @@ static inline bool geo_within(const struct spot *a, const struct spot *b, uint32
     const int64_t first = a->first - b->first;
     const int64_t second = a->second - b->second;
     const int64_t third = a->third - b->third;
-    /* Each difference is looked at first, so that no square overflows. */
+    /* Check each difference first, so that no square overflows. */
     if (first > limit || first < -limit || second > limit || second < -limit || third > limit ||
         third < -limit)
         return false;
@@ -47,8 +48,8 @@ static inline bool geo_within(const struct spot *a, const struct spot *b, uint32
     return true;
 }
 
-/* Whether the way from a to b, over the surface, is longer than `speed` (units or metres a second,
- * 1 to SPEED_MAX) allows in this time. Exact on flat hunts. */
+/* Returns true if the surface distance from `a` to `b` exceeds what `speed` (units or metres per
+ * second, 1 to SPEED_MAX) allows in the elapsed time. Exact on flat hunts. */
 bool geo_too_fast(enum plane plane, const struct spot *a, const struct spot *b, uint32_t speed,
                   uint64_t elapsed_us);
 

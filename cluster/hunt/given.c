@@ -36,7 +36,7 @@ static bool is_same(const struct given_reaction *given, const struct action *rea
            emoji_equal(&given->emoji, &reaction->emoji);
 }
 
-/* The cell that names the reaction, or the empty one where it belongs. */
+/* Returns the reaction's cell, or the empty cell where it belongs. */
 static uint32_t find_cell(const struct given *given, const struct action *reaction)
 {
     CHECK(reaction->kind == ACTION_REACTION);
@@ -65,7 +65,7 @@ void given_add(struct given *given, const struct action *reaction)
     const uint32_t cell = find_cell(given, reaction);
     if (given->cells[cell] == 0) {
         CHECK(!given_full(given));
-        /* Where all were forgotten the places serve again. */
+        /* Elements are reused after given_clear. */
         cut_touch(&given->cut, given->count);
         struct given_reaction *added = &given->list[given->count++];
         *added = (struct given_reaction){.to = reaction->to, .hunt = reaction->hunt, .cell = cell};

@@ -1,7 +1,7 @@
-/* cluster/hunt/given.h -- The reactions that players of a range gave in the open epoch, added up by
- * (hunt, receiver, emoji).
+/* cluster/hunt/given.h -- The reactions that a range's players gave in the open epoch, aggregated
+ * by (hunt, recipient, emoji).
  *
- * At most GIVEN_MAX different ones, so that an epoch's ledger is bounded; memory is touched as it
+ * At most GIVEN_MAX distinct keys, which bounds an epoch's ledger. Memory is touched as it
  * fills. */
 #ifndef CAIRN_CLUSTER_HUNT_GIVEN_H
 #define CAIRN_CLUSTER_HUNT_GIVEN_H
@@ -19,41 +19,40 @@
 struct given_reaction {
     struct player_id to;
     uint16_t hunt;
-    struct emoji emoji; /* zeros after the text */
-    uint32_t count;     /* stops at UINT32_MAX */
-    uint32_t cell;      /* of the index, that names it */
+    struct emoji emoji; /* zero-padded */
+    uint32_t count;     /* saturates */
+    uint32_t cell;      /* its cell in the index */
 };
 
 struct given {
-    struct given_reaction *list; /* in the order in which they were first given */
+    struct given_reaction *list; /* in insertion order */
     uint32_t count;
-    uint32_t *cells;                     /* open addressing; a place in the list plus 1, 0: empty */
-    const struct given_reaction **order; /* given_sorted's */
+    uint32_t *cells;                     /* open addressing; list index plus 1, 0: empty */
+    const struct given_reaction **order; /* buffer for given_sorted */
     struct cut cut;                      /* while a snapshot is being taken */
 };
 
-/* STATUS_NO_MEMORY. */
+/* May return STATUS_NO_MEMORY. */
 MUST_USE enum status given_init(struct given *given);
 void given_fini(struct given *given);
 
-/* Whether a reaction that was not given before finds no room. */
+/* Returns true if there is no capacity for a new key. */
 bool given_full(const struct given *given);
 
-/* Whether given_add of this reaction finds room. */
+/* Returns true if given_add can take this reaction. */
 bool given_fits(const struct given *given, const struct action *reaction);
 
-/* Adds a reaction that fits. */
+/* The reaction must fit. */
 void given_add(struct given *given, const struct action *reaction);
 
-/* Enters one with its count, as it comes from a snapshot. False: it is there already, or there is
- * no room. */
+/* Adds an entry from a snapshot. Returns false if it is a duplicate or does not fit. */
 bool given_restore(struct given *given, const struct given_reaction *reaction);
 
-/* Forgets all; costs as much as was there. */
+/* Removes all entries, in time linear in their number. */
 void given_clear(struct given *given);
 
-/* All `count` by rising (hunt, bytes of the receiver, bytes of the emoji); valid until the next
- * call of any of these. */
+/* Returns all `count` entries, sorted by (hunt, recipient, emoji). Valid until the next call to any
+ * of these functions. */
 const struct given_reaction *const *given_sorted(const struct given *given);
 
 #endif

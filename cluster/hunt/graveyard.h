@@ -1,6 +1,5 @@
-/* cluster/hunt/graveyard.h -- Definitions that nobody judges by any more, but that a snapshot which
- * is being taken still has to write: they are freed when it is over. A zeroed one frees at once.
- * One thread. */
+/* cluster/hunt/graveyard.h -- Deferred freeing of superseded definitions that a snapshot in
+ * progress still has to write. A closed (zeroed) graveyard frees immediately. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_GRAVEYARD_H
 #define CAIRN_CLUSTER_HUNT_GRAVEYARD_H
 
@@ -16,11 +15,11 @@ struct graveyard {
 };
 
 void graveyard_open(struct graveyard *graveyard);
-/* Frees what came meanwhile. */
+/* Frees the definitions deferred since graveyard_open. */
 void graveyard_close(struct graveyard *graveyard);
 
-/* Takes a definition over that may be freed; NULL does nothing. Aborts when there is no memory: a
- * replica that cannot follow its log must stop. */
+/* Takes ownership of a definition that is no longer needed; accepts NULL. Aborts if out of memory,
+ * because a replica that cannot apply its log must stop. */
 void graveyard_take(struct graveyard *graveyard, struct definition *definition);
 
 #endif

@@ -27,7 +27,7 @@ void hunt_state_free(struct hunt_state *hunt)
     free(hunt);
 }
 
-/* Numbers come from another log, so they are looked at and not believed. */
+/* The numbers come from another group's log, so they are validated rather than trusted. */
 static enum status check_numbers(const struct hunt_state *hunt, const struct definition *definition)
 {
     bool taken[TREASURE_NUMBERS_MAX] = {false};
@@ -115,7 +115,7 @@ bool hunt_state_knows(const struct hunt_state *hunt, const struct definition *de
     return true;
 }
 
-/* All that activating enters is there. */
+/* Returns true if everything that activation registers is present. */
 static bool was_activated(const struct hunt_state *hunt, const struct definition *definition)
 {
     for (uint32_t i = 0; i < definition->treasure_count; i++) {

@@ -5,7 +5,7 @@
 
 #include "cluster/base/check.h"
 
-/* Of the longest name. */
+/* The cells needed for the longest name. */
 #define CELLS_MAX ((PLAYER_NAME_BYTES_MAX + NAME_CELL_BYTES - 1) / NAME_CELL_BYTES)
 
 _Static_assert(sizeof(struct name_cell) == 32, "two names share a cache line");
@@ -31,7 +31,7 @@ void names_fini(struct names *names)
     *names = (struct names){0};
 }
 
-/* To be changed. */
+/* Returns a cell for modification. */
 static struct name_cell *open_cell(struct names *names, uint32_t reference)
 {
     CHECK(reference > 0);
@@ -40,29 +40,29 @@ static struct name_cell *open_cell(struct names *names, uint32_t reference)
     return &names->cells[reference - 1];
 }
 
-static void give_back(struct names *names, uint32_t reference)
+static void release_cells(struct names *names, uint32_t reference)
 {
     while (reference != 0) {
         struct name_cell *cell = open_cell(names, reference);
         const uint32_t next = cell->next;
-        cell->next = names->given_back;
-        names->given_back = reference;
+        cell->next = names->free_list;
+        names->free_list = reference;
         reference = next;
     }
 }
 
 static uint32_t take_cell(struct names *names)
 {
-    const uint32_t reference = names->given_back;
+    const uint32_t reference = names->free_list;
     if (reference == 0) {
         CHECK(names->count < names->slots * CELLS_MAX);
         return ++names->count;
     }
-    names->given_back = open_cell(names, reference)->next;
+    names->free_list = open_cell(names, reference)->next;
     return reference;
 }
 
-/* From its end, so that each cell knows the next one. Returns the first. */
+/* Writes the last cell first, so that each can link to the next. Returns the first cell. */
 static uint32_t write_cells(struct names *names, const char *text, size_t bytes)
 {
     uint32_t next = 0;
@@ -87,11 +87,11 @@ void names_set(struct names *names, uint32_t slot, const struct player_name *nam
     cut_touch(&names->first_cut, slot);
     names->named -= names->first[slot] != 0;
     names->named += bytes > 0;
-    give_back(names, names->first[slot]);
+    release_cells(names, names->first[slot]);
     names->first[slot] = write_cells(names, name->text, bytes);
 }
 
-/* From the cells as they are now, or as a cut has them; the other one is NULL. */
+/* Reads from either the live `cells` or the `cut`; the other is NULL. */
 static bool read_cells(const struct name_cell *cells, const struct cut *cut, uint32_t reference,
                        struct player_name *ret_name)
 {
@@ -117,7 +117,7 @@ bool names_get(const struct names *names, uint32_t slot, struct player_name *ret
 enum status names_cut(struct names *names, uint32_t players)
 {
     CHECK(players <= names->slots);
-    /* Nobody reads cells that were taken later. */
+    /* Cells allocated later are never read through the cut. */
     const enum status status =
         cut_begin(&names->first_cut, names->first, sizeof names->first[0], 0, players);
     return status == STATUS_OK

@@ -11,7 +11,7 @@ static bool is_nearer(const struct board_entry *a, const struct board_entry *b, 
     return above ? order > 0 : order < 0;
 }
 
-/* The farthest entry is at the root; those below a node are nearer. */
+/* The heap has the farthest entry at its root. */
 static void sift_down(struct nearest_side *side, uint32_t count, bool above)
 {
     struct board_entry *entries = side->entries;
@@ -64,7 +64,7 @@ void nearest_offer(struct nearest *nearest, const struct board_entry *entry)
         offer(&nearest->below, entry, false);
 }
 
-/* Heap sort: takes the farthest to the end, again and again. */
+/* Heapsort: repeatedly moves the farthest entry to the end. */
 static void sort_nearest_first(struct nearest_side *side, bool above)
 {
     for (uint32_t count = side->count; count > 1; count--) {

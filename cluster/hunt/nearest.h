@@ -1,6 +1,5 @@
-/* cluster/hunt/nearest.h -- The players that stand nearest to a place on a board, on either side,
- * picked from a stream of players in any order. A heap on each side, so a pass over n players costs
- * at most n x log(limit). */
+/* cluster/hunt/nearest.h -- Selection of the players who rank closest to a board entry, on either
+ * side, from an unordered stream. It uses one heap per side, so n players cost O(n log limit). */
 #ifndef CAIRN_CLUSTER_HUNT_NEAREST_H
 #define CAIRN_CLUSTER_HUNT_NEAREST_H
 
@@ -8,21 +7,21 @@
 
 #include "cluster/hunt/board.h"
 
-/* One side: the `limit` entries nearest to the place; all zeros but these two at first. */
+/* The `limit` closest entries on one side. Set `entries` and `limit`, and zero the rest. */
 struct nearest_side {
-    struct board_entry *entries; /* the caller's, room for `limit` */
+    struct board_entry *entries; /* the caller's, of `limit` entries */
     uint32_t limit;
     uint32_t count;
 };
 
 struct nearest {
-    struct board_entry place;         /* who stands exactly there is left out */
+    struct board_entry place;         /* an entry equal to it is excluded */
     struct nearest_side above, below; /* before and after it in board_entry_compare's order */
 };
 
 void nearest_offer(struct nearest *nearest, const struct board_entry *entry);
 
-/* After the last offer: puts both sides into the board's order. */
+/* Sorts both sides into board order. Call it after the last offer. */
 void nearest_finish(struct nearest *nearest);
 
 #endif

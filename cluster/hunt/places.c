@@ -19,9 +19,9 @@ struct places {
     unsigned shift;               /* a bucket is 2^shift wide */
     uint16_t starts[BUCKETS + 1]; /* the first site in each bucket, or after it */
     int64_t widest;               /* the largest reach */
-    int64_t *firsts;              /* the sites' first coordinates, close together for the search */
-    uint32_t coded;               /* so many more sites: of treasures with codes ... */
-    uint64_t *codes;              /* ... of which these are the hashes */
+    int64_t *firsts;              /* the sites' first coordinates, packed for the search */
+    uint32_t coded;               /* additional sites, for treasures with a code */
+    uint64_t *codes;              /* the hashes of those codes */
     struct places_site sites[];
 };
 
@@ -33,7 +33,7 @@ static int compare_sites(const void *a, const void *b)
     return (int)one->place - (int)other->place;
 }
 
-/* As narrow as it takes the buckets to reach from the first site to the last. */
+/* Uses the narrowest buckets that still span all sites. */
 static void fill_buckets(struct places *places)
 {
     const uint32_t count = places->count;
@@ -59,7 +59,7 @@ static uint32_t count_coded(const struct definition *definition)
     return count;
 }
 
-/* First those without a code, then the others. */
+/* Treasures without a code come first. */
 static void fill_sites(struct places *places, const struct definition *definition)
 {
     uint32_t open = 0, coded = 0;
@@ -111,8 +111,8 @@ void places_free(struct places *places)
     free(places);
 }
 
-/* The first site at or after a coordinate. Where to go on is a product and not a branch, as nobody
- * could predict it. */
+/* Returns the first site at or after a coordinate. The binary search is branchless, because its
+ * branch would be unpredictable. */
 static uint32_t first_from(const struct places *places, int64_t from)
 {
     if (from <= places->lowest)
@@ -155,7 +155,7 @@ bool places_next(struct places_scan *scan, struct places_hit *ret_hit)
     return false;
 }
 
-/* All hashes are looked at, always. A reach of 0 is that of a treasure without a place. */
+/* Always compares all hashes. A reach of 0 marks a treasure without a position. */
 bool places_coded(const struct places *places, const struct code *code, const struct spot *spot,
                   struct places_hit *ret_hit)
 {

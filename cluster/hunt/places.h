@@ -1,10 +1,10 @@
-/* cluster/hunt/places.h -- The treasures of one version, arranged so that those around a click are
- * found without looking at all of them: sorted by one coordinate, and a click looks at the stretch
- * that the largest radius spans around it. Where that begins is looked up in buckets of equal
- * width, and by halving in a bucket that holds many.
+/* cluster/hunt/places.h -- A spatial index of one version's treasures. They are sorted by one
+ * coordinate, and a claim examines the interval that the largest radius spans around it. The start
+ * of that interval is found through equal-width buckets, and then by binary search within the
+ * bucket.
  *
- * Those with a code are kept apart: a claim that brings a code comes to the treasure with that code
- * or to none, and no other claim comes to it. */
+ * Treasures with a code are kept separately: a claim with a code matches only the treasure with
+ * that code, and a claim without one matches none of them. */
 #ifndef CAIRN_CLUSTER_HUNT_PLACES_H
 #define CAIRN_CLUSTER_HUNT_PLACES_H
 
@@ -16,17 +16,18 @@
 
 struct places;
 
-/* NULL: no memory. The definition is only read here. */
+/* Returns NULL if out of memory. The definition is not retained. */
 struct places *places_new(const struct definition *definition);
 void places_free(struct places *places);
 
-/* The treasures without a code within their radius of a spot, in no particular order:
+/* An iterator over the treasures without a code whose radius includes a spot, in no particular
+ * order:
  *
  *    struct places_scan scan = places_around(places, &spot);
  *    while (places_next(&scan, &hit)) ... */
 struct places_hit {
-    uint16_t place;  /* in the definition's list of treasures */
-    uint64_t square; /* of the distance, to tell nearer from farther */
+    uint16_t place;  /* index into the definition's treasures */
+    uint64_t square; /* the squared distance */
 };
 
 struct places_scan {
@@ -39,8 +40,8 @@ struct places_scan {
 struct places_scan places_around(const struct places *places, const struct spot *spot);
 bool places_next(struct places_scan *scan, struct places_hit *ret_hit);
 
-/* The treasure with this code. False: there is none, or it has a place and the spot (NULL: none) is
- * not within its radius. */
+/* Finds the treasure with this code. Returns false if there is none, or if it has a position and
+ * `spot` is NULL or outside its radius. */
 bool places_coded(const struct places *places, const struct code *code, const struct spot *spot,
                   struct places_hit *ret_hit);
 

@@ -23,7 +23,8 @@ uint64_t player_bit(uint16_t treasure)
 enum status players_init(struct players *players, uint32_t capacity, uint64_t secret)
 {
     *players = (struct players){.capacity = capacity, .secret = secret};
-    /* calloc leaves large memory untouched until it is used; it does not align it enough. */
+    /* calloc leaves large allocations untouched until they are used, but does not align them to a
+     * cache line. */
     players->storage = calloc((size_t)capacity + 1, sizeof(struct player));
     players->hunts = calloc(capacity / PLAYERS_BLOCK + 1, sizeof players->hunts[0]);
     if (players->storage == NULL || players->hunts == NULL ||
@@ -53,7 +54,7 @@ bool players_full(const struct players *players)
     return players->count == players->capacity;
 }
 
-/* What the index goes by. */
+/* Returns the keyed hash for the index. */
 static uint64_t secret_hash(const struct players *players, uint16_t hunt,
                             const struct player_id *id)
 {

@@ -1,11 +1,12 @@
-/* cluster/hunt/players.h -- The players of one range: a record for each (hunt, player), and what
- * each holds.
+/* cluster/hunt/players.h -- The players of one range: a record for each (hunt, player), and the
+ * treasures that each holds.
  *
- * Records lie in one array in the order in which players came, never move, and are found through an
- * index. Capacity is fixed when it is made; memory is touched as it fills.
+ * Records are stored in one array in order of arrival, never move, and are found through a hash
+ * index. A record's array index is the player's slot. Capacity is fixed at creation; memory is
+ * touched as it fills.
  *
- * Players choose their own ids, so the index hashes them with a secret of the process: without it
- * nobody can choose ids that meet in one place. Neither it nor the index is replicated state. */
+ * Players choose their own ids, so the index is keyed with a per-process secret to prevent hash
+ * flooding. Neither the secret nor the index is replicated state. */
 #ifndef CAIRN_CLUSTER_HUNT_PLAYERS_H
 #define CAIRN_CLUSTER_HUNT_PLAYERS_H
 
@@ -21,112 +22,114 @@
 #include "cluster/hunt/tap_pool.h"
 #include "cluster/hunt/window.h"
 
-/* What a player's rate had left when he last took a token (rules.c says how it is counted). */
+/* A player's rate-limit token bucket, as of the last token taken. rules.c defines the units. */
 struct bucket {
     uint64_t units;
     uint64_t at_us;
 };
 
-/* Treasures with numbers below this have a bit in the record; for the others the receipts tell. */
+/* Treasure numbers below this have a bit in the record; others are looked up in the receipts. */
 #define PLAYER_BITS 64
 
-/* The bit of a treasure in the words of a record; 0: it has none. */
+/* Returns a treasure's bit in `own` and `pending`, or 0 if it has none. */
 uint64_t player_bit(uint16_t treasure);
 
-/* One player in one hunt. The first cache line holds what every action needs, the
- * last one what few do; most actions touch one more, in the window. */
+/* One player in one hunt. The first cache line holds what every action needs, and the last holds
+ * rarely used fields. Most actions touch one more line, in the window. */
 struct player {
     alignas(64) struct player_id id;
     int64_t score;
     uint64_t own;       /* bits of treasures found or won */
-    uint64_t pending;   /* bits of treasures that wait for their epoch */
-    uint32_t receipts;  /* head of his chain */
-    uint32_t taps;      /* reference to his click patterns; 0: he has begun none */
-    uint32_t reactions; /* emoji received and delivered; stops at UINT32_MAX */
+    uint64_t pending;   /* bits of treasures with a pending claim */
+    uint32_t receipts;  /* head of the receipt chain */
+    uint32_t taps;      /* reference to the tap patterns; 0: none */
+    uint32_t reactions; /* emoji received and delivered; saturates */
     uint16_t hunt;
-    bool has_bucket;    /* he took a token once; else it is full */
-    bool has_place : 1; /* a claim of his was accepted */
+    bool has_bucket;    /* false: no token was ever taken, and the bucket is full */
+    bool has_place : 1; /* a claim with a position was accepted */
     bool banned : 1;
-    bool corrected : 1; /* something was done to him by hand (corrections.h) */
+    bool corrected : 1; /* has corrections (corrections.h) */
     struct window window;
     struct bucket bucket;
-    uint64_t score_hlc;  /* of the last claim that brought points; 0: none */
-    uint64_t score_from; /* a stamp: the present score counts on boards of later ones */
-    uint64_t place_us;   /* of his last accepted claim */
+    uint64_t score_hlc;  /* of the last claim that scored; 0: none */
+    uint64_t score_from; /* boards after this stamp count the current score */
+    uint64_t place_us;   /* time of the last accepted claim */
     int32_t place_x, place_y;
-    uint64_t joined;     /* the stamp of his first judged action */
-    uint32_t received;   /* head of his chain of counts by emoji */
-    uint16_t generation; /* of his token; 0: he has none */
+    uint64_t joined;     /* the stamp of the first judged action */
+    uint32_t received;   /* head of the chain of counts by emoji */
+    uint16_t generation; /* of the player token; 0: none */
 };
 
-/* Of so many neighbouring records one word says which hunts they are of, so that whoever reads one
- * hunt's players passes over the others'. */
+/* Each block of this many records has a mask of its hunts, so that a scan of one hunt can skip
+ * blocks. */
 #define PLAYERS_BLOCK UINT32_C(64)
 
 struct players {
     struct player *records;
-    void *storage;   /* what records lie in, aligned */
-    uint64_t *hunts; /* by block: a bit for each hunt */
+    void *storage;   /* the allocation that contains the aligned `records` */
+    uint64_t *hunts; /* by block: bit mask of hunts */
     struct tap_pool taps;
     struct table index;
-    uint64_t secret; /* what the index hashes with */
+    uint64_t secret; /* the index's hash key */
     uint32_t count;
     uint32_t capacity;
     struct cut cut; /* of the records, while a snapshot is being taken */
 };
 
-/* STATUS_NO_MEMORY. */
+/* May return STATUS_NO_MEMORY. */
 MUST_USE enum status players_init(struct players *players, uint32_t capacity, uint64_t secret);
 void players_fini(struct players *players);
 
 bool players_full(const struct players *players);
 
-/* NULL: unknown in this hunt. */
+/* Returns NULL if the player is unknown in this hunt. */
 struct player *players_find(const struct players *players, uint16_t hunt,
                             const struct player_id *id);
 
-/* Looking for a player ahead of time, in steps that each ask the memory for what the next one
- * reads: his cell in the index, the first line of his record, and the line of his window that comes
- * next. Between the steps others are looked for, and players may come. */
+/* A staged lookup, in which each stage prefetches what the next one reads: the index cell, the
+ * first cache line of the record, and the next window entry. Other lookups and insertions may
+ * happen between the stages. */
 struct players_search {
     uint64_t hash;
-    uint32_t slot; /* probably his; TABLE_NONE: nobody's */
+    uint32_t slot; /* the probable slot; TABLE_NONE: none */
 };
 void players_seek_index(const struct players *players, uint16_t hunt, const struct player_id *id,
                         struct players_search *search);
 void players_seek_record(const struct players *players, struct players_search *search);
 void players_seek_window(const struct players *players, const struct players_search *search);
 
-/* As players_find. */
+/* Completes a staged lookup, with the result of players_find. */
 struct player *players_sought(const struct players *players, const struct players_search *search,
                               uint16_t hunt, const struct player_id *id);
 
-/* A new record, all zeros but its id and hunt; there must be room, and the player be unknown. */
+/* Adds a record, zeroed except for id and hunt. The player must be unknown, and the array not
+ * full. */
 struct player *players_add(struct players *players, uint16_t hunt, const struct player_id *id);
 
-/* He has another id from now on; nobody else may have it in this hunt. */
+/* The new id must be unused in this hunt. */
 void players_change_id(struct players *players, struct player *player, const struct player_id *id);
 
-/* The player's number in this range. */
+/* Returns the index of the player's record. */
 uint32_t players_slot(const struct players *players, const struct player *player);
 
-/* His record is about to change: to be called before anything of it does. */
+/* Must be called before any change to the record, for snapshots in progress. */
 static inline void players_touch(struct players *players, const struct player *player)
 {
     if (players->cut.left > 0)
         cut_touch(&players->cut, players_slot(players, player));
 }
 
-/* His click patterns; all zeros where he has begun none. */
+/* Returns the player's tap patterns; all zeros if there are none. */
 const struct tap_set *players_taps(const struct players *players, const struct player *player);
 
-/* A click on a treasure whose pattern is not finished by it, and one whose pattern is. */
+/* players_click records a tap that does not complete its pattern; players_forget_taps clears a
+ * completed pattern. */
 void players_click(struct players *players, struct player *player, uint16_t treasure,
                    uint64_t t_us);
 void players_forget_taps(struct players *players, struct player *player, uint16_t treasure);
 
-/* Which treasures a player has. Answers from his bits; a number beyond them makes it walk his
- * receipts, once. */
+/* A view of the treasures that a player holds. It uses the record's bits, and walks the receipts
+ * once if a number beyond them is queried. */
 #define HOLDINGS_WORDS (TREASURE_NUMBERS_MAX / 64)
 struct holdings {
     const struct player *player;

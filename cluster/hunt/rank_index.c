@@ -7,7 +7,8 @@
 
 #define BLOCK 64
 
-/* A block that has fewer is joined with a neighbour, if together they have no more than this. */
+/* A block with fewer than FEW entries is merged with a neighbour if together they have at most
+ * JOINED. */
 #define FEW    (BLOCK / 4)
 #define JOINED (BLOCK * 3 / 4)
 
@@ -44,7 +45,7 @@ static int compare(const struct rank_key *a, const struct rank_key *b)
     return player_id_compare(&a->player, &b->player);
 }
 
-/* The block that has the key, or is to have it; there is one. */
+/* Returns the block that holds the key, or should. At least one block must exist. */
 static uint32_t find_block(const struct rank_index *ranks, const struct rank_key *key)
 {
     uint32_t low = 0, high = ranks->count;
@@ -90,7 +91,7 @@ static bool ensure_capacity(struct rank_index *ranks)
     return true;
 }
 
-/* An empty one. */
+/* Inserts an empty block. */
 static bool open_block(struct rank_index *ranks, uint32_t at)
 {
     struct rank_block *block = ensure_capacity(ranks) ? calloc(1, sizeof *block) : NULL;
@@ -115,7 +116,7 @@ static void close_block(struct rank_index *ranks, uint32_t at)
     ranks->count--;
 }
 
-/* What a block has from `first` on comes to the end of another one. */
+/* Moves the entries from index `first` onwards to the end of another block. */
 static void hand_over(struct rank_index *ranks, struct rank_block *from, uint32_t first,
                       struct rank_block *to)
 {
@@ -138,7 +139,8 @@ static bool split(struct rank_index *ranks, uint32_t at)
     return true;
 }
 
-/* A block with the next one; false: they have too many, or there is none. */
+/* Merges a block with the next. Returns false if there is none, or the result would be too
+ * large. */
 static bool join(struct rank_index *ranks, uint32_t at)
 {
     if (at + 1 >= ranks->count || ranks->blocks[at]->count + ranks->blocks[at + 1]->count > JOINED)

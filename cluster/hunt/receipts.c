@@ -84,7 +84,7 @@ void receipts_insert(struct receipts *receipts, uint32_t *head, const struct rec
     receipts_push(receipts, link, receipt);
 }
 
-/* Treasures of different hunts may share a mark, as those far apart in one may. */
+/* Treasures may share a bit, if they are in different hunts or their numbers are far apart. */
 static uint32_t mark_of(uint16_t hunt, uint16_t treasure)
 {
     return (treasure + hunt * UINT32_C(67)) % RECEIPTS_MARKS;

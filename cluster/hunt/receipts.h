@@ -1,10 +1,10 @@
 /* cluster/hunt/receipts.h -- The receipts of accepted claims, kept as long as the hunt.
  *
- * One array of fixed capacity, in the order of the log; each player's receipts are a chain in it,
- * the highest seq first. A chain is held by its head, a reference that is 0 when there is none.
+ * A fixed-capacity array in log order. Each player's receipts form a linked list in it, highest seq
+ * first. A reference is an index plus 1; 0 means none.
  *
- * Whoever looks for the claims on one treasure passes over blocks that have none: each block has a
- * few marks, of which a treasure's receipts set one. */
+ * Each block has a small filter in which a receipt sets its treasure's bit, so that a scan for one
+ * treasure can skip blocks. */
 #ifndef CAIRN_CLUSTER_HUNT_RECEIPTS_H
 #define CAIRN_CLUSTER_HUNT_RECEIPTS_H
 
@@ -22,22 +22,22 @@ struct receipt {
     uint32_t content; /* window_content of the action */
     uint32_t points;
     uint32_t version;
-    uint32_t final_after; /* won, lost: epochs from that of the hlc to the one that settled it */
+    uint32_t final_after; /* won, lost: epochs from the claim's to the one that settled it */
     uint32_t next;        /* reference to the next lower seq; 0: none */
     uint16_t treasure;
     uint8_t outcome; /* enum outcome: found, pending, won or lost */
-    uint8_t voided;  /* found, won: it does not count any more */
-    uint32_t player; /* whose it is: his slot */
+    uint8_t voided;  /* found, won: voided by a correction */
+    uint32_t player; /* the owner's slot */
 };
 
-/* So many receipts make a block. */
+/* Receipts per block. */
 #define RECEIPTS_BLOCK UINT32_C(512)
 #define RECEIPTS_MARKS 512
 struct receipts_marks {
     uint64_t words[RECEIPTS_MARKS / 64];
 };
 
-/* Found or won, and not voided: its treasure is his, and its points count. */
+/* Returns true if the claim is found or won and not voided, so its treasure and points count. */
 bool receipt_stands(const struct receipt *receipt);
 
 struct receipts {
@@ -48,36 +48,37 @@ struct receipts {
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* STATUS_NO_MEMORY. */
+/* May return STATUS_NO_MEMORY. */
 MUST_USE enum status receipts_init(struct receipts *receipts, uint32_t capacity);
 void receipts_fini(struct receipts *receipts);
 
 bool receipts_full(const struct receipts *receipts);
 
-/* NULL for reference 0. Walk a chain by receipt->next. */
+/* Returns NULL for reference 0. Follow receipt->next to walk a chain. */
 const struct receipt *receipts_at(const struct receipts *receipts, uint32_t reference);
 
 /* The receipt of this seq in a chain, or NULL. */
 const struct receipt *receipts_find(const struct receipts *receipts, uint32_t head, uint32_t seq);
 
-/* Reference to the receipt of this seq in a chain; 0: it has none. */
+/* Returns the reference to the receipt of this seq in a chain, or 0. */
 uint32_t receipts_seek(const struct receipts *receipts, uint32_t head, uint32_t seq);
 
-/* The receipt of a reference that is not 0, to be settled: seq and next must stay. */
+/* Returns a receipt for modification. The reference must not be 0; `seq` and `next` must not
+ * change. */
 struct receipt *receipts_open(struct receipts *receipts, uint32_t reference);
 
-/* Store a copy in a chain; there must be room. push: its seq is above all in the chain, which is
- * not looked at; insert: no receipt of this seq is in it. */
+/* These add a copy to a chain; the array must not be full. receipts_push assumes that the seq is
+ * the highest in the chain, and receipts_insert only that it is new. */
 void receipts_push(struct receipts *receipts, uint32_t *head, const struct receipt *receipt);
 void receipts_insert(struct receipts *receipts, uint32_t *head, const struct receipt *receipt);
 
-/* Says which player's it is, and marks its block with its treasure, which is one of this hunt. */
+/* Sets the receipt's owner, and adds its treasure in `hunt` to the block's filter. */
 void receipts_own(struct receipts *receipts, uint32_t reference, uint32_t player, uint16_t hunt);
-/* False: the block that has the receipt of this place (from 0) has none on the treasure. */
+/* Returns false if the block that contains index `place` has no receipt for the treasure. */
 bool receipts_may_have(const struct receipts *receipts, uint32_t place, uint16_t hunt,
                        uint16_t treasure);
 
-/* The same for many treasures at once: `marks` has those of each. */
+/* The same test for many treasures at once, each added to `marks` by receipts_mark. */
 void receipts_mark(struct receipts_marks *marks, uint16_t hunt, uint16_t treasure);
 bool receipts_may_share(const struct receipts *receipts, uint32_t place,
                         const struct receipts_marks *marks);

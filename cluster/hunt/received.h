@@ -1,7 +1,8 @@
-/* cluster/hunt/received.h -- How many of each emoji the players of a range have received.
+/* cluster/hunt/received.h -- Per-emoji counts of the reactions that a range's players have
+ * received.
  *
- * One array of fixed capacity; a player's counts are a chain in it, in the order in which he got
- * each emoji first. A chain is held by its head, a reference that is 0 when there is none. */
+ * A fixed-capacity array in which each player's counts form a linked list, in order of first
+ * receipt. A reference is an index plus 1; 0 means none. */
 #ifndef CAIRN_CLUSTER_HUNT_RECEIVED_H
 #define CAIRN_CLUSTER_HUNT_RECEIVED_H
 
@@ -13,7 +14,7 @@
 #include "cluster/base/status.h"
 
 struct received_emoji {
-    uint32_t count; /* stops at UINT32_MAX */
+    uint32_t count; /* saturates */
     uint32_t next;  /* reference; 0: none */
     uint16_t emoji; /* its number in the hunt */
 };
@@ -25,15 +26,15 @@ struct received {
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* STATUS_NO_MEMORY. */
+/* May return STATUS_NO_MEMORY. */
 MUST_USE enum status received_init(struct received *received, uint32_t capacity);
 void received_fini(struct received *received);
 
-/* NULL for reference 0. Walk a chain by ->next. */
+/* Returns NULL for reference 0. Follow ->next to walk a chain. */
 const struct received_emoji *received_at(const struct received *received, uint32_t reference);
 
-/* Adds to a player's count of an emoji. False: it would be his first of that kind, and there is no
- * room for it; nothing has changed. */
+/* Adds to a player's count of an emoji. Returns false, changing nothing, if the emoji is new for
+ * the player and the array is full. */
 bool received_add(struct received *received, uint32_t *head, uint16_t emoji, uint32_t count);
 
 #endif

@@ -5,8 +5,8 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 
-/* Client times and those of a hunt file may be any number of milliseconds, far beyond what
- * microseconds can hold: sums and products stop at the ends of the scale. */
+/* Client times and the times in a hunt file can overflow when converted to microseconds, so the
+ * arithmetic saturates. */
 #define US_PER_MS 1000
 
 static int64_t us_from_ms(int64_t ms)
@@ -18,7 +18,7 @@ static int64_t us_from_ms(int64_t ms)
     return ms * US_PER_MS;
 }
 
-/* a - b. */
+/* Returns a - b, saturating. */
 static int64_t difference(int64_t a, int64_t b)
 {
     if (b < 0 && a > INT64_MAX + b)
@@ -28,7 +28,7 @@ static int64_t difference(int64_t a, int64_t b)
     return a - b;
 }
 
-/* t has 52 bits. */
+/* `t_us` has 52 bits, so the cast is safe. */
 static bool is_before(uint64_t t_us, int64_t moment_ms)
 {
     return (int64_t)t_us < us_from_ms(moment_ms);
@@ -39,9 +39,10 @@ static uint64_t passed_us(uint64_t t_us, uint64_t since_us)
     return t_us > since_us ? t_us - since_us : 0;
 }
 
-/* The moment that speed and rate go by: t, or where the hunt says so the player's own time, not
- * later than t and not older than claim_ttl_ms. What waited in a queue is then judged as if it had
- * come when it was made; who lies about it gains claim_ttl_ms once, as neither runs backwards. */
+/* Returns the time used for the speed and rate checks: the stamp's time t or, with `timing:
+ * player`, the player's own time, clamped to [t - claim_ttl_ms, t]. Queued actions are then judged
+ * as if they had arrived when they were made. A player who lies gains claim_ttl_ms only once,
+ * because neither check's clock runs backwards. */
 static uint64_t pace_us(const struct trial *trial)
 {
     const struct definition *definition = trial->hunt->definition;
@@ -56,8 +57,9 @@ static uint64_t pace_us(const struct trial *trial)
     return (uint64_t)bounded < trial->t_us ? (uint64_t)bounded : trial->t_us;
 }
 
-/* Line 3. A token is per_ms x 1000 units, a microsecond brings `claims` of them, and a full bucket
- * has `claims` tokens. When a version changes the rate, the units stay, up to what is full now. */
+/* Rule 3: a token bucket. A token is per_ms x 1000 units, each microsecond adds `claims` units, and
+ * a full bucket holds `claims` tokens. When a version changes the rate, the units are kept, up to
+ * the new maximum. */
 _Static_assert(UINT64_C(1000) * RATE_CLAIMS_MAX * RATE_PER_MS_MAX < UINT64_MAX / 2,
                "a full bucket and as much again fit in 64 bits");
 
@@ -69,7 +71,7 @@ static bool take_token(const struct trial *trial, uint64_t now_us, struct bucket
     const uint64_t full = token * definition->rate_claims;
     uint64_t units = full;
     if (player->has_bucket) {
-        /* After per_ms any bucket is full; before that the product is small. */
+        /* Any bucket is full after per_ms; before that, the product cannot overflow. */
         const uint64_t passed = passed_us(now_us, player->bucket.at_us);
         const uint64_t brought = passed < token ? passed * definition->rate_claims : full;
         units = player->bucket.units < full ? player->bucket.units + brought : full;
@@ -85,7 +87,7 @@ static bool take_token(const struct trial *trial, uint64_t now_us, struct bucket
     return true;
 }
 
-/* Line 4. OUTCOME_NONE: the client's clock will do. */
+/* Rule 4. Returns OUTCOME_NONE if the client's time is acceptable. */
 static enum outcome judge_clock(const struct definition *definition, int64_t time_ms, uint64_t t_us)
 {
     const int64_t ahead_us = difference(us_from_ms(time_ms), (int64_t)t_us);
@@ -97,7 +99,7 @@ static enum outcome judge_clock(const struct definition *definition, int64_t tim
     return OUTCOME_NONE;
 }
 
-/* Line 5. */
+/* Rule 5. */
 static enum outcome judge_reaction(const struct definition *definition, const struct action *action)
 {
     if (player_id_equal(&action->player, &action->to))
@@ -109,7 +111,7 @@ static enum outcome judge_reaction(const struct definition *definition, const st
     return OUTCOME_INVALID;
 }
 
-/* Line 6. */
+/* Rule 6. */
 static bool is_too_fast(const struct trial *trial, uint64_t now_us, const struct spot *here)
 {
     const struct definition *definition = trial->hunt->definition;
@@ -151,7 +153,7 @@ bool rules_hunt_open(const struct definition *definition, uint64_t t_us)
     return !definition->has_closes_at || is_before(t_us, definition->closes_at_ms);
 }
 
-/* Line 7: what a treasure that is open to the player has for him; a lower class decides. */
+/* Rule 7: the state of a treasure that is open to the player. The lowest class wins. */
 enum candidate_class {
     CLASS_FREE,
     CLASS_SOLD_OUT,
@@ -201,7 +203,7 @@ static struct rules_candidate candidate_of(const struct trial *trial, const stru
     };
 }
 
-/* `spot` is NULL for a claim without a place. */
+/* `spot` is NULL for a claim without a position. */
 static struct rules_candidate best_candidate(const struct trial *trial, const struct spot *spot)
 {
     const struct places *places = trial->hunt->places;
@@ -242,7 +244,7 @@ bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim)
     return false;
 }
 
-/* Line 8. */
+/* Rule 8. */
 static bool is_tap(const struct trial *trial, const struct treasure *treasure)
 {
     if (treasure->taps_count == 0)
@@ -252,7 +254,7 @@ static bool is_tap(const struct trial *trial, const struct treasure *treasure)
     return before + 1 < treasure->taps_count;
 }
 
-/* Line 9. */
+/* Rule 9. */
 static int64_t decay_base_us(const struct hunt_state *hunt, const struct treasure *treasure,
                              uint32_t epoch_ms)
 {
@@ -265,7 +267,7 @@ static int64_t decay_base_us(const struct hunt_state *hunt, const struct treasur
     return (int64_t)hlc_us(epoch_start(epoch, epoch_ms));
 }
 
-/* Both are below 2^53 us and MOMENT_MS_MAX. */
+/* The sum cannot overflow: both terms are bounded by 2^53 us or MOMENT_MS_MAX. */
 static int64_t decay_start_us(const struct hunt_state *hunt, const struct treasure *treasure,
                               uint32_t epoch_ms)
 {
@@ -288,7 +290,7 @@ uint32_t rules_points(const struct hunt_state *hunt, const struct treasure *trea
     return treasure->decay_floor;
 }
 
-/* Lines 6 to 9. */
+/* Rules 6 to 9. */
 static void judge_claim(const struct trial *trial, struct verdict *verdict)
 {
     const struct definition *definition = trial->hunt->definition;

@@ -1,5 +1,6 @@
-/* cluster/hunt/rules.h -- Judging one new action: lines 2 to 9 of "How an action is judged"
- * (docs/hunts.md). Nothing changes here: the verdict says what the engine is to write down. */
+/* cluster/hunt/rules.h -- The rules for judging a new action: rules 2 to 9 of
+ * docs/hunts.md#how-an-action-is-judged. These functions are pure; the verdict tells the engine
+ * what to record. */
 #ifndef CAIRN_CLUSTER_HUNT_RULES_H
 #define CAIRN_CLUSTER_HUNT_RULES_H
 
@@ -11,11 +12,11 @@
 #include "cluster/hunt/receipts.h"
 #include "cluster/values/action.h"
 
-/* What there is to know about an action. */
+/* The inputs for judging an action. */
 struct trial {
-    const struct hunt_state *hunt; /* it has an active version */
+    const struct hunt_state *hunt; /* must have an active version */
     const struct player *player;   /* all zeros for a newcomer */
-    const struct tap_set *taps;    /* his; all zeros for a newcomer */
+    const struct tap_set *taps;    /* the player's; all zeros for a newcomer */
     const struct receipts *receipts;
     const struct action *action;
     uint64_t t_us; /* the time of the action's hlc */
@@ -25,31 +26,32 @@ struct trial {
 struct verdict {
     enum outcome outcome;
     const struct treasure *treasure; /* found, pending, tap, already, sold_out, closed; or NULL */
-    uint32_t points;                 /* found: he gets; pending: it would bring */
-    bool took_token;                 /* of the hunt's rate; then ... */
-    struct bucket bucket;            /* ... the bucket as it is afterwards */
-    uint64_t pace_us;                /* the moment that speed and rate go by */
+    uint32_t points;                 /* found: scored; pending: scored if it wins */
+    bool took_token;                 /* a rate-limit token was taken */
+    struct bucket bucket;            /* if `took_token`: the updated bucket */
+    uint64_t pace_us;                /* the time used for the speed and rate checks */
 };
 
 void rules_judge(const struct trial *trial, struct verdict *ret_verdict);
 
-/* Whether a claim is at a limited treasure that is not sold out, whoever makes it. */
+/* Returns true if the claim matches a limited treasure that is not sold out, regardless of the
+ * player. */
 bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim);
 
-/* A treasure of the active version is open to a player when all that it requires is his ... */
+/* Returns true if the player holds every treasure that this one requires. */
 bool rules_reached(const struct definition *definition, const struct treasure *treasure,
                    struct holdings *holdings);
 
-/* ... and he has got the reactions that unlock it. */
+/* Returns true if the player has received enough reactions to unlock the treasure. */
 bool rules_unlocked(const struct treasure *treasure, const struct player *player);
 
-/* Whether t lies in the treasure's window; true when it has none. */
+/* Returns true if the treasure's window includes `t_us`, or it has no window. */
 bool rules_in_window(const struct treasure *treasure, uint64_t t_us);
 
-/* Whether the hunt has begun by t and is not over. */
+/* Returns true if the hunt has opened and not closed at `t_us`. */
 bool rules_hunt_open(const struct definition *definition, uint64_t t_us);
 
-/* What a treasure of the active version brings at t. */
+/* Returns the points of a treasure of the active version at `t_us`. */
 uint32_t rules_points(const struct hunt_state *hunt, const struct treasure *treasure,
                       uint32_t epoch_ms, uint64_t t_us);
 

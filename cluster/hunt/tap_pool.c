@@ -4,7 +4,7 @@
 
 #include "cluster/base/check.h"
 
-/* Where a set that was given back holds the reference to the next one. */
+/* The field in which a released set stores the free list's link. */
 #define LINK patterns[0].last_us
 
 enum status tap_pool_init(struct tap_pool *pool, uint32_t capacity)
@@ -40,13 +40,13 @@ struct tap_set *tap_pool_open(struct tap_pool *pool, uint32_t reference)
 
 uint32_t tap_pool_take(struct tap_pool *pool)
 {
-    const uint32_t reference = pool->given_back;
+    const uint32_t reference = pool->free_list;
     if (reference == 0) {
         CHECK(pool->count < pool->capacity);
         return ++pool->count;
     }
     struct tap_set *set = tap_pool_open(pool, reference);
-    pool->given_back = (uint32_t)set->LINK;
+    pool->free_list = (uint32_t)set->LINK;
     set->LINK = 0;
     return reference;
 }
@@ -55,6 +55,6 @@ void tap_pool_give_back(struct tap_pool *pool, uint32_t reference)
 {
     struct tap_set *set = tap_pool_open(pool, reference);
     CHECK(taps_empty(set));
-    set->LINK = pool->given_back;
-    pool->given_back = reference;
+    set->LINK = pool->free_list;
+    pool->free_list = reference;
 }

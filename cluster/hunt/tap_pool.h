@@ -1,8 +1,8 @@
-/* cluster/hunt/tap_pool.h -- The click patterns of those players of a range who have begun some:
- * most have not, and a set of patterns is large beside a player's record.
+/* cluster/hunt/tap_pool.h -- A pool of tap patterns for a range's players. Most players have none,
+ * and a set of patterns is large compared with a player's record.
  *
- * One array of fixed capacity, whose sets never move. A set is held by a reference, 0 when there is
- * none; those that were given back are a list and are taken again first. */
+ * A fixed-capacity array whose sets never move. A reference is an index plus 1; 0 means none.
+ * Released sets form a free list and are reused first. */
 #ifndef CAIRN_CLUSTER_HUNT_TAP_POOL_H
 #define CAIRN_CLUSTER_HUNT_TAP_POOL_H
 
@@ -14,23 +14,23 @@
 
 struct tap_pool {
     struct tap_set *sets; /* memory is touched as it fills */
-    uint32_t count;       /* sets behind these were never taken */
-    uint32_t given_back;  /* reference to the newest; it holds the next one's; 0: none */
+    uint32_t count;       /* high-water mark of allocated sets */
+    uint32_t free_list;   /* head of the free list; 0: empty */
     uint32_t capacity;
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* STATUS_NO_MEMORY. */
+/* May return STATUS_NO_MEMORY. */
 MUST_USE enum status tap_pool_init(struct tap_pool *pool, uint32_t capacity);
 void tap_pool_fini(struct tap_pool *pool);
 
-/* A reference to a set of zeros. At most `capacity` may be taken at a time. */
+/* Allocates a zeroed set, and returns its reference. At most `capacity` may be in use at a time. */
 uint32_t tap_pool_take(struct tap_pool *pool);
 
-/* The set must be empty: all its patterns are forgotten. */
+/* The set must be empty. */
 void tap_pool_give_back(struct tap_pool *pool, uint32_t reference);
 
-/* The set of a reference that is taken; open: to be changed. */
+/* These return an allocated set; tap_pool_open returns it for modification. */
 const struct tap_set *tap_pool_at(const struct tap_pool *pool, uint32_t reference);
 struct tap_set *tap_pool_open(struct tap_pool *pool, uint32_t reference);
 

@@ -4,7 +4,7 @@
 
 #include "cluster/base/check.h"
 
-/* Older than this no click counts, whatever a later version says. */
+/* Older taps cannot count under any version of the hunt. */
 #define KEPT_US (UINT64_C(1000) * TAPS_WITHIN_MS_MAX)
 _Static_assert(KEPT_US <= UINT32_MAX, "a click's distance from the last one fits 32 bits");
 
@@ -13,7 +13,7 @@ static uint64_t since(uint64_t now_us, uint64_t then_us)
     return now_us > then_us ? now_us - then_us : 0;
 }
 
-/* Where the treasure's pattern is; TAPS_PATTERNS when there is none. */
+/* Returns the index of the treasure's pattern, or TAPS_PATTERNS. */
 static uint32_t find_pattern(const struct tap_set *set, uint16_t treasure)
 {
     uint32_t at = 0;
@@ -63,7 +63,7 @@ void taps_click(struct tap_set *set, uint16_t treasure, uint64_t t_us)
     if (at < TAPS_PATTERNS)
         pattern = set->patterns[at];
     else
-        at = TAPS_PATTERNS - 1; /* empty, or the one whose last click is oldest */
+        at = TAPS_PATTERNS - 1; /* empty, or the least recently tapped */
     add_click(&pattern, t_us);
     memmove(&set->patterns[1], &set->patterns[0], at * sizeof set->patterns[0]);
     set->patterns[0] = pattern;

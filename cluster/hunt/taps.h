@@ -1,5 +1,5 @@
-/* cluster/hunt/taps.h -- Click patterns that a player has begun and not finished: for at most
- * TAPS_PATTERNS treasures the times of his clicks. All zeros: none. */
+/* cluster/hunt/taps.h -- A player's unfinished tap patterns: the times of their taps on at most
+ * TAPS_PATTERNS treasures. All zeros means none. */
 #ifndef CAIRN_CLUSTER_HUNT_TAPS_H
 #define CAIRN_CLUSTER_HUNT_TAPS_H
 
@@ -10,35 +10,35 @@
 
 #define TAPS_PATTERNS 4
 
-/* Clicks that are kept beside the last one. With the click that is being judged they make
- * TAPS_MAX, the longest pattern, so an older one can never decide anything. */
+/* Taps kept besides the last one. With the last one and the tap being judged they make TAPS_MAX,
+ * the longest pattern, so older taps are irrelevant. */
 #define TAPS_EARLIER (TAPS_MAX - 2)
 
 struct tap_pattern {
     uint64_t last_us;
-    uint32_t before_us[TAPS_EARLIER]; /* how long before the last click, newest first */
+    uint32_t before_us[TAPS_EARLIER]; /* time before the last tap, newest first */
     uint16_t treasure;                /* its number */
-    uint8_t clicks;                   /* kept, the last one included; 0: no pattern */
+    uint8_t clicks;                   /* taps kept, including the last; 0: no pattern */
     uint8_t zero;
 };
 
-/* The patterns with the newest last click first. */
+/* The patterns, most recently tapped first. */
 struct tap_set {
     struct tap_pattern patterns[TAPS_PATTERNS];
 };
 
-/* How many of the clicks on a treasure are at most `within_ms` old at t. */
+/* Returns the number of taps on a treasure that are at most `within_ms` old at `t_us`. */
 uint32_t taps_count(const struct tap_set *set, uint16_t treasure, uint64_t t_us,
                     uint32_t within_ms);
 
-/* Adds a click. When the treasure is a fifth one, the pattern whose last click is oldest is
- * forgotten. Calls come with rising t. */
+/* Records a tap. A fifth treasure evicts the least recently tapped pattern. `t_us` must not
+ * decrease between calls. */
 void taps_click(struct tap_set *set, uint16_t treasure, uint64_t t_us);
 
-/* No pattern is begun. */
+/* Returns true if no pattern is in progress. */
 bool taps_empty(const struct tap_set *set);
 
-/* The pattern is finished. */
+/* Removes the treasure's pattern. */
 void taps_forget(struct tap_set *set, uint16_t treasure);
 
 #endif

@@ -34,7 +34,7 @@ const struct window_entry *window_coming(const struct window *window)
     return &window->entries[(window->newest + 1U) & (WINDOW_SEQS - 1)];
 }
 
-/* How many of the window's seqs are higher. */
+/* Returns the number of seqs in the window that are higher than `seq`. */
 static uint32_t count_above(const struct window *window, uint32_t seq)
 {
     uint32_t n = 0;
@@ -97,7 +97,7 @@ void window_enter(struct window *window, const struct window_judged *judged)
     } else {
         n = count_above(window, judged->seq);
         CHECK(n < WINDOW_SEQS);
-        /* Those below move down by one; in a full window the lowest falls out. */
+        /* Shift the lower entries by one; a full window evicts the lowest. */
         for (uint32_t m = full ? WINDOW_SEQS - 1 : window->count; m > n; m--)
             window->entries[ring_place(window, m)] = window->entries[ring_place(window, m - 1)];
     }

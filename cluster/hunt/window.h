@@ -1,15 +1,15 @@
-/* cluster/hunt/window.h -- What a player did last: the WINDOW_SEQS highest seqs that were judged,
+/* cluster/hunt/window.h -- A player's deduplication window: the WINDOW_SEQS highest judged seqs,
  * with their results.
  *
- * A ring, sorted by seq, the highest one at `newest`. Players number their actions upwards, so a
- * new action nearly always goes to the front, which costs one write; one that comes out of order
- * moves those above it. All zeros: empty.
+ * A ring sorted by seq, with the highest at `newest`. Seqs normally increase, so a new action
+ * almost always goes to the front with one write; an out-of-order action shifts entries. All zeros
+ * means empty.
  *
- * At SEQ_MAX nothing is above any more. So from rules 2 on (values/record.h) a window that is
- * spent, with less than a step left, begins again above SEQ_FREE_MAX, empty. It cannot begin at 1:
- * a seq that was judged and is not kept looks like one that never was, and its retry would count a
- * second time. So all up to SEQ_FREE_MAX stay used. Of those above it, one of which nothing is
- * known counts as new, as hardly any client has been there before. */
+ * No seq is above SEQ_MAX. From LEVEL_SEQ_RECOVERY, a window with less than SEQ_STEP_MAX left
+ * therefore wraps: it restarts, empty, above SEQ_FREE_MAX. It cannot restart at 1, because an
+ * evicted seq looks like an unused one, and its retry would count twice. All seqs up to
+ * SEQ_FREE_MAX therefore stay used. An unknown seq above it counts as new, since hardly any client
+ * has been there before. */
 #ifndef CAIRN_CLUSTER_HUNT_WINDOW_H
 #define CAIRN_CLUSTER_HUNT_WINDOW_H
 
@@ -19,11 +19,11 @@
 #include "cluster/base/bounds.h"
 #include "cluster/values/action.h"
 
-/* One judged action. An accepted one has a receipt, which tells what has become of it since. */
+/* One judged action. An accepted claim also has a receipt, which holds its current result. */
 struct window_entry {
     uint32_t seq;
     uint32_t content;           /* window_content of the action */
-    uint32_t hlc_high, hlc_low; /* halves, so that an entry takes 20 bytes */
+    uint32_t hlc_high, hlc_low; /* split, so that an entry takes 20 bytes */
     uint16_t treasure;
     uint8_t outcome;
     uint8_t zero;
@@ -32,44 +32,44 @@ struct window_entry {
 struct window {
     uint32_t highest; /* seq; 0: empty */
     uint8_t count;
-    uint8_t newest; /* where the highest is */
-    bool again;     /* it has begun again: receipts may lie above it */
+    uint8_t newest; /* index of the highest seq */
+    bool again;     /* it has wrapped: receipts may have higher seqs */
     uint8_t zero;
     struct window_entry entries[WINDOW_SEQS];
 };
 
-/* What of action_content is kept. */
+/* Returns the stored 32 bits of action_content. */
 uint32_t window_content(const struct action *action);
 
 uint64_t window_hlc(const struct window_entry *entry);
 
-/* The entry of the n-th highest seq, n below count. */
+/* Returns the entry of the n-th highest seq; `n` must be below `count`. */
 const struct window_entry *window_at(const struct window *window, uint32_t n);
 
-/* Where an entry above all others will be written. */
+/* Returns the entry that a new highest seq will overwrite. */
 const struct window_entry *window_coming(const struct window *window);
 
-/* NULL: this seq is not in the window. */
+/* Returns NULL if the seq is not in the window. */
 const struct window_entry *window_find(const struct window *window, uint32_t seq);
 
-/* Whether a seq may have been judged and forgotten: it lies below a full window, or out of reach of
- * one that has begun again. */
+/* Returns true if the seq may have been judged and evicted: it is below a full window, or out of
+ * reach of a wrapped one. */
 bool window_forgot(const struct window *window, uint32_t seq);
 
-/* The seq above which the player goes on. */
+/* Returns the seq that the player's next action must exceed. */
 uint32_t window_last(const struct window *window, uint32_t rules);
 
-/* Whether the window begins again with this seq, of which nothing is known. */
+/* Returns true if this unknown seq makes the window wrap. */
 bool window_begins_again(const struct window *window, uint32_t rules, uint32_t seq);
 void window_begin_again(struct window *window);
 
-/* Whether a seq is too high to be used yet. Numbers are used upwards only, so a client that begins
- * with the highest has shut its player out for good. The last SEQS_GUARDED are for whoever comes to
- * them in steps of at most SEQ_STEP_MAX: everybody else has as many left as that. */
+/* Returns true if a seq is too high to be used yet. Seqs only increase, so a client that started at
+ * the maximum would lock its player out permanently. The last SEQS_GUARDED can be reached only in
+ * steps of at most SEQ_STEP_MAX, so a player always has that many left after a large jump. */
 bool window_guards(const struct window *window, uint32_t seq);
 
-/* Enters a judged action that window_find does not find and that window_forgot does not claim;
- * the lowest gives way when the window is full. */
+/* window_enter records a judged action that is neither in the window nor evicted (window_forgot). A
+ * full window evicts its lowest seq. */
 struct window_judged {
     uint32_t seq;
     uint32_t content;

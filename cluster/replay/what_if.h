@@ -1,4 +1,4 @@
-/* cluster/replay/what_if.h -- What-if analysis: replays the logged claims under a different hunt
+/* cluster/replay/what_if.h -- The what-if analysis: replays the logged claims under another hunt
  * definition.
  *
  * The logs of all ranges are applied in lockstep, each to two states: `played`, as it really

@@ -34,6 +34,7 @@
 #define LEVEL_PROOFS         4 /* proofs of winners, signed receipts */
 #define LEVEL_CODES          4 /* treasures and claims with a `code` */
 #define LEVEL_EVENTS         4 /* the event feed, `public: [finds]` */
+#define LEVEL_AUDIT          4 /* the list of a player's corrections */
 #define LEVEL_PUBLIC_ADDRESS 4 /* members advertise `http.public` */
 
 /* Level 5. */
