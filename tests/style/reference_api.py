@@ -11,7 +11,7 @@ import json
 import re
 import sys
 import textwrap
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -268,23 +268,24 @@ def page_blocks(api: Node) -> Iterator[str]:
         yield from schema_blocks(name, schema)
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=f"Check or update {PAGE}.")
+def check_or_update(name: str, update: str, blocks: Callable[[Path], Iterable[str]]) -> int:
+    """The main program of a generator. `blocks` yields the page, given the root of the source tree."""
+    parser = argparse.ArgumentParser(description=f"Check or update {name}.")
     parser.add_argument("root", type=Path, help="the root of the source tree")
     parser.add_argument("--update", action="store_true", help="rewrite the page instead of checking it")
     arguments = parser.parse_args()
-    page = arguments.root / PAGE
-    expected = "\n\n".join(page_blocks(yaml.safe_load((arguments.root / SOURCE).read_bytes()))) + "\n"
+    page = arguments.root / name
+    expected = "\n\n".join(blocks(arguments.root)) + "\n"
     if arguments.update:
         page.write_text(expected, encoding="utf-8")
         return 0
     actual = page.read_text(encoding="utf-8") if page.exists() else ""
     if actual == expected:
         return 0
-    sys.stdout.writelines(difflib.unified_diff(actual.splitlines(True), expected.splitlines(True), PAGE, "generated"))
-    print(f"{PAGE} is stale: run `{UPDATE}` in the root of the source tree")
+    sys.stdout.writelines(difflib.unified_diff(actual.splitlines(True), expected.splitlines(True), name, "generated"))
+    print(f"{name} is stale: run `{update}` in the root of the source tree")
     return 1
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(check_or_update(PAGE, UPDATE, lambda root: page_blocks(yaml.safe_load((root / SOURCE).read_bytes()))))

@@ -1,0 +1,231 @@
+/* tests/integration/test_help.c -- cairnctl's help, suggestions and completion, and --version.
+ *
+ * No test reaches a node: CAIRN_NODE is an invalid URL, which cairnctl reports only after it has
+ * accepted the command line. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+
+#include "cluster/base/check.h"
+#include "cluster/values/levels.h"
+#include "node/ctl/command_table.h"
+#include "tests/lib/folder.h"
+
+#define EACH_COMMAND(command)                                                                      \
+    for (const struct ctl_command_info *command = ctl_commands; (command)->name != NULL;           \
+         (command)++)
+
+static char output[32768];
+
+/* Runs a shell command, and returns its exit code. `output` gets stdout and stderr. */
+PRINTF_LIKE(1, 2)
+static int run(const char *format, ...)
+{
+    char command[1024], script[1200];
+    va_list arguments;
+    va_start(arguments, format);
+    assert_in_range(vsnprintf(command, sizeof command, format, arguments), 1, sizeof command - 1);
+    va_end(arguments);
+    (void)snprintf(
+        script, sizeof script,
+        "export PATH=\"$CAIRN_BIN:$PATH\" CAIRN_NODE=invalid://; { %s; } 2>&1 </dev/null", command);
+    FILE *pipe = popen(script, "r"); /* NOLINT(cert-env33-c): our own programs */
+    assert_non_null(pipe);
+    const size_t bytes = fread(output, 1, sizeof output - 1, pipe);
+    assert_true(bytes < sizeof output - 1);
+    output[bytes] = '\0';
+    const int status = pclose(pipe);
+    assert_true(WIFEXITED(status));
+    return WEXITSTATUS(status);
+}
+
+static void assert_printed(const char *text)
+{
+    if (strstr(output, text) == NULL)
+        fail_msg("expected \"%s\" in:\n%s", text, output);
+}
+
+static void assert_fits(void)
+{
+    for (const char *line = output; *line != '\0'; line += strspn(line, "\n")) {
+        const size_t length = strcspn(line, "\n");
+        if (length > 79)
+            fail_msg("wider than 79 columns: %.*s", (int)length, line);
+        line += length;
+    }
+}
+
+static void the_overview_lists_every_command_within_79_columns(void **state)
+{
+    static const char *const forms[] = {"--help", "-h", "'-?'", "help", "help all"};
+    (void)state;
+    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
+        assert_int_equal(run("cairnctl %s", forms[i]), 0);
+        assert_fits();
+        EACH_COMMAND(command)
+        {
+            char entry[100];
+            (void)snprintf(entry, sizeof entry, "\n  %s %s", command->name, command->usage);
+            assert_printed(entry);
+            assert_printed(command->summary);
+        }
+    }
+    for (int i = 0; i < CTL_OPTIONS; i++)
+        assert_printed(ctl_options[i].name);
+}
+
+static void every_command_has_its_own_help(void **state)
+{
+    (void)state;
+    EACH_COMMAND(command)
+    {
+        char usage[100];
+        (void)snprintf(usage, sizeof usage, "Usage: cairnctl %s %s", command->name, command->usage);
+        assert_int_equal(run("cairnctl help %s", command->name), 0);
+        assert_printed(usage);
+        assert_fits();
+        char *help = strdup(output);
+        assert_int_equal(run("cairnctl %s --help", command->name), 0);
+        assert_string_equal(output, help);
+        free(help);
+    }
+    assert_int_equal(run("cairnctl help hunts"), 0);
+    assert_printed("\n  hunts put FILE ");
+}
+
+static bool is_accepted(const struct ctl_command_info *command, const struct argp_option *option)
+{
+    const char *value = option->arg == NULL                     ? ""
+                        : option == &ctl_options[CTL_SEPARATOR] ? "=,"
+                                                                : "=1";
+    const int code =
+        run("cairnctl %s %.*s %s --%s%s", command->name, 2 * command->arguments_min, "- - - ",
+            command->run == ctl_export ? "--out=unused" : "", option->name, value);
+    if (strstr(output, "does not take --") != NULL) {
+        assert_int_equal(code, 2);
+        return false;
+    }
+    assert_printed(command->run == ctl_import_hunt ? "the file is empty" : "invalid URL");
+    return true;
+}
+
+static void a_command_accepts_exactly_the_options_in_its_help(void **state)
+{
+    unsigned unlisted = 0;
+    (void)state;
+    EACH_COMMAND(command)
+    {
+        assert_int_equal(run("cairnctl help %s", command->name), 0);
+        const char *section = strstr(output, "\nOptions:\n");
+        char *help = strdup(section != NULL ? section : "");
+        for (const struct argp_option *option = &ctl_options[CTL_DRY_RUN];
+             option < &ctl_options[CTL_OPTIONS]; option++) {
+            char entry[40];
+            (void)snprintf(entry, sizeof entry, " --%s%c", option->name,
+                           option->arg != NULL ? '=' : ' ');
+            /* Each check starts a process, so unlisted options are only sampled. */
+            const bool listed = strstr(help, entry) != NULL;
+            if ((listed || unlisted++ % 8 == 0) && listed != is_accepted(command, option))
+                fail_msg("the help of `%s` is wrong about --%s", command->name, option->name);
+        }
+        free(help);
+    }
+}
+
+static void an_unknown_command_suggests_the_nearest(void **state)
+{
+    static const char *const cases[][2] = {
+        {"stauts", "unknown command `stauts`; did you mean `status`?\n"},
+        {"shard", "unknown command `shard`; did you mean `shards`?\n"},
+        {"hunt put a", "unknown command `hunt`; did you mean `hunts`?\n"},
+        {"hunts imprt a", "unknown subcommand `imprt`; did you mean `import`?\n"},
+        {"level rise", "unknown subcommand `rise`; did you mean `raise`?\n"},
+        {"dance", "unknown command `dance`\n"},
+        {"hunts burn a", "unknown subcommand `burn`\n"},
+        {"$(printf '\\377%09000d' 0)", "0000`\n"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_int_equal(run("cairnctl %s", cases[i][0]), 2);
+        assert_printed(cases[i][1]);
+        assert_int_equal(run("cairnctl help %s", cases[i][0]), 0);
+        assert_printed(cases[i][1]);
+    }
+}
+
+static void assert_completes(const char *words, const char *expected)
+{
+    assert_int_equal(run("bash -c '. \"$CAIRN_SOURCE/packaging/completion/cairnctl\"; "
+                         "_cairnctl_words %s | xargs'",
+                         words),
+                     0);
+    assert_string_equal(output, expected);
+}
+
+static void the_completion_understands_the_help(void **state)
+{
+    (void)state;
+    assert_completes("hunts", "delete get import list put\n");
+    assert_completes("drain", "NODE\n");
+    assert_completes("verify", "FILE\n");
+    assert_completes("corrections", "HUNT\n");
+}
+
+static void the_version_has_the_commit_and_the_level(void **state)
+{
+    static const char *const programs[] = {"cairnd", "cairnctl", "cairn-load"};
+    (void)state;
+    for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++) {
+        char commit[41] = "", expected[120];
+        assert_int_equal(run("%s --version", programs[i]), 0);
+        assert_int_equal(sscanf(output, "%*s %*s (commit %40[^,]", commit), 1);
+        assert_true(strcmp(commit, "unknown") == 0 || strspn(commit, "0123456789abcdef") >= 7);
+        (void)snprintf(expected, sizeof expected, "%s " CAIRN_VERSION " (commit %s, level %d)\n",
+                       programs[i], commit, RULES_NEWEST);
+        assert_string_equal(output, expected);
+    }
+}
+
+#define LOOK_UP(root)                                                                              \
+    "cmake -DROOT=\"$PWD/" root "\" -DOUTPUT=commit.c -P "                                         \
+    "\"$CAIRN_SOURCE/node/base/version.cmake\""
+
+static void the_commit_is_that_of_the_tree_itself(void **state)
+{
+    char folder[FOLDER_BYTES];
+    (void)state;
+    folder_make(folder, "version");
+    for (int commits = 0; commits < 2; commits++)
+        assert_int_equal(run("cd %s && unset $(git rev-parse --local-env-vars) && git init -q && "
+                             "git -c user.name=test -c user.email=test@localhost "
+                             "-c commit.gpgsign=false commit -q --allow-empty -m test && " LOOK_UP(
+                                 ".") " && grep $(git rev-parse --short=7 HEAD) commit.c",
+                             folder),
+                         0);
+    assert_int_equal(run("cd %s && mkdir inner && " LOOK_UP("inner") " && cat commit.c", folder),
+                     0);
+    assert_printed("\"unknown\"");
+    assert_int_equal(folder_remove(folder), 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_overview_lists_every_command_within_79_columns),
+        cmocka_unit_test(every_command_has_its_own_help),
+        cmocka_unit_test(a_command_accepts_exactly_the_options_in_its_help),
+        cmocka_unit_test(an_unknown_command_suggests_the_nearest),
+        cmocka_unit_test(the_completion_understands_the_help),
+        cmocka_unit_test(the_version_has_the_commit_and_the_level),
+        cmocka_unit_test(the_commit_is_that_of_the_tree_itself),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
