@@ -165,10 +165,10 @@ static void check_limit(bool was_limited, const struct treasure *after, uint16_t
     if (was_limited == (after->supply > 0))
         return;
     (void)snprintf(field, sizeof field, "treasures[%u].supply", (unsigned)at);
-    definition_fault(faults, field,
-                     was_limited
-                         ? "the treasure is limited in the version before; that may not change"
-                         : "the treasure is unlimited in the version before; that may not change");
+    definition_fault(
+        faults, field,
+        was_limited ? "the treasure is limited in an earlier version and must stay limited"
+                    : "the treasure is unlimited in an earlier version and must stay unlimited");
 }
 
 /* Checks a treasure that an earlier version had and the active version omits. */
@@ -181,11 +181,10 @@ static void check_return(const struct treasure *treasure, bool was_limited, uint
         return;
     }
     (void)snprintf(field, sizeof field, "treasures[%u].id", (unsigned)at);
-    definition_fault(
-        faults, field,
-        "%s was removed by an earlier version; its id is not used again until all nodes "
-        "run this program",
-        treasure->id.text);
+    definition_fault(faults, field,
+                     "%s was removed by an earlier version; its id cannot be reused until all "
+                     "nodes are upgraded",
+                     treasure->id.text);
 }
 
 void definition_check_change(const struct definition *before, const struct definition *after,
@@ -199,9 +198,10 @@ void definition_check_change(const struct definition *before, const struct defin
     if (before != NULL) {
         index_treasures(&old, before);
         if (!name_equal(&before->hunt, &after->hunt))
-            definition_fault(faults, "hunt", "is another hunt than %s", before->hunt.text);
+            definition_fault(faults, "hunt", "does not match the existing hunt %s",
+                             before->hunt.text);
         if (before->plane != after->plane)
-            definition_fault(faults, "plane", "may not change from one version to the next");
+            definition_fault(faults, "plane", "cannot change between versions");
     }
     index_names(&known, names);
 
@@ -219,7 +219,7 @@ void definition_check_change(const struct definition *before, const struct defin
     }
     if (numbers > TREASURE_NUMBERS_MAX)
         definition_fault(faults, "treasures",
-                         "all versions of the hunt together would have %u treasures; at most %d",
+                         "the hunt would have %u treasures over all its versions; at most %d",
                          numbers, TREASURE_NUMBERS_MAX);
 }
 

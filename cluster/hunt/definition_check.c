@@ -66,7 +66,7 @@ static const char *text_fault(const char *text)
     if (utf8_prefix(text, length) != length)
         return "must be UTF-8";
     if (has_control(text))
-        return "must not hold control characters";
+        return "must not contain control characters";
     return NULL;
 }
 
@@ -118,7 +118,7 @@ static void check_moment(const struct definition_position *place, const char *fi
                          int64_t moment_ms)
 {
     if (moment_ms < 0 || moment_ms > MOMENT_MS_MAX)
-        fault_at(place, field, "must lie in the years 1970 to 9999");
+        fault_at(place, field, "must be in the years 1970 to 9999");
 }
 
 static bool emoji_is_well_formed(const struct emoji *emoji)
@@ -133,7 +133,7 @@ static void check_emoji(const struct definition *definition, struct definition_f
 {
     uint16_t count = definition->emoji_count;
     if (count > EMOJI_MAX) {
-        definition_fault(faults, "reactions", "are %u; at most %d", (unsigned)count, EMOJI_MAX);
+        definition_fault(faults, "reactions", "%u items; at most %d", (unsigned)count, EMOJI_MAX);
         count = EMOJI_MAX;
     }
     for (uint16_t i = 0; i < count; i++) {
@@ -185,7 +185,7 @@ static void check_head(const struct definition *definition, struct definition_fa
     if (definition->has_frozen_at)
         check_moment(&place, "frozen_at", definition->frozen_at_ms);
     if (definition->paused_at_ms != 0 && definition->resumes == 0)
-        definition_fault(faults, "paused_at", "is of no pause");
+        definition_fault(faults, "paused_at", "is only valid in a version that ends a pause");
     check_moment(&place, "paused_at", definition->paused_at_ms);
     if (definition->has_opens_at && definition->has_closes_at &&
         definition->opens_at_ms >= definition->closes_at_ms)
@@ -194,8 +194,9 @@ static void check_head(const struct definition *definition, struct definition_fa
     check_range(&place, "claim_ttl_ms", definition->claim_ttl_ms,
                 (const int64_t[]){0, CLAIM_TTL_MS_MAX});
     if (definition->player_timing && definition->claim_ttl_ms == 0)
-        definition_fault(faults, "timing",
-                         "player needs claim_ttl_ms: older times than that do not count");
+        definition_fault(
+            faults, "timing",
+            "`player` needs claim_ttl_ms, which limits how old a player's time may be");
     check_range(&place, "clock_tolerance_ms", definition->clock_tolerance_ms,
                 (const int64_t[]){0, CLOCK_TOLERANCE_MS_MAX});
     check_range(&place, "max_speed", definition->max_speed, (const int64_t[]){0, SPEED_MAX});
@@ -223,7 +224,7 @@ static void check_place(const struct definition_position *place, const struct tr
         fault_at(place, "at.lon", "must be from -180 to 180 degrees");
 }
 
-_Static_assert(CODE_LENGTH_MAX == 24, "as the fault says");
+_Static_assert(CODE_LENGTH_MAX == 24, "the messages state this limit");
 
 static void check_code(const struct definition_position *place, const struct treasure *treasure)
 {
@@ -231,7 +232,7 @@ static void check_code(const struct definition_position *place, const struct tre
     const char *text = treasure->code.text;
     if (!code_given(&treasure->code)) {
         if (treasure->placeless)
-            fault_at(place, "code", "is missing: a treasure without a place needs one");
+            fault_at(place, "code", "is missing: a treasure without `at` needs one");
         return;
     }
     const char *end = memchr(text, 0, sizeof treasure->code.text);
@@ -251,9 +252,9 @@ static void check_site(const struct definition_position *place, const struct tre
         return;
     }
     if (treasure->x != 0 || treasure->y != 0 || treasure->radius != 0)
-        fault_at(place, "radius", "is of no place");
+        fault_at(place, "radius", "is not allowed for a treasure without `at`");
     if (treasure->shown)
-        fault_at(place, "shown", "needs a place: give `at` and `radius`");
+        fault_at(place, "shown", "needs a position: set `at` and `radius`");
 }
 
 static void check_window(const struct definition_position *place, const struct treasure *treasure)
@@ -302,9 +303,9 @@ static void check_requires(const struct definition_position *place,
         char field[24];
         (void)snprintf(field, sizeof field, "requires[%u]", (unsigned)i);
         if (treasure->requires[i] >= definition->treasure_count)
-            fault_at(place, field, "is no treasure of this hunt");
+            fault_at(place, field, "is not a treasure of this hunt");
         else if (treasure->requires[i] == at)
-            fault_at(place, field, "is the treasure itself");
+            fault_at(place, field, "refers to the treasure itself");
         for (uint16_t j = 0; j < i; j++) {
             if (treasure->requires[j] != treasure->requires[i])
                 continue;
@@ -371,8 +372,7 @@ static void check_distinct(const struct definition *definition, struct definitio
         const uint8_t bit = (uint8_t)(1u << number % 8u);
         if (number >= TREASURE_NUMBERS_MAX || (used[number / 8] & bit) != 0) {
             (void)snprintf(field, sizeof field, "treasures[%u].number", (unsigned)i);
-            definition_fault(faults, field, "must be below %d and the treasure's own",
-                             TREASURE_NUMBERS_MAX);
+            definition_fault(faults, field, "must be unique and below %d", TREASURE_NUMBERS_MAX);
             continue;
         }
         used[number / 8] |= bit;
@@ -448,7 +448,7 @@ static void walk_step(struct definition_check_walk *walk)
         char field[48];
         (void)snprintf(field, sizeof field, "treasures[%u].requires[%u]", (unsigned)at,
                        (unsigned)which);
-        definition_fault(walk->faults, field, "closes a circle: %s requires %s",
+        definition_fault(walk->faults, field, "creates a cycle: %s requires %s",
                          walk->definition->treasures[to].id.text, treasure->id.text);
     }
 }
@@ -474,9 +474,10 @@ void definition_check(const struct definition *definition, struct definition_fau
     check_head(definition, faults);
     uint16_t count = definition->treasure_count;
     if (count == 0)
-        definition_fault(faults, "treasures", "must be at least one");
+        definition_fault(faults, "treasures", "must contain at least one treasure");
     if (count > TREASURES_MAX) {
-        definition_fault(faults, "treasures", "are %u; at most %d", (unsigned)count, TREASURES_MAX);
+        definition_fault(faults, "treasures", "%u items; at most %d", (unsigned)count,
+                         TREASURES_MAX);
         count = TREASURES_MAX;
     }
     for (uint16_t i = 0; i < count; i++)

@@ -9,9 +9,10 @@
 #define CACHE_LINE 64
 
 _Static_assert(offsetof(struct player, window) + offsetof(struct window, entries) == CACHE_LINE,
-               "what every action needs is the first cache line");
-_Static_assert(offsetof(struct player, bucket) % CACHE_LINE == 0, "what few need is the last one");
-_Static_assert(sizeof(struct player) == 448, "a player costs what the budget says");
+               "the hot fields fill the first cache line");
+_Static_assert(offsetof(struct player, bucket) % CACHE_LINE == 0,
+               "the cold fields start on the last cache line");
+_Static_assert(sizeof(struct player) == 448, "a player's record matches the memory budget");
 
 _Static_assert(HUNTS_MAX <= 64, "a word has a bit for each hunt");
 

@@ -346,7 +346,7 @@ static void requirements_name_other_treasures_once(void **state)
     last->requires[15] = 19;
     assert_only_fault(definition, "treasures[19].requires[15]", "itself");
     last->requires[15] = 20;
-    assert_only_fault(definition, "treasures[19].requires[15]", "no treasure");
+    assert_only_fault(definition, "treasures[19].requires[15]", "not a treasure");
     last->requires[15] = 3;
     assert_only_fault(definition, "treasures[19].requires[15]", "twice");
     last->requires[15] = 15;
@@ -368,7 +368,7 @@ static void a_circle_of_requirements_is_found_where_it_closes(void **state)
     require_one(definition, 4, 5);
     assert_no_faults(definition);
     require_one(definition, 5, 3);
-    assert_only_fault(definition, "treasures[5].requires[0]", "circle: t3 requires t5");
+    assert_only_fault(definition, "treasures[5].requires[0]", "cycle: t3 requires t5");
     /* A second circle, through the first three. */
     require_one(definition, 2, 0);
     const struct definition_faults faults = check(definition);
@@ -386,7 +386,7 @@ static void a_chain_through_the_largest_hunt_is_no_circle(void **state)
         require_one(definition, i, (uint16_t)(i + 1));
     assert_no_faults(definition);
     require_one(definition, TREASURES_MAX - 1, 0);
-    assert_only_fault(definition, "treasures[1023].requires[0]", "circle");
+    assert_only_fault(definition, "treasures[1023].requires[0]", "cycle");
     definition_free(definition);
 }
 
@@ -403,7 +403,7 @@ static void ids_and_numbers_are_each_treasures_own(void **state)
     definition->treasures[3].number = TREASURE_NUMBERS_MAX;
     assert_only_fault(definition, "treasures[3].number", "below 4096");
     definition->treasures[3].number = definition->treasures[0].number;
-    assert_only_fault(definition, "treasures[3].number", "own");
+    assert_only_fault(definition, "treasures[3].number", "unique");
     definition_free(definition);
 }
 
