@@ -1,4 +1,4 @@
-/* tests/unit/stage.h -- A small hunt on an engine, and a clock that the test moves by hand. */
+/* tests/unit/stage.h -- A test fixture: a small hunt on an engine, with a manual clock. */
 #ifndef CAIRN_TESTS_UNIT_STAGE_H
 #define CAIRN_TESTS_UNIT_STAGE_H
 
@@ -23,10 +23,10 @@ struct stage {
     uint64_t hlc;
     uint64_t log_index;
     uint32_t version;
-    uint32_t rules; /* 0: the first */
+    uint32_t rules; /* 0: RULES_FIRST */
 };
 
-/* Treasure i is called "t<i>", lies at (1000 i, 0), reaches 10 and brings 100 + i. */
+/* Treasure i is named "t<i>", is at (1000 i, 0), has radius 10 and is worth 100 + i. */
 static inline void stage_init_for(struct stage *stage, uint16_t treasures, uint32_t players_max)
 {
     memset(stage, 0, sizeof *stage);
@@ -64,7 +64,7 @@ static inline uint64_t stage_us(const struct stage *stage)
     return (uint64_t)(STAGE_START_MS * 1000 + stage->us);
 }
 
-/* Makes the definition, as it is by now, the active version. */
+/* Activates the definition in its current form. */
 static inline void stage_activate(struct stage *stage)
 {
     const uint64_t epoch = epoch_of(hlc_from_us(stage_us(stage)), STAGE_EPOCH_MS);
@@ -78,7 +78,7 @@ static inline struct player_id stage_player(uint8_t number)
     return (struct player_id){.bytes = {0xab, number, 1}};
 }
 
-/* A click of player `player` with the present time as his own. */
+/* A claim by `player`, with the current time as the client time. */
 static inline struct action stage_claim(const struct stage *stage, uint8_t player, uint32_t seq,
                                         int32_t x, int32_t y)
 {

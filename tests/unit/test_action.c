@@ -1,5 +1,5 @@
-/* tests/unit/test_action.c -- What stands in the log must read back as what was written, and
- * nothing else may read as an action. */
+/* tests/unit/test_action.c -- Actions round-trip through their encoding, and malformed input is
+ * rejected. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -122,7 +122,7 @@ static void reactions_read_back_with_the_shortest_and_the_longest_emoji(void **s
     assert_round_trip(&action);
 }
 
-static void what_cannot_be_an_action_is_refused(void **state)
+static void invalid_actions_are_rejected(void **state)
 {
     (void)state;
     const struct action claim = a_claim(), reaction = a_reaction();
@@ -157,7 +157,7 @@ static void what_cannot_be_an_action_is_refused(void **state)
     assert_same_action(&decoded, &untouched);
 }
 
-/* Each code has one form; others are none, however long a peer makes them. */
+/* Only the normalised form of a code decodes, however long a peer makes the others. */
 static void a_code_with_separators_is_refused(void **state)
 {
     (void)state;
@@ -196,7 +196,7 @@ static void every_shorter_form_is_refused(void **state)
     }
 }
 
-/* There is one form for each action, so whatever still reads writes the same bytes. */
+/* Each action has one encoding, so anything that still decodes must encode to the same bytes. */
 static void damaged_forms_are_refused_or_are_another_action(void **state)
 {
     (void)state;
@@ -219,7 +219,7 @@ static void damaged_forms_are_refused_or_are_another_action(void **state)
     assert_in_range(still_valid, 10000, 19999);
 }
 
-static void a_writer_without_room_says_so(void **state)
+static void encoding_into_a_short_buffer_fails(void **state)
 {
     (void)state;
     const struct action actions[] = {a_claim(), a_reaction()};
@@ -265,7 +265,7 @@ static void contents_do_not_change_from_one_build_to_the_next(void **state)
     assert_true(action_content(&reaction) == UINT64_C(0x5d69cb5a0780d926));
 }
 
-static void each_outcome_has_its_word(void **state)
+static void each_outcome_has_its_name(void **state)
 {
     (void)state;
     static const char *const words[] = {
@@ -312,7 +312,7 @@ static void a_variation_selector_makes_no_other_emoji(void **state)
     assert_alike("\U0001F469\u200D\u2764\uFE0F\u200D\U0001F469",
                  "\U0001F469\u200D\u2764\u200D\U0001F469\uFE0F", true);
     assert_alike("\u2693\uFE0F", "\u2764\uFE0F", false);
-    assert_alike("\u2693", "\u2693\uFE0E", false); /* asks for the plain form */
+    assert_alike("\u2693", "\u2693\uFE0E", false); /* the text presentation selector */
     assert_alike("\u2693", "\u2693\u2693", false);
     assert_alike("\u2693\uFE0F", "\u2693\uFE0F\u2693", false);
 }
@@ -324,14 +324,14 @@ int main(void)
         cmocka_unit_test(the_layout_of_a_claim_is_fixed),
         cmocka_unit_test(claims_read_back_at_the_ends_of_their_ranges),
         cmocka_unit_test(reactions_read_back_with_the_shortest_and_the_longest_emoji),
-        cmocka_unit_test(what_cannot_be_an_action_is_refused),
+        cmocka_unit_test(invalid_actions_are_rejected),
         cmocka_unit_test(a_code_with_separators_is_refused),
         cmocka_unit_test(every_shorter_form_is_refused),
         cmocka_unit_test(damaged_forms_are_refused_or_are_another_action),
-        cmocka_unit_test(a_writer_without_room_says_so),
+        cmocka_unit_test(encoding_into_a_short_buffer_fails),
         cmocka_unit_test(the_content_is_what_was_done_and_when),
         cmocka_unit_test(contents_do_not_change_from_one_build_to_the_next),
-        cmocka_unit_test(each_outcome_has_its_word),
+        cmocka_unit_test(each_outcome_has_its_name),
         cmocka_unit_test(four_outcomes_are_accepted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

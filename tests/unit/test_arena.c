@@ -1,5 +1,5 @@
-/* tests/unit/test_arena.c -- Memory of a turn: aligned, stable until the reset, kept between turns.
- */
+/* tests/unit/test_arena.c -- Arena memory is aligned, stable until the reset, and reused between
+ * turns. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -14,7 +14,7 @@
 
 #define LARGE ((size_t)1 << 20) /* more than a block */
 
-static void every_piece_is_aligned_for_any_type(void **state)
+static void every_allocation_is_aligned_for_any_type(void **state)
 {
     (void)state;
     struct arena arena;
@@ -26,7 +26,7 @@ static void every_piece_is_aligned_for_any_type(void **state)
     arena_fini(&arena);
 }
 
-static void pieces_do_not_overlap_and_stay_as_they_are(void **state)
+static void allocations_are_disjoint_and_stable(void **state)
 {
     (void)state;
     enum { CHUNKS = 600 };
@@ -76,7 +76,7 @@ static void a_reset_frees_what_is_beyond(void **state)
     (void)arena_take(&arena, 100);
     (void)arena_take(&arena, 5 * LARGE);
     arena_reset(&arena, LARGE);
-    /* One block is left; the next turn may still ask for anything. */
+    /* One block is left; the next turn can still allocate any size. */
     assert_non_null(arena.first);
     memset(arena_take(&arena, 5 * LARGE), 1, 5 * LARGE);
     memset(arena_take(&arena, 100), 2, 100);
@@ -137,8 +137,8 @@ static void closing_an_arena_that_was_never_used_is_allowed(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_piece_is_aligned_for_any_type),
-        cmocka_unit_test(pieces_do_not_overlap_and_stay_as_they_are),
+        cmocka_unit_test(every_allocation_is_aligned_for_any_type),
+        cmocka_unit_test(allocations_are_disjoint_and_stable),
         cmocka_unit_test(a_reset_keeps_what_it_may_keep),
         cmocka_unit_test(a_reset_frees_what_is_beyond),
         cmocka_unit_test(a_turn_like_the_last_one_takes_no_new_memory),

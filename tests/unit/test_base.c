@@ -1,5 +1,5 @@
-/* tests/unit/test_base.c -- Ids, names, canonical bytes, hashes, chance, and words for what went
- * wrong: the ground that everything replicated stands on. */
+/* tests/unit/test_base.c -- The primitives of the replicated formats: ids, names, encodings,
+ * hashes, random numbers and status names. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -124,7 +124,7 @@ static void a_shorter_name_leaves_nothing_of_a_longer_one(void **state)
 
 /* ---- Bytes. */
 
-static void numbers_lie_little_end_first(void **state)
+static void numbers_are_little_endian(void **state)
 {
     (void)state;
     uint8_t data[27];
@@ -152,7 +152,7 @@ static void numbers_lie_little_end_first(void **state)
     assert_true(reader_done(&reader));
 }
 
-static void a_writer_without_room_remembers_it(void **state)
+static void a_writer_overflow_is_sticky(void **state)
 {
     (void)state;
     uint8_t data[8] = {0};
@@ -161,7 +161,7 @@ static void a_writer_without_room_remembers_it(void **state)
     put_u32(&writer, 1);
     put_u32(&writer, 2);
     assert_false(writer_ok(&writer));
-    put_u8(&writer, 3); /* would fit, but the record is spoilt already */
+    put_u8(&writer, 3); /* would fit, but the error is sticky */
     assert_false(writer_ok(&writer));
     assert_int_equal(writer.used, 4);
     assert_int_equal(data[4], 0);
@@ -289,7 +289,7 @@ static void assert_no_varint(const uint8_t *data, size_t size)
 static void longer_forms_of_a_varint_are_refused(void **state)
 {
     (void)state;
-    /* Each value once more, with an empty last byte. */
+    /* Each value again, with a redundant last byte. */
     for (size_t i = 0; i < sizeof varints / sizeof varints[0]; i++) {
         uint8_t data[11];
         struct writer writer;
@@ -336,7 +336,7 @@ static void what_reads_as_a_varint_is_written_the_same_way(void **state)
 static void hashes_are_those_of_xxh3(void **state)
 {
     (void)state;
-    /* Once in a log, a hash must never change. */
+    /* Hashes are stored in logs, so they must never change. */
     assert_true(hash_bytes("", 0) == UINT64_C(0x2d06800538d394c2));
     assert_true(hash_player(&player) == UINT64_C(0xd4dea3a4edcd015c));
     assert_true(hash_bytes(player.bytes, sizeof player.bytes) == hash_player(&player));
@@ -349,7 +349,7 @@ static void hashes_are_those_of_xxh3(void **state)
     }
 }
 
-/* The definition, in whole numbers: range r begins at the smallest x with x ranges / 65536 >= r. */
+/* The definition, in integers: range r begins at the smallest x with x ranges / 65536 >= r. */
 static void assert_slices(uint32_t ranges)
 {
     for (uint32_t range = 0; range < ranges; range++) {
@@ -383,7 +383,7 @@ static void ranges_are_slices_of_the_top_16_bits(void **state)
     assert_int_equal(hash_range(UINT64_C(65535) << 48, 1024), 1023);
 }
 
-/* ---- Chance. */
+/* ---- Random numbers. */
 
 static void a_seed_gives_the_same_numbers_everywhere(void **state)
 {
@@ -444,7 +444,7 @@ static void both_ends_of_a_span_are_drawn(void **state)
     assert_true(rng_between(&rng, UINT64_MAX, UINT64_MAX) == UINT64_MAX);
 }
 
-static void a_chance_comes_true_as_often_as_it_says(void **state)
+static void rng_chance_has_the_given_probability(void **state)
 {
     (void)state;
     struct rng rng;
@@ -488,9 +488,9 @@ static void wide_products_are_exact(void **state)
     }
 }
 
-/* ---- Words. */
+/* ---- Status names. */
 
-static void every_status_has_a_word_of_its_own(void **state)
+static void every_status_has_a_distinct_name(void **state)
 {
     (void)state;
     for (int a = STATUS_OK; a <= STATUS_UNSUPPORTED; a++) {
@@ -512,8 +512,8 @@ int main(void)
         cmocka_unit_test(players_are_ordered_by_their_bytes),
         cmocka_unit_test(a_name_has_1_to_63_small_letters_digits_and_dashes),
         cmocka_unit_test(a_shorter_name_leaves_nothing_of_a_longer_one),
-        cmocka_unit_test(numbers_lie_little_end_first),
-        cmocka_unit_test(a_writer_without_room_remembers_it),
+        cmocka_unit_test(numbers_are_little_endian),
+        cmocka_unit_test(a_writer_overflow_is_sticky),
         cmocka_unit_test(a_reader_past_the_end_fails_and_gives_zeros),
         cmocka_unit_test(bytes_of_any_size_up_to_the_end_are_taken),
         cmocka_unit_test(padding_is_zeros_up_to_the_boundary),
@@ -525,9 +525,9 @@ int main(void)
         cmocka_unit_test(a_seed_gives_the_same_numbers_everywhere),
         cmocka_unit_test(numbers_stay_below_their_bound_and_reach_it),
         cmocka_unit_test(both_ends_of_a_span_are_drawn),
-        cmocka_unit_test(a_chance_comes_true_as_often_as_it_says),
+        cmocka_unit_test(rng_chance_has_the_given_probability),
         cmocka_unit_test(wide_products_are_exact),
-        cmocka_unit_test(every_status_has_a_word_of_its_own),
+        cmocka_unit_test(every_status_has_a_distinct_name),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

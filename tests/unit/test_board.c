@@ -1,5 +1,5 @@
-/* tests/unit/test_board.c -- The board against a naive list of players: whatever is counted or
- * sorted there by brute force, the board answers alike. */
+/* tests/unit/test_board.c -- The board, compared with brute-force counting and sorting of a plain
+ * list. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -14,7 +14,7 @@
 
 #define RANGE 3
 
-/* The board and what it should know. */
+/* The board and its reference model. */
 struct world {
     struct board *board;
     struct board_entry *players; /* by slot; those with score 0 have not scored */
@@ -86,7 +86,7 @@ static int by_rank(const void *a, const void *b)
     return board_entry_compare(a, b);
 }
 
-/* Everybody, best first. The caller frees it. */
+/* Returns all players, best first. The caller frees the list. */
 static struct board_entry *naive_order(const struct world *world)
 {
     struct board_entry *order = malloc(world->count * sizeof *order + 1);
@@ -119,12 +119,12 @@ static void assert_top_is_right(const struct world *world)
 static void assert_buckets_are_right(const struct world *world)
 {
     struct board_entry *order = naive_order(world);
-    /* In pieces of several sizes, so that some end in the middle of a leaf. */
+    /* Read in batches of several sizes, so that some end in the middle of a leaf. */
     struct board_bucket list[7] = {{.score = -1}};
     uint64_t buckets = 0;
     int64_t last = -1;
     uint32_t count = 1;
-    uint32_t left = world->count; /* order[0] to order[left - 1] have not come yet */
+    uint32_t left = world->count; /* order[0] to order[left - 1] have not been seen yet */
     for (uint32_t capacity = 1; count > 0; capacity = capacity % 7 + 1) {
         count = board_buckets_after(world->board, last, list, capacity);
         assert_true(count <= capacity);
@@ -152,7 +152,7 @@ static void assert_board_is_right(const struct world *world)
     assert_buckets_are_right(world);
 }
 
-/* Points as hunts give them: often few and round (ties), sometimes many, rarely a giant leap. */
+/* Realistic points: usually small and round (ties), sometimes large, rarely huge. */
 static int64_t some_points(struct rng *rng, uint64_t kind)
 {
     switch (kind) {
@@ -214,7 +214,7 @@ static void players_beyond_the_top_list_are_ranked_as_by_hand(void **state)
     play_with(2500, 300);
 }
 
-static void an_empty_board_has_nobody(void **state)
+static void an_empty_board_has_no_players(void **state)
 {
     (void)state;
     struct world world;
@@ -277,9 +277,8 @@ static void entries_order_by_score_then_hlc_then_range_then_player(void **state)
     assert_true(board_entry_compare(&other, &best) > 0);
 }
 
-/* 2000 candidates fit; the next one cuts the list, and the early ones are out of it. */
-/* Runs of one score as long as sorting them takes in one way, one longer, and everybody; reached in
- * an order that is not the one of coming. */
+/* Runs of equal scores: the longest that insertion sort handles, one longer, and all players. The
+ * players score in a different order than they joined. */
 static void runs_of_equal_scores_are_ranked_as_by_hand(void **state)
 {
     (void)state;
@@ -304,7 +303,8 @@ static void runs_of_equal_scores_are_ranked_as_by_hand(void **state)
     }
 }
 
-static void whoever_was_cut_from_the_top_list_returns_by_scoring(void **state)
+/* 2000 candidates fit; the next one prunes the list, which drops the early ones. */
+static void a_pruned_player_returns_by_scoring(void **state)
 {
     (void)state;
     struct world world;
@@ -328,7 +328,7 @@ static void whoever_was_cut_from_the_top_list_returns_by_scoring(void **state)
     world_fini(&world);
 }
 
-static void a_full_list_that_is_cut_refuses_who_stands_below_it(void **state)
+static void a_pruned_list_rejects_entries_below_its_threshold(void **state)
 {
     (void)state;
     struct world world;
@@ -345,8 +345,8 @@ static void a_full_list_that_is_cut_refuses_who_stands_below_it(void **state)
     world_fini(&world);
 }
 
-/* An award counts from its claim, which may be older than all that brought the last in the list its
- * score. */
+/* An award has the stamp of its claim, which may be older than the stamp of the last entry in the
+ * list. */
 static void a_tie_with_the_last_of_a_cut_list_is_broken_by_the_older_stamp(void **state)
 {
     (void)state;
@@ -403,7 +403,7 @@ static void the_same_content_in_another_order_makes_the_same_board(void **state)
     world_fini(&back);
 }
 
-/* A hunt may lead its players over millions of scores; the counters they leave go back. */
+/* Players may pass through millions of scores; the counters that they leave are freed. */
 static void memory_does_not_grow_with_the_scores_passed(void **state)
 {
     (void)state;
@@ -441,7 +441,7 @@ static void correct_to(struct world *world, uint32_t slot, int64_t after, uint64
     player->hlc = change.hlc;
 }
 
-/* He is taken out, and comes back as he was. */
+/* Removes the player and adds them again unchanged. */
 static void leave_and_return(struct world *world, uint32_t slot)
 {
     const struct board_entry *player = &world->players[slot];
@@ -470,7 +470,7 @@ static void fill(const struct world *world)
     }
 }
 
-/* Most of them leave the best ones as they are known, or the list would be of no use. */
+/* Most corrections must not force a rebuild, or the top list would be pointless. */
 static void scores_that_fall_leave_the_best_players_known(void **state)
 {
     (void)state;
@@ -513,13 +513,13 @@ int main(void)
         cmocka_unit_test(one_player_is_ranked_as_by_hand),
         cmocka_unit_test(ten_players_are_ranked_as_by_hand),
         cmocka_unit_test(players_beyond_the_top_list_are_ranked_as_by_hand),
-        cmocka_unit_test(an_empty_board_has_nobody),
+        cmocka_unit_test(an_empty_board_has_no_players),
         cmocka_unit_test(players_without_a_score_count_but_are_not_in_the_top_list),
         cmocka_unit_test(of_equal_scores_the_first_to_reach_it_stands_first),
         cmocka_unit_test(entries_order_by_score_then_hlc_then_range_then_player),
         cmocka_unit_test(runs_of_equal_scores_are_ranked_as_by_hand),
-        cmocka_unit_test(whoever_was_cut_from_the_top_list_returns_by_scoring),
-        cmocka_unit_test(a_full_list_that_is_cut_refuses_who_stands_below_it),
+        cmocka_unit_test(a_pruned_player_returns_by_scoring),
+        cmocka_unit_test(a_pruned_list_rejects_entries_below_its_threshold),
         cmocka_unit_test(a_tie_with_the_last_of_a_cut_list_is_broken_by_the_older_stamp),
         cmocka_unit_test(the_highest_score_is_counted_exactly),
         cmocka_unit_test(the_same_content_in_another_order_makes_the_same_board),

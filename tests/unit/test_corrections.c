@@ -1,5 +1,4 @@
-/* tests/unit/test_corrections.c -- What is done to players by hand: bans, adjustments, voids, and
- * where they leave somebody on the board. */
+/* tests/unit/test_corrections.c -- Bans, adjustments and voids, and their effect on the board. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -19,7 +18,7 @@ static void begin(struct stage *stage, uint16_t treasures)
     stage_activate(stage);
 }
 
-/* In an entry of its own, a second after what was before. */
+/* Applies the correction in its own entry, one second after the previous one. */
 static struct engine_corrected correct(struct stage *stage, const struct correction *wanted)
 {
     struct correction correction = *wanted;
@@ -38,7 +37,8 @@ static struct engine_corrected correct(struct stage *stage, const struct correct
     return corrected;
 }
 
-static struct engine_corrected order(struct stage *stage, enum correction_kind kind, uint8_t player)
+static struct engine_corrected correct_by_kind(struct stage *stage, enum correction_kind kind,
+                                               uint8_t player)
 {
     return correct(stage, &(struct correction){.kind = kind, .player = stage_player(player)});
 }
@@ -65,7 +65,7 @@ static struct engine_corrected void_claim(struct stage *stage, uint8_t player, u
                               .kind = CORRECTION_VOID, .player = stage_player(player), .seq = seq});
 }
 
-/* The board's places, as text: "1:100 2:50". */
+/* Returns the board as text: "1:100 2:50". */
 static const char *board_of(const struct stage *stage)
 {
     static char text[200];
@@ -100,7 +100,7 @@ static void a_score_is_cut_at_zero_and_the_sum_is_not(void **state)
     assert_string_equal(board_of(&stage), "");
     assert_true(adjust(&stage, 1, "helped", 100).score == 30);
     assert_string_equal(board_of(&stage), "1:30");
-    /* What he finds counts from where he really is. */
+    /* Further finds are added to the unclamped sum. */
     assert_true(adjust(&stage, 1, "late", -500).score == 0);
     const struct result found = stage_click(&stage, 1, 2, 1000);
     assert_int_equal(found.outcome, OUTCOME_FOUND);
@@ -128,7 +128,7 @@ static void the_same_adjustment_counts_once_and_another_under_its_key_does_not(v
     stage_fini(&stage);
 }
 
-static void a_player_has_at_most_so_many_adjustments(void **state)
+static void adjustments_per_player_are_limited(void **state)
 {
     (void)state;
     struct stage stage;
@@ -145,8 +145,8 @@ static void a_player_has_at_most_so_many_adjustments(void **state)
     stage_fini(&stage);
 }
 
-/* Whoever gives points to everybody can still ban, void and withdraw. */
-static void adjustments_leave_room_for_all_else(void **state)
+/* After adjustments have filled their share, bans, voids and withdrawals still fit. */
+static void adjustments_leave_capacity_for_other_corrections(void **state)
 {
     (void)state;
     struct stage stage;
@@ -167,7 +167,7 @@ static void adjustments_leave_room_for_all_else(void **state)
     assert_int_equal(correct(&stage, &void_first).status, STATUS_OK);
     assert_int_equal(withdraw(&stage, 0, "k7").status, STATUS_OK);
     for (uint8_t i = 0; i < player; i++)
-        assert_int_equal(order(&stage, CORRECTION_BAN, i).status, STATUS_OK);
+        assert_int_equal(correct_by_kind(&stage, CORRECTION_BAN, i).status, STATUS_OK);
     stage_fini(&stage);
 }
 
@@ -178,7 +178,7 @@ static uint64_t stamp_of(const struct stage *stage, uint8_t player)
     return page_of(stage, player)->score_hlc;
 }
 
-static void whoever_is_corrected_stands_where_he_would_have_stood(void **state)
+static void a_corrected_player_ranks_as_if_always_corrected(void **state)
 {
     (void)state;
     struct stage stage;
@@ -191,10 +191,10 @@ static void whoever_is_corrected_stands_where_he_would_have_stood(void **state)
     void_claim(&stage, 1, 2);
     assert_true(stamp_of(&stage, 1) == first);
     assert_string_equal(board_of(&stage), "1:100 2:100");
-    /* Points that are given do not make him later. */
+    /* An adjustment does not change the tie-break stamp. */
     adjust(&stage, 1, "dog", 10);
     assert_true(stamp_of(&stage, 1) == first);
-    /* Without a claim that stands it is the first gift; a debt is none. */
+    /* Without a valid claim, the stamp is that of the first positive adjustment. */
     adjust(&stage, 1, "debt", -5);
     void_claim(&stage, 1, 1);
     const uint64_t gift = stamp_of(&stage, 1);
@@ -230,7 +230,7 @@ static void a_voided_find_brings_nothing_and_can_be_found_again(void **state)
     assert_true(void_claim(&stage, 1, 1).score == 101);
     assert_int_equal(stage.engine->corrections.count, 1);
 
-    /* Its receipt stays; what he found because of it is his. */
+    /* Its receipt stays, and so do the finds that depended on it. */
     const struct result again = stage_judge(&stage, &find);
     assert_true(again.replayed && again.voided && again.outcome == OUTCOME_FOUND);
     assert_int_equal(page_of(&stage, 1)->found_count, 1);
@@ -264,7 +264,7 @@ static void what_brought_nothing_cannot_be_voided(void **state)
 
 /* --- Ban -------------------------------------------------------------------------------------- */
 
-static void the_hunt_is_over_for_whoever_is_banned(void **state)
+static void the_hunt_is_over_for_a_banned_player(void **state)
 {
     (void)state;
     struct stage stage;
@@ -272,15 +272,15 @@ static void the_hunt_is_over_for_whoever_is_banned(void **state)
     const struct action find = stage_claim(&stage, 1, 1, 0, 0);
     stage_judge(&stage, &find);
     stage_click(&stage, 2, 1, 1000);
-    const struct engine_corrected banned = order(&stage, CORRECTION_BAN, 1);
+    const struct engine_corrected banned = correct_by_kind(&stage, CORRECTION_BAN, 1);
     assert_int_equal(banned.status, STATUS_OK);
     assert_true(banned.since == stage.hlc);
-    assert_true(order(&stage, CORRECTION_BAN, 1).since == banned.since);
+    assert_true(correct_by_kind(&stage, CORRECTION_BAN, 1).since == banned.since);
     assert_string_equal(board_of(&stage), "2:101");
     assert_int_equal(board_players(engine_board(stage.engine, STAGE_HUNT)), 1);
     assert_true(page_of(&stage, 1)->banned);
 
-    /* His seq is not used up by it, and a retry finds what was stored. */
+    /* The ban does not consume the seq, and a retry gets the stored result. */
     const struct action next = stage_claim(&stage, 1, 2, 2000, 0);
     const struct result ended = stage_judge(&stage, &next);
     assert_int_equal(ended.outcome, OUTCOME_ENDED);
@@ -289,7 +289,7 @@ static void the_hunt_is_over_for_whoever_is_banned(void **state)
     assert_int_equal(page_of(&stage, 1)->last_seq, 1);
     assert_int_equal(stage_judge(&stage, &find).outcome, OUTCOME_FOUND);
 
-    assert_true(order(&stage, CORRECTION_UNBAN, 1).since == 0);
+    assert_true(correct_by_kind(&stage, CORRECTION_UNBAN, 1).since == 0);
     assert_string_equal(board_of(&stage), "2:101 1:100");
     assert_int_equal(stage_judge(&stage, &next).outcome, OUTCOME_FOUND);
     assert_string_equal(board_of(&stage), "1:202 2:101");
@@ -310,7 +310,7 @@ static void boards_of_closed_epochs_keep_what_was_corrected_since(void **state)
     const uint64_t later = epoch_start(epoch_of(end, STAGE_EPOCH_MS) + 1, STAGE_EPOCH_MS);
     adjust(&stage, 1, "dog", 20);
     void_claim(&stage, 1, 1);
-    order(&stage, CORRECTION_BAN, 1);
+    correct_by_kind(&stage, CORRECTION_BAN, 1);
     assert_true(engine_score_before(stage.engine, STAGE_HUNT, &player, end) == 201);
     assert_true(engine_known_before(stage.engine, STAGE_HUNT, &player, end));
     assert_true(engine_score_before(stage.engine, STAGE_HUNT, &player, later) == 121);
@@ -320,7 +320,7 @@ static void boards_of_closed_epochs_keep_what_was_corrected_since(void **state)
 
 /* --- Decisions -------------------------------------------------------------------------------- */
 
-static void each_correction_is_a_decision_with_all_that_is_told_of_it(void **state)
+static void each_correction_is_a_decision_with_its_details(void **state)
 {
     (void)state;
     struct stage stage;
@@ -353,14 +353,14 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_score_is_cut_at_zero_and_the_sum_is_not),
         cmocka_unit_test(the_same_adjustment_counts_once_and_another_under_its_key_does_not),
-        cmocka_unit_test(a_player_has_at_most_so_many_adjustments),
-        cmocka_unit_test(adjustments_leave_room_for_all_else),
-        cmocka_unit_test(whoever_is_corrected_stands_where_he_would_have_stood),
+        cmocka_unit_test(adjustments_per_player_are_limited),
+        cmocka_unit_test(adjustments_leave_capacity_for_other_corrections),
+        cmocka_unit_test(a_corrected_player_ranks_as_if_always_corrected),
         cmocka_unit_test(a_voided_find_brings_nothing_and_can_be_found_again),
         cmocka_unit_test(what_brought_nothing_cannot_be_voided),
-        cmocka_unit_test(the_hunt_is_over_for_whoever_is_banned),
+        cmocka_unit_test(the_hunt_is_over_for_a_banned_player),
         cmocka_unit_test(boards_of_closed_epochs_keep_what_was_corrected_since),
-        cmocka_unit_test(each_correction_is_a_decision_with_all_that_is_told_of_it),
+        cmocka_unit_test(each_correction_is_a_decision_with_its_details),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,5 @@
-/* tests/unit/test_cut.c -- An array is read as it was, whatever becomes of it meanwhile. */
+/* tests/unit/test_cut.c -- A cut returns an array's original contents, whatever changes
+ * meanwhile. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -35,7 +36,7 @@ static uint32_t at(const struct cut *cut, uint32_t number)
     return value;
 }
 
-static void a_cut_that_nobody_reads_costs_nothing(void **state)
+static void an_inactive_cut_copies_nothing(void **state)
 {
     (void)state;
     struct cut cut = {0};
@@ -75,7 +76,7 @@ static void what_is_read_is_not_copied_any_more(void **state)
     change(&cut, 3, 1);
     cut_read(&cut, 4);
     change(&cut, 3, 2);
-    /* The block of the next one is still needed. */
+    /* The next element's block is still needed. */
     assert_int_equal(at(&cut, 4), before[4]);
     change(&cut, 4, 2);
     assert_int_equal(at(&cut, 4), before[4]);
@@ -142,7 +143,7 @@ static void random_changes_never_show(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_cut_that_nobody_reads_costs_nothing),
+        cmocka_unit_test(an_inactive_cut_copies_nothing),
         cmocka_unit_test(only_the_elements_of_the_moment_are_kept),
         cmocka_unit_test(what_is_read_is_not_copied_any_more),
         cmocka_unit_test(every_size_of_element_has_its_blocks),

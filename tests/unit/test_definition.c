@@ -23,7 +23,7 @@ static struct name name_of(const char *text)
     return name;
 }
 
-/* A flat hunt of `count` treasures named t0, t1, ... that nothing is wrong with. */
+/* A valid flat hunt of `count` treasures named t0, t1, ... */
 static struct definition *plain_hunt(uint16_t count)
 {
     struct definition *definition = definition_new(count);
@@ -85,14 +85,14 @@ struct limit {
     size_t offset; /* in the definition or in its treasure 0 */
     bool of_treasure;
     uint32_t low, high;
-    bool zero_is_off; /* 0 is good although below `low` */
+    bool zero_is_off; /* 0 is valid although below `low` */
 };
 
 static void assert_limit(const struct limit *limit, uint32_t value, bool good)
 {
     struct definition *definition = plain_hunt(1);
     struct treasure *treasure = &definition->treasures[0];
-    /* Groups are whole, so that only the value in question can be at fault. */
+    /* Complete the related fields, so that only the tested value can be at fault. */
     definition->rate_claims = definition->rate_per_ms = 1;
     treasure->points = limit->offset == offsetof(struct treasure, points) ? 0 : POINTS_MAX;
     treasure->taps_count = 2;
@@ -234,13 +234,13 @@ static void utf8_is_what_rfc_3629_says(void **state)
         {"\xf0\x90\x80\x80", 4},
         {"\xf4\x8f\xbf\xbf", 4},
         {"a\x80", 1},             /* a continuation on its own */
-        {"\xc1\xbf", 0},          /* longer than needed */
-        {"\xe0\x9f\xbf", 0},      /* the same */
-        {"\xf0\x8f\xbf\xbf", 0},  /* the same */
+        {"\xc1\xbf", 0},          /* overlong */
+        {"\xe0\x9f\xbf", 0},      /* overlong */
+        {"\xf0\x8f\xbf\xbf", 0},  /* overlong */
         {"\xed\xa0\x80", 0},      /* a surrogate */
         {"\xf4\x90\x80\x80", 0},  /* above U+10FFFF */
         {"\xf5\x80\x80\x80", 0},  /* no such first byte */
-        {"ab\xe2\x82", 2},        /* cut off */
+        {"ab\xe2\x82", 2},        /* truncated */
         {"\xe2(\xa1", 0},         /* not a continuation */
         {"\xf0\x9f\x94\xa5z", 5}, /* an emoji */
     };
@@ -297,7 +297,7 @@ static void names_are_1_to_63_of_a_z_0_9_and_dash(void **state)
     definition_free(definition);
 }
 
-static void times_lie_in_order_and_in_range(void **state)
+static void times_must_be_ordered_and_in_range(void **state)
 {
     (void)state;
     struct definition *definition = plain_hunt(1);
@@ -355,11 +355,11 @@ static void requirements_name_other_treasures_once(void **state)
     definition_free(definition);
 }
 
-static void a_circle_of_requirements_is_found_where_it_closes(void **state)
+static void a_cycle_of_requirements_is_reported_where_it_closes(void **state)
 {
     (void)state;
     struct definition *definition = plain_hunt(6);
-    /* 0 -> 1 -> 2, 0 -> 2 twice reached, 3 -> 4 -> 5 -> 3 */
+    /* 0 -> 1 -> 2 and 0 -> 2 reach 2 twice; 3 -> 4 -> 5 -> 3 is a cycle. */
     require_one(definition, 0, 1);
     require_one(definition, 1, 2);
     require_one(definition, 0, 2);
@@ -369,7 +369,7 @@ static void a_circle_of_requirements_is_found_where_it_closes(void **state)
     assert_no_faults(definition);
     require_one(definition, 5, 3);
     assert_only_fault(definition, "treasures[5].requires[0]", "cycle: t3 requires t5");
-    /* A second circle, through the first three. */
+    /* A second cycle, through the first three. */
     require_one(definition, 2, 0);
     const struct definition_faults faults = check(definition);
     assert_int_equal(faults.count, 2);
@@ -378,7 +378,7 @@ static void a_circle_of_requirements_is_found_where_it_closes(void **state)
     definition_free(definition);
 }
 
-static void a_chain_through_the_largest_hunt_is_no_circle(void **state)
+static void a_chain_through_the_largest_hunt_is_not_a_cycle(void **state)
 {
     (void)state;
     struct definition *definition = plain_hunt(TREASURES_MAX);
@@ -497,7 +497,7 @@ static void a_treasure_keeps_its_number_and_no_number_is_used_again(void **state
     for (uint16_t i = 0; i < 3; i++)
         assert_int_equal(first->treasures[i].number, i);
 
-    /* t0 leaves, t2 and t1 swap places, a new one comes. */
+    /* t0 is removed, t2 and t1 swap positions, and a new one is added. */
     second->treasures[0].id = name_of("t2");
     second->treasures[1].id = name_of("t1");
     second->treasures[2].id = name_of("fresh");
@@ -516,7 +516,7 @@ static void a_treasure_keeps_its_number_and_no_number_is_used_again(void **state
     assert_string_equal(list[0].field, "treasures[0].id");
     assert_non_null(strstr(list[0].detail, "t0 was removed"));
 
-    /* It is what it was, once nobody judges otherwise. */
+    /* From level 2, it may return as the same treasure. */
     assert_int_equal(check_change_by(2, second, first, names).count, 0);
     first->treasures[0].supply = 3;
     assert_int_equal(check_change_by(2, second, first, names).count, 1);
@@ -695,7 +695,7 @@ static void assert_same_text(const char *a, const char *b)
         assert_string_equal(a, b);
 }
 
-/* By member and not by the encoding, which could leave one out on both ways. */
+/* Compares field by field, because the encoding could omit a field in both directions. */
 static void assert_same_treasure(const struct treasure *a, const struct treasure *b)
 {
     assert_string_equal(a->id.text, b->id.text);
@@ -805,8 +805,7 @@ static void the_largest_definition_fits_a_log_entry(void **state)
     definition_free(decoded);
 }
 
-/* The bytes are copied to the end of a block of their own, so that a sanitizer sees a read past
- * them. */
+/* Copies the bytes to the end of their own allocation, so that a sanitizer detects an overread. */
 static enum status decode_exactly(const uint8_t *bytes, size_t size, struct definition **ret)
 {
     uint8_t *copy = malloc(size > 0 ? size : 1);
@@ -817,7 +816,7 @@ static enum status decode_exactly(const uint8_t *bytes, size_t size, struct defi
     return status;
 }
 
-static void no_beginning_of_a_definition_is_one(void **state)
+static void every_truncated_definition_is_rejected(void **state)
 {
     (void)state;
     for (uint64_t seed = 0; seed < 20; seed++) {
@@ -849,7 +848,7 @@ static void nothing_may_follow_a_definition(void **state)
     definition_free(definition);
 }
 
-/* Whatever is accepted says the same when it is written again. */
+/* Any accepted input must encode to the same bytes again. */
 static void assert_refused_or_canonical(const uint8_t *bytes, size_t size, unsigned *accepted)
 {
     struct definition *decoded = NULL;
@@ -885,7 +884,8 @@ static void a_changed_byte_is_refused_or_says_something_else(void **state)
         free(bytes);
         definition_free(definition);
     }
-    /* Coordinates alone leave many that are good; a decoder that refuses all would pass above. */
+    /* Changed coordinates alone leave many valid inputs; a decoder that rejected everything would
+     * pass the loop above. */
     assert_true(accepted > 1000);
     assert_true(accepted < tried);
 }
@@ -995,10 +995,10 @@ int main(void)
         cmocka_unit_test(utf8_is_what_rfc_3629_says),
         cmocka_unit_test(emoji_are_few_short_and_distinct),
         cmocka_unit_test(names_are_1_to_63_of_a_z_0_9_and_dash),
-        cmocka_unit_test(times_lie_in_order_and_in_range),
+        cmocka_unit_test(times_must_be_ordered_and_in_range),
         cmocka_unit_test(requirements_name_other_treasures_once),
-        cmocka_unit_test(a_circle_of_requirements_is_found_where_it_closes),
-        cmocka_unit_test(a_chain_through_the_largest_hunt_is_no_circle),
+        cmocka_unit_test(a_cycle_of_requirements_is_reported_where_it_closes),
+        cmocka_unit_test(a_chain_through_the_largest_hunt_is_not_a_cycle),
         cmocka_unit_test(ids_and_numbers_are_each_treasures_own),
         cmocka_unit_test(half_a_group_is_a_fault),
         cmocka_unit_test(every_fault_is_counted_and_the_first_are_kept),
@@ -1008,7 +1008,7 @@ int main(void)
         cmocka_unit_test(numbers_run_out_without_a_trace),
         cmocka_unit_test(what_is_encoded_is_decoded),
         cmocka_unit_test(the_largest_definition_fits_a_log_entry),
-        cmocka_unit_test(no_beginning_of_a_definition_is_one),
+        cmocka_unit_test(every_truncated_definition_is_rejected),
         cmocka_unit_test(nothing_may_follow_a_definition),
         cmocka_unit_test(a_changed_byte_is_refused_or_says_something_else),
         cmocka_unit_test(random_changes_are_refused_or_canonical),

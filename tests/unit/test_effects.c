@@ -1,4 +1,4 @@
-/* tests/unit/test_effects.c -- The list of what shall be done. */
+/* tests/unit/test_effects.c -- The list of effects. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
-/* tests/unit/test_engine.c -- Line 1 of "How an action is judged" (window, replays, conflicts),
- * what judging leaves behind, and what happens when there is no room. The rules are in
+/* tests/unit/test_engine.c -- Rule 1 of docs/hunts.md#how-an-action-is-judged (window, retries,
+ * conflicts), the state that judging records, and full capacities. The other rules are in
  * test_rules.c. */
 #include <stdarg.h>
 #include <stddef.h>
@@ -139,7 +139,7 @@ static void a_retry_gets_the_receipt_with_the_present_score(void **state)
     struct result first = stage_judge(&stage, &action);
     stage.us += 25000000;
     stage_click(&stage, 1, 2, 1000);
-    stage_activate(&stage); /* another version judged nothing of it */
+    stage_activate(&stage); /* a new version does not affect the receipt */
     const struct result again = stage_judge(&stage, &action);
     first.replayed = true;
     first.score = 201;
@@ -198,7 +198,7 @@ static void other_content_under_a_used_seq_is_a_conflict(void **state)
     stage_fini(&stage);
 }
 
-static void a_conflict_tells_what_has_the_seq(void **state)
+static void a_conflict_returns_the_stored_result(void **state)
 {
     (void)state;
     struct stage stage;
@@ -264,7 +264,7 @@ static void the_highest_seqs_are_for_those_who_come_near_them(void **state)
     assert_true(guarded(&stage, 1, SEQ_MAX, &result));
     assert_int_equal(result.remark.last_seq, 0);
 
-    /* Whoever has used the last free one goes on from there, in steps. */
+    /* After the last unguarded seq, a player can continue in bounded steps. */
     stage_click(&stage, 1, free_max, 0);
     assert_false(guarded(&stage, 1, free_max + 1, &result));
     assert_false(guarded(&stage, 1, free_max + 65536, &result));
@@ -281,14 +281,14 @@ static void the_highest_seqs_are_for_those_who_come_near_them(void **state)
     assert_true(result.hlc == stage.hlc && result.log_index == stage.log_index);
     assert_true(guarded(&stage, 2, free_max + 1, &result));
 
-    /* A retry is none that would leave no others, wherever the player is. */
+    /* A retry is never guarded, whatever the player's highest seq. */
     stage_click(&stage, 1, free_max + 65536, NOWHERE);
     stage_click(&stage, 1, free_max + 2 * 65536, NOWHERE);
     assert_false(guarded(&stage, 1, free_max + 1, &result));
     stage_fini(&stage);
 }
 
-/* What the first programs took: the last sixteen numbers, after some low ones. */
+/* Uses some low seqs and then the last sixteen, which release 0.1.0 accepted. */
 static void use_the_last_seqs(struct stage *stage)
 {
     assert_int_equal(stage_click(stage, 1, 1, 0).outcome, OUTCOME_FOUND);
@@ -312,7 +312,7 @@ static void with_the_first_rules_no_seq_is_left_behind_the_last_one(void **state
     stage_fini(&stage);
 }
 
-static void from_rules_2_on_whoever_used_the_last_seq_goes_on_from_the_last_free_one(void **state)
+static void from_level_2_an_exhausted_window_wraps(void **state)
 {
     (void)state;
     struct stage stage;
@@ -322,7 +322,7 @@ static void from_rules_2_on_whoever_used_the_last_seq_goes_on_from_the_last_free
     use_the_last_seqs(&stage);
     stage.rules = 2;
     assert_int_equal(page_of(&stage, 1)->last_seq, SEQ_FREE_MAX);
-    /* The one that may have been judged is not judged again; it says how to go on. */
+    /* A seq that may have been judged is not judged again; the result says how to continue. */
     assert_int_equal(stage_click(&stage, 1, 2, 2000).outcome, OUTCOME_STALE);
     const struct result stale = stage_click(&stage, 1, 3, 2000);
     assert_int_equal(stale.outcome, OUTCOME_STALE);
@@ -350,13 +350,13 @@ static void what_was_judged_before_seqs_began_again_is_not_judged_a_second_time(
     stage.rules = 2;
     assert_int_equal(stage_click(&stage, 1, SEQ_FREE_MAX + 1, 2000).outcome, OUTCOME_FOUND);
 
-    /* Accepted: from their receipts, wherever they lie. */
+    /* Accepted claims are answered from their receipts, whatever their seq. */
     assert_true(stage_click(&stage, 1, 1, 0).replayed);
     assert_false(guarded(&stage, 1, SEQ_MAX, &result));
     assert_true(stage_click(&stage, 1, SEQ_MAX, 1000).replayed);
     assert_int_equal(receipt_of(&stage, 1, SEQ_MAX).points, 101);
     assert_int_equal(stage_click(&stage, 1, SEQ_MAX, 3000).outcome, OUTCOME_CONFLICT);
-    /* The others are not kept; some may be in the log already when the window begins again. */
+    /* The others are not kept; some may already be in the log when the window wraps. */
     assert_int_equal(stage_click(&stage, 1, 2, NOWHERE).outcome, OUTCOME_STALE);
     assert_true(guarded(&stage, 1, SEQ_MAX - 1, &result));
     assert_int_equal(result.remark.last_seq, SEQ_FREE_MAX + 1);
@@ -368,7 +368,7 @@ static void what_was_judged_before_seqs_began_again_is_not_judged_a_second_time(
     stage_fini(&stage);
 }
 
-/* He went up by steps the first time, so that receipts lie where he passes again. */
+/* The player climbed in steps before the wrap, so old receipts occupy some of the new seqs. */
 static void receipts_from_before_do_not_stop_a_player(void **state)
 {
     (void)state;
@@ -443,8 +443,8 @@ static void the_seventeenth_seq_pushes_the_lowest_out(void **state)
     stage_init(&stage, 8);
     stage_activate(&stage);
     fill_window(&stage);
-    stage_click(&stage, 1, 170, NOWHERE); /* 10 falls out: it was a find */
-    stage_click(&stage, 1, 180, NOWHERE); /* 20 falls out: it was none */
+    stage_click(&stage, 1, 170, NOWHERE); /* evicts 10, a find */
+    stage_click(&stage, 1, 180, NOWHERE); /* evicts 20, a miss */
 
     const struct result found = stage_click(&stage, 1, 10, 0);
     assert_true(found.replayed);
@@ -477,8 +477,8 @@ static void a_gap_inside_a_full_window_is_new(void **state)
     stage_init(&stage, 8);
     stage_activate(&stage);
     fill_window(&stage);
-    assert_int_equal(stage_click(&stage, 1, 11, 5000).outcome, OUTCOME_FOUND); /* 10 falls out */
-    assert_int_equal(stage_click(&stage, 1, 12, 6000).outcome, OUTCOME_FOUND); /* 11 falls out */
+    assert_int_equal(stage_click(&stage, 1, 11, 5000).outcome, OUTCOME_FOUND); /* evicts 10 */
+    assert_int_equal(stage_click(&stage, 1, 12, 6000).outcome, OUTCOME_FOUND); /* evicts 11 */
     assert_int_equal(stage_click(&stage, 1, 155, 7000).outcome, OUTCOME_FOUND);
     assert_int_equal(stage_click(&stage, 1, 13, NOWHERE).outcome, OUTCOME_STALE);
     /* All three finds are known by their receipts, in or below the window. */
@@ -504,7 +504,7 @@ static void what_was_stale_or_a_conflict_takes_no_place(void **state)
     stage_fini(&stage);
 }
 
-/* The window and the receipts against a list of everything, with random seqs. */
+/* Compares the window and the receipts with a complete history, using random seqs. */
 static void any_order_of_seqs_gives_what_a_complete_list_gives(void **state)
 {
     (void)state;
@@ -695,7 +695,7 @@ static void the_last_player_gets_in_and_the_next_is_refused(void **state)
     stage_fini(&stage);
 }
 
-static void without_room_for_receipts_only_finds_are_refused(void **state)
+static void with_full_receipts_only_finds_are_rejected(void **state)
 {
     (void)state;
     struct stage stage;
@@ -738,7 +738,7 @@ static void click_patterns_are_kept_and_forgotten(void **state)
     assert_int_equal(tap.outcome, OUTCOME_TAP);
     assert_int_equal(tap.treasure, 0);
     assert_true(tap.final);
-    assert_true(stage_click(&stage, 1, 1, 0).replayed); /* a retry is no click */
+    assert_true(stage_click(&stage, 1, 1, 0).replayed); /* a retry is not a tap */
     stage.us += 2000000;
     assert_int_equal(stage_click(&stage, 1, 2, 0).outcome, OUTCOME_TAP);
     stage.us += 3000001;
@@ -747,7 +747,7 @@ static void click_patterns_are_kept_and_forgotten(void **state)
     assert_int_equal(found.outcome, OUTCOME_FOUND);
     assert_true(found.score == 100);
 
-    /* Five more: the fifth takes the place of the first. */
+    /* Five more: the fifth evicts the first. */
     for (uint32_t i = 1; i < 6; i++)
         assert_int_equal(stage_click(&stage, 1, 4 + i, (int32_t)(1000 * i)).outcome, OUTCOME_TAP);
     assert_int_equal(stage_click(&stage, 1, 10, 2000).outcome, OUTCOME_TAP);
@@ -759,7 +759,7 @@ static void click_patterns_are_kept_and_forgotten(void **state)
     stage_fini(&stage);
 }
 
-/* Four unfinished patterns fit; one that is finished takes no place. */
+/* Four unfinished patterns fit; a finished one does not count. */
 static void a_finished_click_pattern_gives_its_place_back(void **state)
 {
     (void)state;
@@ -848,7 +848,7 @@ static void the_place_of_a_find_bounds_the_way_to_the_next(void **state)
     assert_int_equal(stage_click(&stage, 1, 1, 1000).outcome, OUTCOME_FOUND);
     stage.us += 9999999;
     assert_int_equal(stage_click(&stage, 1, 2, 0).outcome, OUTCOME_TOO_FAST);
-    assert_int_equal(stage_click(&stage, 1, 3, 999).outcome, OUTCOME_ALREADY); /* accepts nothing */
+    assert_int_equal(stage_click(&stage, 1, 3, 999).outcome, OUTCOME_ALREADY); /* not accepted */
     stage.us += 1;
     assert_int_equal(stage_click(&stage, 1, 4, 0).outcome, OUTCOME_FOUND);
     stage.us += 10000000;
@@ -869,7 +869,7 @@ static void the_board_follows_the_scores(void **state)
     stage_click(&stage, 1, 2, 1000);
     const uint64_t hlc = stage.hlc;
     stage.us = 6;
-    assert_int_equal(stage_click(&stage, 1, 3, 2000).outcome, OUTCOME_FOUND); /* brings nothing */
+    assert_int_equal(stage_click(&stage, 1, 3, 2000).outcome, OUTCOME_FOUND); /* worth no points */
     struct board *board = engine_board(stage.engine, STAGE_HUNT);
     assert_true(board_players(board) == 2);
     struct board_bucket buckets[2];
@@ -885,7 +885,7 @@ static void the_board_follows_the_scores(void **state)
     stage_fini(&stage);
 }
 
-static void a_page_lists_what_is_his_and_what_is_open(void **state)
+static void a_page_lists_held_and_open_treasures(void **state)
 {
     (void)state;
     struct stage stage;
@@ -926,8 +926,8 @@ static void a_page_lists_what_is_his_and_what_is_open(void **state)
     stage_fini(&stage);
 }
 
-/* Every number of a hunt in one player's hands: beyond the 64 bits of his record. */
-static void a_player_may_find_more_than_his_bits_can_hold(void **state)
+/* One player finds more treasures than the record has bits for. */
+static void a_player_may_find_more_treasures_than_the_record_has_bits(void **state)
 {
     (void)state;
     struct stage stage;
@@ -944,7 +944,7 @@ static void a_player_may_find_more_than_his_bits_can_hold(void **state)
     stage_fini(&stage);
 }
 
-/* The same actions of each player, but the players come in another order. */
+/* The same actions for each player, with the players in a different order. */
 static void play(struct stage *stage, bool backwards)
 {
     stage_init(stage, 4);
@@ -1004,8 +1004,8 @@ static void a_digest_sees_every_change(void **state)
     stage_fini(&stage);
 }
 
-/* Players whose first action this is stand in it twice, and the numbers end in, at and behind the
- * blocks in which the engine looks ahead. */
+/* New players occur twice in the entry, and the counts end inside, at and beyond the engine's
+ * prefetch blocks. */
 static void actions_of_one_entry_are_judged_as_one_by_one(void **state)
 {
     (void)state;
@@ -1102,7 +1102,8 @@ static void moments_at_the_end_of_time_are_judged(void **state)
                                           .epoch = epoch_of(moments[i], STAGE_EPOCH_MS)};
             struct result result;
             engine_judge(stage.engine, &action, &moment, &result);
-            /* Far too old at the end of time, and below it only what is before 1970. */
+            /* At the maximum time almost every claim has expired; otherwise only those before
+             * 1970. */
             const bool expired = i >= 2 ? times[j] < INT64_MAX : times[j] < -1;
             const bool found = seq == 2;
             assert_int_equal(result.outcome, expired ? OUTCOME_EXPIRED
@@ -1122,10 +1123,10 @@ int main(void)
         cmocka_unit_test(a_retry_gets_the_receipt_with_the_present_score),
         cmocka_unit_test(a_retry_of_a_miss_has_no_log_index),
         cmocka_unit_test(other_content_under_a_used_seq_is_a_conflict),
-        cmocka_unit_test(a_conflict_tells_what_has_the_seq),
+        cmocka_unit_test(a_conflict_returns_the_stored_result),
         cmocka_unit_test(the_highest_seqs_are_for_those_who_come_near_them),
         cmocka_unit_test(with_the_first_rules_no_seq_is_left_behind_the_last_one),
-        cmocka_unit_test(from_rules_2_on_whoever_used_the_last_seq_goes_on_from_the_last_free_one),
+        cmocka_unit_test(from_level_2_an_exhausted_window_wraps),
         cmocka_unit_test(what_was_judged_before_seqs_began_again_is_not_judged_a_second_time),
         cmocka_unit_test(receipts_from_before_do_not_stop_a_player),
         cmocka_unit_test(gaps_and_disorder_are_judged_as_they_come),
@@ -1140,15 +1141,15 @@ int main(void)
         cmocka_unit_test(numbers_that_cannot_be_are_refused),
         cmocka_unit_test(a_new_version_leaves_scores_and_names_as_they_are),
         cmocka_unit_test(the_last_player_gets_in_and_the_next_is_refused),
-        cmocka_unit_test(without_room_for_receipts_only_finds_are_refused),
+        cmocka_unit_test(with_full_receipts_only_finds_are_rejected),
         cmocka_unit_test(click_patterns_are_kept_and_forgotten),
         cmocka_unit_test(a_finished_click_pattern_gives_its_place_back),
         cmocka_unit_test(limited_treasures_wait_for_their_epoch),
         cmocka_unit_test(reactions_are_taken_and_wait_too),
         cmocka_unit_test(the_place_of_a_find_bounds_the_way_to_the_next),
         cmocka_unit_test(the_board_follows_the_scores),
-        cmocka_unit_test(a_page_lists_what_is_his_and_what_is_open),
-        cmocka_unit_test(a_player_may_find_more_than_his_bits_can_hold),
+        cmocka_unit_test(a_page_lists_held_and_open_treasures),
+        cmocka_unit_test(a_player_may_find_more_treasures_than_the_record_has_bits),
         cmocka_unit_test(a_digest_does_not_depend_on_the_tables_order),
         cmocka_unit_test(a_digest_sees_every_change),
         cmocka_unit_test(actions_of_one_entry_are_judged_as_one_by_one),

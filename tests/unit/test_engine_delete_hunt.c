@@ -1,6 +1,5 @@
-/* tests/unit/test_engine_delete_hunt.c -- An engine that has forgotten a hunt is one that never had
- * it.
- */
+/* tests/unit/test_engine_delete_hunt.c -- After a hunt is deleted, the engine equals one that never
+ * had it. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,8 +17,7 @@
 
 static const struct emoji fire = {.length = 4, .text = "\xf0\x9f\x94\xa5"};
 
-/* Both hunts have the same treasures: every other one limited, every fourth with a click pattern.
- */
+/* Both hunts have the same treasures: every second one is limited, and every fourth needs taps. */
 static void open_hunts(struct stage *stage, bool both)
 {
     stage_init_for(stage, 20, 60);
@@ -39,7 +37,7 @@ static void open_hunts(struct stage *stage, bool both)
                          STATUS_OK);
 }
 
-/* What organisers do to a player. */
+/* Applies an organiser's change to a player. */
 static void do_by_hand(struct stage *stage, struct rng *rng, uint16_t hunt, bool done)
 {
     const struct player_id player = stage_player((uint8_t)rng_below(rng, PLAYERS));
@@ -69,7 +67,7 @@ static void do_by_hand(struct stage *stage, struct rng *rng, uint16_t hunt, bool
         engine_correct(stage->engine, &correction, &moment, &corrected);
 }
 
-/* The same actions; those of the hunt that goes are judged only where it is. */
+/* Plays the same actions; those of the hunt to be deleted only if the engine has it. */
 static void play_on(struct stage *stage, uint64_t seed, bool both)
 {
     struct rng rng;
@@ -95,7 +93,7 @@ static void play_on(struct stage *stage, uint64_t seed, bool both)
     }
 }
 
-/* Nobody has won, and reactions arrive with those who are known. */
+/* Settles without winners, and delivers reactions to known players. */
 static void settle(struct stage *stage)
 {
     const uint64_t open = epoch_of(hlc_from_us(stage_us(stage)), STAGE_EPOCH_MS);
@@ -133,7 +131,7 @@ static void what_is_left_is_as_if_it_had_never_been_there(void **state)
         assert_int_equal(engine_players(with.engine), engine_players(never.engine));
         assert_int_equal(engine_receipts(with.engine), engine_receipts(never.engine));
         assert_true(engine_digest(with.engine) == engine_digest(never.engine));
-        /* And it goes on like that. */
+        /* They stay equal as play continues. */
         play_on(&with, seed + 200, false);
         play_on(&never, seed + 200, false);
         settle(&with);
@@ -145,7 +143,7 @@ static void what_is_left_is_as_if_it_had_never_been_there(void **state)
     }
 }
 
-/* Results of this turn and pages still name treasures of it, and nothing else needs its memory. */
+/* This turn's results and pages still point to its treasure names; the rest can be freed. */
 static void what_a_stripped_engine_named_can_still_be_read(void **state)
 {
     (void)state;
@@ -163,7 +161,7 @@ static void what_a_stripped_engine_named_can_still_be_read(void **state)
     assert_null(stage.engine->names.cells);
     assert_null(stage.engine->decisions.list);
     assert_null(stage.engine->corrections.texts);
-    /* More than once: a snapshot may have held it back. */
+    /* Stripping is idempotent: a snapshot may have delayed it. */
     engine_strip(stage.engine);
     stage_fini(&stage);
 }

@@ -1,5 +1,5 @@
-/* tests/unit/test_engine_events.c -- What happened to a range's players is told in the order of its
- * log, each time the same, whatever came later. */
+/* tests/unit/test_engine_events.c -- Events are returned in log order, and never change
+ * afterwards. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -12,10 +12,10 @@
 #define CAPACITY 64
 
 static struct engine_event_place places[CAPACITY];
-static struct hunt_event told[CAPACITY];
+static struct hunt_event decoded[CAPACITY];
 static struct hunt_event_texts texts[CAPACITY];
 
-/* One limited treasure, t0, and two that everybody finds. */
+/* One limited treasure, t0, and two unlimited ones. */
 static void begin(struct stage *stage, uint32_t rules)
 {
     stage_init(stage, 3);
@@ -48,7 +48,7 @@ static void correct(struct stage *stage, enum correction_kind kind, uint8_t play
     assert_int_equal(corrected.status, STATUS_OK);
 }
 
-/* The player's claim on t0 wins, all others on it lose; an epoch later. */
+/* An epoch later, the player's claim on t0 wins and all others lose. */
 static void settle(struct stage *stage, uint8_t player, uint32_t seq)
 {
     const uint64_t through = epoch_of(hlc_from_us(stage_us(stage)), STAGE_EPOCH_MS);
@@ -69,7 +69,7 @@ static void settle(struct stage *stage, uint8_t player, uint32_t seq)
     stage->hlc += 10;
 }
 
-static struct engine_events ask(uint64_t after, uint32_t capacity)
+static struct engine_events request(uint64_t after, uint32_t capacity)
 {
     return (struct engine_events){.hunt = STAGE_HUNT,
                                   .types = HUNT_EVENTS_ALL,
@@ -83,9 +83,9 @@ static struct engine_events ask(uint64_t after, uint32_t capacity)
 static void read_all(const struct stage *stage, const struct engine_events *events)
 {
     for (uint32_t i = 0; i < events->count; i++) {
-        engine_read_event(stage->engine, &places[i], &texts[i], &told[i]);
-        assert_true(told[i].hlc == places[i].hlc);
-        assert_int_equal(told[i].range, STAGE_RANGE);
+        engine_read_event(stage->engine, &places[i], &texts[i], &decoded[i]);
+        assert_true(decoded[i].hlc == places[i].hlc);
+        assert_int_equal(decoded[i].range, STAGE_RANGE);
     }
 }
 
@@ -97,19 +97,19 @@ static const char *line_of(const struct engine_events *events)
     text[0] = '\0';
     for (uint32_t i = 0; i < events->count; i++)
         used += (size_t)snprintf(text + used, sizeof text - used, "%s%s %u %+d", i > 0 ? ", " : "",
-                                 hunt_event_name(told[i].type), (unsigned)told[i].player.bytes[1],
-                                 (int)told[i].points);
+                                 hunt_event_name(decoded[i].type),
+                                 (unsigned)decoded[i].player.bytes[1], (int)decoded[i].points);
     return text;
 }
 
-static const char *first_told(const struct stage *stage, struct engine_events *events)
+static const char *first_events(const struct stage *stage, struct engine_events *events)
 {
     engine_first_events(stage->engine, events);
     read_all(stage, events);
     return line_of(events);
 }
 
-/* Two claim t0, one finds t1; then all that can be done by hand. */
+/* Two players claim t0 and one finds t1; then every kind of correction follows. */
 static void play(struct stage *stage)
 {
     stage_click(stage, 1, 1, 0);
@@ -127,30 +127,30 @@ static void play(struct stage *stage)
     "pending 1 +0, pending 2 +0, found 2 +101, won 1 +100, lost 2 +0, voided 2 -101, "             \
     "adjusted 1 +20, adjusted 1 -20, banned 2 +0, unbanned 2 +0"
 
-static void all_that_happened_is_told_as_it_was(void **state)
+static void events_are_returned_as_they_happened(void **state)
 {
     (void)state;
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
-    struct engine_events events = ask(0, CAPACITY);
-    assert_string_equal(first_told(&stage, &events), ALL);
+    struct engine_events events = request(0, CAPACITY);
+    assert_string_equal(first_events(&stage, &events), ALL);
     assert_true(events.through == UINT64_MAX);
-    assert_int_equal(told[0].seq, 1);
-    assert_int_equal(told[0].version, 1);
-    assert_int_equal(told[3].place, 1);
-    assert_int_equal(told[3].uncertainty_us, 7);
-    assert_true(told[3].claim_hlc == told[0].hlc);
-    assert_true(told[3].epoch == epoch_of(told[3].hlc, STAGE_EPOCH_MS));
-    assert_int_equal(told[5].seq, 2);
-    assert_int_equal(told[5].treasure, 1);
-    assert_string_equal(told[7].texts->key.text, "dog");
-    assert_string_equal(told[7].texts->reason.by, "mia");
-    assert_null(told[0].texts);
+    assert_int_equal(decoded[0].seq, 1);
+    assert_int_equal(decoded[0].version, 1);
+    assert_int_equal(decoded[3].place, 1);
+    assert_int_equal(decoded[3].uncertainty_us, 7);
+    assert_true(decoded[3].claim_hlc == decoded[0].hlc);
+    assert_true(decoded[3].epoch == epoch_of(decoded[3].hlc, STAGE_EPOCH_MS));
+    assert_int_equal(decoded[5].seq, 2);
+    assert_int_equal(decoded[5].treasure, 1);
+    assert_string_equal(decoded[7].texts->key.text, "dog");
+    assert_string_equal(decoded[7].texts->reason.by, "mia");
+    assert_null(decoded[0].texts);
     stage_fini(&stage);
 }
 
-static void pieces_of_any_size_are_the_whole(void **state)
+static void pages_of_any_size_cover_all_events(void **state)
 {
     (void)state;
     struct stage stage;
@@ -161,7 +161,7 @@ static void pieces_of_any_size_are_the_whole(void **state)
             uint32_t count = 0;
             uint64_t after = 0;
             while (after != UINT64_MAX) {
-                struct engine_events events = ask(after, capacity);
+                struct engine_events events = request(after, capacity);
                 events.looks = looks;
                 engine_first_events(stage.engine, &events);
                 assert_true(events.count <= capacity);
@@ -177,22 +177,22 @@ static void pieces_of_any_size_are_the_whole(void **state)
     stage_fini(&stage);
 }
 
-static void only_what_is_asked_for_is_told(void **state)
+static void filters_select_the_events(void **state)
 {
     (void)state;
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
-    struct engine_events events = ask(0, CAPACITY);
+    struct engine_events events = request(0, CAPACITY);
     events.types = UINT32_C(1) << HUNT_EVENT_WON | UINT32_C(1) << HUNT_EVENT_VOIDED;
-    assert_string_equal(first_told(&stage, &events), "won 1 +100, voided 2 -101");
-    const uint64_t won = told[0].hlc, voided = told[1].hlc;
-    events = ask(won, CAPACITY);
+    assert_string_equal(first_events(&stage, &events), "won 1 +100, voided 2 -101");
+    const uint64_t won = decoded[0].hlc, voided = decoded[1].hlc;
+    events = request(won, CAPACITY);
     events.before = voided;
-    assert_string_equal(first_told(&stage, &events), "lost 2 +0");
-    events = ask(0, CAPACITY);
+    assert_string_equal(first_events(&stage, &events), "lost 2 +0");
+    events = request(0, CAPACITY);
     events.hunt = STAGE_HUNT + 1;
-    assert_string_equal(first_told(&stage, &events), "");
+    assert_string_equal(first_events(&stage, &events), "");
     stage_fini(&stage);
 }
 
@@ -202,19 +202,19 @@ static void the_last_ones_come_in_the_same_order(void **state)
     struct stage stage;
     begin(&stage, 3);
     play(&stage);
-    struct engine_events events = ask(0, 3);
+    struct engine_events events = request(0, 3);
     engine_last_events(stage.engine, &events);
     read_all(&stage, &events);
     assert_string_equal(line_of(&events), "adjusted 1 -20, banned 2 +0, unbanned 2 +0");
-    events = ask(0, CAPACITY);
+    events = request(0, CAPACITY);
     engine_last_events(stage.engine, &events);
     read_all(&stage, &events);
     assert_string_equal(line_of(&events), ALL);
     stage_fini(&stage);
 }
 
-/* What was settled before there were decisions got its stamp later, and counts since then. */
-static void old_wins_are_told_with_the_epoch_that_counted_them(void **state)
+/* An award settled before LEVEL_DECISIONS has a later stamp, but keeps its original epoch. */
+static void old_wins_keep_the_epoch_that_counted_them(void **state)
 {
     (void)state;
     struct stage stage;
@@ -225,14 +225,14 @@ static void old_wins_are_told_with_the_epoch_that_counted_them(void **state)
     stage.us += 5 * STAGE_EPOCH_MS * 1000;
     const uint64_t raised = hlc_from_us(stage_us(&stage));
     assert_true(engine_raise(stage.engine, 3, raised, 200) > raised);
-    struct engine_events events = ask(0, CAPACITY);
-    assert_string_equal(first_told(&stage, &events), "pending 1 +0, won 1 +100");
-    assert_true(told[1].hlc > raised);
-    assert_true(told[1].epoch == counted);
+    struct engine_events events = request(0, CAPACITY);
+    assert_string_equal(first_events(&stage, &events), "pending 1 +0, won 1 +100");
+    assert_true(decoded[1].hlc > raised);
+    assert_true(decoded[1].epoch == counted);
     stage_fini(&stage);
 }
 
-/* Blocks without anything of the hunt are passed over at one look each. */
+/* Skipping a block without receipts of the hunt costs one visit. */
 static void another_hunts_claims_cost_little(void **state)
 {
     (void)state;
@@ -250,8 +250,8 @@ static void another_hunts_claims_cost_little(void **state)
         assert_int_equal(stage_judge(&stage, &action).outcome, OUTCOME_FOUND);
     }
     stage_click(&stage, 1, 1, 1000);
-    struct engine_events events = ask(0, CAPACITY);
-    assert_string_equal(first_told(&stage, &events), "found 1 +101");
+    struct engine_events events = request(0, CAPACITY);
+    assert_string_equal(first_events(&stage, &events), "found 1 +101");
     assert_in_range(events.looks, 1000 - 2000 % 512 - 10, 1000);
     stage_fini(&stage);
 }
@@ -259,11 +259,11 @@ static void another_hunts_claims_cost_little(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(all_that_happened_is_told_as_it_was),
-        cmocka_unit_test(pieces_of_any_size_are_the_whole),
-        cmocka_unit_test(only_what_is_asked_for_is_told),
+        cmocka_unit_test(events_are_returned_as_they_happened),
+        cmocka_unit_test(pages_of_any_size_cover_all_events),
+        cmocka_unit_test(filters_select_the_events),
         cmocka_unit_test(the_last_ones_come_in_the_same_order),
-        cmocka_unit_test(old_wins_are_told_with_the_epoch_that_counted_them),
+        cmocka_unit_test(old_wins_keep_the_epoch_that_counted_them),
         cmocka_unit_test(another_hunts_claims_cost_little),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

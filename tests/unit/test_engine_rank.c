@@ -1,5 +1,5 @@
-/* tests/unit/test_engine_rank.c -- Who stands near a place, while thousands play two hunts: always
- * the same as a look at everybody gives. */
+/* tests/unit/test_engine_rank.c -- Neighbour queries equal a full scan, while thousands of players
+ * play two hunts. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -39,7 +39,7 @@ static void begin(uint64_t seed)
                      STATUS_OK);
 }
 
-/* Somebody among the first `players` finds something, or nothing, or finds it again. */
+/* One of the first `players` players makes a claim: a find, a miss or a repeat. */
 static void click(uint32_t players)
 {
     const uint32_t number = (uint32_t)rng_below(&rng, players);
@@ -69,16 +69,16 @@ static uint32_t list_all(uint16_t hunt, struct board_entry all[PLAYERS])
     return count;
 }
 
-static void assert_side(const struct board_entry *said, uint32_t said_count,
+static void assert_side(const struct board_entry *listed, uint32_t listed_count,
                         const struct board_entry *expected, uint32_t count)
 {
-    assert_int_equal(said_count, count);
+    assert_int_equal(listed_count, count);
     for (uint32_t i = 0; i < count; i++)
-        assert_int_equal(by_board(&said[i], &expected[i]), 0);
+        assert_int_equal(by_board(&listed[i], &expected[i]), 0);
 }
 
-/* Around one of this range's players, or one of another range who has the same score. */
-static void ask(void)
+/* Queries around a player of this range, or one of another range with the same score. */
+static void query_neighbours(void)
 {
     static struct board_entry all[PLAYERS];
     const uint16_t hunt = (uint16_t)(STAGE_HUNT + rng_below(&rng, HUNTS));
@@ -110,13 +110,13 @@ static void neighbours_are_right_while_players_come_and_score(void **state)
             for (uint32_t i = 0; i < players / 2; i++)
                 click(players);
             for (uint32_t i = 0; i < QUERIES; i++)
-                ask();
+                query_neighbours();
         }
     }
     stage_fini(&stage);
 }
 
-/* So many changes that the order is forgotten in between. */
+/* Enough changes occur between the queries for the index to be dropped. */
 static void neighbours_are_right_after_a_long_silence(void **state)
 {
     (void)state;
@@ -124,11 +124,11 @@ static void neighbours_are_right_after_a_long_silence(void **state)
     for (uint32_t i = 0; i < 20000; i++)
         click(PLAYERS);
     for (uint32_t i = 0; i < 40; i++)
-        ask();
+        query_neighbours();
     for (uint32_t i = 0; i < 160000; i++)
         click(PLAYERS);
     for (uint32_t i = 0; i < 10; i++)
-        ask();
+        query_neighbours();
     stage_fini(&stage);
 }
 

@@ -1,5 +1,5 @@
-/* tests/unit/test_engine_scan.c -- Lists in the order of the log, of a range where another hunt is
- * played by thousands. */
+/* tests/unit/test_engine_scan.c -- Scans in log order, in a range where thousands play another
+ * hunt. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -10,9 +10,9 @@
 #include "tests/unit/stage.h"
 
 #define OTHER_HUNT (STAGE_HUNT + 1)
-#define CROWD      5000
-#define EACH       1000 /* after so many of the others one of ours comes */
-#define OURS       (CROWD / EACH)
+#define OTHERS     5000
+#define EACH       1000 /* players of the other hunt for each of ours */
+#define OURS       (OTHERS / EACH)
 
 static struct stage stage;
 static uint64_t stamps[OURS];
@@ -34,12 +34,12 @@ static struct result find(uint16_t hunt, uint32_t number, uint16_t treasure)
 static int play(void **state)
 {
     (void)state;
-    stage_init_for(&stage, 2, CROWD + OURS);
+    stage_init_for(&stage, 2, OTHERS + OURS);
     stage_activate(&stage);
     const uint64_t epoch = epoch_of(hlc_from_us(stage_us(&stage)), STAGE_EPOCH_MS);
     assert_int_equal(engine_activate(stage.engine, OTHER_HUNT, 1, &stage.definition, epoch),
                      STATUS_OK);
-    for (uint32_t i = 0; i < CROWD; i++) {
+    for (uint32_t i = 0; i < OTHERS; i++) {
         assert_int_equal(find(OTHER_HUNT, i, 0).outcome, OUTCOME_FOUND);
         if (i % EACH == EACH - 1)
             stamps[i / EACH] = find(STAGE_HUNT, i, 0).hlc;
@@ -68,8 +68,8 @@ static void scan_claims(struct engine_scan *scan)
 
 static scan_fn *const rolls[] = {scan_players, scan_claims};
 
-/* Though it may look at a few only, it comes to the end, and names each once. */
-static void small_looks_together_see_everybody(void **state)
+/* Even with a small budget, repeated scans finish and list each player once. */
+static void small_scans_together_list_every_player(void **state)
 {
     (void)state;
     for (uint32_t kind = 0; kind < 2; kind++) {
@@ -90,11 +90,11 @@ static void small_looks_together_see_everybody(void **state)
     }
 }
 
-/* One look passes over 64 players or 512 claims of others. */
-static void the_crowd_of_another_hunt_is_passed_over(void **state)
+/* One visit skips 64 players or 512 claims of the other hunt. */
+static void blocks_of_another_hunt_are_skipped(void **state)
 {
     (void)state;
-    const uint32_t enough[] = {CROWD / 64 + 2 + OURS * 64, CROWD / 512 + 2 + OURS * 512};
+    const uint32_t enough[] = {OTHERS / 64 + 2 + OURS * 64, OTHERS / 512 + 2 + OURS * 512};
     for (uint32_t kind = 0; kind < 2; kind++) {
         struct engine_scan_entry entries[OURS + 1];
         struct engine_scan scan = {
@@ -109,7 +109,7 @@ static void the_crowd_of_another_hunt_is_passed_over(void **state)
     }
 }
 
-static void a_list_ends_where_it_is_told_to(void **state)
+static void a_scan_stops_at_its_bound(void **state)
 {
     (void)state;
     for (uint32_t kind = 0; kind < 2; kind++) {
@@ -122,8 +122,8 @@ static void a_list_ends_where_it_is_told_to(void **state)
     }
 }
 
-/* As boards counted him: what he found later is left out. */
-static void a_player_is_read_as_he_was(void **state)
+/* As the boards counted the player: later finds are excluded. */
+static void a_player_is_read_as_of_an_epoch(void **state)
 {
     (void)state;
     static struct engine_holder holder;
@@ -147,10 +147,10 @@ static void a_player_is_read_as_he_was(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(small_looks_together_see_everybody),
-        cmocka_unit_test(the_crowd_of_another_hunt_is_passed_over),
-        cmocka_unit_test(a_list_ends_where_it_is_told_to),
-        cmocka_unit_test(a_player_is_read_as_he_was),
+        cmocka_unit_test(small_scans_together_list_every_player),
+        cmocka_unit_test(blocks_of_another_hunt_are_skipped),
+        cmocka_unit_test(a_scan_stops_at_its_bound),
+        cmocka_unit_test(a_player_is_read_as_of_an_epoch),
     };
     return cmocka_run_group_tests(tests, play, end);
 }

@@ -1,6 +1,6 @@
-/* tests/unit/test_geo.c -- Flat distances are exact. On the earth a radius must be right within
- * 0.5 % up to 10 km, everywhere, whether one measures on WGS 84 or on the mean sphere: both
- * references are computed here in floating point, by other formulas than those of the code. */
+/* tests/unit/test_geo.c -- Flat distances are exact. On the earth, a radius of up to 10 km must be
+ * accurate to 0.5 % everywhere, on both WGS 84 and the mean sphere. Both references are computed
+ * here in floating point, with formulas independent of the code's. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -37,8 +37,8 @@ static long double sphere_distance(struct point a, struct point b)
     return 2 * MEAN_RADIUS * asinl(sqrtl(h < 1 ? h : 1));
 }
 
-/* On WGS 84, up to some tens of km: the chord between two points of the ellipsoid and what the arc
- * is longer. */
+/* On WGS 84, up to some tens of km: the chord between two points of the ellipsoid, plus a
+ * correction for the arc. */
 static long double wgs84_distance(struct point a, struct point b)
 {
     const long double axis = 6378137.0L, flattening = 1 / 298.257223563L;
@@ -57,7 +57,7 @@ static long double wgs84_distance(struct point a, struct point b)
     return chord * (1 + chord * chord / (24 * MEAN_RADIUS * MEAN_RADIUS));
 }
 
-/* The point at a distance and bearing, on the sphere; good enough to aim with. */
+/* The point at a distance and bearing on the sphere; accurate enough to generate test points. */
 static struct point towards(struct point from, long double metres, long double bearing)
 {
     const long double arc = metres / MEAN_RADIUS;
@@ -95,7 +95,7 @@ static void check_against(long double distance, bool within, uint32_t radius, st
                  b.latitude, b.longitude, distance, radius, within);
 }
 
-/* Clicks from 4 % inside to 4 % outside of the radius, in all directions. */
+/* Claims from 4 % inside to 4 % outside the radius, in all directions. */
 static void check_around(struct point centre, uint32_t radius, struct rng *rng)
 {
     const long double share = 0.96L + 0.08L * (long double)rng_below(rng, 10001) / 10000;
@@ -263,7 +263,7 @@ static void a_way_round_the_earth_takes_its_time(void **state)
             .longitude = (int32_t)((int64_t)rng_below(&rng, 3600000001) - LONGITUDE_MAX),
             .latitude = (int32_t)((int64_t)rng_below(&rng, 1800000001) - LATITUDE_MAX),
         };
-        /* From some metres to nearly the other side, each order of size as likely. */
+        /* From a few metres to nearly the antipode, log-uniformly distributed. */
         const long double metres = 4 * powl(10, (long double)rng_below(&rng, 6600) / 1000);
         const struct point b = towards(a, metres, (long double)rng_below(&rng, 7));
         const long double distance = sphere_distance(a, b);
@@ -278,7 +278,7 @@ static void a_way_round_the_earth_takes_its_time(void **state)
     }
 }
 
-static void nobody_is_too_fast_for_half_the_earth(void **state)
+static void time_for_half_the_earth_suffices_for_any_distance(void **state)
 {
     (void)state;
     const struct spot north = geo_spot(PLANE_GEO, 0, LATITUDE_MAX);
@@ -288,7 +288,7 @@ static void nobody_is_too_fast_for_half_the_earth(void **state)
     assert_false(geo_too_fast(PLANE_GEO, &north, &south, SPEED_MAX, UINT64_MAX));
 }
 
-/* The search by one coordinate must find what looking at everything finds. */
+/* The search by one coordinate must equal a full scan. */
 static void check_search(enum plane plane, uint32_t spread, uint32_t seed)
 {
     struct rng rng;
@@ -360,7 +360,7 @@ int main(void)
         cmocka_unit_test(opposite_corners_of_a_flat_hunt_are_far_apart),
         cmocka_unit_test(a_flat_way_may_take_exactly_its_time),
         cmocka_unit_test(a_way_round_the_earth_takes_its_time),
-        cmocka_unit_test(nobody_is_too_fast_for_half_the_earth),
+        cmocka_unit_test(time_for_half_the_earth_suffices_for_any_distance),
         cmocka_unit_test(the_search_finds_every_treasure_around_a_click),
         cmocka_unit_test(wide_products_carry),
     };

@@ -59,7 +59,7 @@ static void stamps_strictly_increase_over_steps_and_jumps(void **state)
     }
 }
 
-/* All that survives a restart is what stands in the log: the newest stamp. */
+/* Only the newest stamp in the log survives a restart. */
 static void stamps_strictly_increase_over_restarts(void **state)
 {
     (void)state;
@@ -103,7 +103,7 @@ static void the_offset_bound_is_exact(void **state)
     (void)state;
     struct hlc clock;
     hlc_init(&clock);
-    /* The counter of the last accepted microsecond is still in it. */
+    /* The bound includes the whole counter range of its last microsecond. */
     const uint64_t at = hlc_from_us(SECOND + HLC_MAX_OFFSET_US + 1) - 1;
     assert_int_equal(hlc_observe(&clock, SECOND, at), STATUS_OK);
     assert_int_equal(clock.last, at);

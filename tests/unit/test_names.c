@@ -1,5 +1,5 @@
-/* tests/unit/test_names.c -- What players are called is kept whole, and costs memory only for those
- * who have a name. */
+/* tests/unit/test_names.c -- Names are stored intact, and cost memory only for players who have
+ * one. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -60,7 +60,7 @@ static void everybody_may_have_the_longest_name_and_change_it_for_ever(void **st
     names_fini(&names);
 }
 
-static void a_short_name_takes_one_cell_and_nobodys_none(void **state)
+static void a_short_name_takes_one_cell_and_no_name_none(void **state)
 {
     (void)state;
     struct names names;
@@ -73,7 +73,7 @@ static void a_short_name_takes_one_cell_and_nobodys_none(void **state)
     names_set(&names, 3, &(struct player_name){""});
     assert_int_equal(names.named, 0);
     names_set(&names, 5, &(struct player_name){"Bea"});
-    assert_int_equal(names.count, 1); /* the same again */
+    assert_int_equal(names.count, 1); /* the cell is reused */
     assert_called(&names, 3, "");
     assert_called(&names, 5, "Bea");
     names_fini(&names);
@@ -110,7 +110,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(names_of_all_lengths_read_back),
         cmocka_unit_test(everybody_may_have_the_longest_name_and_change_it_for_ever),
-        cmocka_unit_test(a_short_name_takes_one_cell_and_nobodys_none),
+        cmocka_unit_test(a_short_name_takes_one_cell_and_no_name_none),
         cmocka_unit_test(a_cut_has_the_names_of_its_moment),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

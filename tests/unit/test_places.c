@@ -1,5 +1,5 @@
-/* tests/unit/test_places.c -- The treasures around a click are those that looking at each one
- * finds, wherever they lie. */
+/* tests/unit/test_places.c -- The spatial index finds the same treasures as a full scan, wherever
+ * they are. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -33,7 +33,7 @@ static void assert_found(const struct places *places, const struct definition *d
     }
 }
 
-/* Clicks at each treasure, at the edges of its radius and just beyond, and anywhere. */
+/* Claims at each treasure, at and just beyond the edge of its radius, and at random. */
 static void assert_all_found(const struct definition *definition, struct rng *rng)
 {
     struct places *places = places_new(definition);
@@ -62,7 +62,7 @@ static void fill(struct definition *definition, struct rng *rng, int32_t width)
     }
 }
 
-static void treasures_lie_anywhere(void **state)
+static void scattered_treasures_are_found(void **state)
 {
     (void)state;
     static const uint16_t counts[] = {1, 2, 3, 64, 130};
@@ -82,7 +82,7 @@ static void treasures_lie_anywhere(void **state)
 }
 
 /* One bucket holds nearly all of them. */
-static void a_crowd_and_two_far_away_are_found(void **state)
+static void a_dense_cluster_and_two_outliers_are_found(void **state)
 {
     (void)state;
     struct rng rng;
@@ -99,8 +99,8 @@ static void a_crowd_and_two_far_away_are_found(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(treasures_lie_anywhere),
-        cmocka_unit_test(a_crowd_and_two_far_away_are_found),
+        cmocka_unit_test(scattered_treasures_are_found),
+        cmocka_unit_test(a_dense_cluster_and_two_outliers_are_found),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,4 @@
-/* tests/unit/test_players.c -- Whom a range knows, and what it costs to look for him. */
+/* tests/unit/test_players.c -- A range's player records, and the cost of lookups. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -23,7 +23,7 @@ static struct player_id random_id(struct rng *rng)
     return id;
 }
 
-static void every_player_is_found_by_his_id_and_hunt_while_the_index_grows(void **state)
+static void every_player_is_found_while_the_index_grows(void **state)
 {
     (void)state;
     enum { COUNT = 3000 };
@@ -49,7 +49,7 @@ static void every_player_is_found_by_his_id_and_hunt_while_the_index_grows(void 
     players_fini(&players);
 }
 
-/* The cells that lookups of these players begin at, when an index hashes with a secret. */
+/* The cells at which these players' lookups start, in an index keyed with `secret`. */
 static uint32_t first_cells(uint64_t secret, const struct player_id *ids, uint32_t count)
 {
     bool begins[256] = {false};
@@ -72,7 +72,7 @@ static uint32_t longest_run(const struct table *table)
     return longest;
 }
 
-static void ids_that_meet_in_one_place_under_one_secret_are_spread_by_another(void **state)
+static void ids_that_collide_under_one_secret_are_spread_by_another(void **state)
 {
     (void)state;
     enum { COUNT = 300 };
@@ -134,8 +134,8 @@ static void click_patterns_are_taken_when_begun_and_given_back_when_finished(voi
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_player_is_found_by_his_id_and_hunt_while_the_index_grows),
-        cmocka_unit_test(ids_that_meet_in_one_place_under_one_secret_are_spread_by_another),
+        cmocka_unit_test(every_player_is_found_while_the_index_grows),
+        cmocka_unit_test(ids_that_collide_under_one_secret_are_spread_by_another),
         cmocka_unit_test(click_patterns_are_taken_when_begun_and_given_back_when_finished),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

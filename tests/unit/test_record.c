@@ -1,5 +1,4 @@
-/* tests/unit/test_record.c -- What stands in the logs reads back as it was written, or not at all.
- */
+/* tests/unit/test_record.c -- Log records round-trip, and malformed ones are rejected. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -86,7 +85,7 @@ static void every_kind_reads_back_as_it_was_written(void **state)
     }
 }
 
-static void a_record_needs_all_its_room(void **state)
+static void encoding_into_a_short_buffer_fails(void **state)
 {
     (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
@@ -96,7 +95,7 @@ static void a_record_needs_all_its_room(void **state)
     }
 }
 
-static void a_cut_or_longer_record_is_none(void **state)
+static void a_truncated_or_extended_record_is_rejected(void **state)
 {
     (void)state;
     for (size_t i = 0; i < SAMPLES; i++) {
@@ -110,7 +109,7 @@ static void a_cut_or_longer_record_is_none(void **state)
     }
 }
 
-/* Whatever a changed byte makes of it, a record that reads is one that writes the same bytes. */
+/* After any byte is changed, a record that still decodes must encode to the same bytes. */
 static void a_changed_record_is_canonical_or_none(void **state)
 {
     (void)state;
@@ -132,7 +131,7 @@ static void a_changed_record_is_canonical_or_none(void **state)
     }
 }
 
-/* Programs that know only version 1 read these bytes, and write them. */
+/* Programs that support only version 1 read and write these bytes. */
 static void a_record_of_version_1_has_the_bytes_it_always_had(void **state)
 {
     (void)state;
@@ -177,8 +176,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_kind_reads_back_as_it_was_written),
-        cmocka_unit_test(a_record_needs_all_its_room),
-        cmocka_unit_test(a_cut_or_longer_record_is_none),
+        cmocka_unit_test(encoding_into_a_short_buffer_fails),
+        cmocka_unit_test(a_truncated_or_extended_record_is_rejected),
         cmocka_unit_test(a_changed_record_is_canonical_or_none),
         cmocka_unit_test(a_record_of_version_1_has_the_bytes_it_always_had),
         cmocka_unit_test(only_a_version_that_is_known_is_read),

@@ -1,5 +1,5 @@
-/* tests/unit/test_rules.c -- Lines 2 to 9 of "How an action is judged", each at, below and above
- * its limit, and which line comes first. */
+/* tests/unit/test_rules.c -- Rules 2 to 9 of docs/hunts.md#how-an-action-is-judged: each at, below
+ * and above its limit, and their order. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -16,8 +16,8 @@
 #define T_MS     INT64_C(1790000000000) /* an epoch's start */
 #define T_US     (UINT64_C(1000) * T_MS)
 
-/* A hunt with four treasures: 0 at (0, 0), 1 at (20, 0), 2 and 3 far away at (1000, 0); each
- * reaches 15 and brings 100. Tests change what they are about. */
+/* A hunt with four treasures: 0 at (0, 0), 1 at (20, 0), 2 and 3 far away at (1000, 0). Each has
+ * radius 15 and is worth 100. Each test modifies what it needs. */
 struct scene {
     struct player player;
     struct hunt_state *hunt;
@@ -56,7 +56,7 @@ static void scene_fini(struct scene *scene)
     hunt_state_free(scene->hunt);
 }
 
-/* What the definition, as it is now, makes of the action. */
+/* Judges the action by the definition in its current form. */
 static struct verdict judged(struct scene *scene)
 {
     assert_int_equal(hunt_state_learn(scene->hunt, &scene->definition), STATUS_OK);
@@ -93,7 +93,7 @@ static enum outcome outcome_with_time(struct scene *scene, int64_t time_ms)
     return outcome(scene);
 }
 
-/* Which treasure a click at (x, 0) comes to, as its number; -1: none. */
+/* Returns the number of the treasure that a claim at (x, 0) matches, or -1. */
 static int treasure_at(struct scene *scene, int32_t x)
 {
     scene->action.x = x;
@@ -101,7 +101,7 @@ static int treasure_at(struct scene *scene, int32_t x)
     return verdict.treasure != NULL ? verdict.treasure->number : -1;
 }
 
-/* Line 2. */
+/* Rule 2. */
 
 static void a_hunt_opens_at_its_moment(void **state)
 {
@@ -137,7 +137,7 @@ static void a_hunt_ends_at_its_moment(void **state)
     scene_fini(&scene);
 }
 
-/* Line 3. */
+/* Rule 3. */
 
 /* Judges at t and keeps the bucket, as the engine does. */
 static enum outcome spend_at(struct scene *scene, uint64_t t_us)
@@ -161,10 +161,10 @@ static void a_full_bucket_has_as_many_tokens_as_claims(void **state)
     for (int i = 0; i < 3; i++)
         assert_int_equal(spend_at(&scene, T_US), OUTCOME_FOUND);
     assert_int_equal(spend_at(&scene, T_US), OUTCOME_RATE_LIMITED);
-    /* A third of a second brings a token: 333 334 us, as 333 333 bring 999 999 of 10^6 units. */
+    /* A token takes a third of a second: 333 334 us, since 333 333 us add 999 999 of 10^6 units. */
     assert_int_equal(spend_at(&scene, T_US + 333333), OUTCOME_RATE_LIMITED);
     assert_int_equal(spend_at(&scene, T_US + 333334), OUTCOME_FOUND);
-    /* What was too much stays: 2 units, so the next token takes a microsecond less. */
+    /* The surplus of 2 units is kept, so the next token takes a microsecond less. */
     assert_int_equal(spend_at(&scene, T_US + 666666), OUTCOME_RATE_LIMITED);
     assert_int_equal(spend_at(&scene, T_US + 666667), OUTCOME_FOUND);
     scene_fini(&scene);
@@ -245,7 +245,7 @@ static void reactions_and_refused_clocks_take_tokens_and_early_actions_do_not(vo
     scene_fini(&scene);
 }
 
-/* Line 4. */
+/* Rule 4. */
 
 static void a_client_may_be_ahead_by_the_tolerance(void **state)
 {
@@ -323,7 +323,7 @@ static void without_limits_any_client_time_will_do(void **state)
     scene_fini(&scene);
 }
 
-/* Line 5. */
+/* Rule 5. */
 
 static void a_reaction_needs_a_known_emoji_and_another_player(void **state)
 {
@@ -346,7 +346,7 @@ static void a_reaction_needs_a_known_emoji_and_another_player(void **state)
     scene_fini(&scene);
 }
 
-/* Line 6. */
+/* Rule 6. */
 
 static void a_player_may_go_exactly_as_fast_as_allowed(void **state)
 {
@@ -356,7 +356,7 @@ static void a_player_may_go_exactly_as_fast_as_allowed(void **state)
     scene.definition.max_speed = 10;
     scene.player.place_x = 100;
     scene.player.place_us = T_US;
-    assert_int_equal(outcome(&scene), OUTCOME_FOUND); /* his first one */
+    assert_int_equal(outcome(&scene), OUTCOME_FOUND); /* the first claim */
     scene.player.has_place = true;
     assert_int_equal(outcome(&scene), OUTCOME_TOO_FAST);
     assert_int_equal(outcome_at(&scene, T_US + 9999999), OUTCOME_TOO_FAST);
@@ -368,8 +368,8 @@ static void a_player_may_go_exactly_as_fast_as_allowed(void **state)
     scene_fini(&scene);
 }
 
-/* A phone without a signal keeps its claims and sends them all at once. Where the hunt believes
- * players, for as long as their claims live, they are judged as they were made. */
+/* An offline phone queues its claims and sends them all at once. With `timing: player`, they are
+ * judged by when they were made, within claim_ttl_ms. */
 static void a_queue_that_was_offline_is_judged_by_when_its_claims_were_made(void **state)
 {
     (void)state;
@@ -383,13 +383,13 @@ static void a_queue_that_was_offline_is_judged_by_when_its_claims_were_made(void
     scene.action.time_ms = T_MS - 50000;
     assert_int_equal(outcome(&scene), OUTCOME_FOUND);
     scene.player.place_us = T_US - 100000000;
-    assert_int_equal(outcome(&scene), OUTCOME_FOUND); /* by when it came */
+    assert_int_equal(outcome(&scene), OUTCOME_FOUND); /* by arrival time */
     scene.definition.player_timing = true;
     assert_int_equal(outcome(&scene), OUTCOME_TOO_FAST);
     scene.player.place_us = T_US - 150000000;
     assert_int_equal(outcome(&scene), OUTCOME_FOUND);
     assert_int_equal(judged(&scene).pace_us, T_US - 50000000);
-    /* Nobody has been anywhere later than now, or longer ago than his claims live. */
+    /* The player's time is clamped to [now - claim_ttl_ms, now]. */
     assert_int_equal(outcome_with_time(&scene, T_MS + 1000), OUTCOME_FOUND);
     assert_int_equal(judged(&scene).pace_us, T_US);
     scene.action.time_ms = INT64_MIN;
@@ -414,13 +414,13 @@ static void a_rate_goes_by_when_claims_were_made_and_never_back(void **state)
     const struct verdict verdict = judged(&scene);
     assert_true(verdict.took_token);
     assert_int_equal(verdict.bucket.at_us, T_US - 50000000);
-    /* Older ones bring nothing, and take nothing back. */
+    /* Older times add no units, and do not move the bucket's clock back. */
     scene.player.bucket = (struct bucket){.units = 10000000, .at_us = T_US - 20000000};
     assert_int_equal(judged(&scene).bucket.at_us, T_US - 20000000);
     scene_fini(&scene);
 }
 
-/* Line 7. */
+/* Rule 7. */
 
 static void a_radius_reaches_exactly_so_far(void **state)
 {
@@ -458,7 +458,7 @@ static void classes_come_before_distance(void **state)
     struct treasure *near = &scene.treasures[0], *far = &scene.treasures[1];
     scene.action.x = 6;
 
-    /* (d) gives way to (c), (c) to (b), (b) to (a). */
+    /* Each class of rule 7 yields to the one before it. */
     scene.player.own = 1;
     far->has_window = true;
     far->window_from_ms = T_MS + 1;
@@ -493,7 +493,7 @@ static void classes_come_before_distance(void **state)
     scene_fini(&scene);
 }
 
-static void a_pending_treasure_is_already_his_and_a_lost_one_is_not(void **state)
+static void a_pending_treasure_gives_already_and_a_lost_one_does_not(void **state)
 {
     (void)state;
     struct scene scene;
@@ -604,7 +604,7 @@ static void high_numbers_are_known_from_the_receipts(void **state)
     scene_fini(&scene);
 }
 
-/* Line 8. */
+/* Rule 8. */
 
 static void a_pattern_takes_its_clicks_within_its_time(void **state)
 {
@@ -620,7 +620,7 @@ static void a_pattern_takes_its_clicks_within_its_time(void **state)
     taps_click(&scene.taps, 0, T_US + 1000);
     assert_int_equal(outcome_at(&scene, T_US + 5000000), OUTCOME_FOUND);
     assert_int_equal(outcome_at(&scene, T_US + 5000001), OUTCOME_TAP);
-    /* A longer time, by another version, lets the first one count again. */
+    /* A version with a longer time limit makes the first tap count again. */
     scene.treasures[0].taps_within_ms = 5001;
     assert_int_equal(outcome(&scene), OUTCOME_FOUND);
     scene_fini(&scene);
@@ -657,7 +657,7 @@ static void the_longest_pattern_takes_sixteen_clicks(void **state)
     }
     assert_int_equal(outcome_at(&scene, T_US + hour_us), OUTCOME_FOUND);
     assert_int_equal(outcome_at(&scene, T_US + hour_us + 1), OUTCOME_TAP);
-    /* More clicks than can matter push the oldest out. */
+    /* Surplus taps evict the oldest. */
     taps_click(&scene.taps, 0, T_US + hour_us + 1);
     assert_int_equal(taps_count(&scene.taps, 0, T_US + hour_us + 1, TAPS_WITHIN_MS_MAX),
                      TAPS_MAX - 1);
@@ -677,9 +677,9 @@ static void a_fifth_pattern_replaces_the_one_left_alone_longest(void **state)
     for (uint16_t treasure = 0; treasure < 4; treasure++)
         assert_int_equal(taps_count(&set, treasure, T_US + 5, 1000), expected[treasure]);
     assert_int_equal(taps_count(&set, 9, T_US + 5, 1000), 1);
-    taps_click(&set, 8, T_US + 6); /* 2 goes */
-    taps_click(&set, 7, T_US + 6); /* 3 goes */
-    taps_click(&set, 6, T_US + 6); /* 0 goes, as 9 was clicked after it */
+    taps_click(&set, 8, T_US + 6); /* evicts 2 */
+    taps_click(&set, 7, T_US + 6); /* evicts 3 */
+    taps_click(&set, 6, T_US + 6); /* evicts 0, since 9 was tapped after it */
     assert_int_equal(taps_count(&set, 0, T_US + 6, 1000), 0);
     assert_int_equal(taps_count(&set, 9, T_US + 6, 1000), 1);
 }
@@ -698,7 +698,7 @@ static void clicks_long_ago_are_forgotten_exactly_at_the_longest_time(void **sta
     assert_int_equal(taps_count(&set, 5, HLC_US_MAX, TAPS_WITHIN_MS_MAX), 1);
 }
 
-/* Line 9. */
+/* Rule 9. */
 
 static uint32_t points_at(struct scene *scene, uint64_t t_us)
 {
@@ -793,8 +793,8 @@ static void limited_treasures_stay_pending_with_what_they_would_bring(void **sta
     scene_fini(&scene);
 }
 
-/* The order of the lines: everything is wrong with this claim, and is put right line by line. */
-static void the_first_line_that_applies_decides(void **state)
+/* The order of the rules: this claim violates all of them, and is fixed one rule at a time. */
+static void the_first_rule_that_applies_decides(void **state)
 {
     (void)state;
     struct scene scene;
@@ -861,7 +861,7 @@ int main(void)
         cmocka_unit_test(a_radius_reaches_exactly_so_far),
         cmocka_unit_test(the_nearest_of_a_class_decides_and_then_the_first),
         cmocka_unit_test(classes_come_before_distance),
-        cmocka_unit_test(a_pending_treasure_is_already_his_and_a_lost_one_is_not),
+        cmocka_unit_test(a_pending_treasure_gives_already_and_a_lost_one_does_not),
         cmocka_unit_test(supply_is_left_until_settled_awards_reach_it),
         cmocka_unit_test(a_window_has_its_first_moment_and_not_its_last),
         cmocka_unit_test(a_locked_treasure_answers_like_an_empty_place),
@@ -876,7 +876,7 @@ int main(void)
         cmocka_unit_test(decay_starts_with_the_window_else_with_the_hunt),
         cmocka_unit_test(the_first_activation_is_that_of_the_treasure_and_not_of_the_version),
         cmocka_unit_test(limited_treasures_stay_pending_with_what_they_would_bring),
-        cmocka_unit_test(the_first_line_that_applies_decides),
+        cmocka_unit_test(the_first_rule_that_applies_decides),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,7 +10,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/base/table.h"
 
-/* Whether the table offers this number for this hash; *ret_offered counts what it offers. */
+/* Returns true if a probe for `hash` yields `number`. *ret_offered counts all candidates. */
 static bool offers(const struct table *table, uint64_t hash, uint32_t number, uint32_t *ret_offered)
 {
     struct table_probe probe = table_probe(table, hash);
@@ -56,7 +56,7 @@ static void every_number_is_found_in_a_table_filled_to_its_capacity(void **state
         assert_true(offers(&table, hashes[i], i, &offered));
         offered_more += offered - 1;
     }
-    /* Tags of 32 bits: neighbours are hardly ever taken for what is looked for. */
+    /* With 32-bit tags, false candidates are very rare. */
     assert_true(offered_more < 3);
     table_fini(&table);
 }
@@ -76,12 +76,12 @@ static void equal_hashes_are_all_offered(void **state)
     table_fini(&table);
 }
 
-static void hashes_of_one_cell_are_told_apart_by_their_tags(void **state)
+static void hashes_of_one_cell_are_distinguished_by_their_tags(void **state)
 {
     (void)state;
     struct table table;
     assert_int_equal(table_init(&table, 100), STATUS_OK);
-    /* The same upper bits of the tag, so all want the same cell. */
+    /* The tags have the same upper bits, so all probes start at the same cell. */
     for (uint32_t i = 0; i < 100; i++)
         table_insert(&table, 0xab000000U | i, i);
     for (uint32_t i = 0; i < 100; i++) {
@@ -159,7 +159,7 @@ static void prefetching_changes_nothing(void **state)
     table_fini(&table);
 }
 
-/* Few hashes, so that their cells lie in each other's way. */
+/* Few distinct hashes, so that the probe sequences overlap. */
 static void what_is_taken_out_is_gone_and_all_else_is_found(void **state)
 {
     (void)state;
@@ -192,7 +192,7 @@ int main(void)
         cmocka_unit_test(an_empty_table_offers_nothing),
         cmocka_unit_test(every_number_is_found_in_a_table_filled_to_its_capacity),
         cmocka_unit_test(equal_hashes_are_all_offered),
-        cmocka_unit_test(hashes_of_one_cell_are_told_apart_by_their_tags),
+        cmocka_unit_test(hashes_of_one_cell_are_distinguished_by_their_tags),
         cmocka_unit_test(a_run_of_cells_goes_round_the_end),
         cmocka_unit_test(a_third_of_the_cells_stays_free_and_few_more_than_needed_are_made),
         cmocka_unit_test(a_table_for_many_is_small_while_there_are_few),

@@ -1,4 +1,4 @@
-/* tests/unit/test_tap_pool.c -- Sets of click patterns are handed out empty, and serve again. */
+/* tests/unit/test_tap_pool.c -- Sets of tap patterns are allocated empty, and are reused. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
-/* tests/unit/test_what_if.c -- Small logs, judged by other rules: what is told of them, and what is
- * refused. Whole worlds are in tests/sim/test_what_if.c. */
+/* tests/unit/test_what_if.c -- The what-if analysis on small logs: its report, and the inputs that
+ * it rejects. Whole simulated clusters are in tests/sim/test_what_if.c. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -28,45 +28,45 @@ static const struct settings settings = {
     .players_max = 100,
 };
 
-/* A log in memory, and how far it is read. */
-struct paper {
+/* An in-memory log with a read position. */
+struct memory_log {
     struct log_entry entries[ENTRIES_MAX];
     uint32_t count, at;
     uint32_t rules;
     uint32_t first_version; /* of the hunt */
-    enum status end;        /* what its reader says there */
+    enum status end;        /* the reader's status at the end */
 };
 
 static enum status next_entry(void *context, uint64_t *ret_index, struct log_entry *ret_entry)
 {
-    struct paper *paper = context;
-    if (paper->at == paper->count)
-        return paper->end;
-    *ret_entry = paper->entries[paper->at++];
-    *ret_index = paper->at;
+    struct memory_log *memory_log = context;
+    if (memory_log->at == memory_log->count)
+        return memory_log->end;
+    *ret_entry = memory_log->entries[memory_log->at++];
+    *ret_index = memory_log->at;
     return STATUS_OK;
 }
 
-static void write_record(struct paper *paper, struct record record, uint64_t after_ms)
+static void write_record(struct memory_log *memory_log, struct record record, uint64_t after_ms)
 {
-    record.rules = paper->rules;
+    record.rules = memory_log->rules;
     record.stamp = hlc_from_us(START_US + 1000 * after_ms);
     const size_t bytes = record_bytes(&record);
     uint8_t *data = malloc(bytes);
     assert_non_null(data);
     assert_int_equal(record_encode(&record, data, bytes), STATUS_OK);
-    assert_true(paper->count < ENTRIES_MAX);
-    paper->entries[paper->count++] = (struct log_entry){
+    assert_true(memory_log->count < ENTRIES_MAX);
+    memory_log->entries[memory_log->count++] = (struct log_entry){
         .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
 }
 
-static void paper_fini(struct paper *paper)
+static void memory_log_fini(struct memory_log *memory_log)
 {
-    while (paper->count > 0)
-        free((void *)(uintptr_t)paper->entries[--paper->count].data);
+    while (memory_log->count > 0)
+        free((void *)(uintptr_t)memory_log->entries[--memory_log->count].data);
 }
 
-/* A gate for everybody, and a cup for the first. */
+/* An unlimited gate, and a cup for the first player. */
 static struct definition *make_hunt(uint32_t radius)
 {
     struct definition *definition = definition_new(2);
@@ -86,8 +86,8 @@ static struct definition *make_hunt(uint32_t radius)
     return definition;
 }
 
-static void write_version(struct paper *paper, uint32_t version, const struct definition *text,
-                          uint64_t after_ms)
+static void write_version(struct memory_log *memory_log, uint32_t version,
+                          const struct definition *text, uint64_t after_ms)
 {
     uint8_t body[4096];
     struct writer writer;
@@ -95,20 +95,20 @@ static void write_version(struct paper *paper, uint32_t version, const struct de
     definition_encode(text, &writer);
     assert_true(writer_ok(&writer));
     const uint64_t epoch = settings.first_epoch + after_ms / EPOCH_MS;
-    write_record(paper,
+    write_record(memory_log,
                  (struct record){.kind = RECORD_LEARN,
                                  .hunt = HUNT,
                                  .version = version,
                                  .body = body,
                                  .body_bytes = writer.used},
                  after_ms);
-    write_record(paper,
+    write_record(memory_log,
                  (struct record){
                      .kind = RECORD_RESOLVE, .hunt = HUNT, .version = version, .epoch = epoch + 1},
                  after_ms + 1);
 }
 
-static void write_claim(struct paper *paper, uint8_t player, uint32_t seq, int32_t x,
+static void write_claim(struct memory_log *memory_log, uint8_t player, uint32_t seq, int32_t x,
                         uint64_t after_ms)
 {
     const struct action action = {
@@ -117,14 +117,14 @@ static void write_claim(struct paper *paper, uint8_t player, uint32_t seq, int32
     struct writer writer;
     writer_init(&writer, body, sizeof body);
     action_encode(&action, &writer);
-    write_record(paper,
+    write_record(memory_log,
                  (struct record){
                      .kind = RECORD_ACTIONS, .count = 1, .body = body, .body_bytes = writer.used},
                  after_ms);
 }
 
-/* The winners are read from nowhere: what the log says of this hunt does not count. */
-static void write_awards(struct paper *paper, uint64_t from_ms, uint64_t through_ms,
+/* The winners are omitted: this hunt's logged settlement is ignored. */
+static void write_awards(struct memory_log *memory_log, uint64_t from_ms, uint64_t through_ms,
                          struct engine_awarded *awarded, uint64_t after_ms)
 {
     const struct settle_part part = {
@@ -139,34 +139,35 @@ static void write_awards(struct paper *paper, uint64_t from_ms, uint64_t through
     struct writer writer;
     writer_init(&writer, body, sizeof body);
     settle_put_part(&part, &writer);
-    write_record(paper,
+    write_record(memory_log,
                  (struct record){.kind = RECORD_SETTLE, .body = body, .body_bytes = writer.used},
                  after_ms);
 }
 
-static void write_settle(struct paper *paper, uint64_t from_ms, uint64_t through_ms,
+static void write_settle(struct memory_log *memory_log, uint64_t from_ms, uint64_t through_ms,
                          uint64_t after_ms)
 {
-    write_awards(paper, from_ms, through_ms, NULL, after_ms);
+    write_awards(memory_log, from_ms, through_ms, NULL, after_ms);
 }
 
-/* Applies the first entries before it begins with the others. */
+/* Applies the first entries directly; the analysis starts with the rest. */
 static struct what_if_range begin_range(const struct settings *of, uint32_t range,
-                                        struct paper *paper, uint32_t first)
+                                        struct memory_log *memory_log, uint32_t first)
 {
     const struct what_if_range begin = {
         .played = range_state_new(of, range, 1),
         .changed = range_state_new(of, range, 1),
-        .entries = {.next = next_entry, .context = paper},
+        .entries = {.next = next_entry, .context = memory_log},
     };
     struct arena arena;
     arena_init(&arena);
-    for (paper->at = 0; paper->at < first; paper->at++) {
+    for (memory_log->at = 0; memory_log->at < first; memory_log->at++) {
         for (int i = 0; i < 2; i++) {
             struct range_applied applied;
-            assert_int_equal(range_state_apply(i == 0 ? begin.played : begin.changed, paper->at + 1,
-                                               &paper->entries[paper->at], &arena, &applied),
-                             STATUS_OK);
+            assert_int_equal(
+                range_state_apply(i == 0 ? begin.played : begin.changed, memory_log->at + 1,
+                                  &memory_log->entries[memory_log->at], &arena, &applied),
+                STATUS_OK);
             while (applied.summary_count > 0)
                 summary_release(applied.summaries[--applied.summary_count]);
         }
@@ -175,12 +176,14 @@ static struct what_if_range begin_range(const struct settings *of, uint32_t rang
     return begin;
 }
 
-static struct what_if *judge(struct paper *paper, uint32_t first, const struct definition *text,
-                             enum what_if_end expected)
+static struct what_if *judge(struct memory_log *memory_log, uint32_t first,
+                             const struct definition *text, enum what_if_end expected)
 {
-    const struct what_if_range begin = begin_range(&settings, 0, paper, first);
-    const struct what_if_config config = {
-        .settings = &settings, .hunt = HUNT, .first_version = paper->first_version, .text = text};
+    const struct what_if_range begin = begin_range(&settings, 0, memory_log, first);
+    const struct what_if_config config = {.settings = &settings,
+                                          .hunt = HUNT,
+                                          .first_version = memory_log->first_version,
+                                          .text = text};
     struct what_if *what_if = what_if_new(&config, &begin);
     assert_non_null(what_if);
     uint32_t range;
@@ -188,29 +191,30 @@ static struct what_if *judge(struct paper *paper, uint32_t first, const struct d
     return what_if;
 }
 
-/* Two claim the cup, the first of them from its edge, and then the gate. */
-static void write_hunt(struct paper *paper)
+/* Two players claim the cup, the first from its edge, and then the gate. */
+static void write_hunt(struct memory_log *memory_log)
 {
-    *paper = (struct paper){.rules = 3, .end = STATUS_NOT_FOUND};
+    *memory_log = (struct memory_log){.rules = 3, .end = STATUS_NOT_FOUND};
     struct definition *text = make_hunt(30);
-    write_version(paper, 1, text, 0);
+    write_version(memory_log, 1, text, 0);
     definition_free(text);
-    write_record(paper, (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch}, 1000);
-    write_claim(paper, 1, 1, 1025, 1100);
-    write_claim(paper, 2, 1, 1000, 1200);
-    write_claim(paper, 1, 2, 0, 1300);
-    write_claim(paper, 2, 2, 0, 2100);
-    write_settle(paper, 0, 1000, 2200);
-    write_claim(paper, 2, 3, 5000, 2300);
+    write_record(memory_log, (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch},
+                 1000);
+    write_claim(memory_log, 1, 1, 1025, 1100);
+    write_claim(memory_log, 2, 1, 1000, 1200);
+    write_claim(memory_log, 1, 2, 0, 1300);
+    write_claim(memory_log, 2, 2, 0, 2100);
+    write_settle(memory_log, 0, 1000, 2200);
+    write_claim(memory_log, 2, 3, 5000, 2300);
 }
 
-static void it_tells_who_would_have_won_and_what_came_later(void **state)
+static void it_reports_the_new_winners_and_the_later_claims(void **state)
 {
     (void)state;
-    struct paper paper;
-    write_hunt(&paper);
+    struct memory_log memory_log;
+    write_hunt(&memory_log);
     struct definition *text = make_hunt(20);
-    struct what_if *what_if = judge(&paper, 0, text, WHAT_IF_DONE);
+    struct what_if *what_if = judge(&memory_log, 0, text, WHAT_IF_DONE);
     struct what_if_winner *winners;
     uint32_t count;
     assert_int_equal(what_if_winners(what_if, true, &winners, &count), STATUS_OK);
@@ -218,8 +222,8 @@ static void it_tells_who_would_have_won_and_what_came_later(void **state)
     assert_string_equal(winners[0].treasure, "cup");
     assert_int_equal(winners[0].player.bytes[0], 2);
     free(winners);
-    /* The first one found nothing, and claimed once more; the second one had lost, as the log has
-     * it, and heard when it was settled that he has won. */
+    /* The first player found nothing, and claimed again later. The second lost in the log, but wins
+     * at the settlement. */
     const struct what_if_counts *counts = what_if_counts(what_if);
     assert_int_equal(counts->claims, 5);
     assert_int_equal(counts->changed, 2);
@@ -227,7 +231,7 @@ static void it_tells_who_would_have_won_and_what_came_later(void **state)
     assert_int_equal(counts->later, 2);
     struct what_if_player *players;
     assert_int_equal(what_if_players(what_if, &players, &count), STATUS_OK);
-    assert_int_equal(count, 2); /* with as much as before the first one is second now */
+    assert_int_equal(count, 2); /* with an unchanged score, the first player drops to second */
     assert_int_equal(players[0].changed.score, players[0].played.score);
     assert_int_equal(players[0].changed.rank, 2);
     assert_int_equal(players[1].changed.score, players[1].played.score + 10);
@@ -235,57 +239,57 @@ static void it_tells_who_would_have_won_and_what_came_later(void **state)
     free(players);
     what_if_free(what_if);
     definition_free(text);
-    paper_fini(&paper);
+    memory_log_fini(&memory_log);
 }
 
 static void it_begins_as_long_as_nobody_has_claimed(void **state)
 {
     (void)state;
-    struct paper paper;
-    write_hunt(&paper);
+    struct memory_log memory_log;
+    write_hunt(&memory_log);
     struct definition *text = make_hunt(20);
-    /* A version that does not judge yet would come over the new text. */
+    /* A version that is not active yet would override the new definition. */
     const enum what_if_end ends[] = {WHAT_IF_DONE, WHAT_IF_BEGUN, WHAT_IF_BEGUN, WHAT_IF_DONE,
                                      WHAT_IF_BEGUN};
     for (uint32_t first = 0; first < 5; first++) {
-        struct what_if *what_if = judge(&paper, first, text, ends[first]);
+        struct what_if *what_if = judge(&memory_log, first, text, ends[first]);
         if (ends[first] == WHAT_IF_DONE)
             assert_int_equal(what_if_counts(what_if)->changed, 2);
         what_if_free(what_if);
     }
     definition_free(text);
-    paper_fini(&paper);
+    memory_log_fini(&memory_log);
 }
 
-/* Nobody of this range has played: the cup was won in another one. */
+/* No player of this range has played: the cup was won in another range. */
 static void it_does_not_begin_behind_a_prize_that_was_won_elsewhere(void **state)
 {
     (void)state;
-    struct paper paper = {.rules = 3, .end = STATUS_NOT_FOUND};
+    struct memory_log memory_log = {.rules = 3, .end = STATUS_NOT_FOUND};
     struct definition *text = make_hunt(30);
-    write_version(&paper, 1, text, 0);
-    write_record(&paper, (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch + 1},
-                 2000);
+    write_version(&memory_log, 1, text, 0);
+    write_record(&memory_log,
+                 (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch + 1}, 2000);
     struct engine_awarded awarded = {.hunt = HUNT, .treasure = 1, .awarded = 1};
-    write_awards(&paper, 0, 1000, &awarded, 2100);
-    write_claim(&paper, 1, 1, 1000, 2200);
-    what_if_free(judge(&paper, 3, text, WHAT_IF_DONE));
-    what_if_free(judge(&paper, 4, text, WHAT_IF_BEGUN));
+    write_awards(&memory_log, 0, 1000, &awarded, 2100);
+    write_claim(&memory_log, 1, 1, 1000, 2200);
+    what_if_free(judge(&memory_log, 3, text, WHAT_IF_DONE));
+    what_if_free(judge(&memory_log, 4, text, WHAT_IF_BEGUN));
     definition_free(text);
-    paper_fini(&paper);
+    memory_log_fini(&memory_log);
 }
 
-/* Nobody had won in the epochs before the second range's log begins, and by the new text somebody
- * of the first range does. */
+/* The epochs before the start of the second range's log had no winner, but have one in the first
+ * range under the new definition. */
 static void it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text(void **state)
 {
     (void)state;
     struct settings two = settings;
     two.ranges = 2;
-    struct paper papers[2];
+    struct memory_log papers[2];
     struct definition *text = make_hunt(20);
     for (int i = 0; i < 2; i++) {
-        papers[i] = (struct paper){.rules = 3, .end = STATUS_NOT_FOUND};
+        papers[i] = (struct memory_log){.rules = 3, .end = STATUS_NOT_FOUND};
         write_version(&papers[i], 1, text, 0);
         if (i == 0)
             write_claim(&papers[i], 1, 1, 1025, 1100);
@@ -309,25 +313,26 @@ static void it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text(void **
         what_if_free(what_if);
     }
     definition_free(text);
-    paper_fini(&papers[0]);
-    paper_fini(&papers[1]);
+    memory_log_fini(&papers[0]);
+    memory_log_fini(&papers[1]);
 }
 
-/* The first record of the third epoch decides the first one's claim, which found nothing by the
- * new text: by that one nothing else opens the epoch before the second one's claim is settled. */
+/* The first record of the third epoch decides the first player's claim, which finds nothing under
+ * the new definition. The changed state then has nothing that opens the epoch before the second
+ * player's claim is settled. */
 static void what_is_settled_at_once_is_settled_by_the_new_text_too(void **state)
 {
     (void)state;
-    struct paper paper = {.rules = 3, .end = STATUS_NOT_FOUND};
+    struct memory_log memory_log = {.rules = 3, .end = STATUS_NOT_FOUND};
     struct definition *text = make_hunt(30);
-    write_version(&paper, 1, text, 0);
+    write_version(&memory_log, 1, text, 0);
     definition_free(text);
-    write_claim(&paper, 1, 1, 1025, 1100);
-    write_claim(&paper, 2, 1, 1000, 2100);
-    write_settle(&paper, 0, 1000, 3100);
-    write_settle(&paper, 2000, 2000, 3200);
+    write_claim(&memory_log, 1, 1, 1025, 1100);
+    write_claim(&memory_log, 2, 1, 1000, 2100);
+    write_settle(&memory_log, 0, 1000, 3100);
+    write_settle(&memory_log, 2000, 2000, 3200);
     text = make_hunt(20);
-    struct what_if *what_if = judge(&paper, 0, text, WHAT_IF_DONE);
+    struct what_if *what_if = judge(&memory_log, 0, text, WHAT_IF_DONE);
     struct what_if_winner *winners;
     uint32_t count;
     assert_int_equal(what_if_winners(what_if, true, &winners, &count), STATUS_OK);
@@ -336,33 +341,33 @@ static void what_is_settled_at_once_is_settled_by_the_new_text_too(void **state)
     free(winners);
     what_if_free(what_if);
     definition_free(text);
-    paper_fini(&paper);
+    memory_log_fini(&memory_log);
 }
 
-/* Its name, too, for it was a rehearsal. */
+/* It has the same name too, as a rehearsal would. */
 static void an_earlier_hunt_that_had_the_number_is_not_judged(void **state)
 {
     (void)state;
-    struct paper paper = {.rules = 3, .first_version = 3, .end = STATUS_NOT_FOUND};
+    struct memory_log memory_log = {.rules = 3, .first_version = 3, .end = STATUS_NOT_FOUND};
     struct definition *text = make_hunt(30);
-    write_version(&paper, 1, text, 0);
-    write_claim(&paper, 1, 1, 1025, 1100);
+    write_version(&memory_log, 1, text, 0);
+    write_claim(&memory_log, 1, 1, 1025, 1100);
     text->ends = true;
-    write_version(&paper, 2, text, 1200);
+    write_version(&memory_log, 2, text, 1200);
     text->ends = false;
-    write_record(&paper, (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch + 2},
-                 3000);
-    write_settle(&paper, 0, 2000, 3100);
-    write_version(&paper, 3, text, 3200);
-    write_claim(&paper, 1, 1, 1025, 4100);
-    write_claim(&paper, 2, 1, 1000, 4200);
-    write_claim(&paper, 2, 2, 5000, 5100);
-    write_settle(&paper, 3000, 4000, 5200);
+    write_record(&memory_log,
+                 (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch + 2}, 3000);
+    write_settle(&memory_log, 0, 2000, 3100);
+    write_version(&memory_log, 3, text, 3200);
+    write_claim(&memory_log, 1, 1, 1025, 4100);
+    write_claim(&memory_log, 2, 1, 1000, 4200);
+    write_claim(&memory_log, 2, 2, 5000, 5100);
+    write_settle(&memory_log, 3000, 4000, 5200);
     definition_free(text);
     text = make_hunt(20);
-    /* Where the log begins makes no difference. */
+    /* The result does not depend on where the log starts. */
     for (uint32_t first = 0; first < 8; first++) {
-        struct what_if *what_if = judge(&paper, first, text, WHAT_IF_DONE);
+        struct what_if *what_if = judge(&memory_log, first, text, WHAT_IF_DONE);
         struct what_if_winner *winners;
         uint32_t count;
         assert_int_equal(what_if_winners(what_if, true, &winners, &count), STATUS_OK);
@@ -374,36 +379,36 @@ static void an_earlier_hunt_that_had_the_number_is_not_judged(void **state)
         what_if_free(what_if);
     }
     definition_free(text);
-    paper_fini(&paper);
+    memory_log_fini(&memory_log);
 }
 
 static void what_cannot_be_judged_is_refused(void **state)
 {
     (void)state;
-    struct paper paper;
-    write_hunt(&paper);
+    struct memory_log memory_log;
+    write_hunt(&memory_log);
     struct definition *text = make_hunt(20);
     text->plane = PLANE_GEO;
-    what_if_free(judge(&paper, 0, text, WHAT_IF_PLANE));
+    what_if_free(judge(&memory_log, 0, text, WHAT_IF_PLANE));
     text->plane = PLANE_FLAT;
     assert_int_equal(code_set(&text->treasures[0].code, "abcdef", 6), STATUS_OK);
-    what_if_free(judge(&paper, 0, text, WHAT_IF_TOO_NEW));
+    what_if_free(judge(&memory_log, 0, text, WHAT_IF_TOO_NEW));
     text->treasures[0].code = (struct code){0};
-    paper.end = STATUS_IO;
-    what_if_free(judge(&paper, 0, text, WHAT_IF_UNREADABLE));
-    paper.end = STATUS_NOT_FOUND;
-    const uint32_t all = paper.count;
-    paper.count = 0;
-    what_if_free(judge(&paper, 0, text, WHAT_IF_NOT_FOUND));
-    paper.count = all;
+    memory_log.end = STATUS_IO;
+    what_if_free(judge(&memory_log, 0, text, WHAT_IF_UNREADABLE));
+    memory_log.end = STATUS_NOT_FOUND;
+    const uint32_t all = memory_log.count;
+    memory_log.count = 0;
+    what_if_free(judge(&memory_log, 0, text, WHAT_IF_NOT_FOUND));
+    memory_log.count = all;
     definition_free(text);
-    paper_fini(&paper);
+    memory_log_fini(&memory_log);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(it_tells_who_would_have_won_and_what_came_later),
+        cmocka_unit_test(it_reports_the_new_winners_and_the_later_claims),
         cmocka_unit_test(it_begins_as_long_as_nobody_has_claimed),
         cmocka_unit_test(it_does_not_begin_behind_a_prize_that_was_won_elsewhere),
         cmocka_unit_test(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text),
