@@ -187,7 +187,7 @@ static void there_are_1_to_1024_treasures(void **state)
     assert_only_fault(none, "treasures", "at least one");
     definition_free(none);
     struct definition *more = plain_hunt(TREASURES_MAX + 1);
-    assert_only_fault(more, "treasures", "1025; at most 1024");
+    assert_only_fault(more, "treasures", "1025 items; at most 1024");
     definition_free(more);
 }
 
@@ -268,7 +268,7 @@ static void emoji_are_few_short_and_distinct(void **state)
     set_emoji(definition, 0, "12345678901234567890123456789012");
     assert_no_faults(definition);
     definition->emoji_count = EMOJI_MAX + 1;
-    assert_only_fault(definition, "reactions", "17; at most 16");
+    assert_only_fault(definition, "reactions", "17 items; at most 16");
     definition->emoji_count = EMOJI_MAX;
     set_emoji(definition, 7, definition->emoji[3].text);
     assert_only_fault(definition, "reactions[7]", "same as reactions[3]");

@@ -133,8 +133,8 @@ static void a_player_is_read_as_of_an_epoch(void **state)
     scan_players(&scan);
     const uint64_t later = find(STAGE_HUNT, EACH - 1, 1).hlc;
     engine_read_holder(stage.engine, entry.at, later, &holder);
-    const struct player_id himself = player(EACH - 1);
-    assert_true(player_id_equal(&holder.player, &himself));
+    const struct player_id expected = player(EACH - 1);
+    assert_true(player_id_equal(&holder.player, &expected));
     assert_int_equal(holder.found, 1);
     assert_true(holder.score == 100);
     engine_read_holder(stage.engine, entry.at, later + 1, &holder);

@@ -242,7 +242,7 @@ static void it_reports_the_new_winners_and_the_later_claims(void **state)
     memory_log_fini(&memory_log);
 }
 
-static void it_begins_as_long_as_nobody_has_claimed(void **state)
+static void it_can_start_anywhere_before_the_first_claim(void **state)
 {
     (void)state;
     struct memory_log memory_log;
@@ -409,7 +409,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(it_reports_the_new_winners_and_the_later_claims),
-        cmocka_unit_test(it_begins_as_long_as_nobody_has_claimed),
+        cmocka_unit_test(it_can_start_anywhere_before_the_first_claim),
         cmocka_unit_test(it_does_not_begin_behind_a_prize_that_was_won_elsewhere),
         cmocka_unit_test(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text),
         cmocka_unit_test(what_is_settled_at_once_is_settled_by_the_new_text_too),
