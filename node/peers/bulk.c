@@ -10,21 +10,21 @@
 #include "cluster/base/check.h"
 #include "node/peers/closer.h"
 
-/* Where nobody listens yet. */
+/* Reconnect backoff. */
 #define REDIAL_MS_MIN 20
 #define REDIAL_MS_MAX 200
 
-/* While so many sockets wait to be closed, no line gets another one. */
+/* No new socket is opened while this many are waiting to be closed. */
 #define CLOSING_MAX 64
 
 struct bulk_conn {
     struct bulk *bulk;
     nng_socket socket;
     nng_aio *aio;
-    atomic_bool sending;   /* the aio's callback has not come yet */
-    atomic_bool wanted;    /* it was asked for meanwhile */
+    atomic_bool sending;   /* the aio's callback is pending */
+    atomic_bool wanted;    /* polled during the send: call `wake` */
     pthread_mutex_t mutex; /* held while nng takes a message */
-    atomic_bool over;      /* the connection has ended, and nng takes none any more */
+    atomic_bool over;      /* the connection has ended; send nothing more */
 };
 
 struct bulk {
@@ -45,12 +45,12 @@ enum status bulk_message_new(struct bulk_message *ret_message, size_t bytes)
     return STATUS_OK;
 }
 
-/* nng's thread. */
+/* Runs on an nng thread. */
 static void on_sent(void *context)
 {
     struct bulk_conn *conn = context;
     if (nng_aio_result(conn->aio) != 0) {
-        /* Only closing does this: the message was not taken. */
+        /* A send fails only on close, and the message is then still ours. */
         nng_msg_free(nng_aio_get_msg(conn->aio));
         nng_aio_set_msg(conn->aio, NULL);
         return;
@@ -67,7 +67,7 @@ enum bulk_state bulk_state(struct bulk_conn *conn)
     if (!atomic_load(&conn->sending))
         return BULK_IDLE;
     atomic_store(&conn->wanted, true);
-    /* The callback may have come before it could see that. */
+    /* The callback may have run before `wanted` was set. */
     return atomic_load(&conn->sending) ? BULK_BUSY : BULK_IDLE;
 }
 
@@ -85,13 +85,13 @@ void bulk_send(struct bulk_conn *conn, struct bulk_message *message, size_t byte
     }
     (void)pthread_mutex_unlock(&conn->mutex);
     if (over)
-        nng_msg_free(message->message); /* lost, like what was on its way */
+        nng_msg_free(message->message); /* lost, like those in flight */
     *message = (struct bulk_message){0};
 }
 
-/* --- Lines ------------------------------------------------------------------------------------ */
+/* --- Connections --- */
 
-/* nng's thread. It dials again by itself: what it reaches then is turned away. */
+/* Runs on an nng thread. Rejects the connections that nng makes by redialling. */
 static void on_connecting(nng_pipe pipe, nng_pipe_ev event, void *context)
 {
     struct bulk_conn *conn = context;
@@ -100,7 +100,7 @@ static void on_connecting(nng_pipe pipe, nng_pipe_ev event, void *context)
         (void)nng_pipe_close(pipe);
 }
 
-/* nng's thread, which frees the connection when this returns. */
+/* Runs on an nng thread, which frees the connection afterwards. */
 static void on_ended(nng_pipe pipe, nng_pipe_ev event, void *context)
 {
     struct bulk_conn *conn = context;
@@ -113,7 +113,7 @@ static void on_ended(nng_pipe pipe, nng_pipe_ev event, void *context)
         conn->bulk->wake(conn->bulk->context);
 }
 
-/* Callbacks come until this returns, and it may block: the closer's thread. */
+/* Runs on the closer's thread, since it may block. Callbacks can fire until it returns. */
 static void conn_free(void *thing)
 {
     struct bulk_conn *conn = thing;
@@ -169,7 +169,7 @@ void bulk_hang_up(struct bulk_conn *conn)
         closer_take(conn->bulk->closer, conn);
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle --- */
 
 enum status bulk_open(struct bulk **ret_bulk, void (*wake)(void *context), void *context)
 {
@@ -189,7 +189,7 @@ bool bulk_close(struct bulk *bulk)
 {
     if (bulk == NULL)
         return true;
-    /* Sockets wake us until they are closed. What blocks keeps its memory. */
+    /* Open sockets may still call `wake`, so the memory is leaked if a close blocks. */
     if (!closer_free(bulk->closer))
         return false;
     free(bulk);

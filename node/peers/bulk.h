@@ -1,25 +1,23 @@
-/* node/peers/bulk.h -- Bulk to other nodes over nng, beside the lines (peer_conn.h): summaries of
- * epochs, snapshots and questions pass nng's own threads, so that they cost the thinking thread
- * little and never stand before a heartbeat. A message in or out of nng wakes several threads,
- * which is too much for each claim.
+/* node/peers/bulk.h -- Bulk transport over nng, beside the main connections (peer_conn.h). Epoch
+ * summaries, snapshots and RPCs go through nng's threads, so they cost the event loop little and
+ * never delay a heartbeat. Each nng message wakes several threads, which is too expensive for
+ * claims.
  *
- * nng is used in the one shape in which its links survive peers that are killed: a PUSH socket for
- * each connection, which dials; plain TCP; one message at a time, and the next when the last one's
- * callback has come; no time-outs, no cancels, nothing synchronous. (nng 1.5: time-outs that fire
- * and non-blocking sends left links dead, or crashed the process, when peers were killed under
- * load.)
+ * nng is used in the only way in which its links survive killed peers: one dialling PUSH socket per
+ * connection, plain TCP, one message in flight until its callback, and no timeouts, cancellation or
+ * synchronous calls. (In nng 1.5, expiring timeouts and non-blocking sends left links dead, or
+ * crashed the process, when peers were killed under load.)
  *
- * Why a socket for each connection: PUSH lists the connections that can take a message. One that
- * ends just when a message has gone comes back into that list after it was taken out, and is freed;
- * the next message or connection on that socket writes there (nng's issue 1653; 1.12 too).
- * So when nng says that a connection has ended, which it does before it frees it, the socket gets
- * nothing more, and its owner dials with another one.
+ * Each connection needs its own socket because PUSH keeps a list of ready connections. One that
+ * ends just as a send completes is put back on that list and then freed, and the next message or
+ * connection on the socket writes to freed memory (nng issue 1653; also in 1.12). nng reports the
+ * end of a connection before freeing it; from then on the socket is not used, and its owner dials a
+ * new one.
  *
- * PUSH keeps the order and loses what is on its way when a connection breaks. A socket that is
- * given up is closed by a thread of its own, because closing may block for ever.
+ * PUSH preserves order, and loses messages in flight when a connection breaks. Sockets are closed
+ * on a separate thread, because closing may block for ever.
  *
- * nng's own threads only set flags; `wake` is called then, on such a thread. Everything else
- * belongs to one thread. */
+ * nng's threads only set flags and call `wake`. Everything else belongs to one thread. */
 #ifndef CAIRN_NODE_PEERS_BULK_H
 #define CAIRN_NODE_PEERS_BULK_H
 
@@ -34,26 +32,27 @@ struct bulk_conn;
 
 /* STATUS_NO_MEMORY. */
 MUST_USE enum status bulk_open(struct bulk **ret_bulk, void (*wake)(void *context), void *context);
-/* After all lines were given up; waits a short while for them to be closed. Accepts NULL. False:
- * something blocks in nng, and goes on calling `wake`. */
+/* Call after hanging up all connections; waits briefly for them to close. Accepts NULL. Returns
+ * false if nng is blocked, in which case it may still call `wake`. */
 bool bulk_close(struct bulk *bulk);
 
-/* Closings that have taken longer than they should: what else goes on in nng is not known then. */
+/* Returns the number of overdue closes. If there are any, nng's state is unknown. */
 uint32_t bulk_stuck(struct bulk *bulk);
 
-/* Begins to dial. NULL: no memory, no such address, or too many sockets wait to be closed. */
+/* Starts dialling. Returns NULL if out of memory, if the address is invalid, or if too many sockets
+ * are waiting to be closed. */
 struct bulk_conn *bulk_dial(struct bulk *bulk, const char *endpoint);
 /* Accepts NULL. */
 void bulk_hang_up(struct bulk_conn *conn);
 
 enum bulk_state {
     BULK_IDLE, /* bulk_send may be called */
-    BULK_BUSY, /* a message waits for a connection, or for room on it; `wake` follows */
+    BULK_BUSY, /* a message waits for a connection or buffer space; `wake` follows */
     BULK_OVER, /* its connection has ended */
 };
 enum bulk_state bulk_state(struct bulk_conn *conn);
 
-/* A message in memory of nng's. */
+/* A message allocated by nng. */
 struct bulk_message {
     void *message; /* NULL: none */
     uint8_t *data;
@@ -63,7 +62,7 @@ struct bulk_message {
 /* STATUS_NO_MEMORY. */
 MUST_USE enum status bulk_message_new(struct bulk_message *ret_message, size_t bytes);
 
-/* Takes the message over, cut to `bytes`. */
+/* Takes ownership of the message, truncated to `bytes`. */
 void bulk_send(struct bulk_conn *conn, struct bulk_message *message, size_t bytes);
 
 #endif

@@ -8,7 +8,7 @@
 #include "cluster/base/status.h"
 #include "node/base/clock.h"
 
-/* Closing takes milliseconds when all is well. */
+/* A close normally takes milliseconds. */
 #define CLOSE_US UINT64_C(2000000)
 
 struct closer {
@@ -19,13 +19,12 @@ struct closer {
     void *waiting[CLOSER_MAX];
     uint32_t count;
     bool busy, ended;
-    uint64_t since_us; /* when the present one was begun */
-    uint32_t stuck;    /* replaced threads: each is blocked in a closing */
+    uint64_t since_us; /* start of the current close */
+    uint32_t stuck;    /* replaced threads, each blocked in a close */
     uint64_t generation;
 };
 
-/* A thread that is blocked in a closing is replaced: its generation is over, and it ends when it
- * comes back, if ever. */
+/* A blocked thread is replaced by advancing the generation. It exits if its close ever returns. */
 struct closer_thread {
     struct closer *closer;
     uint64_t generation;
@@ -91,7 +90,7 @@ struct closer *closer_new(void (*close)(void *thing))
     return NULL;
 }
 
-/* A closing that takes too long is left to its thread, and another thread goes on. */
+/* Replaces the thread if its close is overdue. */
 static void look_after(struct closer *closer)
 {
     if (!closer->busy || clock_monotonic_us() - closer->since_us < CLOSE_US)
@@ -131,7 +130,7 @@ uint32_t closer_stuck(struct closer *closer)
     return stuck;
 }
 
-/* True when all is closed. */
+/* Returns true once everything is closed. */
 static bool finish(struct closer *closer)
 {
     struct timespec until;

@@ -1,32 +1,31 @@
-/* node/peers/closer.h -- A thread that closes what may block for ever. Where it does, it is left to
- * that, and another thread goes on with the rest.
- *
- * All functions are for one thread. */
+/* node/peers/closer.h -- A background thread for close calls that may block for ever. A blocked
+ * thread is abandoned, and a new one continues with the queue. */
 #ifndef CAIRN_NODE_PEERS_CLOSER_H
 #define CAIRN_NODE_PEERS_CLOSER_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Things that may wait to be closed at a time. */
+/* Capacity of the queue. */
 #define CLOSER_MAX 1024
 
 struct closer;
 
-/* `close` is called with each thing, on the closer's thread. NULL: no memory or no thread. */
+/* `close` is called for each item on the closer's thread. Returns NULL if out of memory or
+ * threads. */
 struct closer *closer_new(void (*close)(void *thing));
 
-/* Waits a short while until all is closed. Accepts NULL. False: something blocks, and keeps its
- * memory and the closer's. */
+/* Waits briefly for the queue to drain. Accepts NULL. Returns false if a close is blocked; the item
+ * and the closer are then leaked. */
 bool closer_free(struct closer *closer);
 
-/* There must be room. */
+/* Queues an item. The queue must not be full. */
 void closer_take(struct closer *closer, void *thing);
 
-/* Things that wait. */
+/* Returns the length of the queue. */
 uint32_t closer_waiting(struct closer *closer);
 
-/* Closings that have taken longer than they should. */
+/* Returns the number of overdue closes. */
 uint32_t closer_stuck(struct closer *closer);
 
 #endif

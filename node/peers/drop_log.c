@@ -1,6 +1,6 @@
 #include "node/peers/drop_log.h"
 
-/* What every restart or failure of a node causes is no warning. */
+/* Drops that any restart or failure of a node causes are not warnings. */
 static const struct {
     enum log_level level;
     const char *why;

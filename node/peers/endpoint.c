@@ -43,6 +43,6 @@ int endpoint_socket(const struct sockaddr_storage *address)
     const int fd = socket(address->ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     for (size_t i = 0; fd >= 0 && i < sizeof options / sizeof options[0]; i++)
         (void)setsockopt(fd, options[i].level, options[i].name, &options[i].value,
-                         sizeof options[i].value); /* it works without, only worse */
+                         sizeof options[i].value); /* best effort */
     return fd;
 }

@@ -1,23 +1,23 @@
-/* node/peers/endpoint.h -- Addresses of peers as the kernel takes them, and what every socket
- * between nodes is set to. */
+/* node/peers/endpoint.h -- Socket addresses of peers, and the options of all sockets between
+ * nodes. */
 #ifndef CAIRN_NODE_PEERS_ENDPOINT_H
 #define CAIRN_NODE_PEERS_ENDPOINT_H
 
 #include <stdbool.h>
 #include <sys/socket.h>
 
-/* A connection whose other end is gone without a word, as after a power cut, ends by itself: after
- * so much silence the other end is asked, so often at most. */
+/* TCP keepalive, to detect a peer that vanished, as after a power cut: idle time, probe interval
+ * and probe count. */
 #define KEEP_ALIVE_IDLE_S  15
 #define KEEP_ALIVE_AGAIN_S 5
 #define KEEP_ALIVE_TIMES   4
 
-/* Reads "tcp://127.0.0.1:7901". Where a name stands there, it waits for whoever knows it. Returns
- * the bytes of the address; 0: there is none. */
+/* Parses "tcp://127.0.0.1:7901". Blocks to resolve a host name. Returns the size of the address, or
+ * 0 on failure. */
 socklen_t endpoint_read(const char *text, struct sockaddr_storage *ret_address);
 
-/* A socket for that address, which never blocks; -1 and errno. Messages leave it at once, and it is
- * kept alive; so are the connections that it accepts, if it listens. */
+/* Returns a non-blocking socket for the address, or -1 with errno set. It has TCP_NODELAY and
+ * keepalive, which accepted connections inherit. */
 int endpoint_socket(const struct sockaddr_storage *address);
 
 #endif

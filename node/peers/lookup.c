@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-/* Whoever comes second frees it: the thread that asks, or who does not want to know any more. */
+/* The resolver thread or the owner frees the lookup, whichever finishes last. */
 enum { ASKING, ANSWERED, GIVEN_UP };
 
 struct lookup {
@@ -30,7 +30,7 @@ static void add_endpoint(struct endpoints *endpoints, const struct addrinfo *inf
     struct address parsed;
     const int length = snprintf(endpoint, ENDPOINT_BYTES, "tcp://%s%s%s:%u", brackets ? "[" : "",
                                 host, brackets ? "]" : "", (unsigned)port);
-    /* An address that holds for one interface only has that behind it, and is none for others. */
+    /* Skips scoped addresses ("%eth0"), which are valid on one interface only. */
     if (length > 0 && length < ENDPOINT_BYTES && address_parse_peer(&parsed, endpoint) == STATUS_OK)
         endpoints->count++;
 }

@@ -1,7 +1,6 @@
-/* node/peers/lookup.h -- Host names turned into addresses, on a thread that waits for it: whoever
- * answers may take seconds. The C library asks in the order of /etc/nsswitch.conf, so /etc/hosts
- * counts too. A lookup belongs to one thread, which looks now and then whether there is an answer.
- */
+/* node/peers/lookup.h -- Asynchronous host name resolution. getaddrinfo may take seconds, so it
+ * runs on its own thread. It follows /etc/nsswitch.conf, which includes /etc/hosts. A lookup
+ * belongs to one thread, which polls for the result. */
 #ifndef CAIRN_NODE_PEERS_LOOKUP_H
 #define CAIRN_NODE_PEERS_LOOKUP_H
 
@@ -11,11 +10,10 @@
 #include "cluster/base/bounds.h"
 #include "node/base/address.h"
 
-/* Addresses of one name that are kept: two for each node. The library puts those in front that are
- * to be tried first. */
+/* Addresses kept per name: two per node. getaddrinfo sorts them by preference. */
 #define ENDPOINTS_MAX (2 * NODES_MAX)
 
-/* A name is looked up at most this often. */
+/* Minimum interval between lookups of a name. */
 #define LOOKUP_AGAIN_MS 1000
 
 /* "tcp://[", 45 characters of IPv6, "]:65535" and a zero. */
@@ -29,14 +27,14 @@ struct endpoints {
 
 struct lookup;
 
-/* NULL: no memory or no thread now. */
+/* Returns NULL if out of memory or threads. */
 struct lookup *lookup_begin(const struct address *address);
 
-/* Valid until lookup_end. NULL: there is no answer yet. No endpoint: *ret_why says why, in a few
- * words. */
+/* Returns the result, valid until lookup_end, or NULL while pending. If it is empty, *ret_why gives
+ * a short reason. */
 const struct endpoints *lookup_answer(struct lookup *lookup, const char **ret_why);
 
-/* Also before there is an answer. Accepts NULL. */
+/* May be called while the lookup is pending. Accepts NULL. */
 void lookup_end(struct lookup *lookup);
 
 #endif

@@ -11,10 +11,10 @@
 #include "node/peers/peer_listener.h"
 #include "node/peers/sp.h"
 
-/* Room for a message is kept up to this; what a longer one took is given back. */
+/* A larger send buffer is freed after use. */
 #define CAPACITY_KEPT ((size_t)64 << 10)
 
-/* A peer says next to nothing on a line. */
+/* The peer sends only its greeting and notices on this connection. */
 #define HEARD_BYTES_MAX 256
 
 struct peer_conn {
@@ -26,12 +26,12 @@ struct peer_conn {
     int error;
     struct peer_listener_notices notices;
     struct sp_stream heard;
-    struct loop_event *readable; /* NULL before the connection */
+    struct loop_event *readable; /* NULL until connected */
     struct loop_event *writable;
-    struct loop_event *soon; /* `changed` is to be called */
+    struct loop_event *soon; /* defers the call of `changed` */
     uint8_t *buffer;
     size_t capacity;
-    size_t sent, bytes; /* of what is in the room; equal: nothing */
+    size_t sent, bytes; /* in `buffer`; equal when idle */
 };
 
 static void end(struct peer_conn *conn, int error)
@@ -46,7 +46,7 @@ static void end(struct peer_conn *conn, int error)
 
 /* --- Out -------------------------------------------------------------------------------------- */
 
-/* Writes what the kernel takes; when it takes more, on_writable goes on. */
+/* Writes as much as the kernel accepts; on_writable continues. */
 static void write_on(struct peer_conn *conn)
 {
     while (conn->sent < conn->bytes) {
@@ -144,7 +144,7 @@ static void on_readable(void *context)
         conn->changed(conn->context);
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle --- */
 
 static int take_error(int fd)
 {
@@ -162,7 +162,7 @@ static void greet(struct peer_conn *conn)
         return;
     }
     sp_greet(greeting, SP_PUSH);
-    /* The kernel takes eight bytes on any connection that was just made. */
+    /* Eight bytes always fit into a new connection's send buffer. */
     if (send(conn->fd, greeting, sizeof greeting, MSG_NOSIGNAL) == (ssize_t)sizeof greeting)
         conn->state = PEER_CONN_GREETING;
     else

@@ -1,16 +1,17 @@
-/* node/peers/peer_conn.h -- A connection to a peer, for messages to it: plain TCP on the thinking
- * thread's loop, where each costs one system call and wakes no other thread. In nng's wire format
- * (sp.h), so that a PULL socket of the first release takes it for one of its own.
+/* node/peers/peer_conn.h -- An outgoing connection to a peer: plain TCP on the event loop, so a
+ * message costs one system call and wakes no other thread. It uses nng's wire format (sp.h), which
+ * the first release's PULL socket accepts.
  *
- *   PEER_CONN_CONNECTING --accepted--> PEER_CONN_GREETING --greeted back--> PEER_CONN_UP
- *         \______________________________\______________________/
- *                                  PEER_CONN_ENDED
+ *    PEER_CONN_CONNECTING --accepted--> PEER_CONN_GREETING --greeted back--> PEER_CONN_UP
+ *          \______________________________\______________________/
+ *                                   PEER_CONN_ENDED
  *
- * A line dials once. Whoever owns it looks after time-outs, and dials another one. A message that
- * has left in part when its line ends is lost.
+ * A connection dials once; its owner handles timeouts and reconnects. A partly sent message is lost
+ * when the connection ends.
  *
- * `changed` is called from the loop, never out of a call here, when the state is another one and
- * when the line is idle again; it is the last thing that an event does, and may hang up. */
+ * `changed` is called when the state changes or the connection becomes idle, always from the loop
+ * and never from a function here. It is the last action of an event, so it may close the
+ * connection. */
 #ifndef CAIRN_NODE_PEERS_PEER_CONN_H
 #define CAIRN_NODE_PEERS_PEER_CONN_H
 
@@ -24,31 +25,31 @@ enum peer_conn_state { PEER_CONN_CONNECTING, PEER_CONN_GREETING, PEER_CONN_UP, P
 
 struct peer_conn;
 
-/* `endpoint` is numeric. NULL: no memory. */
+/* `endpoint` must be numeric. Returns NULL if out of memory. */
 struct peer_conn *peer_conn_dial(struct event_base *base, const char *endpoint, loop_fn *changed,
                                  void *context);
-/* What the kernel has taken still arrives, if the other end is there. Accepts NULL. */
+/* Data already written to the kernel is still delivered if the peer is up. Accepts NULL. */
 void peer_conn_close(struct peer_conn *conn);
 
 enum peer_conn_state peer_conn_state(const struct peer_conn *conn);
 
-/* Why it has ended: an errno. */
+/* Returns the errno that ended the connection. */
 int peer_conn_error(const struct peer_conn *conn);
 
-/* The id of the node at the other end, as it says; 0: it has not said so. Not authenticated. */
+/* Returns the node id that the other end announced, or 0. It is not authenticated. */
 uint64_t peer_conn_node(const struct peer_conn *conn);
 
-/* The start of the node at the other end, where that takes bulk on a connection of its own; 0: it
- * does not, or has not said so. See peer_listener.h. */
+/* Returns the boot counter that the other end announced to offer a separate bulk connection, or 0.
+ * See peer_listener.h. */
 uint64_t peer_conn_boot(const struct peer_conn *conn);
 
-/* Up, and everything has left. */
+/* Returns true if the connection is up and has nothing left to send. */
 bool peer_conn_idle(const struct peer_conn *conn);
 
-/* Room for a message, while the line is idle. NULL: no memory. */
+/* Returns a buffer for the next message, or NULL if out of memory. The connection must be idle. */
 uint8_t *peer_conn_reserve(struct peer_conn *conn, size_t bytes);
 
-/* Sends the first `bytes` of that room. */
+/* Sends the first `bytes` of that buffer. */
 void peer_conn_send(struct peer_conn *conn, size_t bytes);
 
 #endif

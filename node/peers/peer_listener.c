@@ -18,29 +18,29 @@
 
 #define BACKLOG 128
 
-/* Read at a time: so much may come before other events have their turn. */
+/* Bytes read from a connection before yielding to other events. */
 #define READ_BYTES          ((size_t)256 << 10)
 #define READ_STRANGER_BYTES ((size_t)16 << 10)
 
-/* What all guests together may have begun who have never sent a good message. */
+/* Total size of the partial messages of all untrusted connections. */
 #define STRANGERS_BYTES_MAX ((size_t)16 << 20)
 
-/* Reads without a good message after which a guest waits with the requests of clients: whoever
- * sends on and on would hold them up for ever. */
+/* After this many reads without a valid message, a connection drops to the priority of client
+ * requests, which it could otherwise starve. */
 #define STRANGER_READS 8
 
-/* The same for a node that brings more than this in such a time: a log that one of our replicas
- * lacks, which takes long to judge. */
+/* So does a node that exceeds this rate: it is sending a log to a lagging replica, which is slow to
+ * apply. */
 #define HIGH_LOAD_BYTES ((size_t)512 << 10)
 #define HIGH_LOAD_MS    20
 
-/* Messages of one guest that are taken in a row. */
+/* Messages delivered from one connection before yielding. */
 #define ROUND_MESSAGES 64
 
-/* Connections that are accepted in a row. */
+/* Connections accepted before yielding. */
 #define ROUND_GUESTS 16
 
-/* Messages that cannot be taken yet are offered again after so long. */
+/* Retry interval for held messages. */
 #define HELD_US 2000
 
 #define MAGIC_BYTES 4
@@ -50,17 +50,17 @@ static const uint8_t boot_magic[MAGIC_BYTES] = {'C', 'R', 'N', 'B'};
 /* An accepted connection. */
 struct guest {
     struct peer_listener *listener;
-    struct loop_event *readable; /* NULL: the place is free */
+    struct loop_event *readable; /* NULL: free slot */
     int fd;
-    bool good;      /* has sent a message of a node's */
-    bool behind;    /* its events wait with requests */
+    bool good;      /* has sent a valid message */
+    bool behind;    /* runs at the priority of client requests */
     uint32_t reads; /* so far */
     size_t brought; /* since `counted_ms` */
     uint64_t counted_ms;
-    uint64_t since_ms; /* its greeting or message has begun, or gone on where it is good */
+    uint64_t since_ms; /* start of the partial message or, if trusted, its last progress */
     uint64_t accepted_ms;
     struct sp_stream stream;
-    uint8_t *held; /* was read, and waits until it can be taken; NULL: nothing */
+    uint8_t *held; /* bytes read but not yet delivered, or NULL */
     size_t held_at, held_bytes;
 };
 
@@ -69,9 +69,9 @@ struct peer_listener {
     struct event_base *base;
     int fd;
     uint16_t port;
-    struct loop_event *knocks; /* somebody connects */
-    bool full;                 /* of descriptors: it is looked after later */
-    struct loop_event *again;  /* for what is held */
+    struct loop_event *knocks; /* the listening socket is readable */
+    bool full;                 /* out of descriptors: accepting is paused */
+    struct loop_event *again;  /* retries held messages */
     uint8_t *read;             /* READ_BYTES */
     struct guest guests[PEER_LISTENER_CONNS_MAX];
 };
@@ -122,7 +122,8 @@ static void drop(struct guest *guest)
 
 enum peer_listener_taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
 
-/* Takes what is whole. TAKEN_SOME: the rest must wait; TAKEN_ENDED: the guest is gone. */
+/* Delivers complete messages. TAKEN_SOME: the rest must wait. TAKEN_ENDED: the connection was
+ * closed. */
 static enum peer_listener_taken take(struct guest *guest, struct sp_bytes *read)
 {
     const struct peer_listener_settings *settings = &guest->listener->settings;
@@ -149,14 +150,14 @@ static enum peer_listener_taken take(struct guest *guest, struct sp_bytes *read)
     return TAKEN_ALL;
 }
 
-/* When the core can take none now, later; else behind what else has happened. */
+/* Schedules a retry: after a delay if the core is not ready, otherwise after pending events. */
 static void offer_again(struct peer_listener *listener)
 {
     const bool ready = listener->settings.ready(listener->settings.context);
     loop_timer_after(listener->again, ready ? 0 : HELD_US);
 }
 
-/* Keeps what was read and cannot be taken yet; nothing more is read meanwhile. */
+/* Holds undelivered bytes and stops reading meanwhile. */
 static void hold(struct guest *guest, const struct sp_bytes *read)
 {
     guest->held = malloc(read->bytes);
@@ -171,8 +172,8 @@ static void hold(struct guest *guest, const struct sp_bytes *read)
     offer_again(guest->listener);
 }
 
-/* When strangers have begun too much, whoever has begun most goes: a node whose first message is
- * long may come while others end none. */
+/* Enforces the limit on untrusted partial messages by closing the largest, so that a node with a
+ * long first message can get in while others never finish theirs. */
 static void bound_strangers(struct peer_listener *listener)
 {
     size_t bytes = 0;
@@ -191,7 +192,7 @@ static void bound_strangers(struct peer_listener *listener)
 
 static void on_readable(void *context);
 
-/* Without memory it stays where it is until the next read. */
+/* Adjusts the connection's priority. If out of memory, the next read tries again. */
 static void choose_place(struct guest *guest)
 {
     const bool behind =
@@ -268,9 +269,9 @@ static void on_again(void *context)
         offer_again(listener);
 }
 
-/* --- Guests ----------------------------------------------------------------------------------- */
+/* --- Connections --- */
 
-/* A place for one more; NULL: there is none. */
+/* Returns a slot for a new connection, or NULL. */
 static struct guest *find_place(struct peer_listener *listener)
 {
     struct guest *stranger = NULL;
@@ -295,7 +296,7 @@ static void put_notice(struct writer *writer, const uint8_t magic[MAGIC_BYTES], 
     put_u64(writer, value);
 }
 
-/* Our greeting, and the notices behind it. */
+/* Sends the greeting and the notices. */
 static bool greet(const struct peer_listener *listener, int fd)
 {
     uint8_t bytes[SP_GREETING_BYTES + 2 * (SP_LENGTH_BYTES + PEER_LISTENER_NOTICE_BYTES)];
@@ -353,7 +354,7 @@ static void on_knock(void *context)
             continue;
         }
         if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM) {
-            listener->full = true; /* else the loop would spin */
+            listener->full = true; /* or the loop would spin */
             loop_event_pause(listener->knocks);
         }
         if (errno != EINTR && errno != ECONNABORTED)
@@ -380,7 +381,7 @@ void peer_listener_watch(struct peer_listener *listener, uint64_t at_ms)
     }
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle --- */
 
 static enum status start_listening(struct peer_listener *listener, const char *listen_at)
 {
@@ -408,7 +409,7 @@ static enum status start(struct peer_listener *listener)
     const enum status status = start_listening(listener, listener->settings.listen);
     if (status != STATUS_OK)
         return status;
-    listener->settings.listen = NULL; /* the caller's */
+    listener->settings.listen = NULL; /* not owned */
     listener->read = malloc(READ_BYTES);
     listener->again = loop_timer_new(listener->base, LOOP_URGENT, on_again, listener);
     listener->knocks =

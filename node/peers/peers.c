@@ -12,19 +12,19 @@
 #include "node/base/log.h"
 #include "node/peers/peers_parts.h"
 
-/* What was received is confirmed after so long, where nothing else is sent. */
+/* Delay before an acknowledgement is sent on its own. */
 #define CONFIRM_MS 200
 
-/* Links are looked at so often. */
+/* Interval between link checks. */
 #define TICK_US 50000
 
-/* Messages that are refused are told of so often. */
+/* Minimum interval between log lines about rejected messages. */
 #define REFUSED_AGAIN_MS 60000
 
-/* A link that was made for an answer is given up after so long. */
+/* Lifetime of a temporary link. */
 #define PASSING_MS 5000
 
-/* Sockets that cannot even be closed: beyond this, nng is not to be trusted with the others. */
+/* With more blocked closes than this, nng is considered broken. */
 #define STUCK_MAX 3
 
 uint64_t peers_now_ms(void)
@@ -58,7 +58,7 @@ void peers_log_drop(const struct link *link, enum drop_reason reason, uint64_t c
 
 /* --- Receiving -------------------------------------------------------------------------------- */
 
-/* Where there is no room, the one of whom nothing was heard longest. */
+/* Evicts the least recently heard sender if the table is full. */
 static struct sender *add_sender(struct peers *peers, uint64_t node)
 {
     struct sender *sender = &peers->senders[0];
@@ -74,7 +74,8 @@ static struct sender *add_sender(struct peers *peers, uint64_t node)
     return sender;
 }
 
-/* Numbers rise, and boots too. Bulk that comes apart overtakes the rest and is overtaken. */
+/* Replay protection: boots and numbers must increase. Separate bulk has its own sequence, since it
+ * is reordered relative to the rest. */
 static bool is_fresh(struct peers *peers, const struct envelope *envelope, uint64_t now_ms)
 {
     struct sender *sender = peers_sender(peers, envelope->node);
@@ -100,7 +101,7 @@ static void note_confirmed(struct link *link, uint64_t heard, uint64_t now_ms)
     link->confirmed = heard;
     link->since_ms = heard >= link->sent ? 0 : now_ms;
     link->patience_ms = PEERS_SILENT_MS;
-    if (link->bulk.count > 0) /* it may have waited for that */
+    if (link->bulk.count > 0) /* bulk may be waiting for this acknowledgement */
         loop_timer_now(link->peers->soon);
     if (link->works || !link->up)
         return;
@@ -108,8 +109,8 @@ static void note_confirmed(struct link *link, uint64_t heard, uint64_t now_ms)
     link->peers->settings.news(link->peers->settings.context, link->peer, PEER_WORKS);
 }
 
-/* Told again each minute while it lasts; but what was sent to a node's former start is refused too,
- * and no fault of anybody's: that is told once. */
+/* Logs once a minute while the fault lasts. Messages for a node's previous boot are harmless, and
+ * logged only once. */
 static void note_refused(struct peers *peers, const struct parcel *parcel,
                          enum envelope_fault fault, uint64_t now_ms)
 {
@@ -139,7 +140,7 @@ static void deliver(struct peers *peers, const struct envelope *envelope, size_t
         note_confirmed(link, envelope->heard, now_ms);
     if (body_bytes == 0)
         return;
-    const bool apart = (envelope->number & NUMBER_APART) != 0; /* nobody waits to hear of it */
+    const bool apart = (envelope->number & NUMBER_APART) != 0; /* never acknowledged */
     if (link != NULL && !apart && link->owes_ms == 0)
         link->owes_ms = now_ms + CONFIRM_MS;
     const struct peer_delivery message = {
@@ -154,8 +155,8 @@ static void deliver(struct peers *peers, const struct envelope *envelope, size_t
     peers->settings.received(peers->settings.context, &message);
 }
 
-/* Why the message was only overheard; ENVELOPE_OK: it is for us. What we said ourselves comes back
- * where an address to join by is our own, and tells that it is. */
+/* Returns why the message was only overheard, or ENVELOPE_OK if it is for us. Receiving our own
+ * message shows that a seed address is this node's. */
 static enum envelope_fault overhear(struct peers *peers, const struct envelope *envelope,
                                     const struct envelope_reader *reader)
 {
@@ -180,7 +181,7 @@ static void drop_overheard(struct peers *peers, const struct parcel *parcel,
     drop_log_note(&peers->drops, DROP_MISADDRESSED, log_text("from", from), 1, now_ms);
 }
 
-/* False: it is of no node of the former cluster. */
+/* Returns false if the message is not from the former cluster. */
 static bool take_former(struct peers *peers, const struct parcel *parcel)
 {
     const struct envelope_reader reader = {.ring = &peers->settings.ring, .overhears = true};
@@ -225,7 +226,7 @@ static bool take(void *context, const struct parcel *parcel)
     if (!is_fresh(peers, &envelope, now_ms)) {
         peers->measures.replayed++;
         drop_log_note(&peers->drops, DROP_REPLAYED, log_id("node", envelope.node), 1, now_ms);
-        return false; /* anybody can repeat what they have overheard */
+        return false; /* a replay proves nothing about its sender */
     }
     peers->measures.received++;
     peers->measures.received_bytes += parcel->bytes;
@@ -305,7 +306,7 @@ static void on_timer(void *context)
     loop_timer_beat(peers->timer, TICK_US);
 }
 
-/* nng's threads. */
+/* Runs on nng's threads. */
 static void wake_loop(void *context)
 {
     const struct peers *peers = context;
@@ -338,7 +339,7 @@ static enum status make_link(struct peers *peers, uint64_t peer, const char *add
     (void)snprintf(made.address, sizeof made.address, "%s", address);
     made.patience_ms = PEERS_SILENT_MS;
     *link = made;
-    peers_watch(peers, link); /* it dials, and tells nobody yet */
+    peers_watch(peers, link); /* dials, without callbacks */
     *ret_link = link;
     return STATUS_OK;
 }
@@ -352,13 +353,13 @@ enum status peers_link(struct peers *peers, uint64_t node, const char *address)
         return STATUS_OK;
     struct link *made;
     const enum status status = make_link(peers, node, address, &made);
-    /* What waited for the old address goes to the new one when it is sent again. */
+    /* Frames queued for the old address are dropped; retries go to the new one. */
     if (status == STATUS_OK && link != NULL)
         drop_link(link);
     return status;
 }
 
-/* An existing link, or one that is given up at `until_ms`. */
+/* Finds the link to the address, or creates one that expires at `until_ms`. */
 static enum status link_address(struct peers *peers, const char *address, bool former,
                                 uint64_t until_ms, struct link **ret_link)
 {
@@ -375,7 +376,7 @@ static enum status link_address(struct peers *peers, const char *address, bool f
         }
     }
     if (until_ms != 0 && passing == PEERS_PASSING_MAX)
-        return STATUS_FULL; /* they must not take the place of links to members */
+        return STATUS_FULL; /* leave space for links to members */
     struct link *link;
     const enum status status = make_link(peers, 0, address, &link);
     if (status != STATUS_OK)
@@ -383,7 +384,7 @@ static enum status link_address(struct peers *peers, const char *address, bool f
     link->is_address = true;
     link->former = former;
     link->until_ms = until_ms;
-    /* No random id of a node is so small. */
+    /* Node ids are random, and never this small. */
     link->peer = (uint64_t)(link - peers->links) + 1;
     *ret_link = link;
     return STATUS_OK;
@@ -423,7 +424,7 @@ static void drop_unlinked(struct peers *peers, struct log_field to)
     drop_log_note(&peers->drops, DROP_NO_LINK, to, 1, peers_now_ms());
 }
 
-/* The link that has taken the piece; NULL: it was dropped. */
+/* Returns the link that queued the frame, or NULL if it was dropped. */
 static const struct link *enqueue(struct peers *peers, uint64_t peer, bool bulk, const void *frame,
                                   size_t bytes)
 {
@@ -449,7 +450,7 @@ bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *frame, size
     const struct link *link = enqueue(peers, peer, true, frame, bytes);
     if (link == NULL)
         return false;
-    if (link->bulk.count == 1) /* else something is waited for already */
+    if (link->bulk.count == 1) /* otherwise a send is already pending */
         loop_timer_now(peers->soon);
     return true;
 }
@@ -474,7 +475,7 @@ void peers_flush(struct peers *peers, uint64_t stamp)
     }
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle --- */
 
 static enum status begin(struct peers *peers)
 {
@@ -522,7 +523,7 @@ enum status peers_open(struct peers **ret_peers, const struct peers_settings *se
         peers_close(peers);
         return status;
     }
-    peers->settings.listen = NULL; /* the caller's */
+    peers->settings.listen = NULL; /* not owned */
     *ret_peers = peers;
     return STATUS_OK;
 }
@@ -542,7 +543,7 @@ void peers_close(struct peers *peers)
     loop_event_free(peers->soon);
     if (!closed) {
         log_write(LOG_LEVEL_WARNING, "links could not be closed: they end with the process", NULL);
-        return; /* nng's threads go on waking us */
+        return; /* nng's threads may still wake the loop */
     }
     if (peers->wake >= 0)
         (void)close(peers->wake);

@@ -1,10 +1,10 @@
-/* node/peers/peers_parts.h -- What the files of the peers share. Nobody else includes it.
+/* node/peers/peers_parts.h -- Internals of the peer transport.
  *
- *   peers.c        life, links, and messages coming in
- *   peers_queue.c  what waits for one peer
- *   peers_send.c   messages going out
- *   peers_watch.c  connections: dialling, and what becomes of them
- *   peers_where.c  where a peer may be: what a name stands for, one after the other */
+ *    peers.c        lifecycle, links and incoming messages
+ *    peers_queue.c  send queues
+ *    peers_send.c   outgoing messages
+ *    peers_watch.c  dialling and monitoring of connections
+ *    peers_where.c  name resolution and choice of endpoint */
 #ifndef CAIRN_NODE_PEERS_PEERS_PARTS_H
 #define CAIRN_NODE_PEERS_PEERS_PARTS_H
 
@@ -17,86 +17,86 @@
 #include "node/peers/peers.h"
 #include "node/peers/peer_listener.h"
 
-/* In the number of a message that came, or goes, as bulk apart from the rest. */
+/* Set in the sequence number of a message on the separate bulk connection. */
 #define NUMBER_APART (UINT64_C(1) << 63)
 
-/* Pieces one behind the other, with the time at which each came. */
+/* Contiguous frames, each with the time at which it was queued. */
 struct frame_queue {
-    uint8_t *data; /* NULL until the first; grows up to PEERS_QUEUE_BYTES */
+    uint8_t *data; /* allocated on first use; grows to PEERS_QUEUE_BYTES */
     size_t used, capacity;
     struct queued_frame {
-        size_t end; /* offset behind it */
+        size_t end; /* offset past the frame */
         uint64_t at_ms;
     } * frames;
     uint32_t count, count_max;
 };
 
 void peers_queue_fini(struct frame_queue *queue);
-/* False: no room. */
+/* Returns false if the queue is full. */
 bool peers_queue_add(struct frame_queue *queue, const void *frame, size_t bytes, uint64_t now_ms);
-/* Drops pieces from before `before_ms`; returns how many. */
+/* Drops frames queued before `before_ms`, and returns their count. */
 uint32_t peers_queue_drop_before(struct frame_queue *queue, uint64_t before_ms);
-/* Bytes of the first pieces that fit into `bytes_max` together, but of one at least; 0: it is
- * empty. */
+/* Returns the size of the leading frames that fit into `bytes_max`, but of at least one frame; 0 if
+ * the queue is empty. */
 size_t peers_queue_first(const struct frame_queue *queue, size_t bytes_max);
-/* Takes them off. */
+/* Removes those frames. */
 void peers_queue_take(struct frame_queue *queue, size_t bytes);
 
-/* What is known of another node's messages: from whom, and which came last. */
+/* Replay state for one sending node. */
 struct sender {
     uint64_t node, boot;
-    uint64_t number;       /* of the newest one, of those in a row with the rest */
-    uint64_t number_apart; /* and of those apart */
-    uint64_t at_ms;        /* when the last one came */
+    uint64_t number;       /* highest in the main sequence */
+    uint64_t number_apart; /* highest in the bulk sequence */
+    uint64_t at_ms;        /* arrival of the last message */
 };
 
-/* Addresses that are tried, of the name of one peer. */
+/* Addresses tried per host name. */
 #define WHERE_ENDPOINTS_MAX 8
 
-/* In place of an errno: a different node than the peer listens there. */
+/* A pseudo errno: a different node listens at the endpoint. */
 #define WHERE_OTHER_NODE (-1)
 
-/* Where a peer may be. */
+/* A peer's candidate endpoints. */
 struct whereabouts {
     struct address address;
     char endpoints[WHERE_ENDPOINTS_MAX][ENDPOINT_BYTES]; /* the address, or those of its name */
     uint32_t count;                                      /* 0: the name is not resolved yet */
-    uint32_t at;                                         /* the one that is tried */
-    uint32_t missed;                                     /* so many in a row had nobody */
-    bool refused, unheard; /* by one of those; from one of those came nothing at all */
+    uint32_t at;                                         /* the current one */
+    uint32_t missed;                                     /* consecutive failures */
+    bool refused, unheard; /* one of them was refused; one got no response */
     struct lookup *lookup; /* NULL: none is under way */
-    uint64_t asked_ms;     /* when the last one began; 0: there was none */
-    const char *problem;   /* of the last try or lookup; NULL: none */
+    uint64_t asked_ms;     /* start of the last lookup, or 0 */
+    const char *problem;   /* of the last attempt or lookup, or NULL */
 };
 
 struct link {
     struct peers *peers;
     bool in_use;
-    uint64_t peer; /* node id; for an address: a number of ours */
+    uint64_t peer; /* node id, or a local number for an address */
     bool is_address;
     bool former;       /* to a member of the former cluster */
-    uint64_t until_ms; /* then it is given up; 0: it stays */
+    uint64_t until_ms; /* expiry; 0: permanent */
     char address[ADDRESS_LENGTH_MAX + 1];
     struct whereabouts where;
     struct peer_conn *conn; /* NULL: it is dialled at `dial_ms` */
     uint64_t dial_ms, dialled_ms;
-    uint64_t redial_ms;           /* so long after nobody was there; more each time */
-    uint64_t told_ms;             /* when that was told last; 0: not since there was somebody */
-    bool told_refused;            /* and that nobody listens there */
-    bool told_other;              /* that a different node listens there was logged */
-    char dialled[ENDPOINT_BYTES]; /* by the line */
-    struct bulk_conn *apart;      /* beside the line, for bulk; NULL: none yet */
-    uint64_t apart_ms;            /* when the last message was given to it, or it was dialled */
-    bool up;                      /* there is a connection */
-    bool works;                   /* and what is sent arrives */
+    uint64_t redial_ms;           /* reconnect backoff */
+    uint64_t told_ms;             /* last report of failure; 0: none since it was up */
+    bool told_refused;            /* that report was PEER_REFUSED */
+    bool told_other;              /* a different node at the address was logged */
+    char dialled[ENDPOINT_BYTES]; /* endpoint of `conn` */
+    struct bulk_conn *apart;      /* the bulk connection, or NULL */
+    uint64_t apart_ms;            /* its last send or dial */
+    bool up;                      /* connected */
+    bool works;                   /* and messages are acknowledged */
     struct frame_queue queue, bulk;
-    uint64_t sent;         /* number of the newest message that is to be confirmed */
-    uint64_t confirmed;    /* the highest number that the peer says it has received */
-    uint64_t bulk_sent[2]; /* numbers of the newest messages with bulk, the last one first */
-    uint64_t bulk_ms;      /* when the last one left */
-    uint64_t since_ms;     /* nothing is confirmed since; 0: nothing waits for it */
-    uint64_t patience_ms;  /* so long; more after each socket that did not help */
-    uint64_t owes_ms;      /* when what was received last is to be confirmed; 0: it is */
+    uint64_t sent;         /* highest number that needs an acknowledgement */
+    uint64_t confirmed;    /* highest number acknowledged */
+    uint64_t bulk_sent[2]; /* numbers of the last messages with bulk, newest first */
+    uint64_t bulk_ms;      /* when the newest was sent */
+    uint64_t since_ms;     /* start of the wait for an acknowledgement, or 0 */
+    uint64_t patience_ms;  /* its timeout; grows with each futile reconnect */
+    uint64_t owes_ms;      /* when our acknowledgement is due; 0: none owed */
 };
 
 struct peers {
@@ -104,57 +104,58 @@ struct peers {
     struct event_base *base;
     struct peer_listener *listener;
     struct bulk *bulk;
-    int wake; /* an eventfd: nng has news */
+    int wake; /* eventfd, signalled by nng's threads */
     struct loop_event *woken, *timer;
     struct loop_event *soon; /* bulk waits to be sent */
     uint64_t number;         /* of the newest message sent */
     uint64_t stamp;          /* of the newest flush */
-    uint8_t *buffer;         /* ENVELOPE_OVERHEAD_BYTES, where bodies are opened */
+    uint8_t *buffer;         /* ENVELOPE_OVERHEAD_BYTES, for decoding bodies */
     struct link links[PEERS_MAX];
-    uint32_t links_end; /* none is in use from there on */
+    uint32_t links_end; /* past the last link in use */
     struct sender senders[PEERS_MAX];
     uint32_t sender_count;
     struct peers_measures measures;
     struct drop_log drops;
-    uint64_t speaks_as; /* whose id our messages bear */
+    uint64_t speaks_as; /* sender id of our messages */
     bool overhears;
     bool told_stuck;
-    uint64_t refused_ms[ENVELOPE_FAULTS]; /* when each was told of last; 0: never */
+    uint64_t refused_ms[ENVELOPE_FAULTS]; /* when each was last logged, or 0 */
 };
 
 uint64_t peers_now_ms(void);
 struct link *peers_find(struct peers *peers, uint64_t peer);
 struct sender *peers_sender(struct peers *peers, uint64_t node);
-/* Logs that so many pieces for the link were dropped. */
+/* Logs that `count` frames for the link were dropped. */
 void peers_log_drop(const struct link *link, enum drop_reason reason, uint64_t count);
 
 /* peers_send.c */
 void peers_send_link(struct peers *peers, struct link *link);
-/* Sends one message over a line that is up, although the link is not. */
+/* Sends one message over an open connection, although the link is not up. */
 void peers_send_once(struct peers *peers, struct link *link);
 
 /* peers_where.c */
 
-/* STATUS_INVALID: no address that can be dialled. */
+/* STATUS_INVALID: the address cannot be dialled. */
 MUST_USE enum status where_begin(struct whereabouts *where, const char *address);
 void where_end(struct whereabouts *where);
-/* The endpoint to try; NULL: none is known yet, and the name is looked up. */
+/* Returns the endpoint to try, or NULL while the name is being resolved. */
 const char *where_present(struct whereabouts *where);
-/* Somebody is there, or nobody is (an errno). True: the next one is to be tried at once; false:
- * all were, and where they came from a name, it is looked up again. */
+/* Record a successful attempt, or one that failed with an errno. where_missed returns true if the
+ * next endpoint should be tried at once, and false if all have failed; a name is then resolved
+ * again. */
 void where_found(struct whereabouts *where);
 bool where_missed(struct whereabouts *where, int error);
-/* Keeps looking the name up while a connection stands. True: its endpoint is no longer the one to
+/* Keeps resolving the name while connected. Returns true if `endpoint` is no longer the one to
  * try. */
 bool where_has_moved(struct whereabouts *where, const char *endpoint);
 
 /* peers_watch.c */
 
-/* Dials, and looks after what was dialled. Whoever is told of it may end the link. */
+/* Dials and monitors the link's connection. A callback may remove the link. */
 void peers_watch(struct peers *peers, struct link *link);
-/* Nobody is there: whether that is to be said now, and notes that it is. */
+/* Rate-limits failure reports. Returns true, and records the report, if one is due. */
 bool peers_may_tell(struct link *link, enum peer_news news, uint64_t now_ms);
-/* Gives its connections up. */
+/* Closes the link's connections. */
 void peers_hang_up(struct link *link);
 
 #endif

@@ -60,7 +60,7 @@ bool peers_queue_add(struct frame_queue *queue, const void *frame, size_t bytes,
     return true;
 }
 
-/* Takes the first n pieces off. */
+/* Removes the first n frames. */
 static void drop_first(struct frame_queue *queue, uint32_t n)
 {
     if (n == 0)

@@ -1,12 +1,13 @@
-/* Messages to peers: what waits in a link's queue leaves as one message when the last one has gone.
- * Bulk leaves apart from the rest where the peer knows that, else behind it. */
+/* Outgoing messages. A link's queued frames are sent as one message once the previous one has been
+ * written. Bulk uses its own connection if the peer supports that, and otherwise follows the other
+ * frames. */
 #include "cluster/base/check.h"
 #include "node/peers/peers_parts.h"
 
-/* A connection for bulk that takes nothing for so long is replaced, though the line works. */
+/* A bulk connection that stalls for this long is replaced, even if the main one works. */
 #define APART_MS_MAX 2000
 
-/* A new one is dialled so often at most. */
+/* Minimum interval between its dials. */
 #define APART_MS_MIN 20
 
 static struct envelope address_to(struct peers *peers, const struct link *link)
@@ -37,7 +38,8 @@ static void count_sent(struct peers *peers, size_t bytes)
     peers->measures.sent_bytes += bytes;
 }
 
-/* Sends the first `bytes` of the queue; 0: a message that only confirms. False: no memory. */
+/* Sends the first `bytes` of the queue; 0 sends only an acknowledgement. Returns false if out of
+ * memory. */
 static bool send_envelope(struct peers *peers, struct link *link, size_t bytes, uint64_t now_ms)
 {
     uint8_t *capacity = peer_conn_reserve(link->conn, envelope_bytes_max(bytes));
@@ -53,7 +55,7 @@ static bool send_envelope(struct peers *peers, struct link *link, size_t bytes, 
         return true;
     peers_queue_take(&link->queue, bytes);
     link->sent = envelope.number;
-    /* Under another id nothing is confirmed to us. */
+    /* Messages sent under another id are not acknowledged. */
     if (link->since_ms == 0 && !link->is_address && peers->speaks_as == peers->settings.node)
         link->since_ms = now_ms;
     return true;
@@ -77,11 +79,11 @@ static void drop_stale(const struct link *link, struct frame_queue *queue, uint6
         peers_log_drop(link, DROP_STALE, dropped);
 }
 
-/* --- Bulk apart ------------------------------------------------------------------------------- */
+/* --- Bulk on its own connection --- */
 
-/* The start of the peer that we know is the one that takes bulk on a connection of its own. An
- * older program would take its numbers for newer ones than all that follow, so the message must
- * name that start, and be refused by any other. */
+/* Returns true if the known boot of the peer offered a bulk connection. An older program would
+ * treat bulk numbers as newer than all later messages, so the message must name this boot and be
+ * rejected by any other. */
 static bool may_part(struct peers *peers, const struct link *link)
 {
     const uint64_t boot = link->up ? peer_conn_boot(link->conn) : 0;
@@ -89,7 +91,7 @@ static bool may_part(struct peers *peers, const struct link *link)
     return boot != 0 && !link->is_address && sender != NULL && sender->boot == boot;
 }
 
-/* False: no memory. */
+/* Returns false if out of memory. */
 static bool send_apart(struct peers *peers, struct link *link)
 {
     const size_t bytes = peers_queue_first(&link->bulk, PEERS_BULK_BYTES);
@@ -107,7 +109,7 @@ static bool send_apart(struct peers *peers, struct link *link)
     return true;
 }
 
-/* The connection for bulk, where a message can be given to it now. */
+/* Returns true if the bulk connection can accept a message. */
 static bool is_apart_idle(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     const uint64_t passed_ms = now_ms - link->apart_ms;
@@ -136,17 +138,17 @@ static void send_bulk(struct peers *peers, struct link *link, uint64_t now_ms)
     }
 }
 
-/* --- Bulk behind the rest --------------------------------------------------------------------- */
+/* --- Bulk on the main connection --- */
 
-/* Two messages with bulk may be on their way. What is not confirmed in a second is lost. Who joins
- * cannot confirm anything yet, and waits for the cluster's state. */
+/* At most two messages with bulk are in flight; one that is unacknowledged for a second counts as
+ * lost. A joining node cannot acknowledge yet, and needs the cluster's state. */
 static bool may_send_bulk(const struct link *link, uint64_t now_ms)
 {
     return link->bulk.count > 0 && (!link->works || link->confirmed >= link->bulk_sent[1] ||
                                     now_ms - link->bulk_ms >= PEERS_SILENT_MS);
 }
 
-/* Puts bulk behind what waits, where all of that fits into one message. */
+/* Appends bulk to the queued frames if everything fits into one message. */
 static bool add_bulk(struct link *link, uint64_t now_ms)
 {
     const size_t bytes = peers_queue_first(&link->bulk, PEERS_BULK_BYTES);
@@ -162,7 +164,7 @@ static bool owes_now(const struct link *link, uint64_t now_ms)
     return link->owes_ms != 0 && now_ms >= link->owes_ms;
 }
 
-/* `behind`: bulk goes along. */
+/* With `behind`, bulk is included. */
 static bool send_next(struct peers *peers, struct link *link, bool behind, uint64_t now_ms)
 {
     const bool bulk = behind && may_send_bulk(link, now_ms) && add_bulk(link, now_ms);
@@ -177,8 +179,8 @@ static bool send_next(struct peers *peers, struct link *link, bool behind, uint6
     return true;
 }
 
-/* An address to join by may be this node's own. Only a node that overhears takes its own messages;
- * any other would warn of them. */
+/* A seed address may be this node's own. Only an overhearing node accepts its own messages; any
+ * other would log a warning. */
 static bool talks_to_itself(const struct peers *peers, const struct link *link)
 {
     return link->is_address && link->up && !peers->overhears &&

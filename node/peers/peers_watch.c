@@ -1,28 +1,28 @@
-/* Connections: each link dials where its peer may be, one endpoint after the other, until somebody
- * greets, and dials again when that is lost. What the kernel says of it is the first news of a node
- * that was killed; of a cable that was pulled it says nothing for minutes, so a line on which
- * nothing is confirmed is replaced.
+/* Connection management. Each link dials its peer's endpoints in turn until one greets it, and
+ * redials when the connection is lost. A socket error is the first sign of a killed node. The
+ * kernel takes minutes to notice a pulled cable, so a connection without acknowledgements is
+ * replaced.
  *
- * Addresses change hands. A different node at the peer's address counts as a miss, like nobody.
- * While it is not known who is at the other end (an older version, or a link to an address), the
- * name keeps being looked up, and the link follows it. */
+ * Addresses get reassigned, so a different node at the peer's address counts as a failed attempt.
+ * While the other end is unidentified (an older version, or a link to an address), the name is
+ * resolved repeatedly and the link follows it. */
 #include <errno.h>
 #include <stdio.h>
 
 #include "node/peers/peers_parts.h"
 
-/* A peer that was restarted is there again some 20 ms later; one that is gone is asked for five
- * times a second. */
+/* Reconnect backoff: a restarted peer is back after about 20 ms; a dead one is tried five times a
+ * second. */
 #define REDIAL_MS_MIN 20
 #define REDIAL_MS_MAX 200
 
-/* An address may swallow what is sent there. */
+/* An address may silently drop packets. */
 #define CONNECT_MS_MAX 1000
 
-/* That nobody is there is told so often. */
+/* Interval between reports of an unreachable peer. */
 #define TELL_MS 1000
 
-/* How long nothing may be confirmed, at most. */
+/* Upper limit of the acknowledgement timeout. */
 #define PATIENCE_MS_MAX 4000
 
 void peers_hang_up(struct link *link)
@@ -49,7 +49,7 @@ static void tell_lost(struct peers *peers, struct link *link)
     tell(peers, link, PEER_LOST);
 }
 
-/* Whoever is told may end the link. */
+/* The callback may remove the link. */
 static void tell_down(struct peers *peers, struct link *link)
 {
     tell_lost(peers, link);
@@ -62,7 +62,7 @@ static void on_changed(void *context)
     struct link *link = context;
     struct peers *peers = link->peers;
     peers_watch(peers, link);
-    if (link->in_use) /* whoever was told may have ended it */
+    if (link->in_use) /* a callback may have removed it */
         peers_send_link(peers, link);
 }
 
@@ -70,11 +70,11 @@ static void dial(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     const char *endpoint = where_present(&link->where);
     if (endpoint == NULL)
-        return; /* asked again at the next tick */
+        return; /* retried at the next tick */
     (void)snprintf(link->dialled, sizeof link->dialled, "%s", endpoint);
     link->dialled_ms = now_ms;
     link->conn = peer_conn_dial(peers->base, endpoint, on_changed, link);
-    link->dial_ms = now_ms + REDIAL_MS_MAX; /* no memory: then it is tried again */
+    link->dial_ms = now_ms + REDIAL_MS_MAX; /* retry if out of memory */
 }
 
 static void give_patience(struct link *link)
@@ -83,8 +83,8 @@ static void give_patience(struct link *link)
         2 * link->patience_ms < PATIENCE_MS_MAX ? 2 * link->patience_ms : PATIENCE_MS_MAX;
 }
 
-/* A process that is killed may take one more connection, and reset it: that nobody listens any more
- * is news then, however short after. */
+/* A dying process may accept and reset one more connection. The refusal that follows is reported
+ * however soon it comes. */
 bool peers_may_tell(struct link *link, enum peer_news news, uint64_t now_ms)
 {
     const bool more = news == PEER_REFUSED && !link->told_refused;
@@ -95,7 +95,7 @@ bool peers_may_tell(struct link *link, enum peer_news news, uint64_t now_ms)
     return true;
 }
 
-/* Nobody was there, for the reason of `error`. */
+/* Handles an attempt that failed with `error`. */
 static void miss(struct peers *peers, struct link *link, int error, uint64_t now_ms)
 {
     peers_hang_up(link);
@@ -123,12 +123,12 @@ static void come_up(struct peers *peers, struct link *link, uint64_t now_ms)
     link->told_ms = 0;
     link->told_refused = false;
     link->told_other = false;
-    link->owes_ms = now_ms; /* whoever has started anew makes its boot known */
+    link->owes_ms = now_ms; /* announces our boot, in case of a restart */
     where_found(&link->where);
     tell(peers, link, PEER_UP);
 }
 
-/* Dials at once, unless that was done a moment ago. */
+/* Redials at once, unless the last dial was very recent. */
 static void lose(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     peers_hang_up(link);
@@ -138,12 +138,12 @@ static void lose(struct peers *peers, struct link *link, uint64_t now_ms)
     tell_down(peers, link);
 }
 
-/* What was there before is elsewhere, or cut off, or stands still, or another node has taken the
- * peer's address: then no connection helps, so each one is given more time. */
+/* The peer may have moved, be partitioned or paused, or another node may have its address.
+ * Reconnecting does not help then, so the timeout grows each time. */
 static void replace(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     peers->measures.replaced++;
-    if (peer_conn_node(link->conn) == 0) /* it may be a different node, which does not say so */
+    if (peer_conn_node(link->conn) == 0) /* possibly a different, unidentified node */
         (void)where_missed(&link->where, ETIMEDOUT);
     peers_hang_up(link);
     give_patience(link);
@@ -155,7 +155,7 @@ static void watch_greeting(struct peers *peers, struct link *link, uint64_t now_
 {
     if (now_ms - link->dialled_ms < link->patience_ms)
         return;
-    give_patience(link); /* it may be busy with its start */
+    give_patience(link); /* it may still be starting */
     miss(peers, link, ETIMEDOUT, now_ms);
 }
 

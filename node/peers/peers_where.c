@@ -1,6 +1,5 @@
-/* Where a peer may be: at its address, or at those that its name stands for. A name may stand for
- * others tomorrow, and for some at which nobody listens: `localhost` is ::1 first on many machines.
- */
+/* Endpoint selection. A host name's addresses may change, and some may have no listener:
+ * `localhost` resolves to ::1 first on many machines. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -26,7 +25,7 @@ void where_end(struct whereabouts *where)
     where->lookup = NULL;
 }
 
-/* The endpoint that is being tried stays so, wherever the answer has it. */
+/* Keeps the current endpoint selected, wherever it is in the new list. */
 static void replace_endpoints(struct whereabouts *where, const struct endpoints *answer)
 {
     const uint32_t count =
@@ -40,7 +39,7 @@ static void replace_endpoints(struct whereabouts *where, const struct endpoints 
     where->missed = 0;
 }
 
-/* What was known stays where the name cannot be looked up now. */
+/* A failed lookup keeps the previous endpoints. */
 static void take_answer(struct whereabouts *where)
 {
     const char *why = NULL;

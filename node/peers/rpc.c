@@ -74,8 +74,8 @@ struct rpc_node *rpc_find(const struct rpc *rpc, uint64_t node)
     return NULL;
 }
 
-/* A place that is free, or of a node that has nothing to do with us now: if it comes again, it says
- * again what it can. */
+/* Uses a free slot, or that of a node without calls. An evicted node repeats its HELLO when it
+ * returns. */
 static struct rpc_node *add_node(struct rpc *rpc, uint64_t node)
 {
     struct rpc_node *place = rpc_find(rpc, 0);
@@ -91,7 +91,7 @@ static struct rpc_node *add_node(struct rpc *rpc, uint64_t node)
     return place;
 }
 
-/* It has started anew: what it knew is gone, and so is whoever waited there. */
+/* The node has restarted, losing its state and its callers. */
 static void restart(struct rpc *rpc, struct rpc_node *node, uint64_t boot)
 {
     node->boot = boot;
@@ -104,7 +104,7 @@ static void restart(struct rpc *rpc, struct rpc_node *node, uint64_t boot)
     asking_expire(rpc, node, true);
 }
 
-/* NULL: it speaks of a start that is over, or there is no place. */
+/* Returns NULL if the frame is from an earlier boot, or the table is full. */
 static struct rpc_node *sender_of(struct rpc *rpc, struct rpc_peer from)
 {
     CHECK(from.node != 0);
@@ -118,9 +118,9 @@ static struct rpc_node *sender_of(struct rpc *rpc, struct rpc_peer from)
     return node;
 }
 
-/* --- Small pieces ----------------------------------------------------------------------------- */
+/* --- Control frames --- */
 
-/* One that finds no room is as good as lost on the way. */
+/* A frame that cannot be queued is treated as lost in transit. */
 static void send_small(struct rpc *rpc, uint64_t node, const struct peer_frame *frame)
 {
     (void)rpc->settings.send(rpc->settings.context, node, frame);
@@ -168,9 +168,9 @@ bool rpc_supported(const struct rpc *rpc, uint64_t node)
     return known != NULL && known->answers;
 }
 
-/* --- Coming in -------------------------------------------------------------------------------- */
+/* --- Receiving --- */
 
-/* Whoever does not know yet that we heard is told. */
+/* Acknowledges the HELLO if the sender still needs that. */
 static bool take_hello(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
 {
     if (frame->bytes != 1 || frame->data[0] > 1)
@@ -233,7 +233,7 @@ static void take(struct rpc *rpc, struct rpc_peer from, const struct peer_frame 
     case RPC_FRAME_REJECTED:
         taken = take_small(rpc, node, frame);
         break;
-    default: /* of a later version */
+    default: /* from a later version */
         break;
     }
     rpc->passed_by += !taken;

@@ -1,4 +1,4 @@
-/* Questions of ours. */
+/* Outgoing calls. */
 #include "cluster/base/check.h"
 #include "node/peers/rpc_internal.h"
 
@@ -21,7 +21,7 @@ static void drop(struct rpc *rpc, struct rpc_node *node, struct rpc_pending *ask
     rpc_give(rpc, asking, sizeof *asking);
 }
 
-/* It is off the list before its function is called, which may ask and forget others. */
+/* Unlinks the call before its callback, which may start and cancel others. */
 static void end(struct rpc *rpc, struct rpc_node *node, struct rpc_pending *asking,
                 enum rpc_outcome how)
 {
@@ -55,7 +55,7 @@ uint64_t rpc_start(struct rpc *rpc, const struct rpc_call *call)
     asking->ended = call->ended;
     asking->context = call->context;
     outgoing_init(&asking->call, &call->text);
-    /* Those before it have not found room either. */
+    /* Do not overtake earlier calls that are blocked. */
     const struct rpc_pending *last = TAILQ_LAST(&node->asking, asking_list);
     const bool free_way = last == NULL || last->call.sent > 0;
     TAILQ_INSERT_TAIL(&node->asking, asking, entry);
@@ -74,8 +74,8 @@ void rpc_cancel(struct rpc *rpc, uint64_t number)
     }
 }
 
-/* An answer may come before the last pieces of a question are confirmed, not before they are sent.
- */
+/* A response may arrive before the request is fully acknowledged, but not before it is fully
+ * sent. */
 void asking_answer(struct rpc *rpc, struct rpc_node *node, const struct text_frame *frame)
 {
     struct rpc_pending *asking = find(node, frame->number);
@@ -87,7 +87,7 @@ void asking_answer(struct rpc *rpc, struct rpc_node *node, const struct text_fra
     case INCOMING_PASSED:
         rpc->passed_by++;
         return;
-    case INCOMING_FULL: /* the other node has done what it was asked for */
+    case INCOMING_FULL: /* the request was executed, so it is not rejected */
         end(rpc, node, asking, RPC_LOST);
         return;
     case INCOMING_MORE:
@@ -131,7 +131,8 @@ static struct rpc_pending *find_late(const struct rpc_node *node, uint64_t now_m
     return NULL;
 }
 
-/* Each end may change the list, so it is looked at anew; what is asked meanwhile is not late. */
+/* A callback may change the list, so each search starts over. Calls started meanwhile are
+ * exempt. */
 void asking_expire(struct rpc *rpc, struct rpc_node *node, bool all)
 {
     const uint64_t newest = rpc->number;

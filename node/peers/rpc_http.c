@@ -11,25 +11,25 @@
 #include "node/http/http_head.h"
 #include "proto/player_token.h"
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --- */
 
-/* What an answer may depend on. */
+/* Headers that may affect the response. */
 static const char *const passed_on[] = {"Accept",   "Accept-Encoding", "Content-Encoding",
                                         "If-Match", "If-None-Match",   "Content-Type"};
 
 #define PASSED_ON_COUNT (sizeof passed_on / sizeof passed_on[0])
 
-/* Method, version, Host, Content-Length, and what stands between them. */
+/* Method, version, Host, Content-Length and separators. */
 #define HEAD_BYTES_FIXED 200
 
-/* A player's own; NULL: who asks has none, and what others have concerns this node alone. */
+/* Returns the player token, or NULL. Other tokens are not forwarded. */
 static const char *players_token(const struct http_request *request)
 {
     static const char scheme[] = "Bearer ";
     const char *text = http_request_header(request, "Authorization");
     if (text == NULL || strncasecmp(text, scheme, sizeof scheme - 1) != 0)
         return NULL;
-    /* As the routes read it, or the other node would take him for somebody without one. */
+    /* Parse it as the routes do, or the other node would treat the player as anonymous. */
     const char *token = text + sizeof scheme - 1;
     token += strspn(token, " ");
     return strncmp(token, PLAYER_TOKEN_PREFIX, sizeof PLAYER_TOKEN_PREFIX - 1) == 0 ? text : NULL;
@@ -56,7 +56,7 @@ static size_t head_capacity(const struct http_request *request)
 static void put_peer_conn(struct writer *writer, const struct http_request *request)
 {
     const char *query = http_request_query(request);
-    /* The body of an answer to HEAD is left out when it is passed back. */
+    /* For HEAD, this node omits the body when it replies. */
     const bool head = http_request_verb(request) == HTTP_VERB_HEAD;
     put_text(writer, head ? "GET" : http_request_method(request));
     put_text(writer, " ");
@@ -101,11 +101,11 @@ char *rpc_write_head(const struct http_request *request, bool sees_all, size_t *
     return text;
 }
 
-/* --- The answer ------------------------------------------------------------------------------- */
+/* --- Responses --- */
 
 #define ANSWER_HEADERS_MAX 16
 
-/* What is read of a head, in a copy of it. */
+/* A parsed head, pointing into a copy of it. */
 struct answer_head {
     int status;
     const char *type;
@@ -113,7 +113,7 @@ struct answer_head {
     size_t count;
 };
 
-/* What our own server says of each answer. */
+/* Returns true for headers that our own server adds to every response. */
 static bool is_of_connection(const char *name)
 {
     static const char *const names[] = {"Date", "Content-Length", "Connection"};
@@ -124,7 +124,7 @@ static bool is_of_connection(const char *name)
     return false;
 }
 
-/* "Name: value", without its end. */
+/* Parses "Name: value", without the line ending. */
 static bool read_header(struct answer_head *head, char *conn)
 {
     char *colon = strstr(conn, ": ");
@@ -144,7 +144,7 @@ static bool read_header(struct answer_head *head, char *conn)
     return true;
 }
 
-/* "HTTP/1.1 200 OK": only what http_reply() takes. */
+/* Parses "HTTP/1.1 200 OK". Accepts only statuses that http_reply() does. */
 static bool read_status(struct answer_head *head, const char *conn)
 {
     static const char version[] = "HTTP/1.1 ";
@@ -157,7 +157,7 @@ static bool read_status(struct answer_head *head, const char *conn)
     return true;
 }
 
-/* Each line ends with CR LF, and an empty one is the last: the scan has seen to that. */
+/* The scan has verified that lines end with CR LF and that the last is empty. */
 static bool read_head(struct answer_head *head, char *text)
 {
     char *conn = text;

@@ -1,4 +1,4 @@
-/* Texts in pieces. */
+/* Splitting and reassembly of payloads. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,7 +10,7 @@ static uint32_t frames_of(uint32_t bytes)
     return (bytes + RPC_FRAME_BYTES - 1) / RPC_FRAME_BYTES;
 }
 
-/* The last piece has the rest. */
+/* The last frame has the remainder. */
 static uint32_t frame_bytes(uint32_t bytes, uint32_t index)
 {
     const uint32_t left = bytes - index * RPC_FRAME_BYTES;
@@ -56,7 +56,7 @@ void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t frames)
         outgoing->taken = frames;
 }
 
-/* Bytes from `from` on, of whichever part they are in. */
+/* Writes `bytes` from offset `from`, across both parts of the payload. */
 static void put_text(struct writer *writer, const struct rpc_payload *text, size_t from,
                      size_t bytes)
 {
@@ -70,7 +70,7 @@ static void put_text(struct writer *writer, const struct rpc_payload *text, size
                   bytes - of_head);
 }
 
-/* The next one. */
+/* Builds the next frame. */
 static struct peer_frame write_frame(struct rpc *rpc, uint8_t kind, uint64_t number,
                                      const struct rpc_outgoing *outgoing)
 {
@@ -99,7 +99,7 @@ bool rpc_send_payload(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t num
 
 /* --- In --------------------------------------------------------------------------------------- */
 
-/* Room for the first `bytes`, and a zero. */
+/* Makes space for the first `bytes` and a terminating zero. */
 static bool ensure_capacity(struct rpc *rpc, struct incoming *incoming, size_t bytes)
 {
     if (bytes < incoming->capacity)
@@ -120,7 +120,7 @@ static bool ensure_capacity(struct rpc *rpc, struct incoming *incoming, size_t b
     return true;
 }
 
-/* Of the same text, not here yet, and not further ahead than its sender may be. */
+/* Returns true if the frame belongs to this payload, is new, and is within the window. */
 static bool fits(const struct incoming *incoming, const struct text_frame *frame)
 {
     const bool here = (incoming->have[frame->index / 64] >> frame->index % 64 & 1) != 0;

@@ -1,4 +1,4 @@
-/* Questions of others. */
+/* Incoming calls. */
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -27,7 +27,8 @@ static void drop(struct rpc_request *asked)
     rpc_give(rpc, asked, sizeof *asked);
 }
 
-/* False: it has begun before, or is so old that nobody knows. Nothing is done twice. */
+/* Ensures at-most-once execution. Returns false for a number that was seen before or is too old to
+ * tell. */
 static bool note_begun(struct rpc_node *node, uint64_t number)
 {
     if (number > node->begun_last) {
@@ -47,7 +48,7 @@ static bool note_begun(struct rpc_node *node, uint64_t number)
     return fresh;
 }
 
-/* NULL: there is no room for another one. */
+/* Returns NULL if at capacity. */
 static struct rpc_request *begin(struct rpc *rpc, struct rpc_node *node, uint64_t number)
 {
     if (node->asked_count == RPC_WAITING_MAX)
@@ -117,7 +118,8 @@ struct rpc_request *rpc_next_request(struct rpc *rpc, const char **ret_text, siz
     return asked;
 }
 
-/* Sends what may leave, and forgets it when that is all. False: the link has no room. */
+/* Sends what the window allows, and frees the request after the last frame. Returns false if the
+ * link's queue is full. */
 static bool send_answer(struct rpc_request *asked)
 {
     const bool buffer = rpc_send_payload(asked->rpc, asked->node->node, RPC_FRAME_RESPONSE,
@@ -131,12 +133,12 @@ void asked_taken(struct rpc_node *node, uint64_t number, uint32_t frames)
 {
     struct rpc_request *asked = find(node, number);
     if (asked == NULL || asked->state != ASKED_ANSWERED)
-        return; /* the last pieces are not waited for */
+        return; /* the last acknowledgements are not awaited */
     outgoing_taken(&asked->answer, frames);
     (void)send_answer(asked);
 }
 
-/* False: there is no room. */
+/* Returns false if out of memory. */
 static bool keep_answer(struct rpc_request *asked, const struct rpc_payload *answer)
 {
     struct rpc *rpc = asked->rpc;
@@ -159,7 +161,8 @@ void rpc_respond(struct rpc_request *asked, const struct rpc_payload *answer)
 {
     CHECK(asked->state == ASKED_HANDLED);
     CHECK(answer->head_bytes > 0);
-    /* Without room for its answer a question is lost, for it may have been done. */
+    /* The request may have been executed, so without memory for the response it is lost, not
+     * rejected. */
     if (asked->gone || !keep_answer(asked, answer)) {
         drop(asked);
         return;

@@ -117,7 +117,7 @@ static bool are_equal(const struct endpoints *one, const struct endpoints *other
     return equal;
 }
 
-/* True: it is news. */
+/* Returns true if the result changes anything. */
 static bool take_answer(struct seed *seed, const struct endpoints *answer)
 {
     if (answer->count == 0) {

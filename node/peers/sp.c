@@ -5,7 +5,7 @@
 
 #include "cluster/base/check.h"
 
-/* What is taken for a message that has begun, at first. */
+/* Initial buffer size for a partial message. */
 #define BEGUN_BYTES 256
 
 void sp_greet(uint8_t greeting[SP_GREETING_BYTES], uint8_t socket)
@@ -42,8 +42,8 @@ void sp_stream_fini(struct sp_stream *stream)
     forget_begun(stream);
 }
 
-/* How long the greeting or message is that begins so, as far as that can be seen. False: it is
- * neither. */
+/* Determines the size of the greeting or message from its first bytes, as far as they show it.
+ * Returns false if they are invalid. */
 static bool see_length(const struct sp_stream *stream, const struct sp_bytes *begins,
                        size_t *ret_bytes)
 {
@@ -64,7 +64,8 @@ static bool see_length(const struct sp_stream *stream, const struct sp_bytes *be
     return true;
 }
 
-/* Moves what was read behind what has begun, which ends after `bytes`. False: no memory. */
+/* Appends input to the partial message, up to a total of `bytes`. Returns false if out of
+ * memory. */
 static bool go_on(struct sp_stream *stream, struct sp_bytes *read, size_t bytes)
 {
     CHECK(stream->used < bytes);

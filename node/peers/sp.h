@@ -1,12 +1,12 @@
-/* node/peers/sp.h -- nng's wire format, as far as a row of messages in one direction needs it (SP
- * over TCP, the protocol PIPELINE).
+/* node/peers/sp.h -- The subset of nng's wire format needed for a one-way message stream (SP over
+ * TCP, PIPELINE protocol).
  *
- *   0  00 "SP" 00   u16 which socket speaks (SP_PUSH, SP_PULL)   00 00     both sides, at once
- *   8  u64 bytes of a message, the message; and so on
+ *    0  00 "SP" 00   u16 socket type (SP_PUSH, SP_PULL)   00 00     sent by both sides at once
+ *    8  u64 message size, the message; repeated
  *
- * Numbers are big-endian. Whoever speaks otherwise ends at the first byte that is wrong, and a
- * length above the bound ends the connection before memory is taken. What has come of a message is
- * kept until the rest is there, in memory that grows with it; at rest a stream holds none.
+ * Integers are big-endian. A stream fails at the first wrong byte, and on an oversized length
+ * before allocating. A partial message is buffered in memory that grows as it arrives; an idle
+ * stream holds none.
  *
  * Pure. */
 #ifndef CAIRN_NODE_PEERS_SP_H
@@ -25,34 +25,35 @@
 void sp_greet(uint8_t greeting[SP_GREETING_BYTES], uint8_t socket);
 void sp_measure(uint8_t length[SP_LENGTH_BYTES], uint64_t bytes);
 
-/* What one side of a connection says. */
+/* Parser state for one direction of a connection. */
 struct sp_stream {
-    uint8_t socket;           /* that is expected there */
-    size_t message_bytes_max; /* longer ones are refused */
+    uint8_t socket;           /* expected socket type */
+    size_t message_bytes_max; /* longer messages are rejected */
     bool greeted;
-    bool given;     /* what has begun is whole, and with the caller until the next call */
-    uint8_t *begun; /* NULL: nothing */
+    bool given;     /* the buffer is complete, and lent to the caller until the next call */
+    uint8_t *begun; /* the partial message, or NULL */
     size_t used, capacity;
 };
 
-/* Zeroed but for `socket` and `message_bytes_max` it is ready; this gives its memory back. */
+/* Frees the buffer. To initialise a stream, zero it and set `socket` and `message_bytes_max`. */
 void sp_stream_fini(struct sp_stream *stream);
 
-/* Bytes that were read; what is taken is cut off in front. */
+/* Input bytes, consumed from the front. */
 struct sp_bytes {
     const uint8_t *data;
     size_t bytes;
 };
 
 enum sp_next {
-    SP_WAITS,     /* all were taken, and nothing more is whole */
-    SP_GREETED,   /* its greeting */
-    SP_MESSAGE,   /* *ret_message, until the next call and as long as `read` is there */
-    SP_BROKEN,    /* no peer speaks like that */
+    SP_WAITS,     /* all input consumed; more is needed */
+    SP_GREETED,   /* the greeting is complete */
+    SP_MESSAGE,   /* *ret_message is valid until the next call, while `read` is */
+    SP_BROKEN,    /* protocol violation */
     SP_NO_MEMORY, /* for a long message */
 };
 
-/* The next thing that is whole. After one of the last two the stream is only to be ended. */
+/* Parses the next greeting or message. After SP_BROKEN or SP_NO_MEMORY the stream must be
+ * closed. */
 enum sp_next sp_next(struct sp_stream *stream, struct sp_bytes *read, struct sp_bytes *ret_message);
 
 #endif
