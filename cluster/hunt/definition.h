@@ -83,7 +83,7 @@ struct definition {
     uint32_t clock_tolerance_ms; /* 0: off */
     uint32_t max_speed;          /* units or metres a second; 0: off */
     bool player_timing;   /* speed and rate use the player's own time, at most claim_ttl_ms old;
-                             requires LEVEL_PLAYER_TIMING */
+                           * requires LEVEL_PLAYER_TIMING */
     uint32_t rate_claims; /* 0: off */
     uint32_t rate_per_ms;
     struct entrance join;
@@ -96,7 +96,7 @@ struct definition {
     /* Set only in versions that a hunt command creates, never by a file. */
     uint32_t resumes;     /* the number of the pause that this version ends; 0: none */
     int64_t paused_at_ms; /* with `resumes`: the start of the pause by which the times must still be
-                             shifted; 0: no shift */
+                           * shifted; 0: no shift */
     bool ends;            /* this version deletes the hunt */
 
     struct definition_texts *texts; /* storage of title and hints */

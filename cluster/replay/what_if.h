@@ -48,7 +48,7 @@ struct what_if_config {
     const struct settings *settings;
     uint16_t hunt;          /* its number in the logs */
     uint32_t first_version; /* lower versions belong to an earlier hunt with the same number and are
-                               unchanged; 0: unknown */
+                             * unchanged; 0: unknown */
     const struct definition *text; /* must have passed definition_check; copied */
     void (*answered)(void *context, const struct what_if_answer *answer); /* optional */
     void *context;

@@ -48,7 +48,7 @@ struct what_if_lane {
     bool done;               /* the rest of the log does not affect the hunt */
     uint32_t version_offset; /* offset of the changed state's version numbers: 0 or 1 */
     uint64_t begun_settled;  /* first unsettled epoch at the start; 0 if the range did not know the
-                                hunt then */
+                              * hunt then */
     struct definition *text; /* with its times shifted by a pause; NULL: unshifted */
     uint32_t last_version;   /* the version that deletes the hunt; 0: none */
     uint64_t over_from;      /* the epoch of the deletion; 0: none */

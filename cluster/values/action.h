@@ -34,7 +34,7 @@ struct action {
     enum action_kind kind;
     uint16_t hunt;       /* the hunt's number in this cluster */
     uint16_t generation; /* of the player token, for the range's leader to check; not logged. 0: the
-                            sender may act for any player */
+                          * sender may act for any player */
     uint32_t seq;        /* the player's sequence number, from 1 */
     struct player_id player;
     int64_t time_ms; /* the client's clock, ms since 1970 UTC */

@@ -48,7 +48,7 @@ enum remembered {
     REMEMBER_REPLACED, /* another cluster was recovered from this one, without this node */
     REMEMBER_HEARD,    /* the peers' watermarks */
     REMEMBER_DROPPED,  /* with DROP: the system group's log index that caused it; placement is never
-                          read from an older state */
+                        * read from an older state */
 };
 
 /* The result of the action at index `place` in the request `token`. */
@@ -75,13 +75,13 @@ struct effect {
     enum effect_kind kind;
     uint32_t group;  /* HARD_STATE, APPEND, TRUNCATE, READ_LOG, SNAPSHOT_*, COMPACT, DROP */
     uint64_t ticket; /* HARD_STATE, APPEND, TRUNCATE, COMPACT, MARK, DROP: all writes of a ticket
-                        become durable together and in order, then EVENT_PERSISTED follows */
+                      * become durable together and in order, then EVENT_PERSISTED follows */
     union {
         struct {
             uint64_t node;
             const char *address; /* if not NULL, send to this address instead of to `node` */
             bool former; /* the recipient belongs to the cluster that this one was recovered from,
-                            and accepts only that cluster's messages */
+                          * and accepts only that cluster's messages */
             const struct message *message;
         } send;
         struct hard_state hard_state;
@@ -105,8 +105,8 @@ struct effect {
             uint64_t token;
             enum status
                 status; /* OK; CONFLICT: another change is in progress; NOT_LEADER; FULL: too many
-                           hunts or treasure numbers; INVALID: a forbidden change; NOT_FOUND:
-                           cancelled, because not all ranges acknowledged it in time */
+                         * hunts or treasure numbers; INVALID: a forbidden change; NOT_FOUND:
+                         * cancelled, because not all ranges acknowledged it in time */
             uint32_t version;
             uint64_t active_from_epoch;
             const uint32_t
@@ -126,7 +126,7 @@ struct effect {
             uint32_t bytes;       /* CHUNK: 1 to SNAPSHOT_CHUNK_BYTES_MAX */
             uint32_t chunk;       /* CHUNK: its number, from 0; COMMIT: the number of chunks */
             bool ours; /* BEGIN: taken from this replica's own state, whose log is committed up to
-                          `index`; otherwise received from the leader */
+                        * `index`; otherwise received from the leader */
         } snapshot;    /* SNAPSHOT_* */
         struct {
             uint64_t index, term; /* of the stored snapshot */

@@ -254,7 +254,7 @@ struct watermark_message {
     bool hears;          /* it hears from another running process with the requester's id */
     bool replaced;       /* `cluster` was recovered from the requester's cluster */
     const char *address; /* REQUEST: the reply address, "tcp://..."; RESPONSE: the requester's
-                            address in the member list, or "" if unknown */
+                          * address in the member list, or "" if unknown */
 };
 
 /* The highest watermark received from a node. */

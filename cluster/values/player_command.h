@@ -23,7 +23,7 @@ struct player_command {
     uint16_t hunt;
     struct player_id player;
     uint16_t generation; /* of the player token that came with it; not logged. 0: the caller may act
-                            for any player */
+                          * for any player */
     uint32_t bytes;
     uint8_t body[PLAYER_COMMAND_BYTES_MAX]; /* of the record */
 };

@@ -43,7 +43,7 @@ enum record_kind {
     /* Player commands for `player` in `hunt` (LEVEL_PLAYER_COMMANDS). */
     RECORD_NAME = 7,  /* body: the display name; empty: removes the name */
     RECORD_ERASE = 8, /* body: the 16-byte replacement id; from LEVEL_TOKENS, optionally followed by
-                         a 16-byte tag (hunt/engine.h) */
+                       * a 16-byte tag (hunt/engine.h) */
     /* Corrections of `player` in `hunt` (LEVEL_CORRECTIONS); bodies: values/correction.h. */
     RECORD_BAN = 9,     /* bans or unbans the player */
     RECORD_ADJUST = 10, /* sets or withdraws a score adjustment under a key */
@@ -63,7 +63,7 @@ enum record_kind {
     RECORD_JOIN = 21,     /* body: a new member */
     RECORD_PLACE = 22,    /* body: the group and node of a new replica */
     RECORD_LEVEL = 23, /* LEVEL_UPGRADES; raises the cluster's level to the record's version; body:
-                          the excluded members */
+                        * the excluded members */
     RECORD_LEAVE = 24, /* LEVEL_MOVES; body: a replica to remove from its group */
     RECORD_GONE = 25,  /* LEVEL_MOVES; body: a replica that has permanently left its group */
     RECORD_LEAD = 26,  /* LEVEL_MOVES; body: the preferred leader of a group */

@@ -18,7 +18,7 @@ enum why {
     WHY_PAUSED = 1, /* not_open */
     WHY_BANNED = 2, /* ended */
     WHY_TOKEN = 3, /* invalid: the token is not the player's current one. The client's whole request
-                      is rejected */
+                    * is rejected */
     WHY_COUNT,
 };
 
