@@ -8,13 +8,13 @@
 
 #include "cluster/base/check.h"
 
-/* Up to eight digits and CR LF; what is not used stays empty before it. */
+/* Space for up to eight hex digits and CR LF, right-aligned. */
 #define FRONT_BYTES 10
 #define BACK_BYTES  2
 
 struct bundle {
-    atomic_uint holders;
-    size_t front; /* where the chunk begins in `data` */
+    atomic_uint references;
+    size_t front; /* offset of the chunk header in `data` */
     size_t bytes; /* of the text */
     char data[];
 };
@@ -23,7 +23,7 @@ struct bundle *bundle_new(const char *text, size_t bytes)
 {
     static const char back[BACK_BYTES] = {'\r', '\n'};
     char size[FRONT_BYTES + 1];
-    CHECK(bytes > 0); /* that chunk would be the last */
+    CHECK(bytes > 0); /* an empty chunk would end the body */
     CHECK(bytes <= UINT32_MAX);
     struct bundle *bundle = malloc(sizeof *bundle + FRONT_BYTES + bytes + BACK_BYTES);
     if (bundle == NULL)
@@ -31,7 +31,7 @@ struct bundle *bundle_new(const char *text, size_t bytes)
     const int used = snprintf(size, sizeof size, "%zx\r\n", bytes);
     CHECK(used > 0);
     CHECK(used <= FRONT_BYTES);
-    atomic_init(&bundle->holders, 1);
+    atomic_init(&bundle->references, 1);
     bundle->front = FRONT_BYTES - (size_t)used;
     bundle->bytes = bytes;
     memcpy(bundle->data + bundle->front, size, (size_t)used);
@@ -42,13 +42,14 @@ struct bundle *bundle_new(const char *text, size_t bytes)
 
 struct bundle *bundle_share(struct bundle *bundle)
 {
-    (void)atomic_fetch_add_explicit(&bundle->holders, 1, memory_order_relaxed);
+    (void)atomic_fetch_add_explicit(&bundle->references, 1, memory_order_relaxed);
     return bundle;
 }
 
 void bundle_release(struct bundle *bundle)
 {
-    if (bundle != NULL && atomic_fetch_sub_explicit(&bundle->holders, 1, memory_order_acq_rel) == 1)
+    if (bundle != NULL &&
+        atomic_fetch_sub_explicit(&bundle->references, 1, memory_order_acq_rel) == 1)
         free(bundle);
 }
 

@@ -1,8 +1,9 @@
-/* node/feed/bundle.h -- A piece of a stream's body that many readers get: written once, sent to all
- * from the same memory. It has the frame of a chunk (RFC 9112 7.1) around it, which readers of
- * HTTP/1.0 are not sent.
+/* node/feed/bundle.h -- Immutable, reference-counted chunk of a stream's body, shared by its
+ * readers.
  *
- * Holders are counted; any thread may be one. */
+ * It is formatted once and sent to every reader from the same memory. It includes the HTTP chunk
+ * framing (RFC 9112 7.1), which is left out for HTTP/1.0 readers. Any thread may hold a
+ * reference. */
 #ifndef CAIRN_NODE_FEED_BUNDLE_H
 #define CAIRN_NODE_FEED_BUNDLE_H
 
@@ -16,15 +17,15 @@ struct bundle_span {
     size_t bytes;
 };
 
-/* A copy of the text, which is not empty. NULL: no memory. */
+/* Copies the text, which must not be empty. Returns NULL if out of memory. */
 struct bundle *bundle_new(const char *text, size_t bytes);
 
-/* One more holder. */
+/* Adds a reference. */
 struct bundle *bundle_share(struct bundle *bundle);
-/* One less. Accepts NULL. */
+/* Drops a reference. Accepts NULL. */
 void bundle_release(struct bundle *bundle);
 
-/* What a reader is sent. */
+/* Returns the bytes to send, with or without the chunk framing. */
 struct bundle_span bundle_span(const struct bundle *bundle, bool chunked);
 
 #endif

@@ -6,12 +6,12 @@
 #include "node/feed/feeds_parts.h"
 #include "node/hunts/event_cursor.h"
 
-/* Where this node would see that something has happened, it looks all the same so often. */
-#define LOOK_US UINT64_C(1000000)
+/* Maximum interval between queries, even if this node's replicas show no progress. */
+#define POLL_MAX_US UINT64_C(1000000)
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-bool feed_can_tell(const struct feed_hunt *hunt, const struct events_answer *answer)
+bool feed_knows_treasures(const struct feed_hunt *hunt, const struct events_answer *answer)
 {
     for (uint32_t i = 0; i < answer->count; i++) {
         if (!event_json_can_name(hunt->names, &answer->list[i]))
@@ -20,41 +20,42 @@ bool feed_can_tell(const struct feed_hunt *hunt, const struct events_answer *ans
     return true;
 }
 
-/* Whether readers of this kind are told of an event. */
-static bool may_know(const struct telling *telling, uint32_t types, const struct hunt_event *event)
+/* Returns true if the event has one of these types and is visible in the batch's view. */
+static bool is_visible(const struct feed_batch *batch, uint32_t types,
+                       const struct hunt_event *event)
 {
-    const uint64_t before = telling->view == EVENT_VIEW_WHOLE ? 0 : telling->hunt->before;
+    const uint64_t before = batch->view == EVENT_VIEW_WHOLE ? 0 : batch->hunt->before;
     return (types >> event->type & 1) != 0 && (before == 0 || event->hlc < before);
 }
 
-void feed_write(struct feeds *feeds, const struct telling *telling)
+void feed_write(struct feeds *feeds, const struct feed_batch *batch)
 {
-    const struct events_answer *answer = telling->answer;
-    const uint32_t types = event_view_types(telling->view);
+    const struct events_answer *answer = batch->answer;
+    const uint32_t types = event_view_types(batch->view);
     struct json_text *json = &feeds->json;
     CHECK(answer->count <= QUERY_LIMIT_MAX);
     json->used = 0;
     json->failed = false;
     for (uint32_t i = 0; i < answer->count; i++) {
-        /* Behind another value a comma comes first. */
+        /* Skip the comma that precedes every value but the first. */
         feeds->written[i].at = json->used + (json->used > 0 ? 1 : 0);
-        if (may_know(telling, types, &answer->list[i]))
-            event_json_write(json, telling->hunt->names, &answer->list[i], telling->view);
+        if (is_visible(batch, types, &answer->list[i]))
+            event_json_write(json, batch->hunt->names, &answer->list[i], batch->view);
         feeds->written[i].end = json->used;
     }
 }
 
-void feed_pick(struct feeds *feeds, const struct telling *telling, uint32_t types)
+void feed_pick(struct feeds *feeds, const struct feed_batch *batch, uint32_t types)
 {
-    const struct events_answer *answer = telling->answer;
-    types &= event_view_types(telling->view);
+    const struct events_answer *answer = batch->answer;
+    types &= event_view_types(batch->view);
     if (!json_text_ok(&feeds->json)) {
         feeds->text.failed = true;
         return;
     }
     for (uint32_t i = 0; i < answer->count; i++) {
         const size_t at = feeds->written[i].at;
-        if (may_know(telling, types, &answer->list[i]))
+        if (is_visible(batch, types, &answer->list[i]))
             stream_text_message(&feeds->text, feeds->json.data + at, feeds->written[i].end - at);
     }
 }
@@ -64,13 +65,13 @@ void feed_write_id(struct feeds *feeds, const struct feed_hunt *hunt, enum event
 {
     char id[EVENT_CURSOR_BYTES];
     const uint64_t before = view == EVENT_VIEW_WHOLE ? 0 : hunt->before;
-    /* What is not told now may be told later. */
+    /* Events that a freeze hides may be revealed later, so the id must not pass them. */
     const uint64_t known = before != 0 && complete >= before ? before - 1 : complete;
     event_cursor_format(id, &(struct event_cursor){.cluster = hunt->cluster, .complete = known});
     stream_text_id(&feeds->text, id);
 }
 
-void feed_look_at_state(struct feed *feed)
+void feed_refresh_state(struct feed *feed)
 {
     const struct feeds_settings *settings = &feed->feeds->settings;
     for (enum event_view view = EVENT_VIEW_WHOLE; view < EVENT_VIEWS; view++) {
@@ -90,7 +91,7 @@ void feed_write_state(struct feed *feed, enum event_view view)
         stream_text_message(&feed->feeds->text, text->data, text->used);
 }
 
-/* --- Telling those who are live --------------------------------------------------------------- */
+/* --- Publishing to live readers */
 
 void feed_end_channel(struct channel *channel)
 {
@@ -101,29 +102,30 @@ void feed_end_channel(struct channel *channel)
     }
 }
 
-static void tell_channel(struct channel *channel, const struct telling *telling, uint64_t now_us)
+static void publish_to_channel(struct channel *channel, const struct feed_batch *batch,
+                               uint64_t now_us)
 {
     struct feed *feed = channel->feed;
     struct feeds *feeds = feed->feeds;
     const uint64_t silence_us = (uint64_t)feeds->settings.silence_ms * 1000;
-    feed_pick(feeds, telling, channel->types);
+    feed_pick(feeds, batch, channel->types);
     if (channel->state != feed->states[channel->view].digest)
         feed_write_state(feed, channel->view);
     if (feeds->text.used == 0 && !feeds->text.failed) {
-        if (now_us - channel->told_us < silence_us)
+        if (now_us - channel->sent_us < silence_us)
             return;
-        stream_text_silence(&feeds->text);
+        stream_text_keepalive(&feeds->text);
     }
-    feed_write_id(feeds, telling->hunt, channel->view, feed->told->complete);
+    feed_write_id(feeds, batch->hunt, channel->view, feed->position->complete);
     struct bundle *bundle = stream_text_bundle(&feeds->text);
-    /* Nobody may miss anything in silence: they go on from their last ids. */
+    /* Out of memory: end the streams rather than skip events. Readers resume from their last id. */
     if (bundle == NULL)
         feed_end_channel(channel);
     else
-        readers_tell(feeds->readers, channel->number, bundle);
+        readers_broadcast(feeds->readers, channel->number, bundle);
     bundle_release(bundle);
     channel->state = feed->states[channel->view].digest;
-    channel->told_us = now_us;
+    channel->sent_us = now_us;
 }
 
 static bool has_live(const struct feed *feed, enum event_view view)
@@ -137,35 +139,35 @@ static bool has_live(const struct feed *feed, enum event_view view)
     return false;
 }
 
-static void tell_live(struct feed *feed, const struct feed_hunt *hunt,
-                      const struct events_answer *answer)
+static void publish(struct feed *feed, const struct feed_hunt *hunt,
+                    const struct events_answer *answer)
 {
     const uint64_t now_us = clock_monotonic_us();
-    bool told = false;
+    bool any_live = false;
     for (enum event_view view = EVENT_VIEW_WHOLE; view < EVENT_VIEWS; view++) {
-        const struct telling telling = {.hunt = hunt, .answer = answer, .view = view};
+        const struct feed_batch batch = {.hunt = hunt, .answer = answer, .view = view};
         struct channel *channel;
         if (!has_live(feed, view))
             continue;
-        told = true;
-        feed_write(feed->feeds, &telling);
+        any_live = true;
+        feed_write(feed->feeds, &batch);
         TAILQ_FOREACH(channel, &feed->channels, entry)
         {
             if (channel->view == view && channel->live > 0)
-                tell_channel(channel, &telling, now_us);
+                publish_to_channel(channel, &batch, now_us);
         }
     }
-    feed->feeds->measures.told += told ? answer->count : 0;
+    feed->feeds->measures.published += any_live ? answer->count : 0;
 }
 
-/* --- Those who are not live ------------------------------------------------------------------- */
+/* --- Waiters, and readers that are catching up */
 
-static bool alarms(const struct feed_waiter *waiter, const struct feed_hunt *hunt,
-                   const struct events_answer *answer)
+static bool wakes(const struct feed_waiter *waiter, const struct feed_hunt *hunt,
+                  const struct events_answer *answer)
 {
-    const struct telling telling = {.hunt = hunt, .answer = answer, .view = waiter->view};
+    const struct feed_batch batch = {.hunt = hunt, .answer = answer, .view = waiter->view};
     for (uint32_t i = 0; i < answer->count; i++) {
-        if (may_know(&telling, waiter->types, &answer->list[i]))
+        if (is_visible(&batch, waiter->types, &answer->list[i]))
             return true;
     }
     return false;
@@ -177,14 +179,14 @@ static void wake_waiters(struct feed *feed, const struct feed_hunt *hunt,
     struct feed_waiter *waiter = TAILQ_FIRST(&feed->waiters);
     while (waiter != NULL) {
         struct feed_waiter *next = TAILQ_NEXT(waiter, entry);
-        if (alarms(waiter, hunt, answer))
+        if (wakes(waiter, hunt, answer))
             feeds_wake(waiter);
         waiter = next;
     }
 }
 
-/* They look again for what there is from their places on to where the feed is now. */
-static void rouse(const struct feed *feed)
+/* Reschedules the idle readers, so that they catch up with the feed's position. */
+static void resume_idle(const struct feed *feed)
 {
     const struct channel *channel;
     TAILQ_FOREACH(channel, &feed->channels, entry)
@@ -200,11 +202,12 @@ static void rouse(const struct feed *feed)
     }
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Polling */
 
-/* Whoever sees finds only may not do so any more; or what was withheld from him is told by and by
- * when he comes back with the id that he has. */
-static void look_at_view(struct feed *feed, const struct feed_hunt *hunt)
+/* Ends the public streams if the hunt stops publishing finds, or if a freeze is lifted or
+ * postponed. In the latter case readers get the withheld events when they reconnect with their last
+ * id. */
+static void apply_visibility(struct feed *feed, const struct feed_hunt *hunt)
 {
     struct channel *channel;
     const bool thawed = feed->before != 0 && (hunt->before == 0 || hunt->before > feed->before);
@@ -218,28 +221,28 @@ static void look_at_view(struct feed *feed, const struct feed_hunt *hunt)
     }
 }
 
-static void on_told(void *context, const struct query_reply *reply)
+static void on_events(void *context, const struct query_reply *reply)
 {
     struct feed *feed = context;
     const struct feeds_settings *settings = &feed->feeds->settings;
     struct feed_hunt hunt;
     feed->asking = false;
-    if (reply->status != STATUS_OK || feed->told == NULL ||
+    if (reply->status != STATUS_OK || feed->position == NULL ||
         !settings->look(settings->context, feed->hunt, &hunt) ||
-        !feed_can_tell(&hunt, &reply->events))
+        !feed_knows_treasures(&hunt, &reply->events))
         return;
     const struct events_answer *answer = &reply->events;
-    struct feed_position *told = place_new(answer->told, feed->ranges);
-    if (told == NULL)
-        return; /* the same is told with the next answer */
-    place_release(feed->told);
-    feed->told = told;
+    struct feed_position *position = place_new(answer->told, feed->ranges);
+    if (position == NULL)
+        return; /* the next query returns the same events */
+    place_release(feed->position);
+    feed->position = position;
     feed->more = answer->more;
-    look_at_view(feed, &hunt); /* before an id passes over what was withheld */
-    feed_look_at_state(feed);
-    tell_live(feed, &hunt, answer);
+    apply_visibility(feed, &hunt); /* before an id can skip withheld events */
+    feed_refresh_state(feed);
+    publish(feed, &hunt, answer);
     wake_waiters(feed, &hunt, answer);
-    rouse(feed);
+    resume_idle(feed);
 }
 
 static bool is_time(const struct feed *feed, uint64_t now_us)
@@ -249,9 +252,9 @@ static bool is_time(const struct feed *feed, uint64_t now_us)
 
 static bool is_due(const struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us)
 {
-    return !feed->asking && feed->told != NULL && is_time(feed, now_us) &&
+    return !feed->asking && feed->position != NULL && is_time(feed, now_us) &&
            (feed->more || !hunt->whole || hunt->heartbeat != feed->heartbeat ||
-            now_us - feed->asked_us >= LOOK_US);
+            now_us - feed->asked_us >= POLL_MAX_US);
 }
 
 static void ask(struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us)
@@ -261,14 +264,14 @@ static void ask(struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us
                                 .hunt = feed->hunt,
                                 .limit = QUERY_LIMIT_MAX,
                                 .types = HUNT_EVENTS_ALL,
-                                .told = &feed->told->told};
+                                .told = &feed->position->positions};
     feed->asking = true;
     feed->asked_us = now_us;
     feed->heartbeat = hunt->heartbeat;
-    settings->ask(settings->context, &query, on_told, feed);
+    settings->ask(settings->context, &query, on_events, feed);
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle */
 
 void feed_end(struct feed *feed)
 {
@@ -295,7 +298,7 @@ static void end_waits(struct feed *feed, uint64_t now_us)
 void feed_free(struct feed *feed)
 {
     feed_pages_drop(feed);
-    place_release(feed->told);
+    place_release(feed->position);
     for (enum event_view view = EVENT_VIEW_WHOLE; view < EVENT_VIEWS; view++)
         json_text_fini(&feed->states[view].text);
     TAILQ_REMOVE(&feed->feeds->list, feed, entry);
@@ -318,12 +321,12 @@ bool feed_beat(struct feed *feed, uint64_t now_us)
     }
     if (!there)
         return true;
-    look_at_view(feed, &hunt);
+    apply_visibility(feed, &hunt);
     if (is_due(feed, &hunt, now_us))
         ask(feed, &hunt, now_us);
-    else if (feed->told == NULL && is_time(feed, now_us)) {
+    else if (feed->position == NULL && is_time(feed, now_us)) {
         feed->asked_us = now_us;
-        rouse(feed);
+        resume_idle(feed);
     }
     return true;
 }

@@ -1,23 +1,24 @@
-/* Readers who come back to where they were, or begin: they get page after page of what followed,
- * and join those who are live when they lack nothing that these were told. A page is asked for
- * once, and kept for a while for others who come the same way, as all do whose node has died. */
+/* Catch-up for new and reconnecting readers.
+ *
+ * A reader gets page after page from its position, and goes live once it has everything that the
+ * live readers were sent. Each page is queried once and cached for other readers at the same
+ * position, as happens when all readers of a failed node reconnect. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
 #include "node/feed/feeds_parts.h"
 
-/* What a page costs the thinking thread is bounded by it, and a reader who takes it slowly holds no
- * more. */
+/* Bounds the event loop's work for one page, and the memory that a slow reader holds. */
 #define PAGE_EVENTS 250
 #define PAGES_MAX   32
 
-/* He lacks nothing that those were told who are live. */
-static bool is_level(const struct feed *feed, const struct feed_position *place,
-                     enum event_view view)
+/* Returns true if a reader at `place` has everything that the live readers were sent. */
+static bool is_caught_up(const struct feed *feed, const struct feed_position *place,
+                         enum event_view view)
 {
-    return feed->told == NULL ||
-           place_covers(place, feed->told, view == EVENT_VIEW_WHOLE ? 0 : feed->before);
+    return feed->position == NULL ||
+           place_covers(place, feed->position, view == EVENT_VIEW_WHOLE ? 0 : feed->before);
 }
 
 /* --- Pages ------------------------------------------------------------------------------------ */
@@ -52,14 +53,14 @@ static bool is_page_of(const struct feed_page *page, const struct feed_follower 
     return page->from == NULL || place_equal(page->from, follower->place);
 }
 
-/* It ended where everything had been told, and the feed has gone on since. */
+/* Returns true if the page was the last one when it was read, and the feed has advanced since. */
 static bool is_stale(const struct feed_page *page)
 {
     return !page->asked && !page->more &&
-           (page->feed->told == NULL || !is_level(page->feed, page->to, page->view));
+           (page->feed->position == NULL || !is_caught_up(page->feed, page->to, page->view));
 }
 
-/* NULL: it is to be asked for. */
+/* Returns the cached or pending page for this reader, or NULL. */
 static struct feed_page *find_page(const struct feed_follower *follower)
 {
     struct feed *feed = follower->channel->feed;
@@ -80,7 +81,7 @@ static struct feed_page *find_page(const struct feed_follower *follower)
     return page;
 }
 
-/* Makes room for one more. False: all are still to be answered. */
+/* Evicts the least recently used page if the cache is full. Returns false if all are pending. */
 static bool ensure_capacity(struct feed *feed)
 {
     struct feed_page *page;
@@ -118,7 +119,7 @@ static struct feed_page *new_page(const struct feed_follower *follower)
 
 /* --- Readers ---------------------------------------------------------------------------------- */
 
-/* He has been told of the hunt as it was when he came. */
+/* Sends the hunt's state if it has changed since the reader connected. */
 static void send_state(struct feed_follower *follower)
 {
     struct channel *channel = follower->channel;
@@ -136,11 +137,11 @@ static void go_live(struct feed_follower *follower)
 {
     struct channel *channel = follower->channel;
     struct feed *feed = channel->feed;
-    if (feed->told == NULL)
-        feed->told = place_share(follower->place);
+    if (feed->position == NULL)
+        feed->position = place_share(follower->place);
     if (channel->live == 0) {
         channel->state = feed->states[channel->view].digest;
-        channel->told_us = follower->told_us;
+        channel->sent_us = follower->sent_us;
     }
     send_state(follower);
     readers_join(feed->feeds->readers, follower->reader, channel->number);
@@ -150,28 +151,28 @@ static void go_live(struct feed_follower *follower)
     channel->live++;
 }
 
-/* True: he is live now. */
+/* Returns true if the reader went live. */
 static bool try_to_go_live(struct feed_follower *follower)
 {
     const struct channel *channel = follower->channel;
-    if (follower->place == NULL || !is_level(channel->feed, follower->place, channel->view))
+    if (follower->place == NULL || !is_caught_up(channel->feed, follower->place, channel->view))
         return false;
     go_live(follower);
     return true;
 }
 
-/* Nothing was found for him. */
-static void tell_silence(struct feed_follower *follower, uint64_t now_us)
+/* Sends a keep-alive comment if the stream has been silent for too long. */
+static void send_keepalive(struct feed_follower *follower, uint64_t now_us)
 {
     struct feeds *feeds = follower->channel->feed->feeds;
-    if (now_us - follower->told_us < (uint64_t)feeds->settings.silence_ms * 1000)
+    if (now_us - follower->sent_us < (uint64_t)feeds->settings.silence_ms * 1000)
         return;
-    stream_text_silence(&feeds->text);
+    stream_text_keepalive(&feeds->text);
     struct bundle *bundle = stream_text_bundle(&feeds->text);
     if (bundle != NULL)
         readers_send(feeds->readers, follower->reader, bundle);
     bundle_release(bundle);
-    follower->told_us = now_us;
+    follower->sent_us = now_us;
 }
 
 static void take_page(struct feed_follower *follower, const struct feed_page *page)
@@ -183,33 +184,33 @@ static void take_page(struct feed_follower *follower, const struct feed_page *pa
     follower->newest = 0;
     if (page->bundle != NULL) {
         follower->ready = false;
-        follower->told_us = now_us;
+        follower->sent_us = now_us;
         readers_send(feeds->readers, follower->reader, page->bundle);
     }
     if (!page->more && try_to_go_live(follower))
         return;
     follower->idle = !page->more;
     if (page->bundle == NULL)
-        tell_silence(follower, now_us);
+        send_keepalive(follower, now_us);
     if (follower->ready && page->more)
         feeds_follower_due(follower);
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Querying */
 
-/* False: no memory. */
+/* Returns false if out of memory. */
 static bool write_page(struct feed_page *page, const struct feed_hunt *hunt,
                        const struct events_answer *answer)
 {
     struct feed *feed = page->feed;
     struct stream_text *text = &feed->feeds->text;
-    const struct telling telling = {.hunt = hunt, .answer = answer, .view = page->view};
+    const struct feed_batch batch = {.hunt = hunt, .answer = answer, .view = page->view};
     page->to = place_new(answer->told, feed->ranges);
     page->more = answer->more;
     if (page->to == NULL)
         return false;
-    feed_write(feed->feeds, &telling);
-    feed_pick(feed->feeds, &telling, page->types);
+    feed_write(feed->feeds, &batch);
+    feed_pick(feed->feeds, &batch, page->types);
     if (text->used == 0 && !text->failed)
         return true;
     feed_write_id(feed->feeds, hunt, page->view, page->to->complete);
@@ -217,7 +218,8 @@ static bool write_page(struct feed_page *page, const struct feed_hunt *hunt,
     return page->bundle != NULL;
 }
 
-/* Those who wait for the page take it; where there is none they ask again by and by. */
+/* Gives the page to the readers that await it. If the query failed, they go idle and retry
+ * later. */
 static void hand_out(struct feed_page *page, bool good)
 {
     struct channel *channel;
@@ -247,9 +249,9 @@ static void on_page(void *context, const struct query_reply *reply)
     feed->pages_asked--;
     const bool good =
         reply->status == STATUS_OK && settings->look(settings->context, feed->hunt, &hunt) &&
-        feed_can_tell(&hunt, &reply->events) && write_page(page, &hunt, &reply->events);
+        feed_knows_treasures(&hunt, &reply->events) && write_page(page, &hunt, &reply->events);
     if (good)
-        feed_look_at_state(feed);
+        feed_refresh_state(feed);
     hand_out(page, good);
     if (!good)
         free_page(page);
@@ -265,7 +267,7 @@ static void ask(struct feed_page *page, uint64_t before)
                                 .types = page->types & event_view_types(page->view),
                                 .newest = page->newest > 0,
                                 .before = page->view == EVENT_VIEW_WHOLE ? 0 : before,
-                                .told = page->from != NULL ? &page->from->told : NULL};
+                                .told = page->from != NULL ? &page->from->positions : NULL};
     settings->ask(settings->context, &query, on_page, page);
 }
 
@@ -273,7 +275,7 @@ void feed_pages_step(struct feed_follower *follower)
 {
     struct feed *feed = follower->channel->feed;
     if (follower->live || !follower->ready || follower->awaits != NULL || follower->idle ||
-        (feed->told != NULL && try_to_go_live(follower)))
+        (feed->position != NULL && try_to_go_live(follower)))
         return;
     struct feed_page *page = find_page(follower);
     if (page != NULL && !page->asked) {

@@ -8,14 +8,13 @@
 #include "node/feed/feeds_parts.h"
 #include "node/http/http_stream.h"
 
-/* What happens while nothing else does is told after so long. */
+/* Tick interval while any feed exists. */
 #define BEAT_US UINT64_C(20000)
 
-/* As for requests: so long is a portion of those who are to get on. */
-#define PORTION_US 500
+/* Time slice for deferred work, the same as for requests. */
+#define SLICE_US 500
 
-/* --- Work that is put off: answers of the core may not ask it ----------------------------------
- */
+/* --- Deferred work: a reply callback of the core must not query the core */
 
 void feeds_follower_due(struct feed_follower *follower)
 {
@@ -44,7 +43,7 @@ static void not_due(struct feed_follower *follower)
     TAILQ_REMOVE(&follower->channel->feed->feeds->due, follower, due);
 }
 
-/* False: there is nobody. */
+/* Calls the next woken waiter. Returns false if there is none. */
 static bool call_next(struct feeds *feeds)
 {
     struct feed_waiter *waiter = STAILQ_FIRST(&feeds->called);
@@ -58,7 +57,7 @@ static bool call_next(struct feeds *feeds)
     return true;
 }
 
-/* The same. */
+/* Advances the next scheduled reader. Returns false if there is none. */
 static bool step_next(struct feeds *feeds)
 {
     struct feed_follower *follower = TAILQ_FIRST(&feeds->due);
@@ -72,7 +71,7 @@ static bool step_next(struct feeds *feeds)
 static void on_work(void *context)
 {
     struct feeds *feeds = context;
-    const uint64_t until_us = clock_monotonic_us() + PORTION_US;
+    const uint64_t until_us = clock_monotonic_us() + SLICE_US;
     bool more = true;
     while (more && clock_monotonic_us() < until_us) {
         more = call_next(feeds);
@@ -98,7 +97,7 @@ static void on_beat(void *context)
 
 /* --- Feeds and channels ----------------------------------------------------------------------- */
 
-/* NULL: no memory, or the hunt has just gone. */
+/* Finds or creates the hunt's feed. Returns NULL if out of memory or if the hunt is gone. */
 static struct feed *find_feed(struct feeds *feeds, uint16_t hunt)
 {
     struct feed_hunt known;
@@ -126,7 +125,7 @@ static struct feed *find_feed(struct feeds *feeds, uint16_t hunt)
     return feed;
 }
 
-/* There are as many as there may be readers. */
+/* Allocates a channel number. There are `readers_max` of them, so one is always free. */
 static uint32_t take_number(struct feeds *feeds)
 {
     uint32_t number = 0;
@@ -137,21 +136,21 @@ static uint32_t take_number(struct feeds *feeds)
     return number;
 }
 
-/* NULL: no memory. */
-static struct channel *find_channel(struct feed *feed, const struct feed_wish *wish)
+/* Finds or creates the channel. Returns NULL if out of memory. */
+static struct channel *find_channel(struct feed *feed, const struct feed_subscription *subscription)
 {
-    const uint32_t types = wish->types & event_view_types(wish->view);
+    const uint32_t types = subscription->types & event_view_types(subscription->view);
     struct channel *channel;
     TAILQ_FOREACH(channel, &feed->channels, entry)
     {
-        if (channel->view == wish->view && channel->types == types)
+        if (channel->view == subscription->view && channel->types == types)
             return channel;
     }
     channel = calloc(1, sizeof *channel);
     if (channel == NULL)
         return NULL;
     channel->feed = feed;
-    channel->view = wish->view;
+    channel->view = subscription->view;
     channel->types = types;
     channel->number = take_number(feed->feeds);
     TAILQ_INIT(&channel->followers);
@@ -195,43 +194,45 @@ static void on_reader(void *context, void *owner, enum reader_news news)
     free_follower(follower);
 }
 
-/* What the hunt is like, before anything that happened in it. */
+/* Builds the start of a stream: the retry delay and the hunt's state. */
 static struct bundle *greet(struct feed_follower *follower)
 {
     const struct channel *channel = follower->channel;
     struct feed *feed = channel->feed;
-    feed_look_at_state(feed);
+    feed_refresh_state(feed);
     stream_text_retry(&feed->feeds->text, FEED_RETRY_MS);
     feed_write_state(feed, channel->view);
     follower->state = feed->states[channel->view].digest;
     return stream_text_bundle(&feed->feeds->text);
 }
 
-/* NULL: no memory. */
-static struct feed_follower *new_follower(struct channel *channel, const struct feed_wish *wish)
+/* Returns NULL if out of memory. */
+static struct feed_follower *new_follower(struct channel *channel,
+                                          const struct feed_subscription *subscription)
 {
     struct feed_follower *follower = calloc(1, sizeof *follower);
-    if (follower != NULL && wish->newest == 0)
-        follower->place = place_new(wish->told, channel->feed->ranges);
-    if (follower == NULL || (wish->newest == 0 && follower->place == NULL)) {
+    if (follower != NULL && subscription->newest == 0)
+        follower->place = place_new(subscription->after, channel->feed->ranges);
+    if (follower == NULL || (subscription->newest == 0 && follower->place == NULL)) {
         free(follower);
         return NULL;
     }
     follower->channel = channel;
-    follower->newest = wish->newest;
-    follower->told_us = clock_monotonic_us();
+    follower->newest = subscription->newest;
+    follower->sent_us = clock_monotonic_us();
     TAILQ_INSERT_TAIL(&channel->followers, follower, entry);
     channel->feed->feeds->measures.streams++;
     return follower;
 }
 
-void feeds_follow(struct feeds *feeds, const struct feed_wish *wish, struct http_stream *stream)
+void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscription,
+                  struct http_stream *stream)
 {
-    CHECK(feeds_admit(feeds, wish->view));
-    CHECK(wish->newest <= QUERY_LIMIT_MAX);
-    struct feed *feed = find_feed(feeds, wish->hunt);
-    struct channel *channel = feed != NULL ? find_channel(feed, wish) : NULL;
-    struct feed_follower *follower = channel != NULL ? new_follower(channel, wish) : NULL;
+    CHECK(feeds_admit(feeds, subscription->view));
+    CHECK(subscription->newest <= QUERY_LIMIT_MAX);
+    struct feed *feed = find_feed(feeds, subscription->hunt);
+    struct channel *channel = feed != NULL ? find_channel(feed, subscription) : NULL;
+    struct feed_follower *follower = channel != NULL ? new_follower(channel, subscription) : NULL;
     if (follower == NULL) {
         if (channel != NULL && TAILQ_EMPTY(&channel->followers))
             free_channel(channel);
@@ -251,37 +252,37 @@ void feeds_follow(struct feeds *feeds, const struct feed_wish *wish, struct http
 
 /* --- Waiters ---------------------------------------------------------------------------------- */
 
-/* False: there may be more than he knows, or no memory to tell. */
-static bool is_up_to_date(struct feed *feed, const struct feed_wish *wish)
+/* Returns false if the waiter may be behind the feed, or if out of memory. */
+static bool is_up_to_date(struct feed *feed, const struct feed_subscription *subscription)
 {
-    struct feed_position *place = place_new(wish->told, feed->ranges);
+    struct feed_position *place = place_new(subscription->after, feed->ranges);
     if (place == NULL)
         return false;
-    const bool covers =
-        feed->told == NULL ||
-        place_covers(place, feed->told, wish->view == EVENT_VIEW_WHOLE ? 0 : feed->before);
-    if (feed->told == NULL)
-        feed->told = place_share(place);
+    const bool covers = feed->position == NULL ||
+                        place_covers(place, feed->position,
+                                     subscription->view == EVENT_VIEW_WHOLE ? 0 : feed->before);
+    if (feed->position == NULL)
+        feed->position = place_share(place);
     place_release(place);
     return covers;
 }
 
-struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_wish *wish,
+struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_subscription *subscription,
                                 const struct feed_wait *wait)
 {
     struct feed_waiter *waiter = calloc(1, sizeof *waiter);
-    struct feed *feed = waiter != NULL ? find_feed(feeds, wish->hunt) : NULL;
+    struct feed *feed = waiter != NULL ? find_feed(feeds, subscription->hunt) : NULL;
     if (feed == NULL) {
         free(waiter);
         return NULL;
     }
     waiter->feed = feed;
-    waiter->view = wish->view;
-    waiter->types = wish->types & event_view_types(wish->view);
+    waiter->view = subscription->view;
+    waiter->types = subscription->types & event_view_types(subscription->view);
     waiter->wait = *wait;
     TAILQ_INSERT_TAIL(&feed->waiters, waiter, entry);
     feeds->measures.waiters++;
-    if (feeds->stopping || (waiter->types != 0 && !is_up_to_date(feed, wish)))
+    if (feeds->stopping || (waiter->types != 0 && !is_up_to_date(feed, subscription)))
         feeds_wake(waiter);
     return waiter;
 }
@@ -296,7 +297,7 @@ void feeds_forget(struct feeds *feeds, struct feed_waiter *waiter)
     free(waiter);
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle */
 
 bool feeds_admit(const struct feeds *feeds, enum event_view view)
 {
@@ -345,7 +346,7 @@ struct feeds *feeds_new(const struct feeds_settings *settings)
     feeds->readers = readers_new(&(struct readers_settings){.base = settings->base,
                                                             .priority = settings->priority,
                                                             .channels = settings->readers_max,
-                                                            .tell = on_reader,
+                                                            .report_status = on_reader,
                                                             .context = feeds});
     if (feeds->channels != NULL && feeds->beat != NULL && feeds->work != NULL &&
         feeds->readers != NULL)
@@ -354,7 +355,7 @@ struct feeds *feeds_new(const struct feeds_settings *settings)
     return NULL;
 }
 
-/* The last one of a channel takes that with him. */
+/* Freeing a channel's last follower also frees the channel. */
 static void free_followers(struct feed_follower *follower)
 {
     while (follower != NULL) {

@@ -1,20 +1,19 @@
-/* node/feed/feeds.h -- The events of hunts, told to who follows them as they happen, as a stream
- * (Server-Sent Events, HTML 9.2) or by waking who waits.
+/* node/feed/feeds.h -- Live event feeds: Server-Sent Events streams (HTML 9.2) and long polls.
  *
- * Each hunt that somebody follows here has one feed. It asks the ranges for what is new, at most
- * once in FEED_ASK_MS, writes it down once for each kind of reader, and all of that kind get the
- * same bytes:
+ * Each hunt that has readers on this node has one feed. The feed polls the ranges at most once per
+ * FEED_ASK_MS and formats new events once per kind of reader. All readers of a kind get the same
+ * bytes:
  *
- *                       +--> page after page, from where he was --+
- *   feeds_follow -------|                                         +--> live: what all get
- *                       +--> the newest ones first ---------------+
+ *                       +--> page by page, from its cursor --+
+ *   feeds_follow -------|                                    +--> live: the shared bytes
+ *                       +--> the newest events first --------+
  *
- * A reader is live from the moment at which he has been told everything, range by range, that the
- * feed has told by then: so nothing is missing, and what may come twice is what happened in that
- * moment. Those who come back together go on from the same place, and share the pages too.
+ * A reader goes live once it has been sent, for every range, everything that the feed has
+ * published. So no event is lost, and only events from the moment of the switch can be duplicated.
+ * Readers that reconnect at the same position share their pages too.
  *
- * A feed without readers ends, and costs nothing. All functions are for the thread that runs the
- * event base, and none of the functions given to it is called within them. */
+ * A feed without readers is freed. All functions run on the event loop, and never invoke a callback
+ * before they return. */
 #ifndef CAIRN_NODE_FEED_FEEDS_H
 #define CAIRN_NODE_FEED_FEEDS_H
 
@@ -31,65 +30,66 @@ struct feed_waiter;
 struct feeds;
 struct http_stream;
 
-/* What a feed needs to know of its hunt, valid until the next step of the core. */
+/* A feed's view of its hunt. Valid until the core's next step. */
 struct feed_hunt {
-    uint64_t cluster; /* whose ids the stamps are */
+    uint64_t cluster; /* the cluster id, for cursors */
     uint32_t ranges;
-    bool whole;                           /* this node holds all of them ... */
-    uint64_t heartbeat;                   /* ... and here nothing has happened while it is equal */
-    const struct definition_names *names; /* of its treasures */
-    bool tells_finds;                     /* there is EVENT_VIEW_FINDS ... */
-    uint64_t before; /* ... which may not know of this stamp and later ones; 0: it may know all */
+    bool whole;                           /* this node holds every range */
+    uint64_t heartbeat;                   /* changes when a local replica advances */
+    const struct definition_names *names; /* the treasures' ids */
+    bool tells_finds;                     /* EVENT_VIEW_FINDS is allowed */
+    uint64_t before; /* that view hides this stamp and later ones; 0: it hides none */
 };
 
 struct feeds_settings {
-    struct event_base *base; /* outlives them */
-    int priority;            /* in it */
+    struct event_base *base; /* must outlive the feeds */
+    int priority;            /* event priority in `base` */
     uint32_t readers_max;
     uint32_t ask_ms;     /* 0: FEED_ASK_MS */
     uint32_t silence_ms; /* 0: FEED_SILENCE_MS */
 
-    /* False: the hunt is there no more. */
+    /* Returns false if the hunt does not exist any more. */
     bool (*look)(void *context, uint16_t hunt, struct feed_hunt *ret_hunt);
-    /* The message about the hunt itself, as an object. It is told again when it changes. */
+    /* Writes the hunt's state message as an object. It is sent again whenever it changes. */
     void (*write_state)(void *context, uint16_t hunt, enum event_view view, struct json_text *text);
-    /* node_query */
+    /* Runs a query, like node_query(). */
     void (*ask)(void *context, const struct query *query, node_answer_fn *fn, void *fn_context);
     void *context;
 };
 
 #define FEED_ASK_MS     250
-#define FEED_SILENCE_MS 15000 /* then a reader hears that there is nothing */
-#define FEED_RETRY_MS   2000  /* so soon he is to come back when the stream ends */
+#define FEED_SILENCE_MS 15000 /* idle time before a keep-alive comment */
+#define FEED_RETRY_MS   2000  /* reconnection delay suggested to clients */
 
-/* NULL: no memory, descriptor or thread. */
+/* Returns NULL if out of memory, descriptors or threads. */
 struct feeds *feeds_new(const struct feeds_settings *settings);
 
-/* After the node is closed, which owes answers. Closes all connections. NULL is fine. */
+/* Closes all connections. Close the node first, since it may still owe replies. Accepts NULL. */
 void feeds_free(struct feeds *feeds);
 
-/* Ends all streams and wakes who waits: nobody is admitted any more. */
+/* Ends all streams, wakes all waiters, and stops admitting readers. */
 void feeds_stop(struct feeds *feeds);
 
-/* False: there are `readers_max`, streams and waiters together, or it stops. An eighth of them is
- * kept for those who see more than everybody may. */
+/* Returns false during shutdown, or if streams and waiters together have reached `readers_max`. An
+ * eighth of that limit is reserved for EVENT_VIEW_WHOLE. */
 bool feeds_admit(const struct feeds *feeds, enum event_view view);
 
-/* What a reader wants. */
-struct feed_wish {
+/* The events that a reader subscribes to. */
+struct feed_subscription {
     uint16_t hunt;
     enum event_view view;
-    uint32_t types;                     /* a bit for each */
-    uint32_t newest;                    /* begins with so many of the newest; 0: ... */
-    const struct event_positions *told; /* ... behind these; copied */
+    uint32_t types;                      /* a bit per event type */
+    uint32_t newest;                     /* start with this many of the newest events */
+    const struct event_positions *after; /* or, if that is 0, after these; copied */
 };
 
-/* Streams it to whoever holds the connection, which is taken over. */
-void feeds_follow(struct feeds *feeds, const struct feed_wish *wish, struct http_stream *stream);
+/* Takes over the connection and streams the events to it. */
+void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscription,
+                  struct http_stream *stream);
 
-/* Waiting without a stream. Calls once: when there may be something behind `told`, when the time is
- * over, when he seems to have left, or at a stop. Who wishes for no types waits for the time only.
- * NULL: no memory. */
+/* Long polling. feeds_await() calls `fn` once: when there may be events after the subscription's
+ * position, at the timeout, when the client seems to have left, or at shutdown. A subscription
+ * without types does not wait for events. Returns NULL if out of memory. */
 typedef void feed_news_fn(void *context);
 typedef bool feed_left_fn(void *context);
 struct feed_wait {
@@ -98,15 +98,15 @@ struct feed_wait {
     feed_left_fn *left;
     void *context;
 };
-struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_wish *wish,
+struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_subscription *subscription,
                                 const struct feed_wait *wait);
-/* Nobody wants to know any more. Not after the call. */
+/* Cancels a wait. Must not be called once `fn` has been. */
 void feeds_forget(struct feeds *feeds, struct feed_waiter *waiter);
 
 struct feeds_measures {
     uint32_t streams, waiters;
-    uint64_t told;       /* events told to live readers, each once for all of them */
-    uint64_t cut;        /* readers who did not take what they were sent */
+    uint64_t published;  /* events published to live readers, each counted once */
+    uint64_t cut;        /* slow consumers that were disconnected */
     uint64_t sent_bytes; /* on streams */
 };
 struct feeds_measures feeds_measure(const struct feeds *feeds);

@@ -1,8 +1,8 @@
-/* node/feed/feeds_parts.h -- What the parts of the feeds share. Nobody else includes it.
+/* node/feed/feeds_parts.h -- Private structures of the event feeds.
  *
- *   feeds.c       their life; who comes and goes; the work that is put off
- *   feed.c        one hunt's: asking for what is new, and telling it to all who are live
- *   feed_pages.c  bringing readers there from where they were */
+ *   feeds.c       lifecycle, subscriptions and deferred work
+ *   feed.c        one hunt's feed: polling, and publishing to live readers
+ *   feed_pages.c  catch-up for readers that are not live yet */
 #ifndef CAIRN_NODE_FEED_FEEDS_PARTS_H
 #define CAIRN_NODE_FEED_FEEDS_PARTS_H
 
@@ -16,57 +16,57 @@
 
 #define EVENT_VIEWS (EVENT_VIEW_FINDS + 1)
 
-/* Somebody who reads a stream. */
+/* The event loop's state for one stream reader. */
 struct feed_follower {
-    TAILQ_ENTRY(feed_follower) entry; /* in his channel */
-    TAILQ_ENTRY(feed_follower) due;   /* in the feeds' list, if `is_due` */
+    TAILQ_ENTRY(feed_follower) entry; /* in its channel */
+    TAILQ_ENTRY(feed_follower) due;   /* in feeds->due, if `is_due` */
     struct channel *channel;
     struct feed_reader *reader;
-    struct feed_position *place; /* NULL: he begins with the newest, or is live */
+    struct feed_position *place; /* NULL if it starts with the newest events, or is live */
     uint32_t newest;
-    struct feed_page *awaits; /* NULL: none */
-    uint64_t state;           /* digest of the last message about the hunt */
-    uint64_t told_us;         /* when he was sent something */
+    struct feed_page *awaits; /* the pending page, or NULL */
+    uint64_t state;           /* digest of the last state message sent */
+    uint64_t sent_us;         /* time of the last send */
     bool is_due;
-    bool ready; /* he has taken what he was sent */
-    bool idle;  /* there is nothing more for now */
+    bool ready; /* the socket has taken everything sent so far */
+    bool idle;  /* has no page to fetch until the feed advances */
     bool live;
 };
 TAILQ_HEAD(follower_list, feed_follower);
 
-/* Readers who are told the same. */
+/* Readers with the same view and event types, which get the same bytes. */
 struct channel {
     TAILQ_ENTRY(channel) entry;
     struct feed *feed;
     uint32_t number;
     enum event_view view;
-    uint32_t types; /* those that the view has none of are left out */
+    uint32_t types; /* limited to the types in the view */
     struct follower_list followers;
     uint32_t live;
-    uint64_t state; /* as in a follower, of those who are live */
-    uint64_t told_us;
+    uint64_t state; /* digest of the last state message sent to the live readers */
+    uint64_t sent_us;
 };
 TAILQ_HEAD(channel_list, channel);
 
-/* What follows a place, for readers who go the same way. */
+/* A cached page: the events after a position, for one view and set of types. */
 struct feed_page {
-    TAILQ_ENTRY(feed_page) entry; /* in its feed; the last used first */
+    TAILQ_ENTRY(feed_page) entry; /* in its feed, most recently used first */
     struct feed *feed;
-    struct feed_position *from; /* NULL: it has the newest ... */
-    uint32_t newest;            /* ... so many */
+    struct feed_position *from; /* NULL for a page of the newest events */
+    uint32_t newest;            /* their number, in that case */
     enum event_view view;
     uint32_t types;
-    bool asked;            /* and not answered */
-    struct bundle *bundle; /* NULL: there is nothing to tell */
+    bool asked;            /* the query is pending */
+    struct bundle *bundle; /* NULL if the page is empty */
     struct feed_position *to;
     bool more;
 };
 TAILQ_HEAD(page_list, feed_page);
 
 struct feed_waiter {
-    TAILQ_ENTRY(feed_waiter) entry; /* in its feed ... */
-    STAILQ_ENTRY(feed_waiter) call; /* ... or among those that are to be called */
-    struct feed *feed;              /* NULL: he is to be called */
+    TAILQ_ENTRY(feed_waiter) entry; /* in its feed while it waits */
+    STAILQ_ENTRY(feed_waiter) call; /* in feeds->called once it is woken */
+    struct feed *feed;              /* NULL once it is woken */
     enum event_view view;
     uint32_t types;
     struct feed_wait wait;
@@ -83,14 +83,15 @@ struct feed {
     struct waiter_list waiters;
     struct page_list pages;
     uint32_t page_count, pages_asked;
-    struct feed_position *told; /* to who is live, or waits; NULL: there is nobody yet */
+    struct feed_position
+        *position; /* position of live readers and waiters; NULL before the first */
     bool asking;
-    bool more;         /* there was, the last time */
-    uint64_t asked_us; /* the last time, and how it was here then */
+    bool more;         /* the last reply had more events */
+    uint64_t asked_us; /* time of the last query; `heartbeat` is from the same moment */
     uint64_t heartbeat;
-    uint64_t before; /* as of the hunt, the last time */
+    uint64_t before; /* the last value of feed_hunt.before */
     struct {
-        struct json_text text; /* the message about the hunt */
+        struct json_text text; /* the hunt's state message */
         uint64_t digest;
     } states[EVENT_VIEWS];
 };
@@ -103,53 +104,54 @@ struct feeds {
     struct feed_list list;
     struct follower_list due;
     struct called_list called;
-    bool *channels; /* numbers in use, of readers_max */
+    bool *channels; /* which of the readers_max numbers are in use */
     bool stopping;
     struct feeds_measures measures;
-    /* Room, between uses. */
+    /* Scratch buffers. */
     struct stream_text text;
     struct json_text json;
     struct {
         size_t at, end;
-    } written[QUERY_LIMIT_MAX]; /* events in `json` */
+    } written[QUERY_LIMIT_MAX]; /* offsets of the events in `json` */
 };
 
 /* feeds.c */
 void feeds_follower_due(struct feed_follower *follower);
-/* Calls him, soon. */
+/* Schedules the waiter's callback. */
 void feeds_wake(struct feed_waiter *waiter);
 
 /* feed.c */
-/* To be called now and then. False: nobody needs it any more, and it is freed. */
+/* Periodic tick. Returns false if the feed was unused and has been freed. */
 bool feed_beat(struct feed *feed, uint64_t now_us);
-/* Ends the streams, and wakes who waits. */
+/* Ends the streams and wakes the waiters. */
 void feed_end(struct feed *feed);
 void feed_end_channel(struct channel *channel);
 void feed_free(struct feed *feed);
-/* Reads the messages about the hunt anew. */
-void feed_look_at_state(struct feed *feed);
+/* Regenerates the hunt's state messages. */
+void feed_refresh_state(struct feed *feed);
 void feed_write_state(struct feed *feed, enum event_view view);
 
-/* False: this node does not know all of the answer's treasures yet, and asks again. */
-bool feed_can_tell(const struct feed_hunt *hunt, const struct events_answer *answer);
+/* Returns false if this node does not know all of the reply's treasures yet. The caller retries. */
+bool feed_knows_treasures(const struct feed_hunt *hunt, const struct events_answer *answer);
 
-/* An answer, as readers of one kind may know it. */
-struct telling {
+/* A query's events, as seen in one view. */
+struct feed_batch {
     const struct feed_hunt *hunt;
     const struct events_answer *answer;
     enum event_view view;
 };
-/* Writes its events into feeds->json; then those of these types as messages into feeds->text. */
-void feed_write(struct feeds *feeds, const struct telling *telling);
-void feed_pick(struct feeds *feeds, const struct telling *telling, uint32_t types);
-/* Where to go on behind what is in feeds->text, where nothing up to `complete` is missing. */
+/* feed_write() formats the batch into feeds->json. feed_pick() then appends the events of the given
+ * types to feeds->text, as messages. */
+void feed_write(struct feeds *feeds, const struct feed_batch *batch);
+void feed_pick(struct feeds *feeds, const struct feed_batch *batch, uint32_t types);
+/* Adds the resume id to feeds->text. No event up to the stamp `complete` is missing. */
 void feed_write_id(struct feeds *feeds, const struct feed_hunt *hunt, enum event_view view,
                    uint64_t complete);
 
 /* feed_pages.c */
-/* Goes on with a reader who is not live. */
+/* Advances a reader that is not live yet. */
 void feed_pages_step(struct feed_follower *follower);
-/* He is not there any more. */
+/* Frees all cached pages. */
 void feed_pages_drop(struct feed *feed);
 
 #endif

@@ -6,30 +6,30 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-struct feed_position *place_new(const struct event_positions *told, uint32_t ranges)
+struct feed_position *place_new(const struct event_positions *positions, uint32_t ranges)
 {
     struct feed_position *place = calloc(1, sizeof *place);
     CHECK(ranges > 0);
     CHECK(ranges <= RANGES_MAX);
     if (place == NULL)
         return NULL;
-    const size_t bytes = ranges * sizeof place->told.through[0];
-    if (told != NULL)
-        memcpy(place->told.through, told->through, bytes);
-    place->holders = 1;
+    const size_t bytes = ranges * sizeof place->positions.through[0];
+    if (positions != NULL)
+        memcpy(place->positions.through, positions->through, bytes);
+    place->references = 1;
     place->ranges = ranges;
-    place->digest = hash_bytes(place->told.through, bytes);
+    place->digest = hash_bytes(place->positions.through, bytes);
     place->complete = UINT64_MAX;
     for (uint32_t range = 0; range < ranges; range++) {
-        if (place->told.through[range] < place->complete)
-            place->complete = place->told.through[range];
+        if (place->positions.through[range] < place->complete)
+            place->complete = place->positions.through[range];
     }
     return place;
 }
 
 struct feed_position *place_share(struct feed_position *place)
 {
-    place->holders++;
+    place->references++;
     return place;
 }
 
@@ -37,26 +37,26 @@ void place_release(struct feed_position *place)
 {
     if (place == NULL)
         return;
-    CHECK(place->holders > 0);
-    if (--place->holders == 0)
+    CHECK(place->references > 0);
+    if (--place->references == 0)
         free(place);
 }
 
 bool place_equal(const struct feed_position *a, const struct feed_position *b)
 {
-    return a == b ||
-           (a->digest == b->digest && a->ranges == b->ranges &&
-            memcmp(a->told.through, b->told.through, a->ranges * sizeof a->told.through[0]) == 0);
+    return a == b || (a->digest == b->digest && a->ranges == b->ranges &&
+                      memcmp(a->positions.through, b->positions.through,
+                             a->ranges * sizeof a->positions.through[0]) == 0);
 }
 
 bool place_covers(const struct feed_position *place, const struct feed_position *other,
                   uint64_t before)
 {
-    const uint64_t last = before - 1; /* 0: the highest there is */
+    const uint64_t last = before - 1; /* 0 wraps to the maximum */
     CHECK(place->ranges == other->ranges);
     for (uint32_t range = 0; range < place->ranges; range++) {
-        const uint64_t told = other->told.through[range];
-        if (place->told.through[range] < (told < last ? told : last))
+        const uint64_t stamp = other->positions.through[range];
+        if (place->positions.through[range] < (stamp < last ? stamp : last))
             return false;
     }
     return true;

@@ -1,5 +1,7 @@
-/* node/feed/place.h -- How far readers have been told a hunt's events, range by range. Those who
- * went the same way share one: it has 8 KB. One thread. */
+/* node/feed/place.h -- Position in a hunt's event feed: the last stamp delivered for each range.
+ *
+ * A position takes 8 KB, so readers at the same one share it by reference count. Not
+ * thread-safe. */
 #ifndef CAIRN_NODE_FEED_PLACE_H
 #define CAIRN_NODE_FEED_PLACE_H
 
@@ -9,23 +11,23 @@
 #include "cluster/query.h"
 
 struct feed_position {
-    unsigned holders;
+    unsigned references;
     uint32_t ranges;
-    uint64_t complete; /* the lowest: up to it nothing is missing in any range */
+    uint64_t complete; /* the minimum over all ranges: no event up to it is missing */
     uint64_t digest;
-    struct event_positions told;
+    struct event_positions positions;
 };
 
-/* Copies; NULL: the beginning. Returns NULL without memory. */
-struct feed_position *place_new(const struct event_positions *told, uint32_t ranges);
+/* Copies the positions; NULL means the start of the feed. Returns NULL if out of memory. */
+struct feed_position *place_new(const struct event_positions *positions, uint32_t ranges);
 struct feed_position *place_share(struct feed_position *place);
 /* Accepts NULL. */
 void place_release(struct feed_position *place);
 
 bool place_equal(const struct feed_position *a, const struct feed_position *b);
 
-/* Who is at `place` lacks nothing that one at `other` was told, of what came before a stamp; 0: of
- * everything. */
+/* Returns true if `place` is at or past `other` in every range, counting only stamps below
+ * `before`. If `before` is 0, all stamps count. */
 bool place_covers(const struct feed_position *place, const struct feed_position *other,
                   uint64_t before);
 

@@ -12,14 +12,14 @@
 
 #include "cluster/base/check.h"
 
-/* Left to itself, the kernel would keep megabytes for a reader that has fallen asleep. It takes
- * twice what it is told. */
+/* Without this limit the kernel would buffer megabytes for a stalled reader. Linux doubles the
+ * value. */
 #define SOCKET_BYTES (128 << 10)
 
-/* A reader has nothing to say but that it goes. */
-#define HEARD_BYTES_MAX ((size_t)64 << 10)
+/* Readers have no reason to send data. One that sends more than this is disconnected. */
+#define RECEIVED_BYTES_MAX ((size_t)64 << 10)
 
-/* --- The end ---------------------------------------------------------------------------------- */
+/* --- Closing */
 
 static void hang_up(struct feed_reader *reader)
 {
@@ -34,14 +34,14 @@ static void hang_up(struct feed_reader *reader)
 static void finish(struct feed_reader *reader, enum reader_news news)
 {
     hang_up(reader);
-    reader->tell(reader, news);
+    reader->report_status(reader, news);
 }
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
 enum reader_taken {
-    TAKEN,   /* *ret_bytes of it, 1 or more */
-    BLOCKED, /* nothing, for now */
+    TAKEN,   /* *ret_bytes were written, at least 1 */
+    BLOCKED, /* the write would block */
     BROKEN,
 };
 
@@ -56,7 +56,7 @@ static enum reader_taken write_plain(const struct feed_reader *reader, const cha
     return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR ? BLOCKED : BROKEN;
 }
 
-/* What is not taken must come again as it was, and does: it lies where it lay. */
+/* OpenSSL requires a blocked write to be retried with the same data, which the buffer retains. */
 static enum reader_taken write_secure(const struct feed_reader *reader, const char *data,
                                       size_t bytes, size_t *ret_bytes)
 {
@@ -72,7 +72,7 @@ static enum reader_taken write_secure(const struct feed_reader *reader, const ch
     return error == SSL_ERROR_WANT_WRITE || error == SSL_ERROR_WANT_READ ? BLOCKED : BROKEN;
 }
 
-/* As much as the socket takes; BLOCKED: that was not all. */
+/* Writes as much as the socket accepts. Returns BLOCKED if some is left. */
 static enum reader_taken write_all(const struct feed_reader *reader, struct bundle_span *left)
 {
     enum reader_taken taken = TAKEN;
@@ -92,12 +92,12 @@ static size_t waiting_bytes(const struct feed_reader *reader)
     return reader->waiting != NULL ? evbuffer_get_length(reader->waiting) : 0;
 }
 
-static void tell_ready(struct feed_reader *reader)
+static void report_ready(struct feed_reader *reader)
 {
     if (!reader->owes_ready || waiting_bytes(reader) > 0)
         return;
     reader->owes_ready = false;
-    reader->tell(reader, READER_READY);
+    reader->report_status(reader, READER_READY);
 }
 
 static void on_writable(evutil_socket_t fd, short what, void *context)
@@ -117,24 +117,24 @@ static void on_writable(evutil_socket_t fd, short what, void *context)
     else if (taken == BLOCKED)
         (void)event_add(&reader->writable, NULL);
     else
-        tell_ready(reader);
+        report_ready(reader);
 }
 
-static void let_go(const void *data, size_t bytes, void *context)
+static void release_bundle(const void *data, size_t bytes, void *context)
 {
     (void)data;
     (void)bytes;
     bundle_release(context);
 }
 
-/* False: no memory. */
+/* Buffers the rest of the bundle. Returns false if out of memory. */
 static bool keep(struct feed_reader *reader, const struct bundle_span *left, struct bundle *bundle)
 {
     if (reader->waiting == NULL)
         reader->waiting = evbuffer_new();
     if (reader->waiting == NULL)
         return false;
-    if (evbuffer_add_reference(reader->waiting, left->data, left->bytes, let_go,
+    if (evbuffer_add_reference(reader->waiting, left->data, left->bytes, release_bundle,
                                bundle_share(bundle)) != 0) {
         bundle_release(bundle);
         return false;
@@ -164,7 +164,7 @@ void reader_await(struct feed_reader *reader)
     if (reader_is_over(reader))
         return;
     reader->owes_ready = true;
-    tell_ready(reader);
+    report_ready(reader);
 }
 
 void reader_end(struct feed_reader *reader)
@@ -178,26 +178,26 @@ void reader_end(struct feed_reader *reader)
     hang_up(reader);
 }
 
-/* --- Listening -------------------------------------------------------------------------------- */
+/* --- Receiving */
 
-/* 0: nothing now; below 0: nothing any more. */
-static int hear_secure(SSL *ssl, char *data, int bytes)
+/* Returns the bytes read, 0 if the read would block, or -1 if the connection is closed. */
+static int receive_secure(SSL *ssl, char *data, int bytes)
 {
     ERR_clear_error();
-    const int heard = SSL_read(ssl, data, bytes);
-    const int error = heard > 0 ? SSL_ERROR_NONE : SSL_get_error(ssl, heard);
+    const int received = SSL_read(ssl, data, bytes);
+    const int error = received > 0 ? SSL_ERROR_NONE : SSL_get_error(ssl, received);
     ERR_clear_error();
-    if (heard > 0)
-        return heard;
+    if (received > 0)
+        return received;
     return error == SSL_ERROR_WANT_READ || error == SSL_ERROR_WANT_WRITE ? 0 : -1;
 }
 
-static int hear_plain(int fd, char *data, size_t bytes)
+static int receive_plain(int fd, char *data, size_t bytes)
 {
-    const ssize_t heard = recv(fd, data, bytes, MSG_DONTWAIT);
-    if (heard > 0)
-        return (int)heard;
-    return heard < 0 && (errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR) ? 0 : -1;
+    const ssize_t received = recv(fd, data, bytes, MSG_DONTWAIT);
+    if (received > 0)
+        return (int)received;
+    return received < 0 && (errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR) ? 0 : -1;
 }
 
 static void on_readable(evutil_socket_t fd, short what, void *context)
@@ -205,16 +205,16 @@ static void on_readable(evutil_socket_t fd, short what, void *context)
     struct feed_reader *reader = context;
     char data[4096];
     (void)what;
-    const int heard = reader->stream.ssl != NULL
-                          ? hear_secure(reader->stream.ssl, data, (int)sizeof data)
-                          : hear_plain(fd, data, sizeof data);
-    if (heard > 0)
-        reader->heard_bytes += (size_t)heard;
-    if (heard < 0 || reader->heard_bytes > HEARD_BYTES_MAX)
+    const int received = reader->stream.ssl != NULL
+                             ? receive_secure(reader->stream.ssl, data, (int)sizeof data)
+                             : receive_plain(fd, data, sizeof data);
+    if (received > 0)
+        reader->received_bytes += (size_t)received;
+    if (received < 0 || reader->received_bytes > RECEIVED_BYTES_MAX)
         finish(reader, READER_LEFT);
 }
 
-/* --- The beginning ---------------------------------------------------------------------------- */
+/* --- Starting */
 
 static void free_first(const void *data, size_t bytes, void *context)
 {
@@ -223,8 +223,8 @@ static void free_first(const void *data, size_t bytes, void *context)
     free(context);
 }
 
-/* The head, which is small, and what was unsent before it. It waits where it is: OpenSSL may have
- * been given its first bytes already. */
+/* Sends the response head and any unsent bytes before it. They are not copied, because OpenSSL may
+ * already have been given the first of them. */
 static bool send_first(struct feed_reader *reader)
 {
     char *first = reader->stream.first;

@@ -1,5 +1,6 @@
-/* node/feed/reader.h -- One reader's connection, on the thread that serves them all: for readers.c
- * alone. What a socket does not take at once waits, by reference, until it does. */
+/* node/feed/reader.h -- One stream reader's connection, on the feed thread. Private to readers.c.
+ *
+ * Data that the socket does not accept at once is buffered by reference. */
 #ifndef CAIRN_NODE_FEED_READER_H
 #define CAIRN_NODE_FEED_READER_H
 
@@ -19,35 +20,35 @@
 struct evbuffer;
 struct feed_reader;
 
-/* What a reader's connection says, on the thread: each at most once, but READY. */
+/* Reports a connection's status, on the feed thread. Only READER_READY can repeat. */
 typedef void reader_fn(struct feed_reader *reader, enum reader_news news);
 
 struct feed_reader {
-    TAILQ_ENTRY(feed_reader) entry; /* among those of its channel; the thread's */
-    TAILQ_ENTRY(feed_reader) told;  /* in readers.c, with its mutex */
+    TAILQ_ENTRY(feed_reader) entry;    /* in its channel; feed thread only */
+    TAILQ_ENTRY(feed_reader) reported; /* in readers.c's queue, under its mutex */
     struct readers *readers;
     void *owner;
     uint32_t channel;
-    unsigned news; /* bits by enum reader_news, while it is in `told` */
+    unsigned news; /* pending statuses as bits, while it is queued */
 
-    reader_fn *tell;
-    atomic_uint_fast64_t *sent_bytes; /* counts for all */
-    struct http_stream stream;        /* fd -1: it is over */
+    reader_fn *report_status;
+    atomic_uint_fast64_t *sent_bytes; /* shared by all readers */
+    struct http_stream stream;        /* fd is -1 once it is closed */
     struct event readable, writable;
-    struct evbuffer *waiting; /* NULL: nothing ever did */
-    size_t heard_bytes;       /* and dropped */
+    struct evbuffer *waiting; /* unsent data; NULL until needed */
+    size_t received_bytes;    /* received and discarded */
     bool owes_ready;
 };
 
-/* Begins to send what the stream has to say first, and to listen. */
+/* Sends the stream's initial bytes and starts watching the socket. */
 void reader_begin(struct feed_reader *reader, struct event_base *base);
 
-/* Sends it, or cuts the reader off. */
+/* Sends the bundle, or disconnects the reader if too much is buffered. */
 void reader_send(struct feed_reader *reader, struct bundle *bundle);
-/* READY comes when nothing waits, maybe at once. */
+/* Requests READER_READY for when the buffer is empty, which may be at once. */
 void reader_await(struct feed_reader *reader);
 
-/* Ends the body where nothing waits, and closes. Nothing is told. */
+/* Closes the connection, after a final chunk if nothing is buffered. Reports no status. */
 void reader_end(struct feed_reader *reader);
 
 static inline bool reader_is_over(const struct feed_reader *reader)

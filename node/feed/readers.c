@@ -14,9 +14,9 @@ enum reader_command_kind {
     COMMAND_TAKE,
     COMMAND_SEND,
     COMMAND_JOIN,
-    COMMAND_TELL,
+    COMMAND_BROADCAST,
     COMMAND_END,
-    COMMAND_FORGET, /* the last one about a reader: it is freed */
+    COMMAND_FORGET, /* frees the reader; its last command */
 };
 
 struct reader_command {
@@ -31,31 +31,31 @@ TAILQ_HEAD(command_list, reader_command);
 
 struct readers {
     struct readers_settings settings;
-    struct worker worker; /* its mutex guards what follows */
+    struct worker worker; /* its mutex guards the next four fields */
     struct command_list due;
-    struct reader_list told;
-    bool lost; /* an order, for want of memory: nobody may go on as if nothing were missing */
+    struct reader_list reported;
+    bool lost; /* a command was dropped (out of memory), so all streams must end */
     bool ending;
-    /* The thread's alone, while it runs. */
+    /* Owned by the feed thread while it runs. */
     struct event_base *base;
-    struct event *calls;       /* of `called` */
-    struct reader_list *lists; /* by channel; the last: of those in none */
-    int called;                /* readable: something is due, or the end */
-    int news;                  /* readable: something is told */
+    struct event *calls;       /* watches `called` */
+    struct reader_list *lists; /* by channel; the last list is for readers in none */
+    int called;                /* eventfd: commands are queued, or shutdown */
+    int news;                  /* eventfd: statuses are queued */
     atomic_uint_fast64_t sent_bytes;
-    /* The loop's alone. */
-    struct event *reports; /* of `news` */
+    /* Owned by the event loop. */
+    struct event *reports; /* watches `news` */
 };
 
-/* --- The thread ------------------------------------------------------------------------------- */
+/* --- On the feed thread */
 
-static void tell(struct feed_reader *reader, enum reader_news news)
+static void report_status(struct feed_reader *reader, enum reader_news news)
 {
     struct readers *readers = reader->readers;
     worker_lock(&readers->worker);
-    const bool first = TAILQ_EMPTY(&readers->told);
+    const bool first = TAILQ_EMPTY(&readers->reported);
     if (reader->news == 0)
-        TAILQ_INSERT_TAIL(&readers->told, reader, told);
+        TAILQ_INSERT_TAIL(&readers->reported, reader, reported);
     reader->news |= 1U << news;
     worker_unlock(&readers->worker);
     if (first)
@@ -67,10 +67,10 @@ static void end_reader(struct feed_reader *reader)
     if (reader_is_over(reader))
         return;
     reader_end(reader);
-    tell(reader, READER_LEFT);
+    report_status(reader, READER_LEFT);
 }
 
-static void end_everybody(struct readers *readers)
+static void end_all(struct readers *readers)
 {
     for (uint32_t channel = 0; channel <= readers->settings.channels; channel++) {
         struct feed_reader *reader;
@@ -92,7 +92,7 @@ static void leave(struct feed_reader *reader)
     TAILQ_REMOVE(&reader->readers->lists[reader->channel], reader, entry);
 }
 
-static void tell_channel(struct readers *readers, const struct reader_command *command)
+static void publish_to_channel(struct readers *readers, const struct reader_command *command)
 {
     struct feed_reader *reader;
     TAILQ_FOREACH(reader, &readers->lists[command->channel], entry)
@@ -117,8 +117,8 @@ static void carry_out(struct readers *readers, const struct reader_command *comm
         leave(reader);
         enter(reader, command->channel);
         return;
-    case COMMAND_TELL:
-        tell_channel(readers, command);
+    case COMMAND_BROADCAST:
+        publish_to_channel(readers, command);
         return;
     case COMMAND_END:
         end_reader(reader);
@@ -157,7 +157,7 @@ static void on_call(evutil_socket_t fd, short what, void *context)
         free_command(first);
     }
     if (lost)
-        end_everybody(readers);
+        end_all(readers);
     if (ending)
         (void)event_base_loopbreak(readers->base);
 }
@@ -170,14 +170,14 @@ static void run(void *context)
     CHECK(result >= 0);
 }
 
-/* --- The loop's ------------------------------------------------------------------------------- */
+/* --- On the event loop */
 
 static void call(struct readers *readers)
 {
     (void)eventfd_write(readers->called, 1);
 }
 
-/* False: no memory. */
+/* Queues a command. Returns false if out of memory. */
 static bool put(struct readers *readers, const struct reader_command *command)
 {
     struct reader_command *copy = malloc(sizeof *copy);
@@ -195,7 +195,7 @@ static bool put(struct readers *readers, const struct reader_command *command)
     return copy != NULL;
 }
 
-/* One reader's news, the earliest first. */
+/* Delivers one reader's pending statuses. READY is dropped if the connection has ended. */
 static void report(struct readers *readers, struct feed_reader *reader, unsigned news)
 {
     void *owner = reader->owner;
@@ -204,7 +204,7 @@ static void report(struct readers *readers, struct feed_reader *reader, unsigned
         (void)put(readers, &(struct reader_command){.kind = COMMAND_FORGET, .reader = reader});
     for (enum reader_news which = READER_READY; which <= READER_CUT; which++) {
         if ((news & 1U << which) != 0 && (which != READER_READY || !over))
-            readers->settings.tell(readers->settings.context, owner, which);
+            readers->settings.report_status(readers->settings.context, owner, which);
     }
 }
 
@@ -215,15 +215,15 @@ static void on_news(evutil_socket_t fd, short what, void *context)
     (void)what;
     (void)eventfd_read(fd, &count);
     worker_lock(&readers->worker);
-    struct feed_reader *reader = TAILQ_FIRST(&readers->told);
+    struct feed_reader *reader = TAILQ_FIRST(&readers->reported);
     while (reader != NULL) {
         const unsigned news = reader->news;
-        TAILQ_REMOVE(&readers->told, reader, told);
+        TAILQ_REMOVE(&readers->reported, reader, reported);
         reader->news = 0;
         worker_unlock(&readers->worker);
         report(readers, reader, news);
         worker_lock(&readers->worker);
-        reader = TAILQ_FIRST(&readers->told);
+        reader = TAILQ_FIRST(&readers->reported);
     }
     worker_unlock(&readers->worker);
 }
@@ -237,7 +237,7 @@ struct feed_reader *readers_take(struct readers *readers, struct http_stream *st
     }
     reader->readers = readers;
     reader->owner = owner;
-    reader->tell = tell;
+    reader->report_status = report_status;
     reader->sent_bytes = &readers->sent_bytes;
     reader->stream = *stream;
     *stream = (struct http_stream){.fd = -1};
@@ -262,11 +262,11 @@ void readers_join(struct readers *readers, struct feed_reader *reader, uint32_t 
               &(struct reader_command){.kind = COMMAND_JOIN, .reader = reader, .channel = channel});
 }
 
-void readers_tell(struct readers *readers, uint32_t channel, struct bundle *bundle)
+void readers_broadcast(struct readers *readers, uint32_t channel, struct bundle *bundle)
 {
     CHECK(channel < readers->settings.channels);
     const struct reader_command command = {
-        .kind = COMMAND_TELL, .channel = channel, .bundle = bundle_share(bundle)};
+        .kind = COMMAND_BROADCAST, .channel = channel, .bundle = bundle_share(bundle)};
     (void)put(readers, &command);
 }
 
@@ -280,9 +280,9 @@ uint64_t readers_sent_bytes(const struct readers *readers)
     return atomic_load_explicit(&readers->sent_bytes, memory_order_relaxed);
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle */
 
-/* Whom the thread never got to know. */
+/* Discards unprocessed commands, and closes the connections that the thread never took over. */
 static void drop_commands(struct readers *readers)
 {
     while (!TAILQ_EMPTY(&readers->due)) {
@@ -296,7 +296,7 @@ static void drop_commands(struct readers *readers)
     }
 }
 
-/* The thread is not there, or has ended. */
+/* Frees everything. The thread must not be running. */
 static void dismantle(struct readers *readers)
 {
     drop_commands(readers);
@@ -343,19 +343,19 @@ static bool make_events(struct readers *readers)
 struct readers *readers_new(const struct readers_settings *settings)
 {
     struct readers *readers = calloc(1, sizeof *readers);
-    CHECK(settings->tell != NULL);
+    CHECK(settings->report_status != NULL);
     if (readers == NULL)
         return NULL;
     readers->settings = *settings;
     worker_init(&readers->worker);
     TAILQ_INIT(&readers->due);
-    TAILQ_INIT(&readers->told);
+    TAILQ_INIT(&readers->reported);
     readers->lists = calloc((size_t)settings->channels + 1, sizeof *readers->lists);
     for (uint32_t channel = 0; readers->lists != NULL && channel <= settings->channels; channel++)
         TAILQ_INIT(&readers->lists[channel]);
     readers->called = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     readers->news = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-    /* Without descriptors libevent ends the program when it makes a loop. */
+    /* libevent exits the process if it has no descriptors for a new loop, so check ours first. */
     if (readers->lists != NULL && readers->called >= 0 && readers->news >= 0 &&
         make_events(readers) &&
         worker_start(&readers->worker, "cairn-feeds", run, readers) == STATUS_OK)

@@ -1,15 +1,15 @@
-/* node/feed/readers.h -- The connections of those who read streams, on a thread of their own: a
- * thousand writes to sockets take as long as a thousand claims, which must not wait for them.
+/* node/feed/readers.h -- The feed thread, which writes to the connections of stream readers.
  *
- * What one reader gets is sent in the order of the calls. A channel is a list of readers who get
- * the same from the same memory:
+ * A thousand socket writes take as long as a thousand claims, so they are kept off the event loop.
+ * Each reader gets its data in call order. A channel is a list of readers that are sent the same
+ * bundles:
  *
- *   readers_take --> readers_send ... --> readers_join --> readers_tell, to all of the channel
+ *   readers_take --> readers_send ... --> readers_join --> readers_broadcast
  *
- * What a connection does not take waits for it here, up to READER_BYTES_MAX; with more it is cut
- * off. What readers say is dropped.
+ * A slow consumer is disconnected once more than READER_BYTES_MAX would be buffered for it. Data
+ * from readers is discarded.
  *
- * All functions are for the thread that runs the event base. */
+ * All functions are called on the event loop. */
 #ifndef CAIRN_NODE_FEED_READERS_H
 #define CAIRN_NODE_FEED_READERS_H
 
@@ -26,45 +26,46 @@ struct readers;
 #define READER_BYTES_MAX ((size_t)256 << 10)
 
 enum reader_news {
-    READER_READY, /* it has taken what readers_send sent */
-    READER_LEFT,  /* it closed the connection, or that broke, or it was ended */
-    READER_CUT,   /* it did not take what it was sent */
+    READER_READY, /* the socket has accepted all data from readers_send() */
+    READER_LEFT,  /* the connection was closed, broke, or was ended */
+    READER_CUT,   /* disconnected as a slow consumer */
 };
 
-/* After LEFT and CUT the reader is nobody's. It may call the functions below. */
+/* Status callback. After LEFT or CUT the reader must not be used. It may call the functions
+ * below. */
 typedef void readers_fn(void *context, void *owner, enum reader_news news);
 
 struct readers_settings {
-    struct event_base *base; /* outlives them */
-    int priority;            /* in it, of the news; -1: the standard */
-    uint32_t channels;       /* how many there are */
-    readers_fn *tell;
+    struct event_base *base; /* must outlive the readers */
+    int priority;            /* of status callbacks; -1 for the default */
+    uint32_t channels;       /* number of channels */
+    readers_fn *report_status;
     void *context;
 };
 
-/* NULL: no memory, descriptor or thread. */
+/* Returns NULL if out of memory, descriptors or threads. */
 struct readers *readers_new(const struct readers_settings *settings);
 
-/* Ends the thread and closes all connections; nobody is told. NULL is fine. */
+/* Stops the thread and closes all connections, without callbacks. Accepts NULL. */
 void readers_free(struct readers *readers);
 
-/* Takes the connection over; `owner` is told of it by. NULL: no memory, and it is closed. */
+/* Takes over the connection; `owner` is passed to the callback. If out of memory, closes the
+ * connection and returns NULL. */
 struct feed_reader *readers_take(struct readers *readers, struct http_stream *stream, void *owner);
 
-/* Sends it to one reader, who is READY later. The holder's reference stays his. */
+/* Sends the bundle to one reader, which later reports READY. The caller keeps its reference. */
 void readers_send(struct readers *readers, struct feed_reader *reader, struct bundle *bundle);
 
-/* Into a channel from now on. A reader is in one at most. */
+/* Moves the reader into a channel. A reader is in at most one. */
 void readers_join(struct readers *readers, struct feed_reader *reader, uint32_t channel);
 
-/* Sends it to all of a channel. */
-void readers_tell(struct readers *readers, uint32_t channel, struct bundle *bundle);
+/* Sends the bundle to every reader of the channel. */
+void readers_broadcast(struct readers *readers, uint32_t channel, struct bundle *bundle);
 
-/* Ends the stream. Who has not taken everything by then sees a broken one. He is told of as LEFT.
- */
+/* Ends the stream and reports LEFT. A client with data still buffered sees a truncated body. */
 void readers_end(struct readers *readers, struct feed_reader *reader);
 
-/* Bytes that readers have been sent so far. */
+/* Returns the total bytes sent to readers. */
 uint64_t readers_sent_bytes(const struct readers *readers);
 
 #endif

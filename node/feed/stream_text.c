@@ -15,7 +15,7 @@ void stream_text_fini(struct stream_text *text)
     *text = (struct stream_text){0};
 }
 
-/* False: no memory. */
+/* Returns false if out of memory. */
 static bool reserve(struct stream_text *text, size_t bytes)
 {
     size_t capacity = text->capacity > 0 ? text->capacity : FIRST_CAPACITY;
@@ -63,12 +63,12 @@ void stream_text_message(struct stream_text *text, const char *line, size_t byte
     put_text(text, "\n\n");
 }
 
-void stream_text_silence(struct stream_text *text)
+void stream_text_keepalive(struct stream_text *text)
 {
     put_text(text, ":\n\n");
 }
 
-/* Without a message it stands alone: nobody is told, and yet it counts. */
+/* An id without a message dispatches no event in the client, but still updates its last id. */
 void stream_text_id(struct stream_text *text, const char *id)
 {
     char line[1024];

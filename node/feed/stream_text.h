@@ -1,6 +1,6 @@
-/* node/feed/stream_text.h -- Server-Sent Events (HTML 9.2): a stream's body, message by message.
+/* node/feed/stream_text.h -- Builder for a Server-Sent Events body (HTML 9.2).
  *
- * What runs out of memory is remembered, and found at the end. */
+ * An allocation failure is sticky, and is reported by stream_text_bundle(). */
 #ifndef CAIRN_NODE_FEED_STREAM_TEXT_H
 #define CAIRN_NODE_FEED_STREAM_TEXT_H
 
@@ -10,31 +10,31 @@
 
 struct bundle;
 
-/* A zeroed one is empty. */
+/* A zeroed struct is an empty buffer. */
 struct stream_text {
     char *data;
     size_t used, capacity;
-    size_t last; /* where the newest message begins */
+    size_t last; /* offset of the last message */
     bool has_message;
     bool failed;
 };
 
 void stream_text_fini(struct stream_text *text);
 
-/* So soon the reader is to come back when the stream has ended. */
+/* Appends the client's reconnection delay. */
 void stream_text_retry(struct stream_text *text, uint32_t ms);
 
-/* A message: one line of UTF-8. */
+/* Appends a message, which is one line of UTF-8. */
 void stream_text_message(struct stream_text *text, const char *line, size_t bytes);
 
-/* That there is nothing. */
-void stream_text_silence(struct stream_text *text);
+/* Appends a keep-alive comment. */
+void stream_text_keepalive(struct stream_text *text);
 
-/* Where to go on behind all that is in the text. It belongs to the last message: who got only some
- * of them goes on from the id before. */
+/* Adds the id from which to resume after this text. It is attached to the last message, so a client
+ * that got only some of them resumes from the previous id. */
 void stream_text_id(struct stream_text *text, const char *id);
 
-/* What is in the text, and empties it. NULL: no memory. */
+/* Moves the text into a new bundle and empties the buffer. Returns NULL if out of memory. */
 struct bundle *stream_text_bundle(struct stream_text *text);
 
 #endif

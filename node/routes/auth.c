@@ -39,9 +39,9 @@ void routes_challenge(struct http_request *request, const char *detail)
                                                        .headers_count = 1});
 }
 
-/* Why a request without a token is not taken for one of this machine's own; NULL: it is. Behind a
- * proxy the whole world comes from loopback, and a name that somebody leads there (DNS rebinding)
- * makes a browser on this machine speak for his page. */
+/* Returns why a request without a token does not count as local, or NULL if it does. The peer
+ * address is not enough: behind a proxy every request comes from loopback, and DNS rebinding lets a
+ * remote page use a browser on this machine. */
 static const char *refusal_of_loopback(const struct http_request *request)
 {
     if (!http_request_is_loopback(request))
@@ -55,8 +55,8 @@ static const char *refusal_of_loopback(const struct http_request *request)
     return NULL;
 }
 
-/* A browser on this machine speaks for whatever page is open in it. It names the page's origin, and
- * "*" in http.cors says only that anybody may read. */
+/* A local browser acts for any page that is open in it, so the Origin is checked too. "*" in
+ * http.cors grants only read access. */
 static bool admit_loopback(struct http_request *request)
 {
     const char *refusal = refusal_of_loopback(request);
@@ -75,7 +75,7 @@ static bool admit_admin(const struct call *call)
 {
     const struct routes *routes = call->routes;
     if (http_request_is_inside(call->request))
-        return true; /* the node that took it has seen to that */
+        return true; /* the forwarding node has checked access */
     if (has_token(call->request, &routes->admin))
         return true;
     if (has_token(call->request, &routes->backend) || routes_is_player(call)) {

@@ -11,22 +11,21 @@
 /* First in, first out. */
 struct queue {
     struct body_job *first;
-    struct body_job **end; /* where the next is linked to */
+    struct body_job **end; /* the link to append at */
 };
 
 struct body_reader {
-    struct worker worker; /* tells when a job has been worked on; its mutex guards what follows */
+    struct worker worker; /* signals finished work; its mutex guards the next fields */
     struct queue due, dropped;
-    const struct body_job *begun; /* whose work has; until it is dropped */
-    struct body_job *worked;      /* the same, from the end of its work until it is done */
-    int news;                     /* readable: a job came into `worked` */
-    /* The first thread's alone. */
-    struct loop_event *reports; /* of `news` */
+    const struct body_job *begun; /* the job in progress, until it is dropped */
+    struct body_job *worked;      /* the same job, between `work` and `done` */
+    int news;                     /* eventfd: `worked` was set */
+    /* Owned by the event loop. */
+    struct loop_event *reports; /* watches `news` */
     unsigned waiting;
 };
 
-/* --- Queues, with the mutex held ---------------------------------------------------------------
- */
+/* --- Queues, with the mutex held */
 
 static void queue_init(struct queue *queue)
 {
@@ -52,7 +51,7 @@ static struct body_job *take(struct queue *queue)
     return job;
 }
 
-/* False: it is not in there. */
+/* Returns false if the job is not in the queue. */
 static bool take_out(struct queue *queue, const struct body_job *job)
 {
     struct body_job **at = &queue->first;
@@ -66,9 +65,9 @@ static bool take_out(struct queue *queue, const struct body_job *job)
     return true;
 }
 
-/* --- The second thread ------------------------------------------------------------------------ */
+/* --- On the worker thread */
 
-/* With the mutex held, but not during the work. */
+/* Called with the mutex held, which it releases during the work. */
 static void work_on(struct body_reader *reader, struct body_job *job)
 {
     reader->begun = job;
@@ -80,7 +79,7 @@ static void work_on(struct body_reader *reader, struct body_job *job)
     (void)eventfd_write(reader->news, 1);
 }
 
-/* Likewise. Afterwards there may be no such job any more. */
+/* Locks like work_on(). The job may have been freed afterwards. */
 static void drop(struct body_reader *reader, struct body_job *job)
 {
     if (reader->begun == job)
@@ -108,7 +107,7 @@ static void run(void *context)
     worker_unlock(&reader->worker);
 }
 
-/* --- The first thread ------------------------------------------------------------------------- */
+/* --- On the event loop */
 
 static void put_and_wake(struct body_reader *reader, struct queue *queue, struct body_job *job)
 {
@@ -127,7 +126,7 @@ static struct body_job *take_worked(struct body_reader *reader)
     return job;
 }
 
-/* None: it was called off. */
+/* Completes the finished job. There is none if it was cancelled meanwhile. */
 static void read_news(void *context)
 {
     struct body_reader *reader = context;
@@ -141,7 +140,7 @@ static void read_news(void *context)
     put_and_wake(reader, &reader->dropped, job);
 }
 
-/* The thread is not there, or has ended. */
+/* Frees everything. The thread must not be running. */
 static void dismantle(struct body_reader *reader)
 {
     loop_event_free(reader->reports);
@@ -191,7 +190,7 @@ unsigned body_reader_waiting(const struct body_reader *reader)
     return reader->waiting;
 }
 
-void body_reader_call_off(struct body_reader *reader, struct body_job *job)
+void body_reader_cancel(struct body_reader *reader, struct body_job *job)
 {
     worker_lock(&reader->worker);
     while (reader->begun == job && reader->worked != job)

@@ -1,15 +1,16 @@
-/* node/routes/body_reader.h -- A second thread, beside the thinking one, for reading what comes
- * from a client and is so large that everybody else would wait for it. It comes second where cores
- * are few.
+/* node/routes/body_reader.h -- Worker thread for request bodies that are too large to parse on the
+ * event loop.
  *
- *   body_reader_run -> work (second thread) -> done (the loop's) -> drop (second thread)
+ * It runs at a lower priority, so the event loop wins when cores are scarce.
  *
- * It runs one job after the other, in the order they came, and begins none before the last one is
- * dropped: what is made of a body may be a hundred times as large, and so there is one of it.
+ *   body_reader_run -> work (worker) -> done (event loop) -> drop (worker)
  *
- * Lists of winners are written by another one of these (proofs.h): they may take seconds.
+ * Jobs run in FIFO order, and none starts before the previous one is dropped: a parsed body can be
+ * a hundred times as large as its text, so only one may exist at a time.
  *
- * All functions are for the thread that runs the event base. */
+ * A separate instance writes the signed lists of winners (proofs.h), which can take seconds.
+ *
+ * All functions are called on the event loop. */
 #ifndef CAIRN_NODE_ROUTES_BODY_READER_H
 #define CAIRN_NODE_ROUTES_BODY_READER_H
 
@@ -18,29 +19,28 @@
 struct event_base;
 struct body_reader;
 
-/* The caller's again with `drop`, which is called once for each job, also when it was called off,
- * and may free it. */
+/* A job. `drop` is called exactly once, even if the job is cancelled, and may free it. */
 struct body_job {
-    void (*work)(void *context); /* on the second thread */
-    void (*done)(void *context); /* after it, on the loop's, among the requests */
-    void (*drop)(void *context); /* at last, on the second thread */
+    void (*work)(void *context); /* first, on the worker */
+    void (*done)(void *context); /* then on the event loop, at request priority */
+    void (*drop)(void *context); /* last, on the worker */
     void *context;
-    struct body_job *next; /* the queue's */
+    struct body_job *next; /* private */
 };
 
-/* NULL: no memory, descriptor or thread. `base` outlives it. */
+/* Returns NULL if out of memory, descriptors or threads. `base` must outlive the reader. */
 struct body_reader *body_reader_new(struct event_base *base);
 
-/* Drops what is done, and ends the thread. No job may wait. NULL is fine. */
+/* Drops finished jobs and stops the thread. No job may be pending. Accepts NULL. */
 void body_reader_free(struct body_reader *reader);
 
 void body_reader_run(struct body_reader *reader, struct body_job *job);
 
-/* Jobs that are not done yet. */
+/* Returns the number of jobs whose `done` has not been called. */
 unsigned body_reader_waiting(const struct body_reader *reader);
 
-/* Waits for its work if that has begun. Afterwards `work` does not run, and `done` is not called;
- * it was not yet. */
-void body_reader_call_off(struct body_reader *reader, struct body_job *job);
+/* Cancels a job whose `done` has not been called, and waits for its `work` if that is running.
+ * Neither runs afterwards. */
+void body_reader_cancel(struct body_reader *reader, struct body_job *job);
 
 #endif

@@ -1,5 +1,5 @@
-/* node/routes/description.h -- The description of the public interface (OpenAPI 3.1):
- * node/routes/openapi.yaml, byte for byte, as it was when this was built. */
+/* node/routes/description.h -- The OpenAPI 3.1 description: node/routes/openapi.yaml, embedded at
+ * build time. */
 #ifndef CAIRN_NODE_ROUTES_DESCRIPTION_H
 #define CAIRN_NODE_ROUTES_DESCRIPTION_H
 

@@ -8,7 +8,7 @@
 #include "cluster/base/check.h"
 #include "proto/result_fields.h"
 
-/* The member's value; NULL, and refused: it is missing. */
+/* Returns the member's value, or records a fault and returns NULL if it is missing. */
 static const json_t *take_member(const struct request_reading *reading, const json_t *object,
                                  const char *member)
 {
@@ -18,11 +18,11 @@ static const json_t *take_member(const struct request_reading *reading, const js
     return value;
 }
 
-/* Every member of the object is one of `known` (`count` of them). */
+/* Rejects any member that is not in `known`. */
 static bool check_members(const struct request_reading *reading, const json_t *object,
                           const char *const *known, size_t count)
 {
-    /* Iterating needs a mutable object, though it changes nothing. */
+    /* jansson's iterator takes a mutable object, although it changes nothing. */
     json_t *members = (json_t *)(uintptr_t)object;
     for (void *at = json_object_iter(members); at != NULL;
          at = json_object_iter_next(members, at)) {
@@ -37,8 +37,8 @@ static bool check_members(const struct request_reading *reading, const json_t *o
     return true;
 }
 
-/* Digits without leading zeros, with a sign perhaps. Values that fit no int64 become the nearest
- * that does: they are out of any range of ours. */
+/* Parses an optional minus sign and digits without leading zeros. Saturates at the limits of int64,
+ * which are outside every valid range. */
 static bool parse_digits(const char *text, int64_t *ret_value)
 {
     const bool negative = text[0] == '-';
@@ -55,8 +55,8 @@ static bool parse_digits(const char *text, int64_t *ret_value)
     return true;
 }
 
-/* A whole number, also where it is written with a fraction or an exponent, as some languages do:
- * 1200.0, 1.2e3. Beyond 64 bits it is the nearest that fits, as above. */
+/* Reads an integer, also when it is written as 1200.0 or 1.2e3, as some languages do. Saturates
+ * like parse_digits(). */
 static bool read_whole(const json_t *value, int64_t *ret_value)
 {
     if (json_is_integer(value)) {
@@ -82,7 +82,7 @@ static bool take_seq(const struct request_reading *reading, const json_t *object
     if (!read_whole(value, &seq) &&
         (!json_is_string(value) || !parse_digits(json_string_value(value), &seq)))
         return request_refuse_type(reading, "seq", "a whole number, or its digits in a string,");
-    /* One below zero is as far above the range. */
+    /* A negative value converts to one far above the range. */
     return request_check_seq(reading, (uint64_t)seq, ret_seq);
 }
 
@@ -119,8 +119,8 @@ static bool take_coordinate(const struct request_reading *reading, const json_t 
            request_check_coordinate(reading, member, value, ret_value);
 }
 
-/* A double holds degrees to about 3e-14, so that whatever is given with seven places lies far
- * closer to its multiple of 1e-7 than to the middle between two. */
+/* A double holds degrees to about 3e-14, so a value with seven decimal places always rounds to its
+ * exact multiple of 1e-7. */
 static bool take_degrees(const struct request_reading *reading, const json_t *object,
                          const char *member, int32_t limit, int32_t *ret_value)
 {
@@ -148,7 +148,7 @@ static bool take_emoji(const struct request_reading *reading, const json_t *obje
                                ret_emoji);
 }
 
-/* Claims need none. */
+/* The code is optional. */
 static bool take_code(const struct request_reading *reading, const json_t *object,
                       struct code *ret_code)
 {
@@ -161,7 +161,7 @@ static bool take_code(const struct request_reading *reading, const json_t *objec
                               ret_code);
 }
 
-/* What claims and reactions share. */
+/* Reads the members that claims and reactions share. */
 static bool take_common(const struct request_reading *reading, const json_t *object,
                         struct action *action)
 {
@@ -171,7 +171,7 @@ static bool take_common(const struct request_reading *reading, const json_t *obj
            take_whole(reading, object, "time_ms", &action->time_ms);
 }
 
-/* A place in the other plane's terms is no unknown field, but the wrong one for this hunt. */
+/* Coordinates of the other plane are reported as `wrong_plane`, not as unknown fields. */
 static bool check_plane(const struct request_reading *reading, const json_t *object)
 {
     static const char *const members[2][2] = {{"lat", "lon"}, {"x", "y"}};
@@ -243,7 +243,7 @@ static bool take_list(struct request_reading *reading, const json_t *list, take_
     return true;
 }
 
-/* An absent list is an empty one. */
+/* An absent list counts as empty. */
 static bool count_list(const struct request_reading *reading, const json_t *list,
                        const char *member, size_t *count)
 {
@@ -277,7 +277,7 @@ enum status json_actions_read(struct request_actions *ret_actions,
         !count_list(&reading, json_object_get(request->root, "reactions"), "reactions", &count) ||
         !request_check_any(&reading, count))
         return STATUS_INVALID;
-    CHECK(count > 0); /* none at all is a fault */
+    CHECK(count > 0); /* an empty request was rejected above */
     struct request_actions actions = {.list = malloc(count * sizeof actions.list[0])};
     if (actions.list == NULL)
         return STATUS_NO_MEMORY;
@@ -312,7 +312,7 @@ static bool read_head(const struct request_reading *reading, struct json_request
     return !request->names_hunt || take_hunt(reading, request->root, &request->hunt);
 }
 
-/* A number that no 64 bits hold is out of any range; the rest is no JSON, or a double key. */
+/* Maps a parser error: an overflowing number is 422; bad syntax or a duplicate key is 400. */
 static enum status refuse_syntax(const struct request_reading *reading, const json_error_t *error)
 {
     const enum json_error_code code = json_error_code(error);
@@ -330,7 +330,7 @@ enum status json_request_read(struct json_request *ret_request, const void *body
     const struct request_reading reading = {.fault = ret_fault};
     struct json_request request = {.names_hunt = names_hunt};
     json_error_t error;
-    /* Any value is decoded, so that what is no object is told so, and not called a syntax fault. */
+    /* Decode any value, so that a non-object is reported as a wrong type and not as bad syntax. */
     request.root = json_loadb(body, bytes, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &error);
     if (request.root == NULL)
         return refuse_syntax(&reading, &error);
@@ -348,7 +348,7 @@ void json_request_fini(struct json_request *request)
     request->root = NULL;
 }
 
-/* Where it stands in the log, as far as it does. */
+/* Writes the action's position in the log. */
 static void write_origin(struct json_text *text, const struct result *result, bool log_index)
 {
     json_text_key(text, "epoch");
@@ -385,20 +385,20 @@ static void write_state(struct json_text *text, bool final)
     json_text_string(text, final ? "final" : "pending");
 }
 
-/* How a client goes on whose seq was not taken. */
+/* Writes the members that help a client recover from a rejected seq. */
 static void write_remark(struct json_text *text, const struct result *result,
-                         const struct result_fields *told)
+                         const struct result_fields *fields)
 {
-    if (told->last_seq) {
+    if (fields->last_seq) {
         json_text_key(text, "last_seq");
         json_text_quoted(text, result->remark.last_seq);
     }
-    if (!told->first)
+    if (!fields->first)
         return;
     const struct stored *first = &result->remark.first;
     json_text_key(text, "first");
     json_text_object(text);
-    write_outcome(text, first->outcome, told->first_treasure ? result->treasure_id : NULL);
+    write_outcome(text, first->outcome, fields->first_treasure ? result->treasure_id : NULL);
     write_points(text, first->points);
     write_state(text, first->final);
     json_text_object_end(text);
@@ -406,33 +406,33 @@ static void write_remark(struct json_text *text, const struct result *result,
 
 void json_result_members(struct json_text *text, const struct result *result)
 {
-    const struct result_fields told = result_fields(result);
+    const struct result_fields fields = result_fields(result);
     json_text_key(text, "player");
     json_text_player(text, &result->player);
     json_text_key(text, "seq");
     json_text_quoted(text, result->seq);
-    write_outcome(text, result->outcome, told.treasure ? result->treasure_id : NULL);
+    write_outcome(text, result->outcome, fields.treasure ? result->treasure_id : NULL);
     if (result->why != WHY_NONE) {
         json_text_key(text, "why");
         json_text_string(text, why_name(result->why));
     }
     write_points(text, result->points);
-    if (told.score) {
+    if (fields.score) {
         json_text_key(text, "score");
         json_text_quoted_signed(text, result->score);
     }
-    write_state(text, told.final);
-    if (told.origin)
-        write_origin(text, result, told.log_index);
-    if (told.final_epoch) {
+    write_state(text, fields.final);
+    if (fields.origin)
+        write_origin(text, result, fields.log_index);
+    if (fields.final_epoch) {
         json_text_key(text, "final_epoch");
         json_text_quoted(text, result->final_epoch);
     }
-    if (told.definition_version) {
+    if (fields.definition_version) {
         json_text_key(text, "definition_version");
         json_text_number(text, result->definition_version);
     }
-    write_remark(text, result, &told);
+    write_remark(text, result, &fields);
     json_text_key(text, "replayed");
     json_text_bool(text, result->replayed);
     if (result->voided) {

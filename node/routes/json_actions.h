@@ -1,11 +1,12 @@
-/* node/routes/json_actions.h -- Actions of clients in JSON, and what became of them.
+/* node/routes/json_actions.h -- JSON decoding of actions, and encoding of their results.
  *
- * Reading is strict: one bad member refuses the whole request, before anything is judged, and the
- * fault names it. What has the wrong form is 400 (a missing or unknown member, one that is there
- * twice, the wrong type); what has the right form but an impossible value is 422. The first fault
- * counts. `seq` may be a number or its digits in a string; other numbers are numbers, and places on
- * flat hunts, times and seqs are whole ones, however they are written (1.0 is one). Degrees are
- * rounded to 1e-7; those with at most seven places are taken exactly. */
+ * Parsing is strict: the first invalid member rejects the whole request before anything is judged,
+ * and the error names it. A structural error (a missing, unknown or duplicate member, or a wrong
+ * type) is 400; a well-formed but impossible value is 422.
+ *
+ * `seq` may be a number or a string of digits; other numbers must be JSON numbers. Flat
+ * coordinates, times and seqs must be integers, in any notation (1.0 is one). Degrees are rounded
+ * to 1e-7, and are exact with up to seven decimal places. */
 #ifndef CAIRN_NODE_ROUTES_JSON_ACTIONS_H
 #define CAIRN_NODE_ROUTES_JSON_ACTIONS_H
 
@@ -23,31 +24,32 @@
 #include "node/base/json_text.h"
 #include "proto/request.h"
 
-/* A request whose actions are still to be read, as the hunt decides what a place looks like. */
+/* A parsed body. Its actions are decoded later, because the form of a position depends on the
+ * hunt. */
 struct json_request {
     json_t *root;
-    bool names_hunt;  /* POST /hunt; elsewhere the path says which hunt */
-    struct name hunt; /* when names_hunt */
+    bool names_hunt;  /* POST /hunt; otherwise the path names the hunt */
+    struct name hunt; /* set if names_hunt */
 };
 
-/* Reads the body and the hunt's name. STATUS_INVALID: *ret_fault says why; STATUS_NO_MEMORY. After
- * either, nothing is to be freed. */
+/* Parses the body and the hunt's name. Returns STATUS_INVALID with *ret_fault set, or
+ * STATUS_NO_MEMORY; after either there is nothing to free. */
 MUST_USE enum status json_request_read(struct json_request *ret_request, const void *body,
                                        size_t bytes, bool names_hunt,
                                        struct request_fault *ret_fault);
 void json_request_fini(struct json_request *request);
 
-/* Reads all actions, claims first, into a new list, which the caller frees. Errors as above. */
+/* Decodes all actions, claims first, into a list that the caller frees. Errors as above. */
 MUST_USE enum status json_actions_read(struct request_actions *ret_actions,
                                        const struct json_request *request, uint16_t hunt,
                                        enum plane plane, struct request_fault *ret_fault);
 
-/* One member of `results`, which is also a receipt. */
+/* Writes one element of `results`. A receipt has the same form. */
 void json_result_write(struct json_text *text, const struct result *result);
-/* Its members, without the braces. */
+/* Writes the same members without the braces. */
 void json_result_members(struct json_text *text, const struct result *result);
 
-/* The whole answer. */
+/* Writes the whole response. */
 void json_results_write(struct json_text *text, const struct result *results, uint32_t count);
 
 #endif

@@ -7,7 +7,7 @@
 
 #include "cluster/base/bounds.h"
 
-/* Every member is one that is taken. */
+/* Rejects unknown members. */
 static bool check_members(const struct request_reading *reading, json_t *root, bool points)
 {
     const char *key;
@@ -22,7 +22,7 @@ static bool check_members(const struct request_reading *reading, json_t *root, b
     return true;
 }
 
-/* "" where it is absent; NULL, and refused: it is no text. */
+/* Returns "" if the member is absent. Records a fault and returns NULL if it is not a string. */
 static const char *take_text(const struct request_reading *reading, const json_t *root,
                              const char *member)
 {
@@ -34,7 +34,7 @@ static const char *take_text(const struct request_reading *reading, const json_t
     return json_string_value(value);
 }
 
-/* The text is UTF-8: each of its code points has one byte that continues none. */
+/* Counts UTF-8 code points: each has exactly one byte that is not a continuation byte. */
 static size_t count_points(const char *text)
 {
     size_t count = 0;

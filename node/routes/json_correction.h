@@ -1,5 +1,5 @@
-/* node/routes/json_correction.h -- What a request says of something that is done by hand: why, who
- * says so, and of an adjustment how many points. Any thread. */
+/* node/routes/json_correction.h -- JSON decoding of a correction's body: reason, author and points.
+ * Thread-safe. */
 #ifndef CAIRN_NODE_ROUTES_JSON_CORRECTION_H
 #define CAIRN_NODE_ROUTES_JSON_CORRECTION_H
 
@@ -9,8 +9,8 @@
 #include "cluster/values/correction.h"
 #include "proto/request.h"
 
-/* Reads `{"reason":"...","by":"..."}` and for ADJUST `"points"`; no bytes are like no members.
- * STATUS_INVALID: *ret_fault says why; STATUS_NO_MEMORY. */
+/* Parses `{"reason":"...","by":"..."}`, plus `"points"` for an adjustment. An empty body counts as
+ * an empty object. Returns STATUS_INVALID with *ret_fault set, or STATUS_NO_MEMORY. */
 MUST_USE enum status json_correction_read(struct correction *correction, const void *body,
                                           size_t bytes, struct request_fault *ret_fault);
 

@@ -1,9 +1,8 @@
-/* node/routes/page_cache.h -- Pages of complete boards, which never change: as they were written,
- * and compressed once somebody wanted that. A few of them, since most who ask want the same: the
- * top of the newest board. What was not asked for longest makes room.
+/* node/routes/page_cache.h -- LRU cache of serialised pages of complete boards, which never change.
  *
- * A page of 1000 entries has about 150 KB, and half of that compressed, so all of them together
- * stay below 4 MB. One thread. */
+ * A page is compressed when a client first asks for that. A few pages suffice, since most clients
+ * want the top of the newest board. A page of 1000 entries takes about 150 KB, and half that
+ * compressed, so the cache stays below 4 MB. Not thread-safe. */
 #ifndef CAIRN_NODE_ROUTES_PAGE_CACHE_H
 #define CAIRN_NODE_ROUTES_PAGE_CACHE_H
 
@@ -20,15 +19,15 @@ struct page_key {
 
 struct kept_page {
     struct page_key key;
-    char *data; /* NULL: there is none here */
+    char *data; /* NULL if the entry is unused */
     size_t bytes;
     uint64_t digest; /* of data */
-    void *gzip;      /* NULL: not made yet */
+    void *gzip;      /* NULL until it is compressed */
     size_t gzip_bytes;
-    uint64_t asked; /* the count at which it was asked for last */
+    uint64_t asked; /* the cache's `count` at the last use */
 };
 
-/* A zeroed one is empty. */
+/* A zeroed struct is an empty cache. */
 struct page_cache {
     struct kept_page pages[PAGE_CACHE_PAGES];
     uint64_t count;
@@ -36,10 +35,10 @@ struct page_cache {
 
 void page_cache_fini(struct page_cache *cache);
 
-/* NULL: not kept. The page is valid until the next page_cache_add. */
+/* Returns NULL on a miss. The page is valid until the next page_cache_add(). */
 struct kept_page *page_cache_find(struct page_cache *cache, const struct page_key *key);
 
-/* Takes over `data`, from malloc. The page is valid until the next call of this. */
+/* Takes ownership of `data`, from malloc(). The page is valid until the next call. */
 struct kept_page *page_cache_add(struct page_cache *cache, const struct page_key *key, char *data,
                                  size_t bytes);
 

@@ -54,7 +54,7 @@ bool routes_path_player(const struct call *call, size_t at, struct player_id *re
     return false;
 }
 
-/* Saturates: what fits no u64 is out of any range of ours. */
+/* Saturates at UINT64_MAX. */
 static uint64_t read_digits(const char *text)
 {
     uint64_t number = 0;

@@ -10,7 +10,7 @@
 #include "node/base/loop.h"
 #include "node/routes/reply.h"
 
-/* What a replica of this node has not heard yet is asked for again so soon, and so often. */
+/* Retry interval and limit for a lagging replica. */
 #define AGAIN_US  UINT64_C(50000)
 #define AGAIN_MAX 60
 
@@ -32,7 +32,7 @@ static void end_without_capacity(struct proof_gather *gather)
     end(gather, is_full(gather) ? GATHER_TOO_LONG : GATHER_NO_MEMORY);
 }
 
-/* False: the list is full, or there is no memory. */
+/* Returns false if the list is full or if out of memory. */
 static bool add_entry(struct proof_gather *gather, const struct proof_entry *entry)
 {
     if (is_full(gather))
@@ -71,7 +71,7 @@ static bool add_winner(struct proof_gather *gather, const struct hunt *hunt,
     return add_entry(gather, &entry);
 }
 
-static bool add_taken_back(struct proof_gather *gather, const struct hunt_event *event)
+static bool add_void(struct proof_gather *gather, const struct hunt_event *event)
 {
     return add_entry(gather, &(struct proof_entry){
                                  .treasure = event->treasure,
@@ -84,9 +84,9 @@ static bool add_taken_back(struct proof_gather *gather, const struct hunt_event 
                              });
 }
 
-/* --- What was taken back ---------------------------------------------------------------------- */
+/* --- Voids */
 
-/* Before the first award there was nothing to be taken back. */
+/* Skips the epochs before the first award, which cannot contain a relevant void. */
 static void skip_to_first_award(struct proof_gather *gather, uint32_t epoch_ms)
 {
     uint64_t first = UINT64_MAX;
@@ -95,11 +95,11 @@ static void skip_to_first_award(struct proof_gather *gather, uint32_t epoch_ms)
         first = epoch < first ? epoch : first;
     }
     for (uint32_t range = 0; range < RANGES_MAX; range++)
-        gather->reach.told.through[range] = epoch_start(first, epoch_ms) - 1;
+        gather->reach.events.through[range] = epoch_start(first, epoch_ms) - 1;
 }
 
-/* All ranges have settled these epochs, so what was taken back until their end is in their logs. */
-static void ask_for_taken_back(struct proof_gather *gather)
+/* All ranges have settled these epochs, so their logs contain every void up to that point. */
+static void ask_for_voids(struct proof_gather *gather)
 {
     const uint32_t epoch_ms = cluster_settings(node_cluster(gather->node))->epoch_ms;
     if (gather->reach.lines == 0)
@@ -110,30 +110,30 @@ static void ask_for_taken_back(struct proof_gather *gather)
         .limit = QUERY_LIMIT_MAX,
         .before = epoch_start(gather->reach.next_epoch, epoch_ms),
         .types = UINT32_C(1) << HUNT_EVENT_VOIDED,
-        .told = &gather->reach.told,
+        .told = &gather->reach.events,
     };
     loop_timer_now(gather->next);
 }
 
-/* Events are read from any replica, and one that lags behind those that have settled the epoch may
- * lack some: a list without them would be signed, and be another one than everybody else's. */
+/* Events are read from any replica, and a lagging one may lack some voids. Wait for it, or this
+ * node would sign a list that differs from the other nodes' lists. */
 static void wait_for_replica(struct proof_gather *gather)
 {
     if (gather->again++ < AGAIN_MAX)
         loop_timer_after(gather->next, AGAIN_US);
     else
-        end(gather, GATHER_UNHEARD);
+        end(gather, GATHER_LAGGING);
 }
 
 static void take_events(struct proof_gather *gather, const struct events_answer *events)
 {
     for (uint32_t i = 0; i < events->count; i++) {
-        if (!add_taken_back(gather, &events->list[i])) {
+        if (!add_void(gather, &events->list[i])) {
             end_without_capacity(gather);
             return;
         }
     }
-    gather->reach.told = *events->told;
+    gather->reach.events = *events->told;
     if (events->more)
         loop_timer_now(gather->next);
     else if (!range_set_empty(&events->silent))
@@ -144,9 +144,9 @@ static void take_events(struct proof_gather *gather, const struct events_answer 
         end(gather, GATHERED);
 }
 
-/* --- Who has won ------------------------------------------------------------------------------ */
+/* --- Awards */
 
-/* The ranges may be ahead of what this node has heard from the system group. */
+/* The ranges can be ahead of this node's view of the system group. */
 static bool can_name_all(const struct hunt *hunt, const struct awards_answer *awards)
 {
     for (uint32_t i = 0; i < awards->winner_count; i++) {
@@ -168,7 +168,7 @@ static bool add_winners(struct proof_gather *gather, const struct hunt *hunt,
     return true;
 }
 
-/* As of the same epoch, and behind what is known of the treasure where the page ends. */
+/* Requests the next page for the same epoch, skipping the known places of the last treasure. */
 static void ask_for_more(struct proof_gather *gather, const struct awards_answer *awards)
 {
     const struct engine_award *last = &awards->winners[awards->winner_count - 1].award;
@@ -189,10 +189,10 @@ static void know_all_winners(struct proof_gather *gather, uint64_t through)
         uint32_t *place = &gather->reach.places[entry->treasure];
         *place = entry->line.place > *place ? entry->line.place : *place;
     }
-    /* Where nobody has won nothing was taken back. A cluster that was recovered has winners before
-     * it has settled an epoch of its own. */
+    /* Without awards there are no voids. A recovered cluster can have awards before it has settled
+     * an epoch of its own. */
     if (gather->won + gather->reach.lines > 0)
-        ask_for_taken_back(gather);
+        ask_for_voids(gather);
     else
         end(gather, GATHERED);
 }
@@ -201,7 +201,7 @@ static void take_awards(struct proof_gather *gather, const struct hunt *hunt,
                         const struct awards_answer *awards)
 {
     if (awards->settled_through < gather->reach.next_epoch)
-        end(gather, GATHERED); /* nothing is new */
+        end(gather, GATHERED); /* nothing new */
     else if (!can_name_all(hunt, awards))
         end(gather, GATHER_UNNAMED);
     else if (!add_winners(gather, hunt, awards))
@@ -212,7 +212,7 @@ static void take_awards(struct proof_gather *gather, const struct hunt *hunt,
         know_all_winners(gather, awards->settled_through);
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Querying */
 
 static void take_page(void *context, const struct query_reply *reply)
 {
@@ -296,7 +296,7 @@ void proof_gather_refuse(const struct proof_gather *gather, struct http_request 
         routes_refuse(request, 503, "not_ready", NULL,
                       "this node does not know the hunt's newest version yet");
         return;
-    case GATHER_UNHEARD:
+    case GATHER_LAGGING:
         routes_refuse(request, 503, "not_ready", NULL,
                       "this node has not heard yet of all that was taken back");
         return;

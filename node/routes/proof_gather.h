@@ -1,9 +1,9 @@
-/* node/routes/proof_gather.h -- Asks all ranges what a hunt's list of winners lacks: who has won
- * since, and what was taken back. They tell it page by page, so that nobody waits for it, and a
- * list that was asked for a moment ago takes a page.
+/* node/routes/proof_gather.h -- Incremental collection of the awards and voids that a list of
+ * winners lacks.
  *
- * Asking costs what is new: a treasure's places are known up to the last one, and ranges remember
- * what they have told. One thread. */
+ * It queries all ranges page by page, so it never blocks other requests. The cost depends only on
+ * what is new, because the list records the last place of each treasure and its event position in
+ * each range. Updating a recent list takes one page. Not thread-safe. */
 #ifndef CAIRN_NODE_ROUTES_PROOF_GATHER_H
 #define CAIRN_NODE_ROUTES_PROOF_GATHER_H
 
@@ -17,56 +17,56 @@ struct http_request;
 struct loop_event;
 struct node;
 
-/* A list has no more. */
+/* Maximum length of a list. */
 #define PROOF_LINES_MAX (UINT32_C(1) << 20)
 
-/* How far a list goes. All zeros: there is none. */
+/* The extent of a list. All zeros means no list. */
 struct proof_reach {
-    uint64_t next_epoch; /* the first that it does not have; all ranges have settled those before */
+    uint64_t next_epoch; /* the first epoch not included; all ranges have settled earlier ones */
     uint32_t lines;
-    struct event_positions told;           /* what was taken back */
-    uint32_t places[TREASURE_NUMBERS_MAX]; /* the last ones that were given, by treasure */
+    struct event_positions events;         /* how far voids have been read */
+    uint32_t places[TREASURE_NUMBERS_MAX]; /* the last place awarded, by treasure */
 };
 
 enum gather_fault {
     GATHERED = 0,
-    GATHER_UNANSWERED, /* `reply` says why */
-    GATHER_UNNAMED,    /* this node has not heard of a treasure that was won */
-    GATHER_SILENT,     /* a range does not say what was taken back */
-    GATHER_UNHEARD,    /* its replica here has not heard of all of it */
-    GATHER_TOO_LONG,   /* the list would have more than PROOF_LINES_MAX lines */
+    GATHER_UNANSWERED, /* `reply` has the reason */
+    GATHER_UNNAMED,    /* an awarded treasure is not known on this node yet */
+    GATHER_SILENT,     /* a range did not report its voids */
+    GATHER_LAGGING,    /* a replica lags and may lack some voids */
+    GATHER_TOO_LONG,   /* the list would exceed PROOF_LINES_MAX */
     GATHER_NO_MEMORY,
 };
 
 struct proof_gather {
     struct node *node;
-    struct loop_event *next; /* asks: an answer cannot be followed by a question at once */
+    struct loop_event *next; /* sends the next query, which a reply callback must not do */
     void (*done)(void *context);
     void *context;
-    struct query query; /* the newest one */
-    uint32_t again;     /* so often it was asked for what is not here yet */
+    struct query query; /* the latest query */
+    uint32_t again;     /* retries so far for a lagging replica */
 
-    /* When it is done. */
+    /* The result. */
     enum gather_fault fault;
     const struct query_reply *reply;
-    struct proof_reach reach;    /* with what is new */
-    struct proof_entry *entries; /* who has won, then what was taken back */
+    struct proof_reach reach;    /* including the new entries */
+    struct proof_entry *entries; /* awards, then voids */
     uint32_t won, count, capacity;
 };
 
-/* `reach` is that of the list as it is. NULL: no memory. */
+/* `reach` is the extent of the current list. Returns NULL if out of memory. */
 struct proof_gather *proof_gather_new(struct node *node, uint16_t hunt,
                                       const struct proof_reach *reach, void (*done)(void *context),
                                       void *context);
-/* `done` is called once, not within this; it may free the gather. `frozen`: only what is settled up
- * to `epoch` counts. */
+/* Starts collecting. `done` is called once, after this returns, and may free the gather. If
+ * `frozen`, only epochs up to `epoch` count. */
 void proof_gather_begin(struct proof_gather *gather, bool frozen, uint64_t epoch);
-/* Not while a question waits, unless the node is closed. Accepts NULL. */
+/* Must not be called while a query is pending, unless the node is closed. Accepts NULL. */
 void proof_gather_free(struct proof_gather *gather);
 
-/* Says to a client what `fault` means; within `done`. */
+/* Replies with the problem for `fault`. Call it from `done`. */
 void proof_gather_refuse(const struct proof_gather *gather, struct http_request *request);
-/* The same for GATHER_TOO_LONG, at any time. */
+/* Replies with the problem for GATHER_TOO_LONG. May be called at any time. */
 void proof_gather_refuse_too_long(struct http_request *request);
 
 #endif

@@ -7,7 +7,7 @@
 #include "cluster/base/hash.h"
 #include "node/http/gzip.h"
 
-/* So many lines take some milliseconds. */
+/* Lines between checks for cancellation: a few milliseconds of work. */
 #define LINES_AT_ONCE 4096
 
 struct proof_text *proof_text_share(struct proof_text *text)
@@ -34,26 +34,25 @@ static size_t portion(size_t at, size_t count)
     return count - at < LINES_AT_ONCE ? count - at : LINES_AT_ONCE;
 }
 
-/* Returns how many entries are to be written; 0 also when nobody wants them any more. */
+/* Tags and sorts the entries. Returns how many to write, or 0 if cancelled. */
 static size_t prepare(struct proof_news *news)
 {
     if (news->entries == NULL)
         return 0;
     const struct proof_text *before = news->before;
-    struct proof_entry *taken_back = news->entries + news->won;
-    for (size_t at = 0; at < news->won && !atomic_load(&news->unwanted); at += LINES_AT_ONCE)
+    struct proof_entry *voids = news->entries + news->won;
+    for (size_t at = 0; at < news->won && !atomic_load(&news->cancelled); at += LINES_AT_ONCE)
         proof_hide_players(news->entries + at, portion(at, news->won), &news->keys, &news->name);
-    if (atomic_load(&news->unwanted))
+    if (atomic_load(&news->cancelled))
         return 0;
-    const size_t count =
-        news->won + proof_find_awards(taken_back, news->taken_back, news->entries, news->won,
-                                      before != NULL ? before->data : NULL,
-                                      before != NULL ? before->lines_bytes : 0);
+    const size_t count = news->won + proof_find_awards(voids, news->voids, news->entries, news->won,
+                                                       before != NULL ? before->data : NULL,
+                                                       before != NULL ? before->lines_bytes : 0);
     proof_sort_entries(news->entries, count);
     return count;
 }
 
-/* False: there is no memory. */
+/* Returns false if out of memory. */
 static bool write_text(struct proof_text *text, struct proof_news *news)
 {
     const struct proof_text *before = news->before;
@@ -66,12 +65,12 @@ static bool write_text(struct proof_text *text, struct proof_news *news)
         text->tree = before->tree;
     }
     text->lines_bytes = known;
-    for (size_t at = 0; at < count && !atomic_load(&news->unwanted); at += LINES_AT_ONCE)
+    for (size_t at = 0; at < count && !atomic_load(&news->cancelled); at += LINES_AT_ONCE)
         text->lines_bytes += proof_lines_write(text->data + text->lines_bytes, &text->tree,
                                                news->entries + at, portion(at, count));
     text->bytes = text->lines_bytes + proof_end_write(text->data + text->lines_bytes, &news->keys,
                                                       &news->name, &text->tree);
-    /* Lines are half as long as there was room for. */
+    /* Lines are about half their maximum length, so shrink the allocation. */
     char *fitted = realloc(text->data, text->bytes);
     if (fitted != NULL)
         text->data = fitted;
@@ -84,7 +83,7 @@ struct proof_text *proof_text_write(struct proof_news *news)
     if (text == NULL)
         return NULL;
     text->users = 1;
-    if (write_text(text, news) && !atomic_load(&news->unwanted) &&
+    if (write_text(text, news) && !atomic_load(&news->cancelled) &&
         gzip_encode(&text->gzip, &text->gzip_bytes, text->data, text->bytes) == STATUS_OK) {
         text->digest = hash_bytes(text->data, text->bytes);
         return text;

@@ -1,6 +1,7 @@
-/* node/routes/proof_text.h -- A hunt's list of winners as it was signed last (proto/proof_list.h).
- * It never changes: it is sent to everybody who asks, from one place in memory, and a longer one is
- * made of it when more have won, on another thread. */
+/* node/routes/proof_text.h -- The signed text of a hunt's list of winners (proto/proof_list.h).
+ *
+ * A text is immutable, and all responses share its memory. When there are new winners, a worker
+ * thread builds a longer text from it. */
 #ifndef CAIRN_NODE_ROUTES_PROOF_TEXT_H
 #define CAIRN_NODE_ROUTES_PROOF_TEXT_H
 
@@ -17,24 +18,25 @@ struct proof_text {
     void *gzip;
     size_t gzip_bytes;
     struct proof_tree tree; /* of the lines */
-    uint32_t users;         /* one thread's, as share and release are */
+    uint32_t users;         /* reference count; not atomic */
 };
 
-/* One more user, who releases it; NULL is fine for both. */
+/* Add and drop a reference. Both accept NULL. */
 struct proof_text *proof_text_share(struct proof_text *text);
 void proof_text_release(struct proof_text *text);
 
-/* What the next one is made of. */
+/* The input for the next text. */
 struct proof_news {
     struct proof_name name;
     struct proof_keys keys;
-    const struct proof_text *before; /* NULL: there was none */
-    struct proof_entry *entries;     /* who has won, then what was taken back */
-    size_t won, taken_back;
-    atomic_bool unwanted; /* set by another thread, which wants to go on soon */
+    const struct proof_text *before; /* NULL for the first text */
+    struct proof_entry *entries;     /* awards, then voids */
+    size_t won, voids;
+    atomic_bool cancelled; /* set by another thread to cancel the work */
 };
 
-/* Any thread. It has one user. NULL: there is no memory, or nobody wants it any more. */
+/* Builds the text, with one reference, on any thread. Returns NULL if out of memory or
+ * cancelled. */
 struct proof_text *proof_text_write(struct proof_news *news);
 
 #endif

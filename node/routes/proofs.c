@@ -1,12 +1,13 @@
-/* How a list comes to those who ask for it:
+/* The stages of a list:
  *
- *              it is not the newest        who has won since, and      lines, root and
- *              one, or there is none       what was taken back         signature
- *   KEPT ------------> DUE -------------> ASKING ------------------> WRITING ----> ANSWERING ->
- * KEPT |                                       |      nothing new                        ^
- *    +-- it is the newest: answer            +-----------------------------------------+
+ *        outdated            collect new           lines, root
+ *        or absent           awards and voids      and signature
+ *   KEPT ---------> DUE ---> ASKING -------------> WRITING ----> ANSWERING ---> KEPT
+ *    |                         |   nothing new                     ^  ^
+ *    |                         +-----------------------------------+  |
+ *    +----------------------------- up to date -----------------------+
  *
- * What goes wrong is told to all who wait, and what was kept stays. */
+ * A failure is reported to all waiting requests, and the cached text stays. */
 #include "node/routes/proofs.h"
 
 #include <stdlib.h>
@@ -23,52 +24,51 @@
 #include "node/routes/reply.h"
 #include "node/routes/signer.h"
 
-/* So many lists are brought up to date at a time; the others wait. */
+/* Maximum number of lists that are updated concurrently. */
 #define BUSY_MAX 4
 
-/* What is kept; a million lines, the most that a list has, take 190 MB with their compressed form.
- * What was not asked for longest makes room. */
+/* Cache limits; the least recently requested list is evicted. A list of the maximum length, a
+ * million lines, takes 190 MB with its compressed form. */
 #define LISTS_MAX 128
 #define BYTES_MAX (UINT64_C(256) << 20)
 
-/* Phones ask every ten minutes. */
+/* An unused list is dropped after 15 minutes; phones poll every ten. */
 #define IDLE_US UINT64_C(900000000)
 #define TIDY_US UINT64_C(60000000)
 
-/* Of a crowd that has waited for one list, so many are answered before others have their turn. */
+/* Waiting requests that are answered before yielding to the event loop. */
 #define ANSWERS_AT_ONCE 32
 
 enum stage { STAGE_KEPT, STAGE_DUE, STAGE_ASKING, STAGE_WRITING, STAGE_ANSWERING };
 
-/* Who waits; the request holds it. */
+/* A waiting request, which owns this struct. */
 struct requester {
     TAILQ_ENTRY(requester) entry;
     struct list *list;
     struct http_request *request;
 };
 
-/* What the other thread has; it frees it. */
+/* A job for the worker thread, which frees it. */
 struct proofs_writing {
     struct body_job job;
     struct list *list;
     struct proof_news news;
-    struct proof_text *text;  /* that came of it ... */
-    struct proof_reach reach; /* ... and how far it goes */
+    struct proof_text *text;  /* the result */
+    struct proof_reach reach; /* its extent */
 };
 
 struct list {
     TAILQ_ENTRY(list) entry;
     struct proofs *proofs;
-    struct proof_wish wish;
+    struct proof_list_key key;
     enum stage stage;
-    bool too_long; /* a list only grows, so it is not gathered again */
+    bool too_long; /* permanent, since a list only grows */
     TAILQ_HEAD(, requester) requesters;
-    uint32_t waiting,
-        owed;          /* askers, and how many of them, the first, get the text that there is */
-    uint64_t asked_us; /* for, last */
-    struct loop_event *more; /* answers those who still wait */
+    uint32_t waiting, owed;  /* the first `owed` of the `waiting` requests get the current text */
+    uint64_t asked_us;       /* time of the last request */
+    struct loop_event *more; /* answers the remaining requests */
 
-    struct proof_text *text; /* that is kept; NULL: nothing */
+    struct proof_text *text; /* the cached text, or NULL */
     struct proof_reach reach;
     struct proof_gather *gather;    /* while ASKING */
     struct proofs_writing *writing; /* while WRITING */
@@ -82,16 +82,16 @@ struct proofs {
     struct loop_event *tidy;
     bool keys_known;
     struct proof_keys keys;
-    struct lists lists; /* by when they were asked for */
-    uint64_t bytes;     /* of their texts */
+    struct lists lists; /* least recently requested first */
+    uint64_t bytes;     /* total size of their texts */
     uint32_t count;
-    uint32_t busy; /* that are ASKING or WRITING */
+    uint32_t busy; /* lists in ASKING or WRITING */
 };
 
-/* --- Who waits -------------------------------------------------------------------------------- */
+/* --- Waiting requests */
 
-/* Answered, or the server is closed. */
-static void let_go(void *context)
+/* Called when the request is answered or the server closes. */
+static void on_released(void *context)
 {
     struct requester *requester = context;
     TAILQ_REMOVE(&requester->list->requesters, requester, entry);
@@ -99,7 +99,7 @@ static void let_go(void *context)
     free(requester);
 }
 
-/* NULL: all are answered. */
+/* Returns NULL once all are answered. */
 static struct http_request *next_request(const struct list *list)
 {
     const struct requester *requester = TAILQ_FIRST(&list->requesters);
@@ -132,9 +132,9 @@ static void reply_text(struct http_request *request, struct proof_text *text)
                                                      .shared = &shared});
 }
 
-/* --- What is kept ----------------------------------------------------------------------------- */
+/* --- Cache */
 
-/* Takes over the text; NULL: none. */
+/* Replaces the list's text, taking over the reference. `text` may be NULL. */
 static void keep_text(struct list *list, struct proof_text *text)
 {
     uint64_t *bytes = &list->proofs->bytes;
@@ -155,7 +155,7 @@ static void free_list(struct list *list)
     free(list);
 }
 
-/* Those that nobody waits for. */
+/* Evicts idle lists until the cache is within its limits. */
 static void ensure_capacity(struct proofs *proofs, uint32_t lists_max)
 {
     struct list *list = TAILQ_FIRST(&proofs->lists);
@@ -184,8 +184,8 @@ static void tidy(void *context)
 
 static void answer(void *context);
 
-/* NULL: there is no memory, or no room. */
-static struct list *new_list(struct proofs *proofs, const struct proof_wish *wish)
+/* Returns NULL if out of memory or if the cache is full of busy lists. */
+static struct list *new_list(struct proofs *proofs, const struct proof_list_key *key)
 {
     ensure_capacity(proofs, LISTS_MAX - 1);
     struct list *list = proofs->count < LISTS_MAX ? calloc(1, sizeof *list) : NULL;
@@ -197,7 +197,7 @@ static struct list *new_list(struct proofs *proofs, const struct proof_wish *wis
         return NULL;
     }
     list->proofs = proofs;
-    list->wish = *wish;
+    list->key = *key;
     TAILQ_INIT(&list->requesters);
     TAILQ_INSERT_TAIL(&proofs->lists, list, entry);
     if (proofs->count++ == 0)
@@ -205,30 +205,30 @@ static struct list *new_list(struct proofs *proofs, const struct proof_wish *wis
     return list;
 }
 
-static struct list *find_list(const struct proofs *proofs, const struct proof_wish *wish)
+static struct list *find_list(const struct proofs *proofs, const struct proof_list_key *key)
 {
     struct list *list;
     TAILQ_FOREACH(list, &proofs->lists, entry)
     {
-        if (strcmp(list->wish.name.text, wish->name.text) == 0 &&
-            list->wish.frozen == wish->frozen && list->wish.epoch == wish->epoch)
+        if (strcmp(list->key.name.text, key->name.text) == 0 && list->key.frozen == key->frozen &&
+            list->key.epoch == key->epoch)
             return list;
     }
     return NULL;
 }
 
-/* No range can have settled more: the present epoch goes on. */
+/* Returns true if the list is frozen or includes every epoch that has ended. */
 static bool is_newest(const struct list *list)
 {
     const struct proofs *proofs = list->proofs;
     const struct settings *settings = cluster_settings(node_cluster(proofs->node));
     const uint64_t now_us = node_now(proofs->node).physical_us;
     return list->text != NULL &&
-           (list->wish.frozen ||
+           (list->key.frozen ||
             list->reach.next_epoch >= epoch_of(hlc_from_us(now_us), settings->epoch_ms));
 }
 
-/* --- From one stage to the next --------------------------------------------------------------- */
+/* --- Stage transitions */
 
 static void take_news(void *context);
 
@@ -239,7 +239,7 @@ static void refuse_memory(const struct list *list)
         routes_refuse_memory(request);
 }
 
-/* As many of those that are due as there is room for. */
+/* Starts updating due lists, up to BUSY_MAX. */
 static void begin_due(struct proofs *proofs)
 {
     struct list *list;
@@ -248,7 +248,7 @@ static void begin_due(struct proofs *proofs)
         if (list->stage != STAGE_DUE || proofs->busy == BUSY_MAX)
             continue;
         list->gather =
-            proof_gather_new(proofs->node, list->wish.hunt, &list->reach, take_news, list);
+            proof_gather_new(proofs->node, list->key.hunt, &list->reach, take_news, list);
         if (list->gather == NULL) {
             refuse_memory(list);
             list->stage = STAGE_KEPT;
@@ -256,11 +256,11 @@ static void begin_due(struct proofs *proofs)
         }
         list->stage = STAGE_ASKING;
         proofs->busy++;
-        proof_gather_begin(list->gather, list->wish.frozen, list->wish.epoch);
+        proof_gather_begin(list->gather, list->key.frozen, list->key.epoch);
     }
 }
 
-/* It is brought up to date, or cannot be. */
+/* Ends an update, successful or not, and lets the next one start. */
 static void leave(struct list *list, enum stage stage)
 {
     list->stage = stage;
@@ -268,7 +268,7 @@ static void leave(struct list *list, enum stage stage)
     begin_due(list->proofs);
 }
 
-/* Who waits gets what there is, if that is the newest list. */
+/* Answers the waiting requests if the list is up to date, and schedules an update otherwise. */
 static void decide(struct list *list)
 {
     if (list->waiting == 0) {
@@ -283,7 +283,7 @@ static void decide(struct list *list)
     }
 }
 
-/* Those who came meanwhile may have to wait for a newer one. */
+/* Answers a batch of requests. Those that arrived meanwhile may need a newer list. */
 static void answer(void *context)
 {
     struct list *list = context;
@@ -306,7 +306,7 @@ static void begin_answers(struct list *list)
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-/* These two on the other thread. */
+/* These two functions run on the worker thread. */
 static void write_text(void *context)
 {
     struct proofs_writing *writing = context;
@@ -340,7 +340,7 @@ static void take_text(void *context)
     begin_answers(list);
 }
 
-/* False: there is no memory. */
+/* Returns false if out of memory. */
 static bool write_news(struct list *list, struct proof_gather *gather)
 {
     struct proofs_writing *writing = calloc(1, sizeof *writing);
@@ -350,12 +350,12 @@ static bool write_news(struct list *list, struct proof_gather *gather)
         .work = write_text, .done = take_text, .drop = drop_writing, .context = writing};
     writing->list = list;
     writing->reach = gather->reach;
-    writing->news = (struct proof_news){.name = list->wish.name,
+    writing->news = (struct proof_news){.name = list->key.name,
                                         .keys = list->proofs->keys,
                                         .before = list->text,
                                         .entries = gather->entries,
                                         .won = gather->won,
-                                        .taken_back = gather->count - gather->won};
+                                        .voids = gather->count - gather->won};
     gather->entries = NULL;
     list->writing = writing;
     list->stage = STAGE_WRITING;
@@ -370,7 +370,7 @@ static void refuse(const struct list *list, const struct proof_gather *gather)
         proof_gather_refuse(gather, request);
 }
 
-/* Where nobody has won since, the text stays as it is. */
+/* Called when the gather is done. Without new entries the text is reused. */
 static void take_news(void *context)
 {
     struct list *list = context;
@@ -390,7 +390,7 @@ static void take_news(void *context)
     proof_gather_free(gather);
 }
 
-/* --- What others call ------------------------------------------------------------------------- */
+/* --- Public functions */
 
 struct proofs *proofs_new(struct node *node)
 {
@@ -416,8 +416,8 @@ void proofs_free(struct proofs *proofs)
     for (list = TAILQ_FIRST(&proofs->lists); list != NULL; list = next) {
         next = TAILQ_NEXT(list, entry);
         if (list->writing != NULL) {
-            atomic_store(&list->writing->news.unwanted, true);
-            body_reader_call_off(proofs->writer, &list->writing->job);
+            atomic_store(&list->writing->news.cancelled, true);
+            body_reader_cancel(proofs->writer, &list->writing->job);
         }
         free_list(list);
     }
@@ -435,18 +435,18 @@ const struct proof_keys *proofs_keys(struct proofs *proofs)
     if (secret == NULL)
         return NULL;
     if (!proofs->keys_known)
-        proof_keys_derive(&proofs->keys, secret); /* it stays as long as the cluster */
+        proof_keys_derive(&proofs->keys, secret); /* the secret never changes */
     proofs->keys_known = true;
     return &proofs->keys;
 }
 
-void proofs_answer(struct proofs *proofs, const struct proof_wish *wish,
+void proofs_answer(struct proofs *proofs, const struct proof_list_key *key,
                    struct http_request *request)
 {
     CHECK(proofs->keys_known);
-    struct list *list = find_list(proofs, wish);
+    struct list *list = find_list(proofs, key);
     if (list == NULL)
-        list = new_list(proofs, wish);
+        list = new_list(proofs, key);
     if (list != NULL && list->too_long) {
         proof_gather_refuse_too_long(request);
         return;
@@ -458,7 +458,7 @@ void proofs_answer(struct proofs *proofs, const struct proof_wish *wish,
     }
     *requester = (struct requester){.list = list, .request = request};
     TAILQ_INSERT_TAIL(&list->requesters, requester, entry);
-    http_request_hold(request, requester, let_go);
+    http_request_hold(request, requester, on_released);
     list->asked_us = node_now(proofs->node).monotonic_us;
     TAILQ_REMOVE(&proofs->lists, list, entry);
     TAILQ_INSERT_TAIL(&proofs->lists, list, entry);
@@ -476,5 +476,5 @@ void proofs_certify(struct proofs *proofs, const struct proof_name *name,
 
 bool proofs_writing(const struct proofs *proofs)
 {
-    return body_reader_waiting(proofs->writer) > 0 || signer_works(proofs->signer);
+    return body_reader_waiting(proofs->writer) > 0 || signer_busy(proofs->signer);
 }

@@ -1,11 +1,12 @@
-/* node/routes/proofs.h -- The signed lists of winners that somebody asks this node for. Each is
- * kept as it was signed last, and grows by what has been settled since when it is asked for again;
- * a crowd that asks at once waits for one list. Nothing is done while nobody asks.
+/* node/routes/proofs.h -- Cache of signed lists of winners, built on demand.
  *
- * Ranges tell who has won and what was taken back, page by page; lines are written, hashed and
- * signed on a thread of their own, so that no claim waits for them.
+ * A list is kept as last signed, and the next request extends it with the epochs settled since.
+ * Concurrent requests share one update. Nothing is computed unless a client asks.
  *
- * All functions are for the loop's thread. */
+ * Awards and voids are read from the ranges page by page. Formatting, hashing and signing run on a
+ * worker thread, so that they delay no claim.
+ *
+ * All functions are called on the event loop. */
 #ifndef CAIRN_NODE_ROUTES_PROOFS_H
 #define CAIRN_NODE_ROUTES_PROOFS_H
 
@@ -18,31 +19,31 @@ struct http_request;
 struct node;
 struct proofs;
 
-/* NULL: no memory, descriptor or thread. `node` is used until proofs_free. */
+/* Returns NULL if out of memory, descriptors or threads. `node` is used until proofs_free(). */
 struct proofs *proofs_new(struct node *node);
-/* The node answers nothing any more, and nobody waits. Accepts NULL. */
+/* The node must owe no replies, and no request may be waiting. Accepts NULL. */
 void proofs_free(struct proofs *proofs);
 
-/* What the cluster signs with; NULL: it has no secret yet. */
+/* Returns the cluster's signing keys, or NULL until it has a secret. */
 const struct proof_keys *proofs_keys(struct proofs *proofs);
 
-/* Which list somebody wants. */
-struct proof_wish {
+/* Identifies a list. */
+struct proof_list_key {
     struct proof_name name;
     uint16_t hunt;
-    bool frozen; /* as of `epoch`, for ever; else the newest one */
+    bool frozen; /* the list as of `epoch`, which never changes; otherwise the latest */
     uint64_t epoch;
 };
 
-/* Answers the request, at once or later. The keys are known. */
-void proofs_answer(struct proofs *proofs, const struct proof_wish *wish,
+/* Replies with the list, at once or later. proofs_keys() must have succeeded. */
+void proofs_answer(struct proofs *proofs, const struct proof_list_key *key,
                    struct http_request *request);
 
-/* Answers the request with a player's receipt, signed; later. The keys are known. */
+/* Replies later with a signed receipt. proofs_keys() must have succeeded. */
 void proofs_certify(struct proofs *proofs, const struct proof_name *name,
                     const struct proof_entry *entry, struct http_request *request);
 
-/* A list or a receipt is being written on another thread. */
+/* Returns true while a worker thread is writing a list or a receipt. */
 bool proofs_writing(const struct proofs *proofs);
 
 #endif

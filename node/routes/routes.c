@@ -214,7 +214,7 @@ static size_t find_parameter(const struct route_method *method, const char *name
     return at < ROUTE_PARAMETERS_MAX && method->parameters[at] != NULL ? at : ROUTE_PARAMETERS_MAX;
 }
 
-/* Each parameter is one that the method takes, and is there once. */
+/* Rejects unknown and repeated query parameters. */
 static bool check_query(struct http_request *request, const struct route_method *method)
 {
     bool seen[ROUTE_PARAMETERS_MAX] = {false};
@@ -263,8 +263,8 @@ static void refuse_method(struct http_request *request, const struct http_route 
                                                        .headers_count = 1});
 }
 
-/* What a page may do here, where its browser asks first (a preflight), or who else wants to know.
- * The browser reads the origin's own header; the rest is the same for all. */
+/* Answers OPTIONS, with the CORS headers if it is a preflight from an allowed origin. Only the
+ * header that names the origin varies; these are the same for all. */
 static void reply_options(struct http_request *request, const char *allow)
 {
     const struct http_header headers[] = {
@@ -283,8 +283,9 @@ static void reply_options(struct http_request *request, const char *allow)
                             .headers_count = preflight ? sizeof headers / sizeof headers[0] : 1});
 }
 
-/* A change that nobody waits for any more: who sent it has asked again meanwhile, and may have
- * undone it since. Claims are known by their seq, and may come at any time. */
+/* Returns true for a PUT or DELETE that has been queued for too long. Its client has retried, and
+ * may since have undone the change. Claims are deduplicated by seq, so they are safe at any
+ * time. */
 static bool is_too_late(const struct http_request *request)
 {
     const enum http_verb verb = http_request_verb(request);
@@ -318,7 +319,7 @@ void routes_handle(struct http_request *request, void *context)
         routes_refuse(request, 400, "malformed", "path", "the path cannot be read");
         return;
     }
-    /* One that is too long for us is like no path of ours. */
+    /* A path that is too long cannot match any route. */
     const struct http_route *route = status == STATUS_OK ? find_route(&path) : NULL;
     if (route == NULL && status == STATUS_OK && site_has(&path))
         route = &site;

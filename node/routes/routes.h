@@ -1,7 +1,7 @@
-/* node/routes/routes.h -- The public HTTP interface: which request is which question to the node,
- * and how its answer reads. openapi.yaml describes it all.
+/* node/routes/routes.h -- The public HTTP API: maps requests to calls into the node, and replies to
+ * responses.
  *
- * All of it belongs to the thread of the node and of the HTTP server. */
+ * openapi.yaml is its specification. Everything here runs on the event loop. */
 #ifndef CAIRN_NODE_ROUTES_ROUTES_H
 #define CAIRN_NODE_ROUTES_ROUTES_H
 
@@ -10,26 +10,25 @@
 
 struct routes;
 
-/* Reads the administrator's token where the configuration names a file; `node` outlives the routes.
- * NULL: no memory, descriptor or thread, or the token cannot be read; a sentence is logged. */
+/* Reads the configured token files. `node` must outlive the routes. Logs an error and returns NULL
+ * if a token cannot be read, or if out of memory, descriptors or threads. */
 struct routes *routes_new(struct node *node);
 
-/* After the HTTP server is closed; the node may still owe answers. NULL is fine. */
+/* Call after the HTTP server is closed; the node may still owe replies. Accepts NULL. */
 void routes_free(struct routes *routes);
 
-/* Requests that were taken and have a large body which is still to be read: the node does not know
- * of them yet. */
+/* Returns the number of requests whose large bodies await parsing. The core has not seen them
+ * yet. */
 unsigned routes_bodies_waiting(const struct routes *routes);
 
-/* Ends the streams of those who follow events, so that they go on at another node, and answers who
- * waits for some. */
+/* Ends the event streams, so that clients reconnect to another node, and answers the long polls. */
 void routes_stop(struct routes *routes);
 
-/* What other nodes pass on is answered by requests to this server, whose handler is the one below;
- * and they are told so. */
+/* Starts serving requests forwarded by other nodes, through this server, and announces that to
+ * them. The server's handler must be routes_handle(). */
 void routes_serve_nodes(struct routes *routes, struct http_server *server);
 
-/* The server's handler; the context is the routes. */
+/* The HTTP server's handler. Its context is the `struct routes`. */
 http_handler routes_handle;
 
 #endif

@@ -1,4 +1,4 @@
-/* POST /hunt, and the receipts of what it did. */
+/* Submission of actions (POST /hunt, POST .../claims), and their receipts. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,8 +29,8 @@ static bool all_unavailable(const struct result *results, uint32_t count)
     return true;
 }
 
-/* One player came with one token, so the whole request is refused with any of them. What was judged
- * before is answered again to whoever asks with the present one. */
+/* All actions of a request share one player token, so one revoked token rejects the request. A
+ * retry with the current token returns the stored results of any actions that were judged. */
 static bool any_old_token(const struct result *results, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
@@ -40,8 +40,8 @@ static bool any_old_token(const struct result *results, uint32_t count)
     return false;
 }
 
-/* A range had no version of a hunt that should have had one by then: the hunt was deleted, and its
- * id may be another hunt's. The `not_open` would be final for the client. */
+/* Detects a range that had no version of a hunt that should have had one: the hunt was deleted, and
+ * its id may belong to a new hunt. The client would wrongly take the `not_open` as final. */
 static bool any_of_ended_hunt(const struct waiting *waiting, const struct result *results,
                               uint32_t count)
 {
@@ -83,8 +83,8 @@ static void judged(void *context, const struct result *results, uint32_t count)
     free(waiting);
 }
 
-/* The version that says what a place is; all versions of a hunt agree on it. NULL: the hunt has
- * never had one that counts, or will. */
+/* Returns a definition from which to take the plane, which all versions share. Returns NULL if the
+ * hunt has no active or undecided version. */
 static const struct definition *any_definition(const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
@@ -93,7 +93,7 @@ static const struct definition *any_definition(const struct hunt *hunt)
     return version != NULL ? version->definition : NULL;
 }
 
-/* Whether an older node would have to read a code. */
+/* Replies 501 and returns true if a claim has a code that the cluster's level does not support. */
 static bool refuses_codes(const struct call *call, const struct request_actions *actions)
 {
     if (cluster_level(node_cluster(call->routes->node)) >= LEVEL_CODES)
@@ -109,7 +109,7 @@ static bool refuses_codes(const struct call *call, const struct request_actions 
     return false;
 }
 
-/* What the body says, for the hunt that it is about. False: it was refused. */
+/* Decodes the actions for this hunt. Returns false once the request is answered. */
 static bool read_actions(const struct call *call, const struct wire_request *wire,
                          const struct hunt *hunt, struct request_actions *ret_actions)
 {
@@ -135,7 +135,8 @@ static bool admit_writes(const struct call *call, const struct request_actions *
     return true;
 }
 
-/* The actions of a body that was read as far as this. False: it was refused. */
+/* Resolves the hunt, then decodes and authorises the actions. `status` and `fault` come from
+ * routes_wire_read(). Returns false once the request is answered. */
 static bool take_actions(const struct call *call, const struct wire_request *wire,
                          enum status status, const struct request_fault *fault,
                          struct request_actions *ret_actions)
@@ -155,7 +156,8 @@ static bool take_actions(const struct call *call, const struct wire_request *wir
     return admitted;
 }
 
-/* When the actions are sent to the node, the request may be answered and gone. */
+/* Submits the actions and frees the list. The request may be answered and freed before this
+ * returns. */
 static void judge(const struct call *call, const struct request_actions *actions)
 {
     struct waiting *waiting = routes_wait(call);
@@ -171,10 +173,10 @@ static void judge(const struct call *call, const struct request_actions *actions
 /* --- Large bodies ----------------------------------------------------------------------------- */
 
 struct actions_reading {
-    struct reading reading; /* the first member */
+    struct reading reading; /* must be first */
     struct wire_request wire;
-    uint64_t read_us;   /* what the reading took; not the wait for it */
-    enum status status; /* of it */
+    uint64_t read_us;   /* parse time, excluding time in the queue */
+    enum status status; /* of parsing */
     struct request_fault fault;
 };
 
@@ -205,7 +207,7 @@ static void free_large(struct reading *reading)
     free(large);
 }
 
-/* The wire is closed by it. */
+/* Hands the body to the worker thread. Takes ownership of `wire`. */
 static void post_large(const struct call *call, struct wire_request *wire)
 {
     if (!routes_wire_move(call, wire))
@@ -223,7 +225,8 @@ static void post_large(const struct call *call, struct wire_request *wire)
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
-/* The wire is closed by it. False: it was refused. */
+/* Parses the body on the event loop, and closes `wire`. Returns false once the request is
+ * answered. */
 static bool read_here(const struct call *call, struct wire_request *wire,
                       struct request_actions *ret_actions)
 {
@@ -328,7 +331,7 @@ static void get_receipt(const struct call *call, bool is_signed)
         return;
     query.hunt = hunt->number;
     query.seq = (uint32_t)seq;
-    /* A signed one goes into other hands, and must agree with the list that they see. */
+    /* A signed receipt is shown to others, so it must agree with the list that they can see. */
     query.before = query.generation == 0 || is_signed ? routes_frozen_since(call, hunt) : 0;
     waiting->hunt = hunt->number;
     waiting->is_signed = is_signed;

@@ -1,5 +1,4 @@
-/* What was done to a player by hand, by whom and why, for whoever runs the hunt. The leader of his
- * range knows. */
+/* The audit trail of a player's corrections, with author and reason, for the organiser. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -9,7 +8,7 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-/* As events are called. */
+/* The same names as the event types. */
 static const char *const types[CORRECTION_KINDS] = {
     [CORRECTION_BAN] = "banned",      [CORRECTION_UNBAN] = "unbanned",
     [CORRECTION_ADJUST] = "adjusted", [CORRECTION_WITHDRAW] = "adjusted",
@@ -24,7 +23,7 @@ static void write_text(struct json_text *text, const char *key, const char *valu
     json_text_string(text, value);
 }
 
-/* Where it stands in the log, and since when it counts. */
+/* Writes the correction's position in the log, and the time from which it applies. */
 static void write_place(struct json_text *text, const struct engine_audit *done, uint32_t range,
                         uint32_t epoch_ms)
 {
@@ -49,7 +48,7 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
     if (done->kind == CORRECTION_VOID) {
         json_text_key(text, "seq");
         json_text_quoted(text, done->seq);
-        /* The range may be ahead of what this node has heard from the system group. */
+        /* The range can be ahead of this node's view of the system group. */
         if (done->treasure < hunt->names.count)
             write_text(text, "treasure", hunt->names.names[done->treasure].text);
     }

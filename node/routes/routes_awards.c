@@ -1,4 +1,4 @@
-/* Who won the limited treasures. */
+/* The awards: winners of limited treasures, page by page. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -82,7 +82,7 @@ static void reply_awards(const struct waiting *waiting, const struct query_reply
     json_text_key(&text, "awards");
     json_text_array(&text);
     for (uint32_t i = 0; i < awards->treasure_count; i++) {
-        /* The ranges may be ahead of what this node has heard from the system group. */
+        /* The ranges can be ahead of this node's view of the system group. */
         if (awards->treasures[i].treasure < hunt->names.count)
             write_treasure(&text, hunt, awards, &awards->treasures[i], waiting->frozen);
     }
@@ -106,7 +106,7 @@ static void awards_read(void *context, const struct query_reply *reply)
     free(waiting);
 }
 
-/* As of which epoch, if that is said; it must have begun. */
+/* Parses the optional `epoch`, which must have begun. */
 static bool take_epoch(const struct call *call, struct query *query)
 {
     const struct number_rule rule = {"epoch", 0, UINT64_MAX};
@@ -120,7 +120,7 @@ static bool take_epoch(const struct call *call, struct query *query)
     return false;
 }
 
-/* Where the list is to go on, if that is said. It must not contradict the epoch. */
+/* Parses the optional `cursor`, which must agree with `epoch`. */
 static bool take_cursor(const struct call *call, const struct hunt *hunt, struct query *query)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
@@ -139,8 +139,8 @@ static bool take_cursor(const struct call *call, const struct hunt *hunt, struct
     return true;
 }
 
-/* What is known of a frozen hunt is what its last board counts: epochs before that, for awards
- * count from the epoch in which they became final. */
+/* Limits the query to the awards that a frozen hunt's last public board counts. Those are from
+ * earlier epochs, because an award counts from the epoch in which it becomes final. */
 static bool take_frozen(const struct call *call, const struct hunt *hunt, struct query *query)
 {
     uint64_t last;

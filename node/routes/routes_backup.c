@@ -1,7 +1,7 @@
-/* What a backup is made of: which groups a node has on its disk, and then their snapshots and logs,
- * piece by piece. Any node passes the question on to the one that is named. What is asked stays
- * there for a minute after the last question. Reading takes a disk's time, so another thread does
- * it. */
+/* Backup routes: the groups that a node stores, then their snapshots and logs in chunks.
+ *
+ * Any node forwards a request to the one that `node` names. That node retains the data for a minute
+ * after the last request. Disk reads run on the worker thread. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,12 +15,12 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-/* Of a snapshot's file, in one answer. */
+/* Maximum snapshot bytes in one response. */
 #define CHUNK_BYTES ((size_t)1 << 20)
 
 #define SYSTEM_NAME "system"
 
-/* An administrator asks this node. False: it was refused, or another node answers. */
+/* Returns true if the request is for this node. Otherwise forwards or rejects it. */
 static bool is_addressed(const struct call *call)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES] = "";
@@ -41,7 +41,7 @@ static bool is_addressed(const struct call *call)
     return false;
 }
 
-/* --- What there is ---------------------------------------------------------------------------- */
+/* --- Inventory */
 
 static void write_group(struct json_text *text, uint32_t group, const struct node_backup *backup)
 {
@@ -73,8 +73,8 @@ static void write_group(struct json_text *text, uint32_t group, const struct nod
     json_text_object_end(text);
 }
 
-/* The newest that anything on this node is of; 0: it holds no range. No clock is asked: one that is
- * ahead would make the backup wait for an epoch that nobody begins. */
+/* Returns the newest open epoch of this node's replicas, or 0 if it holds none. The clock is not
+ * used: if it were ahead, the backup would wait for an epoch that no range has begun. */
 static uint64_t newest_epoch(const struct call *call, const struct settings *settings)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
@@ -137,7 +137,7 @@ void routes_get_backup(const struct call *call)
     routes_reply(call->request, &text);
 }
 
-/* --- One was taken ---------------------------------------------------------------------------- */
+/* --- Recording a completed backup */
 
 uint64_t routes_last_backup_ms(const struct routes *routes)
 {
@@ -166,7 +166,7 @@ static void noted(void *context, const struct effect *defined)
     free(waiting);
 }
 
-/* Whoever puts a backup together is the only one to know that it is whole. */
+/* Only the client that assembles a backup knows that it is complete, so the client reports it. */
 void routes_note_backup(const struct call *call)
 {
     const struct number_rule rule = {"epoch", 1, UINT64_MAX - 1};
@@ -185,13 +185,13 @@ void routes_note_backup(const struct call *call)
         node_note_backup(call->routes->node, epoch, noted, waiting);
 }
 
-/* --- Pieces ----------------------------------------------------------------------------------- */
+/* --- Chunks */
 
 struct chunk_reading {
-    struct reading reading; /* first: the readers know only this */
+    struct reading reading; /* must be first */
     const struct snapshots *snapshots;
     struct store *store;
-    struct snapshot_chunk snapshot; /* index 0: it is of the log */
+    struct snapshot_chunk snapshot; /* index 0: the chunk is from the log */
     struct store_span log;
     uint64_t through;
     enum status status;
@@ -256,7 +256,7 @@ static void free_chunk(struct reading *reading)
     free(chunk);
 }
 
-/* "system", or a range. */
+/* Parses "system" or a range number. */
 static bool take_group(const struct call *call, uint32_t *ret_group)
 {
     const char *text = call->path->segments[2];

@@ -1,4 +1,4 @@
-/* The leaderboards, players' neighbours on them, and the epochs that they are of. */
+/* Leaderboards, the entries around a player, and epochs. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,67 +13,67 @@
 
 #define AROUND_DEFAULT 10
 
-/* A complete board never changes, so whoever asks for one by its epoch may keep it. */
-#define CACHE_FOR_EVER "public, max-age=31536000, immutable"
+/* A complete board never changes, so a response pinned to its epoch is cacheable indefinitely. */
+#define CACHE_FOREVER "public, max-age=31536000, immutable"
 
-/* What was asked for. */
+/* The parsed leaderboard request. */
 struct board_request {
     const struct hunt *hunt;
     bool pinned; /* to an epoch, by `epoch` or by the cursor */
     uint64_t epoch;
     uint32_t limit;
     uint32_t offset;
-    bool frozen; /* later boards than of `last` are not for everybody ... */
-    bool hidden; /* ... and not for who asks */
+    bool frozen; /* boards after epoch `last` are not public */
+    bool hidden; /* and this caller may not see them */
     uint64_t last;
 };
 
-/* The cursor's place; it must not contradict the rest. */
-static bool take_cursor(const struct call *call, struct board_request *wish)
+/* Parses the optional `cursor`, which must agree with the hunt and `epoch`. */
+static bool take_cursor(const struct call *call, struct board_request *wanted)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
     struct cursor cursor;
     if (!routes_text_parameter(call, "cursor", text))
         return true;
-    if (cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != wish->hunt->number ||
-        (wish->pinned && cursor.epoch != wish->epoch)) {
+    if (cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != wanted->hunt->number ||
+        (wanted->pinned && cursor.epoch != wanted->epoch)) {
         routes_refuse(call->request, 400, "malformed", "cursor",
                       "not a cursor that this leaderboard gave out");
         return false;
     }
-    wish->pinned = true;
-    wish->epoch = cursor.epoch;
-    wish->offset = cursor.offset;
+    wanted->pinned = true;
+    wanted->epoch = cursor.epoch;
+    wanted->offset = cursor.offset;
     return true;
 }
 
-static bool take_wish(const struct call *call, struct board_request *wish)
+static bool take_request(const struct call *call, struct board_request *wanted)
 {
     const struct number_rule epoch = {"epoch", 0, UINT64_MAX};
-    wish->limit = ROUTES_LIMIT_DEFAULT;
-    if (!routes_limit_parameter(call, &wish->limit) ||
-        !routes_number_parameter(call, &epoch, &wish->epoch, &wish->pinned))
+    wanted->limit = ROUTES_LIMIT_DEFAULT;
+    if (!routes_limit_parameter(call, &wanted->limit) ||
+        !routes_number_parameter(call, &epoch, &wanted->epoch, &wanted->pinned))
         return false;
-    wish->hunt = routes_path_hunt(call);
-    if (wish->hunt == NULL || !take_cursor(call, wish))
+    wanted->hunt = routes_path_hunt(call);
+    if (wanted->hunt == NULL || !take_cursor(call, wanted))
         return false;
     const struct cluster *cluster = node_cluster(call->routes->node);
     const uint64_t present = routes_present_epoch(call->routes, cluster_settings(cluster));
-    wish->frozen = cluster_frozen(cluster, wish->hunt, present, &wish->last);
-    wish->hidden = wish->frozen && !routes_sees_all(call);
-    if (!wish->hidden || !wish->pinned || wish->epoch <= wish->last)
+    wanted->frozen = cluster_frozen(cluster, wanted->hunt, present, &wanted->last);
+    wanted->hidden = wanted->frozen && !routes_sees_all(call);
+    if (!wanted->hidden || !wanted->pinned || wanted->epoch <= wanted->last)
         return true;
     routes_refuse_frozen(call->request);
     return false;
 }
 
-/* Its board is for some only, so nobody may keep it for others. */
-static const char *cache_of(const struct board_request *wish, uint64_t epoch, const char *usual)
+/* A board that the freeze hides from the public must not be cached. */
+static const char *cache_of(const struct board_request *wanted, uint64_t epoch, const char *usual)
 {
-    return wish->frozen && epoch > wish->last ? "no-store" : usual;
+    return wanted->frozen && epoch > wanted->last ? "no-store" : usual;
 }
 
-/* Why there is no board of this epoch: too late, or too early. */
+/* Replies 410 if the epoch's board has been discarded, and 404 if there is none yet. */
 static void refuse_epoch(const struct call *call, const struct settings *settings, uint64_t epoch)
 {
     const struct merge *merge = cluster_merge(node_cluster(call->routes->node));
@@ -91,31 +91,31 @@ static void refuse_boardless(struct http_request *request)
     routes_refuse(request, 503, "no_board", NULL, "no epoch has been published yet");
 }
 
-/* The board with a reference; NULL, and refused: there is none. */
-static struct global_board *find_board(const struct call *call, const struct board_request *wish)
+/* Returns a reference to the board, or replies with an error and returns NULL. */
+static struct global_board *find_board(const struct call *call, const struct board_request *wanted)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
     const struct settings *settings = routes_settings(call);
     if (settings == NULL)
         return NULL;
     struct global_board *board =
-        wish->pinned ? cluster_board(cluster, wish->epoch) : cluster_newest_board(cluster);
-    if (wish->hidden && !wish->pinned && (board == NULL || board->through > wish->last)) {
+        wanted->pinned ? cluster_board(cluster, wanted->epoch) : cluster_newest_board(cluster);
+    if (wanted->hidden && !wanted->pinned && (board == NULL || board->through > wanted->last)) {
         global_board_release(board);
-        board = cluster_frozen_board(cluster, wish->hunt->number, wish->last);
-    } else if (board == NULL && wish->frozen && wish->pinned && wish->epoch == wish->last) {
-        board = cluster_frozen_board(cluster, wish->hunt->number, wish->last);
+        board = cluster_frozen_board(cluster, wanted->hunt->number, wanted->last);
+    } else if (board == NULL && wanted->frozen && wanted->pinned && wanted->epoch == wanted->last) {
+        board = cluster_frozen_board(cluster, wanted->hunt->number, wanted->last);
     }
     if (board != NULL)
         return board;
-    if (wish->pinned)
-        refuse_epoch(call, settings, wish->epoch);
+    if (wanted->pinned)
+        refuse_epoch(call, settings, wanted->epoch);
     else
         refuse_boardless(call->request);
     return NULL;
 }
 
-/* Rank 0: he has none; `name` NULL: it is not known. */
+/* `rank` is 0 for an unranked player; `name` is NULL if unknown. */
 static void write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
                         const char *name)
 {
@@ -129,7 +129,7 @@ static void write_entry(struct json_text *text, uint64_t rank, const struct boar
     routes_write_name(text, name);
     json_text_key(text, "score");
     json_text_quoted_signed(text, entry->score);
-    /* Of the last claim that brought points. */
+    /* The stamp of the last claim that scored. */
     if (entry->hlc > 0) {
         json_text_key(text, "hlc");
         json_text_quoted(text, entry->hlc);
@@ -148,13 +148,13 @@ static void write_entries(struct json_text *text, const struct global_hunt *hunt
     json_text_array_end(text);
 }
 
-/* One page of the board; `hunt` is NULL while nobody has played it. */
-static void write_page(struct json_text *text, const struct board_request *wish,
+/* Writes one page of the board. `hunt` is NULL until the hunt has players. */
+static void write_page(struct json_text *text, const struct board_request *wanted,
                        const struct global_hunt *hunt, uint64_t epoch)
 {
     const uint32_t count = hunt != NULL ? hunt->entry_count : 0;
-    const uint32_t from = wish->offset < count ? wish->offset : count;
-    const uint32_t to = count - from > wish->limit ? from + wish->limit : count;
+    const uint32_t from = wanted->offset < count ? wanted->offset : count;
+    const uint32_t to = count - from > wanted->limit ? from + wanted->limit : count;
     json_text_key(text, "players");
     json_text_number(text, hunt != NULL ? hunt->players : 0);
     if (hunt != NULL) {
@@ -165,61 +165,64 @@ static void write_page(struct json_text *text, const struct board_request *wish,
     if (to == count)
         return;
     char next[CURSOR_BYTES];
-    cursor_format(next, &(struct cursor){.hunt = wish->hunt->number, .epoch = epoch, .offset = to});
+    cursor_format(next,
+                  &(struct cursor){.hunt = wanted->hunt->number, .epoch = epoch, .offset = to});
     json_text_key(text, "next_cursor");
     json_text_string(text, next);
 }
 
-/* `behind_since_ms` is 0 but for the newest board, where later ones do not come. */
-static void write_board(struct json_text *text, const struct board_request *wish,
+/* `behind_since_ms` is nonzero only for the newest board, when newer ones are overdue. */
+static void write_board(struct json_text *text, const struct board_request *wanted,
                         const struct global_board *board, uint64_t epoch, uint64_t behind_since_ms)
 {
     json_text_object(text);
     json_text_key(text, "hunt");
-    json_text_string(text, wish->hunt->name.text);
+    json_text_string(text, wanted->hunt->name.text);
     json_text_key(text, "epoch");
     json_text_quoted(text, epoch);
     json_text_key(text, "state");
     json_text_string(text, board->complete ? "complete" : "partial");
     routes_write_numbers(text, "missing_ranges", board->missing, board->ranges - board->ranges_in);
     routes_write_behind(text, behind_since_ms);
-    write_page(text, wish, global_board_hunt(board, wish->hunt->number), epoch);
+    write_page(text, wanted, global_board_hunt(board, wanted->hunt->number), epoch);
     json_text_object_end(text);
 }
 
-/* The page of a complete board, which is written once; NULL: no memory. */
-static struct kept_page *keep_page(struct page_cache *pages, const struct board_request *wish,
+/* Returns the cached page of a complete board, serialising it on a miss. NULL if out of memory. */
+static struct kept_page *keep_page(struct page_cache *pages, const struct board_request *wanted,
                                    const struct global_board *board, uint64_t epoch)
 {
-    const struct page_key key = {
-        .epoch = epoch, .hunt = wish->hunt->number, .offset = wish->offset, .limit = wish->limit};
+    const struct page_key key = {.epoch = epoch,
+                                 .hunt = wanted->hunt->number,
+                                 .offset = wanted->offset,
+                                 .limit = wanted->limit};
     struct kept_page *page = page_cache_find(pages, &key);
     if (page != NULL)
         return page;
     struct json_text text = {0};
-    write_board(&text, wish, board, epoch, 0);
+    write_board(&text, wanted, board, epoch, 0);
     if (json_text_ok(&text))
         return page_cache_add(pages, &key, text.data, text.used);
     json_text_fini(&text);
     return NULL;
 }
 
-static void reply_complete(const struct call *call, const struct board_request *wish,
+static void reply_complete(const struct call *call, const struct board_request *wanted,
                            const struct global_board *board, uint64_t epoch)
 {
-    struct kept_page *page = keep_page(call->routes->pages, wish, board, epoch);
+    struct kept_page *page = keep_page(call->routes->pages, wanted, board, epoch);
     if (page == NULL) {
         routes_refuse_memory(call->request);
         return;
     }
-    /* Where that fails, the reply does without. */
+    /* On failure the reply proceeds without the cached form. */
     if (page->gzip == NULL && routes_wants_gzip(call->request, page->bytes))
         (void)(gzip_encode(&page->gzip, &page->gzip_bytes, page->data, page->bytes) == STATUS_OK);
     routes_reply_body(call->request,
                       &(struct routes_body){
                           .type = "application/json",
                           .cache_control = cache_of(
-                              wish, epoch, wish->pinned ? CACHE_FOR_EVER : ROUTES_CACHE_CHECKED),
+                              wanted, epoch, wanted->pinned ? CACHE_FOREVER : ROUTES_CACHE_CHECKED),
                           .data = page->data,
                           .bytes = page->bytes,
                           .tagged = true,
@@ -230,22 +233,24 @@ static void reply_complete(const struct call *call, const struct board_request *
 
 void routes_get_leaderboard(const struct call *call)
 {
-    struct board_request wish = {0};
-    struct global_board *board = take_wish(call, &wish) ? find_board(call, &wish) : NULL;
+    struct board_request wanted = {0};
+    struct global_board *board = take_request(call, &wanted) ? find_board(call, &wanted) : NULL;
     if (board == NULL)
         return;
-    /* A run of epochs may share one board. */
-    const uint64_t newest = wish.hidden && board->through > wish.last ? wish.last : board->through;
-    const uint64_t epoch = wish.pinned ? wish.epoch : newest;
+    /* Consecutive epochs can share one board. */
+    const uint64_t newest =
+        wanted.hidden && board->through > wanted.last ? wanted.last : board->through;
+    const uint64_t epoch = wanted.pinned ? wanted.epoch : newest;
     const uint64_t behind_since_ms =
-        wish.pinned || wish.hidden ? 0
-                                   : cluster_all_behind_since_ms(node_cluster(call->routes->node));
+        wanted.pinned || wanted.hidden
+            ? 0
+            : cluster_all_behind_since_ms(node_cluster(call->routes->node));
     if (board->complete && behind_since_ms == 0) {
-        reply_complete(call, &wish, board, epoch);
+        reply_complete(call, &wanted, board, epoch);
     } else {
         struct json_text text = {0};
-        write_board(&text, &wish, board, epoch, behind_since_ms);
-        routes_reply_cached(call->request, &text, cache_of(&wish, epoch, ROUTES_CACHE_CHECKED));
+        write_board(&text, &wanted, board, epoch, behind_since_ms);
+        routes_reply_cached(call->request, &text, cache_of(&wanted, epoch, ROUTES_CACHE_CHECKED));
     }
     global_board_release(board);
 }
@@ -277,7 +282,7 @@ static void reply_around(const struct waiting *waiting, const struct query_reply
     routes_reply_cached(waiting->request, &text, ROUTES_CACHE_CHECKED);
 }
 
-/* Among the best of the last board that everybody may see: further down it knows nobody by name. */
+/* Answers from the top entries of the last public board, which does not identify lower players. */
 static void reply_frozen_around(const struct call *call, const struct hunt *hunt,
                                 const struct query *query, uint64_t last)
 {
@@ -351,7 +356,7 @@ void routes_get_around(const struct call *call)
     node_query(call->routes->node, &query, around_read, waiting);
 }
 
-/* Of those that are frozen since, nothing is told. */
+/* Omits the hunts whose freeze hides this epoch from the caller. */
 static void write_hunts(struct json_text *text, const struct call *call,
                         const struct global_board *board, uint64_t epoch)
 {
@@ -365,7 +370,7 @@ static void write_hunts(struct json_text *text, const struct call *call,
         if (hunt != NULL && routes_frozen(call, hunt, &last) && epoch > last)
             continue;
         json_text_object(text);
-        /* The ranges may be ahead of what this node has heard from the system group. */
+        /* The ranges can be ahead of this node's view of the system group. */
         if (hunt != NULL) {
             json_text_key(text, "hunt");
             json_text_string(text, hunt->name.text);
@@ -396,7 +401,7 @@ static void write_summaries(struct json_text *text, const struct global_board *b
     json_text_array_end(text);
 }
 
-/* The missing ranges of an epoch that nothing is known of yet: all of them. */
+/* Without a board, all ranges are missing. */
 static void write_ranges(struct json_text *text, const struct global_board *board, uint32_t ranges)
 {
     uint32_t all[RANGES_MAX];
@@ -411,7 +416,7 @@ static void write_ranges(struct json_text *text, const struct global_board *boar
                          board != NULL ? ranges - board->ranges_in : ranges);
 }
 
-/* A board that is not there yet (NULL) is as good as one without a range in it. */
+/* `board` is NULL if no range has reported yet. */
 static void reply_epoch(const struct call *call, const struct global_board *board, uint64_t epoch)
 {
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
@@ -434,7 +439,7 @@ static void reply_epoch(const struct call *call, const struct global_board *boar
     routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
 }
 
-/* The epoch's number in the path. */
+/* Parses the path's epoch: a number or "latest". */
 static bool take_epoch(const struct call *call, uint64_t *ret_epoch)
 {
     const struct merge *merge = cluster_merge(node_cluster(call->routes->node));
@@ -447,7 +452,7 @@ static bool take_epoch(const struct call *call, uint64_t *ret_epoch)
     return false;
 }
 
-/* Begun, and not complete: what is not in may still come. */
+/* Returns true if the epoch has begun and is not complete, so its board may still arrive. */
 static bool may_come(const struct call *call, const struct settings *settings, uint64_t epoch)
 {
     const struct merge *merge = cluster_merge(node_cluster(call->routes->node));

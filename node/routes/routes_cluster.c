@@ -1,4 +1,4 @@
-/* What the cluster looks like from this node, and whether the node works. */
+/* This node's view of the cluster, and its health and readiness checks. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,14 +13,14 @@ static const char *member_name(const struct system_state *system, uint64_t node)
     return member != NULL ? member->name.text : NULL;
 }
 
-/* What is told of a range. Of one that this node has no replica of: who is to hold it, and what was
- * heard of its leader. */
+/* The reported state of a range. Without a local replica, it is the planned placement and the last
+ * known leader. */
 struct range_report {
     uint32_t range;
-    uint64_t leader; /* 0: not known */
-    uint64_t term;   /* 0: not known */
+    uint64_t leader; /* 0 if unknown */
+    uint64_t term;   /* 0 if unknown */
     bool held;
-    uint64_t applied; /* where it is held */
+    uint64_t applied; /* only if `held` */
     uint32_t replica_count;
     struct replica replicas[REPLICA_SET_MAX];
     struct cluster_move move;
@@ -30,59 +30,59 @@ struct cluster_report {
     const struct routes *routes;
     const struct system_state *system;
     const struct settings *settings;
-    struct range_report *ranges; /* settings->ranges */
-    uint32_t moving;             /* of them */
+    struct range_report *ranges; /* settings->ranges entries */
+    uint32_t moving;             /* number of ranges being moved */
 };
 
-/* The configuration that a group without one of its replicas here is meant to have: its leader
- * makes as many voters as make an odd number. */
-static void tell_planned(struct range_report *told, const struct placed *placed)
+/* Reports the intended configuration of a group that has no replica here. Its leader keeps the
+ * number of voters odd. */
+static void report_planned(struct range_report *report, const struct placed *placed)
 {
     for (uint32_t i = 0; i < placed->count; i++) {
         if (!placed->list[i].leaving)
-            told->replicas[told->replica_count++] = (struct replica){
+            report->replicas[report->replica_count++] = (struct replica){
                 .number = placed->list[i].number,
                 .node = placed->list[i].node,
             };
     }
-    const uint32_t voters = placement_voters(told->replica_count, told->replica_count);
-    for (uint32_t i = 0; i < told->replica_count; i++)
-        told->replicas[i].role = i < voters ? REPLICA_VOTER : REPLICA_LEARNER;
+    const uint32_t voters = placement_voters(report->replica_count, report->replica_count);
+    for (uint32_t i = 0; i < report->replica_count; i++)
+        report->replicas[i].role = i < voters ? REPLICA_VOTER : REPLICA_LEARNER;
 }
 
-static void tell_held(struct range_report *told, const struct group_view *group)
+static void report_held(struct range_report *report, const struct group_view *group)
 {
-    told->held = true;
-    told->applied = group->applied_index;
-    told->replica_count = group->replica_count;
+    report->held = true;
+    report->applied = group->applied_index;
+    report->replica_count = group->replica_count;
     for (uint32_t i = 0; i < group->replica_count; i++)
-        told->replicas[i] = group->replicas[i];
+        report->replicas[i] = group->replicas[i];
 }
 
-static void tell_ranges(struct cluster_report *told, const struct query_reply *reply)
+static void report_ranges(struct cluster_report *report, const struct query_reply *reply)
 {
-    const struct cluster *cluster = node_cluster(told->routes->node);
-    const struct placement *placement = system_state_placement(told->system);
-    uint32_t at = 0; /* the replicas of this node come in the ranges' order */
-    for (uint32_t i = 0; i < told->settings->ranges; i++) {
-        struct range_report *range = &told->ranges[i];
+    const struct cluster *cluster = node_cluster(report->routes->node);
+    const struct placement *placement = system_state_placement(report->system);
+    uint32_t at = 0; /* local replicas are listed in range order */
+    for (uint32_t i = 0; i < report->settings->ranges; i++) {
+        struct range_report *range = &report->ranges[i];
         const uint64_t leader = cluster_range_live_leader(cluster, i);
         *range = (struct range_report){
             .range = i,
             .leader = leader,
-            /* Gossip names leaders without their terms. */
+            /* Gossip carries leaders without their terms. */
             .term = leader == 0 || leader == cluster_range_leader(cluster, i)
                         ? cluster_range_term(cluster, i)
                         : 0,
         };
         const bool held = at < reply->ranges.count && reply->ranges.list[at].range == i;
         if (held && reply->ranges.list[at].group.replica_count > 0)
-            tell_held(range, &reply->ranges.list[at].group);
+            report_held(range, &reply->ranges.list[at].group);
         else
-            tell_planned(range, &placement->groups[i]);
+            report_planned(range, &placement->groups[i]);
         at += held;
         cluster_range_move(cluster, i, &range->move);
-        told->moving += range->move.joining_count + range->move.leaving_count > 0;
+        report->moving += range->move.joining_count + range->move.leaving_count > 0;
     }
 }
 
@@ -95,16 +95,16 @@ static bool holds_replica(const struct range_report *range, uint64_t node)
     return false;
 }
 
-/* How many ranges the member leads, and has a replica of. Others say themselves what they lead: a
- * node without replicas knows too little of it. */
-static uint32_t write_share(struct json_text *text, const struct cluster_report *told,
+/* Writes how many ranges the member leads and holds, and returns the former. Other members report
+ * their own leader counts, since a node without replicas cannot compute them. */
+static uint32_t write_share(struct json_text *text, const struct cluster_report *report,
                             const struct cluster_member *member, bool own)
 {
     uint32_t leads = own ? 0 : member->leads;
     uint32_t replicas = 0;
-    for (uint32_t i = 0; i < told->settings->ranges; i++) {
-        leads += own && told->ranges[i].leader == member->id;
-        replicas += holds_replica(&told->ranges[i], member->id);
+    for (uint32_t i = 0; i < report->settings->ranges; i++) {
+        leads += own && report->ranges[i].leader == member->id;
+        replicas += holds_replica(&report->ranges[i], member->id);
     }
     json_text_key(text, "leads");
     json_text_number(text, leads);
@@ -124,22 +124,22 @@ static bool holds_any(const struct system_state *system, uint64_t node)
     return false;
 }
 
-/* Of one that drains: whether it can stop. */
-static void write_drained(struct json_text *text, const struct cluster_report *told,
+/* For a draining member, writes whether it can be stopped. */
+static void write_drained(struct json_text *text, const struct cluster_report *report,
                           const struct cluster_member *member, uint32_t leads)
 {
     const bool stays = member->member_state == MEMBER_STATE_PASSIVE;
     if (member->member_state == MEMBER_STATE_FULL)
         return;
     json_text_key(text, "drained");
-    json_text_bool(text, leads == 0 && (stays || !holds_any(told->system, member->id)));
+    json_text_bool(text, leads == 0 && (stays || !holds_any(report->system, member->id)));
 }
 
-/* A version is known of ourselves, and a clock when it was measured against others. */
-static void write_member(struct json_text *text, const struct cluster_report *told,
+/* The version is known only for this node, and the clock offset only once it is measured. */
+static void write_member(struct json_text *text, const struct cluster_report *report,
                          const struct cluster_member *member)
 {
-    const bool own = member->id == node_id(told->routes->node);
+    const bool own = member->id == node_id(report->routes->node);
     json_text_object(text);
     json_text_key(text, "id");
     json_text_hex(text, member->id);
@@ -161,7 +161,7 @@ static void write_member(struct json_text *text, const struct cluster_report *to
     }
     json_text_key(text, "peer");
     json_text_string(text, member->peer);
-    write_drained(text, told, member, write_share(text, told, member, own));
+    write_drained(text, report, member, write_share(text, report, member, own));
     if (own) {
         json_text_key(text, "version");
         json_text_string(text, CAIRN_VERSION);
@@ -173,14 +173,14 @@ static void write_member(struct json_text *text, const struct cluster_report *to
     json_text_object_end(text);
 }
 
-static void write_members(struct json_text *text, const struct cluster_report *told)
+static void write_members(struct json_text *text, const struct cluster_report *report)
 {
     json_text_key(text, "members");
     json_text_array(text);
     struct cluster_member members[NODES_MAX];
-    const uint32_t count = cluster_members(node_cluster(told->routes->node), members);
+    const uint32_t count = cluster_members(node_cluster(report->routes->node), members);
     for (uint32_t i = 0; i < count; i++)
-        write_member(text, told, &members[i]);
+        write_member(text, report, &members[i]);
     json_text_array_end(text);
 }
 
@@ -197,7 +197,7 @@ static void write_replicas(struct json_text *text, const struct system_state *sy
     json_text_array_end(text);
 }
 
-/* Nothing, where there are none. */
+/* Writes nothing if the list is empty. */
 static void write_nodes(struct json_text *text, const struct system_state *system, const char *key,
                         const uint64_t *nodes, uint32_t count)
 {
@@ -213,17 +213,17 @@ static void write_nodes(struct json_text *text, const struct system_state *syste
     json_text_array_end(text);
 }
 
-/* The first hash (its top 16 bits) that hash_range gives to the range. */
+/* Returns the lowest hash (its top 16 bits) that hash_range() maps to the range. */
 static uint32_t first_hash(uint32_t range, uint32_t ranges)
 {
     return (range * UINT32_C(65536) + ranges - 1) / ranges;
 }
 
-static void write_range(struct json_text *text, const struct cluster_report *told,
+static void write_range(struct json_text *text, const struct cluster_report *report,
                         const struct range_report *range)
 {
-    const uint32_t ranges = told->settings->ranges;
-    const char *leader = member_name(told->system, range->leader);
+    const uint32_t ranges = report->settings->ranges;
+    const char *leader = member_name(report->system, range->leader);
     json_text_object(text);
     json_text_key(text, "range");
     json_text_number(text, range->range);
@@ -235,11 +235,11 @@ static void write_range(struct json_text *text, const struct cluster_report *tol
         json_text_key(text, "leader");
         json_text_string(text, leader);
     }
-    write_replicas(text, told->system, range, REPLICA_VOTER);
-    write_replicas(text, told->system, range, REPLICA_LEARNER);
+    write_replicas(text, report->system, range, REPLICA_VOTER);
+    write_replicas(text, report->system, range, REPLICA_LEARNER);
     const struct cluster_move *move = &range->move;
-    write_nodes(text, told->system, "joining", move->joining, move->joining_count);
-    write_nodes(text, told->system, "leaving", move->leaving, move->leaving_count);
+    write_nodes(text, report->system, "joining", move->joining, move->joining_count);
+    write_nodes(text, report->system, "leaving", move->leaving, move->leaving_count);
     if (range->term != 0) {
         json_text_key(text, "term");
         json_text_number(text, range->term);
@@ -251,49 +251,49 @@ static void write_range(struct json_text *text, const struct cluster_report *tol
     json_text_object_end(text);
 }
 
-/* It grows with each replica that is placed, and is the same on all nodes that know as much. */
+/* Grows with each replica placed. Nodes that have applied the same entries agree on it. */
 static uint64_t map_version(const struct system_state *system)
 {
     return system_state_placement(system)->next_number - 1;
 }
 
-static void write_head(struct json_text *text, const struct cluster_report *told)
+static void write_head(struct json_text *text, const struct cluster_report *report)
 {
     json_text_key(text, "cluster_id");
-    json_text_hex(text, told->settings->cluster_id);
+    json_text_hex(text, report->settings->cluster_id);
     json_text_key(text, "node");
-    json_text_string(text, node_config(told->routes->node)->node.name);
+    json_text_string(text, node_config(report->routes->node)->node.name);
     json_text_key(text, "epoch");
-    json_text_quoted(text, routes_present_epoch(told->routes, told->settings));
+    json_text_quoted(text, routes_present_epoch(report->routes, report->settings));
     json_text_key(text, "epoch_ms");
-    json_text_number(text, told->settings->epoch_ms);
+    json_text_number(text, report->settings->epoch_ms);
     json_text_key(text, "map_version");
-    json_text_number(text, map_version(told->system));
+    json_text_number(text, map_version(report->system));
     json_text_key(text, "ranges_moving");
-    json_text_number(text, told->moving);
+    json_text_number(text, report->moving);
     json_text_key(text, "level");
-    routes_write_level(text, node_cluster(told->routes->node));
-    const uint64_t last_backup_ms = routes_last_backup_ms(told->routes);
+    routes_write_level(text, node_cluster(report->routes->node));
+    const uint64_t last_backup_ms = routes_last_backup_ms(report->routes);
     if (last_backup_ms != 0) {
         json_text_key(text, "last_backup_ms");
         json_text_number(text, last_backup_ms);
     }
-    const uint64_t certificate_end_s = node_certificate_end(told->routes->node);
+    const uint64_t certificate_end_s = node_certificate_end(report->routes->node);
     if (certificate_end_s != 0) {
         json_text_key(text, "certificate_end_ms");
         json_text_number(text, certificate_end_s * 1000);
     }
 }
 
-static void write_cluster(struct json_text *text, const struct cluster_report *told)
+static void write_cluster(struct json_text *text, const struct cluster_report *report)
 {
     json_text_object(text);
-    write_head(text, told);
-    write_members(text, told);
+    write_head(text, report);
+    write_members(text, report);
     json_text_key(text, "ranges");
     json_text_array(text);
-    for (uint32_t i = 0; i < told->settings->ranges; i++)
-        write_range(text, told, &told->ranges[i]);
+    for (uint32_t i = 0; i < report->settings->ranges; i++)
+        write_range(text, report, &report->ranges[i]);
     json_text_array_end(text);
     json_text_object_end(text);
 }
@@ -302,20 +302,20 @@ static void reply_cluster(struct http_request *request, const struct routes *rou
                           const struct query_reply *reply)
 {
     const struct system_state *system = cluster_system(node_cluster(routes->node));
-    struct cluster_report told = {
+    struct cluster_report report = {
         .routes = routes,
         .system = system,
         .settings = system_state_settings(system),
     };
-    told.ranges = malloc(told.settings->ranges * sizeof *told.ranges);
-    if (told.ranges == NULL) {
+    report.ranges = malloc(report.settings->ranges * sizeof *report.ranges);
+    if (report.ranges == NULL) {
         routes_refuse_memory(request);
         return;
     }
     struct json_text text = {0};
-    tell_ranges(&told, reply);
-    write_cluster(&text, &told);
-    free(told.ranges);
+    report_ranges(&report, reply);
+    write_cluster(&text, &report);
+    free(report.ranges);
     routes_reply(request, &text);
 }
 
@@ -346,7 +346,7 @@ void routes_get_health(const struct call *call)
     routes_reply(call->request, &text);
 }
 
-/* It serves; what is not well all the same goes along. */
+/* Replies 200, with any alarms as warnings. */
 static void reply_ready(struct http_request *request, const struct alarms *alarms)
 {
     struct json_text text = {0};
@@ -364,7 +364,7 @@ static void reply_ready(struct http_request *request, const struct alarms *alarm
     routes_reply(request, &text);
 }
 
-/* The most specific cause is the detail; all warnings go along. */
+/* Replies 503, with the most specific cause as the detail and all alarms as warnings. */
 static void refuse_not_ready(struct http_request *request, const struct alarms *alarms,
                              const char *reason)
 {

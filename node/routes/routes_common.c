@@ -1,4 +1,4 @@
-/* What handlers share: the routes' own life, reading a call, refusing. */
+/* Lifecycle of `struct routes`, admission checks, and requests that wait for the core. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,8 +19,8 @@
 #include "node/routes/reply.h"
 #include "node/routes/routes_wire.h"
 
-/* True also where no file is named. False: `sentence` is logged. */
-static bool take_token(struct token *ret_token, const char *path, const char *sentence)
+/* Reads the token file, if one is configured. On failure, logs `message` and returns false. */
+static bool take_token(struct token *ret_token, const char *path, const char *message)
 {
     char text[TOKEN_BYTES];
     if (path[0] == '\0')
@@ -31,7 +31,7 @@ static bool take_token(struct token *ret_token, const char *path, const char *se
         status = ret_token->text != NULL ? STATUS_OK : STATUS_NO_MEMORY;
     }
     if (status != STATUS_OK)
-        log_write(LOG_LEVEL_ERROR, sentence,
+        log_write(LOG_LEVEL_ERROR, message,
                   LOG_FIELDS(log_text("path", path), log_text("why", token_file_refusal(status))));
     sodium_memzero(text, sizeof text);
     return status == STATUS_OK;
@@ -62,7 +62,7 @@ static bool make_parts(struct routes *routes, struct node *node)
         routes->player_keys == NULL || routes->join_rate == NULL || routes->feeds == NULL ||
         routes->proofs == NULL)
         return false;
-    /* It never changes; without memory for this it is gzipped when it is asked for. */
+    /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
                     description_bytes) != STATUS_OK)
         routes->description_gzip_bytes = 0;
@@ -72,7 +72,7 @@ static bool make_parts(struct routes *routes, struct node *node)
                              bytes_max) == STATUS_OK;
 }
 
-/* False: a sentence is logged. */
+/* Logs an error and returns false on failure. */
 static bool routes_init(struct routes *routes, struct node *node)
 {
     const struct config *config = node_config(node);
@@ -133,7 +133,7 @@ bool routes_admit_load(const struct call *call)
     return false;
 }
 
-/* So long it takes at least until room that an operator makes is seen and trusted. */
+/* Minimum time for the node to notice and trust newly freed disk space. */
 #define DISK_FULL_RETRY_S 5
 
 bool routes_admit_growth(const struct call *call)
@@ -172,7 +172,7 @@ uint64_t routes_present_epoch(const struct routes *routes, const struct settings
     return epoch_of(hlc_from_us(now.physical_us), settings->epoch_ms);
 }
 
-static void let_go(void *state)
+static void on_released(void *state)
 {
     struct waiting *waiting = state;
     waiting->request = NULL;
@@ -186,7 +186,7 @@ struct waiting *routes_wait(const struct call *call)
         return NULL;
     }
     *waiting = (struct waiting){.request = call->request, .routes = call->routes};
-    http_request_hold(call->request, waiting, let_go);
+    http_request_hold(call->request, waiting, on_released);
     return waiting;
 }
 

@@ -1,7 +1,5 @@
-/* What an organiser does to a player by hand: he is banned, given or taken points, a claim of his
- * is voided. The leader of the player's range decides (cluster/step/requests/corrections.c); others
- * pass it on.
- */
+/* Corrections: bans, score adjustments and voids. The leader of the player's range decides
+ * (cluster/step/requests/corrections.c), and other nodes forward to it. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,17 +17,17 @@ static const char range_full[] =
     "the table of corrections of this player's range is full: its size "
     "follows cluster.players_max, and deleting a hunt makes room";
 
-/* One that the node will answer. */
-struct ordered {
-    struct http_request *request; /* NULL: the server is closed */
+/* A correction that awaits the core's reply. */
+struct pending_correction {
+    struct http_request *request; /* NULL once the server has closed */
     const struct routes *routes;
     const struct route_level *level;
     struct correction correction;
 };
 
-/* --- What came of it -------------------------------------------------------------------------- */
+/* --- Responses */
 
-/* Why there is nothing to void. */
+/* Explains why the action cannot be voided. */
 static void refuse_void(struct http_request *request, const struct result *receipt)
 {
     char detail[160] = "the action brought nothing that could be voided";
@@ -41,10 +39,11 @@ static void refuse_void(struct http_request *request, const struct result *recei
     routes_refuse(request, 409, "nothing_to_void", "seq", detail);
 }
 
-static void refuse(const struct ordered *ordered, const struct engine_corrected *corrected)
+static void refuse(const struct pending_correction *pending,
+                   const struct engine_corrected *corrected)
 {
-    struct http_request *request = ordered->request;
-    const bool voids = ordered->correction.kind == CORRECTION_VOID;
+    struct http_request *request = pending->request;
+    const bool voids = pending->correction.kind == CORRECTION_VOID;
     if (!corrected->known)
         routes_refuse(request, 404, "unknown_player", "player",
                       "the hunt has judged nothing of this player");
@@ -57,7 +56,7 @@ static void refuse(const struct ordered *ordered, const struct engine_corrected 
                       "this key was used for other points: withdraw them first");
     else if (!corrected->range_full)
         routes_refuse(request, 409, "full", "key", "a player has at most 64 adjustments");
-    else if (ordered->correction.kind == CORRECTION_ADJUST)
+    else if (pending->correction.kind == CORRECTION_ADJUST)
         routes_refuse(request, 409, "full", "key", range_full);
     else
         routes_refuse(request, 503, "no_memory", NULL, range_full);
@@ -84,9 +83,10 @@ static void write_adjustment(struct json_text *text, const struct correction *co
     json_text_quoted_signed(text, corrected->score);
 }
 
-static void reply(const struct ordered *ordered, const struct engine_corrected *corrected)
+static void reply(const struct pending_correction *pending,
+                  const struct engine_corrected *corrected)
 {
-    const struct correction *correction = &ordered->correction;
+    const struct correction *correction = &pending->correction;
     struct json_text text = {0};
     json_text_object(&text);
     if (correction->kind == CORRECTION_VOID) {
@@ -100,19 +100,19 @@ static void reply(const struct ordered *ordered, const struct engine_corrected *
             write_adjustment(&text, correction, corrected);
     }
     json_text_object_end(&text);
-    routes_reply(ordered->request, &text);
+    routes_reply(pending->request, &text);
 }
 
-/* Who is asked later why finds it here. */
-static void log_correction(const struct ordered *ordered)
+/* Logs the correction with its reason and author, for later audits. */
+static void log_correction(const struct pending_correction *pending)
 {
     static const char *const kinds[CORRECTION_KINDS] = {
         [CORRECTION_BAN] = "ban",       [CORRECTION_UNBAN] = "unban",
         [CORRECTION_ADJUST] = "adjust", [CORRECTION_WITHDRAW] = "withdraw",
         [CORRECTION_VOID] = "void",
     };
-    const struct correction *correction = &ordered->correction;
-    const struct system_state *system = cluster_system(node_cluster(ordered->routes->node));
+    const struct correction *correction = &pending->correction;
+    const struct system_state *system = cluster_system(node_cluster(pending->routes->node));
     const struct hunt *hunt = system_state_hunt(system, correction->hunt);
     char player[PLAYER_TEXT_LENGTH + 1];
     player_id_format(player, &correction->player);
@@ -127,30 +127,30 @@ static void log_correction(const struct ordered *ordered)
 
 static void decided(void *context, const struct query_reply *answer)
 {
-    struct ordered *ordered = context;
+    struct pending_correction *pending = context;
     if (answer->status == STATUS_OK && answer->corrected.status == STATUS_OK)
-        log_correction(ordered);
-    const struct call call = {.routes = ordered->routes, .request = ordered->request};
-    if (ordered->request != NULL && answer->status == STATUS_UNSUPPORTED)
-        routes_refuse_level(&call, NULL, ordered->level->feature, ordered->level->minimum);
-    else if (ordered->request != NULL && answer->status == STATUS_FULL)
-        routes_refuse(ordered->request, 503, "overloaded", NULL,
+        log_correction(pending);
+    const struct call call = {.routes = pending->routes, .request = pending->request};
+    if (pending->request != NULL && answer->status == STATUS_UNSUPPORTED)
+        routes_refuse_level(&call, NULL, pending->level->feature, pending->level->minimum);
+    else if (pending->request != NULL && answer->status == STATUS_FULL)
+        routes_refuse(pending->request, 503, "overloaded", NULL,
                       "too many corrections wait for this player's range");
-    else if (ordered->request != NULL && answer->status != STATUS_OK)
-        routes_refuse_leaderless(ordered->request);
-    else if (ordered->request != NULL && answer->corrected.status != STATUS_OK)
-        refuse(ordered, &answer->corrected);
-    else if (ordered->request != NULL)
-        reply(ordered, &answer->corrected);
-    free(ordered);
+    else if (pending->request != NULL && answer->status != STATUS_OK)
+        routes_refuse_leaderless(pending->request);
+    else if (pending->request != NULL && answer->corrected.status != STATUS_OK)
+        refuse(pending, &answer->corrected);
+    else if (pending->request != NULL)
+        reply(pending, &answer->corrected);
+    free(pending);
 }
 
-/* --- Orders ----------------------------------------------------------------------------------- */
+/* --- Handlers */
 
-static void let_go(void *state)
+static void on_released(void *state)
 {
-    struct ordered *ordered = state;
-    ordered->request = NULL;
+    struct pending_correction *pending = state;
+    pending->request = NULL;
 }
 
 static bool take_body(const struct call *call, struct correction *correction)
@@ -183,17 +183,17 @@ static void command(const struct call *call, struct correction *correction)
         !routes_admit_growth(call))
         return;
     correction->hunt = hunt->number;
-    struct ordered *ordered = calloc(1, sizeof *ordered);
-    if (ordered == NULL) {
+    struct pending_correction *pending = calloc(1, sizeof *pending);
+    if (pending == NULL) {
         routes_refuse_memory(call->request);
         return;
     }
-    *ordered = (struct ordered){.request = call->request,
-                                .routes = call->routes,
-                                .level = &call->method->level,
-                                .correction = *correction};
-    http_request_hold(call->request, ordered, let_go);
-    node_correct(call->routes->node, correction, decided, ordered);
+    *pending = (struct pending_correction){.request = call->request,
+                                           .routes = call->routes,
+                                           .level = &call->method->level,
+                                           .correction = *correction};
+    http_request_hold(call->request, pending, on_released);
+    node_correct(call->routes->node, correction, decided, pending);
 }
 
 void routes_ban_player(const struct call *call)

@@ -1,6 +1,7 @@
-/* node/routes/routes_cursor.h -- Where a list is to go on: the opaque text of `cursor`. It names
- * the hunt and pins the epoch, so that all pages are of one board, or of the awards of one moment.
- */
+/* node/routes/routes_cursor.h -- Opaque pagination cursors.
+ *
+ * A cursor names the hunt and pins the epoch, so that all pages come from the same board or the
+ * same set of awards. */
 #ifndef CAIRN_NODE_ROUTES_ROUTES_CURSOR_H
 #define CAIRN_NODE_ROUTES_ROUTES_CURSOR_H
 
@@ -15,39 +16,39 @@ struct cursor {
     uint32_t offset; /* of the next entry; 1 to BOARD_TOP */
 };
 
-/* With its zero. */
+/* Including the NUL. */
 #define CURSOR_BYTES 21
 
 void cursor_format(char text[CURSOR_BYTES], const struct cursor *cursor);
 
-/* STATUS_INVALID: nothing that cursor_format writes. */
+/* Returns STATUS_INVALID if cursor_format() cannot have written the text. */
 MUST_USE enum status cursor_parse(struct cursor *ret_cursor, const char *text);
 
-/* The same for awards. */
+/* A cursor into the awards. */
 struct award_cursor {
     uint16_t hunt;
-    uint64_t epoch; /* the last one whose claims are listed */
+    uint64_t epoch; /* the last epoch whose claims are listed */
     uint16_t treasure;
-    uint32_t place; /* the last winner's, from 1 */
+    uint32_t place; /* of the last winner returned, from 1 */
 };
 
-/* With its zero. */
+/* Including the NUL. */
 #define AWARD_CURSOR_BYTES 25
 
 void award_cursor_format(char text[AWARD_CURSOR_BYTES], const struct award_cursor *cursor);
 MUST_USE enum status award_cursor_parse(struct award_cursor *ret_cursor, const char *text);
 
-/* The same for lists in the order of stamps. */
+/* A cursor into a list that is sorted by stamp. */
 struct list_cursor {
     uint16_t hunt;
-    uint16_t treasure; /* whose finders are listed; LIST_CURSOR_PLAYERS: players are */
-    uint64_t epoch;    /* of the board that players are shown by */
+    uint16_t treasure; /* whose finders are listed, or LIST_CURSOR_PLAYERS */
+    uint64_t epoch;    /* of the board that players' scores and ranks come from */
     struct list_place place;
 };
 
 #define LIST_CURSOR_PLAYERS UINT16_MAX
 
-/* With its zero. */
+/* Including the NUL. */
 #define LIST_CURSOR_BYTES 33
 
 void list_cursor_format(char text[LIST_CURSOR_BYTES], const struct list_cursor *cursor);

@@ -1,4 +1,4 @@
-/* GET /v1/openapi.yaml: what this file's neighbours do, for programs. */
+/* GET /v1/openapi.yaml: the machine-readable description of the API. */
 #include "cluster/base/hash.h"
 #include "node/routes/description.h"
 #include "node/routes/reply.h"

@@ -14,7 +14,7 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-/* --- Who may ---------------------------------------------------------------------------------- */
+/* --- Access */
 
 bool routes_tells_finds(const struct routes *routes, const struct hunt *hunt)
 {
@@ -43,7 +43,7 @@ bool routes_admit_events(const struct call *call, const struct hunt *hunt,
         return true;
     }
     *ret_access = (struct events_access){.view = EVENT_VIEW_WHOLE};
-    /* A node that does not know the hunt passes everybody on: who may is judged here. */
+    /* A node that does not know the hunt forwards without checking access, so check it here. */
     if (http_request_is_inside(call->request) && !routes_sees_all(call)) {
         routes_challenge(call->request, "a back end's token is needed, or the administrator's");
         return false;
@@ -51,9 +51,9 @@ bool routes_admit_events(const struct call *call, const struct hunt *hunt,
     return routes_authorize(call, ACCESS_BACKEND);
 }
 
-/* --- What is asked for ------------------------------------------------------------------------ */
+/* --- Parameters */
 
-/* "found,won": a list of types. */
+/* Parses a list of types such as "found,won". */
 static bool take_types(const struct call *call, uint32_t *types)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
@@ -78,8 +78,8 @@ static bool take_types(const struct call *call, uint32_t *types)
     return true;
 }
 
-/* This cluster was restored from a backup since, or recovered, and may lack events that the reader
- * has. */
+/* Rejects a cursor from before a restore or recovery: this cluster may lack events that the reader
+ * has seen. */
 static void refuse_gone(const struct call *call)
 {
     char restart[EVENT_CURSOR_BYTES];
@@ -99,66 +99,68 @@ static void refuse_gone(const struct call *call)
     json_decref(members);
 }
 
-bool routes_events_cursor(const struct call *call, const char *text, struct events_wish *wish)
+bool routes_events_cursor(const struct call *call, const char *text, struct events_request *wanted)
 {
     const struct settings *settings = routes_settings(call);
     if (settings == NULL)
         return false;
-    wish->newest = strcmp(text, "latest") == 0;
-    if (wish->newest)
+    wanted->newest = strcmp(text, "latest") == 0;
+    if (wanted->newest)
         return true;
-    if (event_cursor_parse(&wish->cursor, text) != STATUS_OK) {
+    if (event_cursor_parse(&wanted->cursor, text) != STATUS_OK) {
         routes_refuse(call->request, 400, "malformed", "cursor",
                       "latest, or a next_cursor that was given out here");
         return false;
     }
-    if (wish->cursor.cluster == settings->cluster_id)
+    if (wanted->cursor.cluster == settings->cluster_id)
         return true;
     refuse_gone(call);
     return false;
 }
 
-/* A browser that reads a stream again asks for the same address, and says how far it came. */
-static bool take_cursor(const struct call *call, struct events_wish *wish)
+/* A browser reconnects with the same URL, and sends its position in Last-Event-ID. */
+static bool take_cursor(const struct call *call, struct events_request *wanted)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
     const char *last = http_request_header(call->request, "Last-Event-ID");
     if (last != NULL && last[0] != '\0' && routes_wants_stream(call))
-        return routes_events_cursor(call, last, wish);
-    return !routes_text_parameter(call, "cursor", text) || routes_events_cursor(call, text, wish);
+        return routes_events_cursor(call, last, wanted);
+    return !routes_text_parameter(call, "cursor", text) || routes_events_cursor(call, text, wanted);
 }
 
-bool routes_events_wish(const struct call *call, struct events_wish *ret_wish)
+bool routes_events_request(const struct call *call, struct events_request *ret_request)
 {
     const struct hunt *hunt = routes_admit_load(call) ? routes_path_hunt(call) : NULL;
-    struct events_wish wish = {.limit = ROUTES_LIMIT_DEFAULT};
-    if (hunt == NULL || !routes_admit_events(call, hunt, &wish.access) || !routes_admit_level(call))
+    struct events_request wanted = {.limit = ROUTES_LIMIT_DEFAULT};
+    if (hunt == NULL || !routes_admit_events(call, hunt, &wanted.access) ||
+        !routes_admit_level(call))
         return false;
-    wish.hunt = hunt->number;
-    wish.types = event_view_types(wish.access.view);
-    wish.cursor.cluster = routes_settings(call)->cluster_id;
-    if (!routes_limit_parameter(call, &wish.limit) || !take_types(call, &wish.types) ||
-        !take_cursor(call, &wish))
+    wanted.hunt = hunt->number;
+    wanted.types = event_view_types(wanted.access.view);
+    wanted.cursor.cluster = routes_settings(call)->cluster_id;
+    if (!routes_limit_parameter(call, &wanted.limit) || !take_types(call, &wanted.types) ||
+        !take_cursor(call, &wanted))
         return false;
-    *ret_wish = wish;
+    *ret_request = wanted;
     return true;
 }
 
-struct query routes_events_query(const struct events_wish *wish, struct event_positions *told)
+struct query routes_events_query(const struct events_request *wanted,
+                                 struct event_positions *positions)
 {
-    event_cursor_positions(&wish->cursor, told);
+    event_cursor_positions(&wanted->cursor, positions);
     return (struct query){
         .kind = QUERY_EVENTS,
-        .hunt = wish->hunt,
-        .limit = wish->limit,
-        .before = wish->access.before,
-        .types = wish->types,
-        .newest = wish->newest,
-        .told = told,
+        .hunt = wanted->hunt,
+        .limit = wanted->limit,
+        .before = wanted->access.before,
+        .types = wanted->types,
+        .newest = wanted->newest,
+        .told = positions,
     };
 }
 
-/* --- The page --------------------------------------------------------------------------------- */
+/* --- Pages */
 
 static bool can_name_all(const struct hunt *hunt, const struct events_answer *answer)
 {
@@ -169,7 +171,7 @@ static bool can_name_all(const struct hunt *hunt, const struct events_answer *an
     return true;
 }
 
-/* Before any epoch is over it is the one before the first. */
+/* Writes the epoch before `open`. Until an epoch has ended, that is the one before the first. */
 static void write_epoch(struct json_text *text, const char *key, const struct settings *settings,
                         uint64_t open)
 {
@@ -190,8 +192,8 @@ void routes_write_hunt_state(struct json_text *text, const struct routes *routes
     write_epoch(text, "epoch", settings, complete ? epoch + 1 : 0);
 }
 
-/* The cursor behind the page has no room for any of the answer's events: they come when their epoch
- * is over, and not sooner for being asked for. */
+/* Returns true if the next cursor has no capacity for any of the reply's events. They are held back
+ * until their epoch ends, so asking again sooner is useless. */
 static bool holds_all_back(const struct event_cursor *next, const struct events_answer *answer)
 {
     for (uint32_t i = 0; i < answer->count; i++) {
@@ -202,16 +204,16 @@ static bool holds_all_back(const struct event_cursor *next, const struct events_
 }
 
 bool routes_write_events(struct json_text *text, const struct routes *routes,
-                         struct events_wish *wish, const struct events_answer *answer)
+                         struct events_request *wanted, const struct events_answer *answer)
 {
     const struct cluster *cluster = node_cluster(routes->node);
-    const struct hunt *hunt = system_state_hunt(cluster_system(cluster), wish->hunt);
+    const struct hunt *hunt = system_state_hunt(cluster_system(cluster), wanted->hunt);
     char next[EVENT_CURSOR_BYTES];
     if (hunt == NULL || !can_name_all(hunt, answer))
         return false;
-    event_cursor_advance(&wish->cursor, answer);
-    wish->newest = false;
-    event_cursor_format(next, &wish->cursor);
+    event_cursor_advance(&wanted->cursor, answer);
+    wanted->newest = false;
+    event_cursor_format(next, &wanted->cursor);
     json_text_object(text);
     json_text_key(text, "hunt");
     json_text_string(text, hunt->name.text);
@@ -222,47 +224,47 @@ bool routes_write_events(struct json_text *text, const struct routes *routes,
     json_text_key(text, "events");
     json_text_array(text);
     for (uint32_t i = 0; i < answer->count; i++) {
-        if (event_cursor_tells(&wish->cursor, &answer->list[i]))
-            event_json_write(text, &hunt->names, &answer->list[i], wish->access.view);
+        if (event_cursor_tells(&wanted->cursor, &answer->list[i]))
+            event_json_write(text, &hunt->names, &answer->list[i], wanted->access.view);
     }
     json_text_array_end(text);
-    /* The last epoch of which he has been told everything, by this page and those before. */
+    /* The last epoch whose events have all been delivered, by this page or earlier ones. */
     const struct settings *settings = cluster_settings(cluster);
     write_epoch(text, "told_through_epoch", settings,
                 epoch_of(hlc_add(answer->complete, 1), settings->epoch_ms));
-    routes_write_flag(text, "more", answer->more && !holds_all_back(&wish->cursor, answer));
+    routes_write_flag(text, "more", answer->more && !holds_all_back(&wanted->cursor, answer));
     json_text_key(text, "next_cursor");
     json_text_string(text, next);
     json_text_object_end(text);
     return true;
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Long polling */
 
-/* Whoever passes a request on does not wait for long. */
-#define PASSED_WAIT_MS 2000
+/* Cap on `wait_ms` for a forwarded request, since the forwarding node times out. */
+#define FORWARDED_WAIT_MS 2000
 
-/* So often it is looked whether events that were held back can be told. */
+/* Polling interval for events that were held back. */
 #define HELD_BACK_US UINT64_C(1000000)
 
-/* A request that waits for its page, and maybe until there is something on it. */
+/* A request that waits for its page and, in a long poll, for the page to have events. */
 struct reading_events {
-    struct http_request *request; /* NULL: the server is closed */
+    struct http_request *request; /* NULL once the server has closed */
     const struct routes *routes;
-    struct events_wish wish;
-    uint64_t until_us; /* an empty page waits until then */
+    struct events_request wanted;
+    uint64_t until_us; /* deadline of the long poll */
     bool has_waited;
-    struct feed_waiter *waiter;   /* NULL: the core has been asked */
-    struct event_positions *told; /* where it goes on after a wait; NULL: where the wish says */
+    struct feed_waiter *waiter;     /* NULL while a query is pending */
+    struct event_positions *resume; /* position after a wait; NULL: the request's cursor */
 };
 
 static void free_reading(struct reading_events *reading)
 {
-    free(reading->told);
+    free(reading->resume);
     free(reading);
 }
 
-static void let_go(void *context)
+static void on_released(void *context)
 {
     struct reading_events *reading = context;
     reading->request = NULL;
@@ -275,7 +277,7 @@ static void let_go(void *context)
 static void reply_page(struct reading_events *reading, const struct events_answer *answer)
 {
     struct json_text text = {0};
-    if (routes_write_events(&text, reading->routes, &reading->wish, answer))
+    if (routes_write_events(&text, reading->routes, &reading->wanted, answer))
         routes_reply(reading->request, &text);
     else
         routes_refuse(reading->request, 503, "not_ready", NULL,
@@ -299,47 +301,48 @@ static bool has_left(void *context)
 
 static bool await_news(struct reading_events *reading, const struct events_answer *answer)
 {
-    if (reading->told == NULL)
-        reading->told = malloc(sizeof *reading->told);
-    if (reading->told == NULL)
+    if (reading->resume == NULL)
+        reading->resume = malloc(sizeof *reading->resume);
+    if (reading->resume == NULL)
         return false;
-    *reading->told = *answer->told;
-    const struct feed_wish wish = {.hunt = reading->wish.hunt,
-                                   .view = reading->wish.access.view,
-                                   .types = reading->wish.types,
-                                   .told = reading->told};
+    *reading->resume = *answer->told;
+    const struct feed_subscription wanted = {.hunt = reading->wanted.hunt,
+                                             .view = reading->wanted.access.view,
+                                             .types = reading->wanted.types,
+                                             .after = reading->resume};
     const struct feed_wait wait = {
         .until_us = reading->until_us, .fn = on_news, .left = has_left, .context = reading};
-    reading->waiter = feeds_await(reading->routes->feeds, &wish, &wait);
+    reading->waiter = feeds_await(reading->routes->feeds, &wanted, &wait);
     return reading->waiter != NULL;
 }
 
-/* He goes on from the same place, or would miss what was held back. */
+/* Waits without advancing the position, which would skip the events that were held back. */
 static bool await_held_back(struct reading_events *reading, uint64_t now_us)
 {
     const uint64_t next_us = now_us + HELD_BACK_US;
-    const struct feed_wish wish = {.hunt = reading->wish.hunt, .view = reading->wish.access.view};
+    const struct feed_subscription wanted = {.hunt = reading->wanted.hunt,
+                                             .view = reading->wanted.access.view};
     const struct feed_wait wait = {.until_us =
                                        next_us < reading->until_us ? next_us : reading->until_us,
                                    .fn = on_news,
                                    .left = has_left,
                                    .context = reading};
-    reading->waiter = feeds_await(reading->routes->feeds, &wish, &wait);
+    reading->waiter = feeds_await(reading->routes->feeds, &wanted, &wait);
     return reading->waiter != NULL;
 }
 
-/* True: it is called when there may be more, or the time is over. */
+/* Starts or continues a long poll. Returns false if the caller should send the page instead. */
 static bool wait_for_news(struct reading_events *reading, const struct events_answer *answer)
 {
-    struct event_cursor next = reading->wish.cursor;
+    struct event_cursor next = reading->wanted.cursor;
     const uint64_t now_us = clock_monotonic_us();
     event_cursor_advance(&next, answer);
     const bool held_back = holds_all_back(&next, answer);
     if ((!held_back && (answer->count > 0 || answer->more)) || now_us >= reading->until_us ||
         has_left(reading))
         return false;
-    if (!feeds_admit(reading->routes->feeds, reading->wish.access.view)) {
-        /* Who has waited here before this node began to stop gets the page. */
+    if (!feeds_admit(reading->routes->feeds, reading->wanted.access.view)) {
+        /* A request that was already waiting when shutdown began gets its page. */
         if (reading->has_waited)
             return false;
         routes_refuse_reader(reading->request);
@@ -365,11 +368,11 @@ static void answered(void *context, const struct query_reply *reply)
 
 static void ask(struct reading_events *reading)
 {
-    struct event_positions told;
-    struct query query = routes_events_query(&reading->wish, &told);
-    if (reading->told != NULL)
-        query.told = reading->told;
-    query.newest = query.newest && reading->told == NULL;
+    struct event_positions positions;
+    struct query query = routes_events_query(&reading->wanted, &positions);
+    if (reading->resume != NULL)
+        query.told = reading->resume;
+    query.newest = query.newest && reading->resume == NULL;
     node_query(reading->routes->node, &query, answered, reading);
 }
 
@@ -379,22 +382,22 @@ static bool take_wait(const struct call *call, uint64_t *ret_until_us)
     uint64_t wait_ms = 0;
     if (!routes_number_parameter(call, &rule, &wait_ms, NULL))
         return false;
-    if (http_request_is_inside(call->request) && wait_ms > PASSED_WAIT_MS)
-        wait_ms = PASSED_WAIT_MS;
+    if (http_request_is_inside(call->request) && wait_ms > FORWARDED_WAIT_MS)
+        wait_ms = FORWARDED_WAIT_MS;
     *ret_until_us = clock_monotonic_us() + wait_ms * 1000;
     return true;
 }
 
 void routes_get_events(const struct call *call)
 {
-    struct events_wish wish;
+    struct events_request wanted;
     uint64_t until_us;
     const bool streams = routes_wants_stream(call);
-    if ((streams && !routes_knows_streamed(call)) || !routes_events_wish(call, &wish) ||
+    if ((streams && !routes_knows_streamed(call)) || !routes_events_request(call, &wanted) ||
         !take_wait(call, &until_us))
         return;
     if (streams) {
-        routes_stream_events(call, &wish);
+        routes_stream_events(call, &wanted);
         return;
     }
     if (routes_forward_to_owner(call))
@@ -405,7 +408,7 @@ void routes_get_events(const struct call *call)
         return;
     }
     *reading = (struct reading_events){
-        .request = call->request, .routes = call->routes, .wish = wish, .until_us = until_us};
-    http_request_hold(call->request, reading, let_go);
+        .request = call->request, .routes = call->routes, .wanted = wanted, .until_us = until_us};
+    http_request_hold(call->request, reading, on_released);
     ask(reading);
 }

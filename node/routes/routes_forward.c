@@ -1,14 +1,13 @@
-/* Requests that another node can answer and this one cannot, and those that others pass on to us.
+/* Both ends of HTTP request forwarding between nodes.
  *
- * A request is passed on once: a node that gets it by a wrong hint answers 503. The exception is a
- * follower of the system group, which passes it to its leader (may_forward). It goes over the link
- * to the other node as a question (rpc.h). Nodes of the first release say nothing of
- * questions: as long as the cluster's level allows them, they are asked over HTTP, as they ask
- * (proxy.h).
+ * A request is forwarded once: a node that receives it because of a wrong hint replies 503. The
+ * exception is a follower of the system group, which forwards it to its leader (may_forward()).
+ * Requests travel as RPCs over the peer connections (rpc.h). Nodes of release 0.1.0 do not support
+ * RPCs, so while the cluster's level admits them, they are reached over HTTP (proxy.h).
  *
- * What only reads, or claims, or corrects a player is asked once more when the question or its
- * answer is lost. Another change may have been made, so its client is told that nobody knows, and
- * asks before it repeats it. */
+ * An idempotent request (a read, a claim, a correction) is retried once if the RPC or its response
+ * is lost. Any other write may have taken effect, so its client is told that the outcome is
+ * unknown, and should check before retrying. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -28,44 +27,44 @@
 #include "node/routes/table.h"
 #include "node/turn/metrics.h"
 
-/* So long one attempt to read may take. A change has the time of both: its leader gives up after as
- * long as one, and then says why. */
+/* Timeout of one idempotent attempt. Other writes get twice as long, because their leader gives up
+ * after one such period and then reports why. */
 #define READ_MS   5000
 #define CHANGE_MS (2 * READ_MS)
 
-/* Nodes are greeted, and looked at whether they are still there, so often; at each tick while this
- * node is new to them. */
+/* Peers are greeted and checked for liveness every LOOK_TICKS, and on each of the first
+ * NEW_TICKS. */
 #define LOOK_TICKS 5
 #define NEW_TICKS  60
 
-/* Besides the head; a hunt file that may be put is shorter by far. */
-#define PASSED_BYTES_MAX (RPC_BYTES_MAX - (UINT32_C(128) << 10))
+/* Maximum forwarded body, leaving space for the head. A valid hunt file is far smaller. */
+#define FORWARDED_BYTES_MAX (RPC_BYTES_MAX - (UINT32_C(128) << 10))
 
-/* A request that another node has. */
+/* A request that has been forwarded. */
 struct forwarded_request {
     TAILQ_ENTRY(forwarded_request)
-    entry; /* among those that are lost, until they are asked again */
+    entry; /* in forwarder->lost, until it is retried */
     struct forwarder *forwarder;
     struct http_request *request;
     char *head;
     uint64_t node;
-    uint64_t number; /* of the question; 0: it is lost */
-    bool again;      /* it was lost before */
+    uint64_t number; /* of the RPC; 0 if it was lost */
+    bool again;      /* this is the retry */
 };
 TAILQ_HEAD(in_flight, forwarded_request);
 
 struct forwarder {
     struct routes *routes;
-    struct http_server *server; /* whose handler answers other nodes; NULL: nobody yet */
+    struct http_server *server; /* handles forwarded requests; NULL until set */
     struct rpc *rpc;
     struct loop_event *tick, *work;
     uint32_t ticks;
     struct in_flight lost;
-    const struct http_request *again; /* it is being asked again ... */
-    uint64_t lost_by;                 /* ... rather of another node than this */
+    const struct http_request *again; /* the request being retried */
+    uint64_t lost_by;                 /* the node that the retry should avoid */
 };
 
-/* --- Whom to ask ------------------------------------------------------------------------------ */
+/* --- Choosing the node */
 
 static const struct cluster *core_of(const struct call *call)
 {
@@ -102,12 +101,12 @@ static uint64_t whole_node(const struct call *call)
     return unless_own(call, cluster_whole_node(core_of(call), but));
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Forwarding by RPC */
 
-/* Twice is the same as once, but for what changes a whole hunt: that takes the system group as long
- * as the answer is waited for. Of what is posted only claims and drains are passed on, and a claim
- * that comes again is known by its seq; a node that was removed is unknown the second time. */
-static bool may_repeat(const struct http_request *request)
+/* Returns true if the request is safe to retry. Writes to a whole hunt are not, because they can
+ * occupy the system group for the entire timeout. Forwarded POSTs are idempotent: claims are
+ * deduplicated by seq. Removing a node again only reports it as unknown. */
+static bool is_idempotent(const struct http_request *request)
 {
     static const char hunts[] = "/v1/hunts/";
     const enum http_verb verb = http_request_verb(request);
@@ -122,8 +121,8 @@ static void free_forwarded(struct forwarded_request *forwarded)
     free(forwarded);
 }
 
-/* The server is closed. */
-static void let_go(void *state)
+/* Called when the server closes. */
+static void on_released(void *state)
 {
     struct forwarded_request *forwarded = state;
     if (forwarded->number != 0)
@@ -138,11 +137,11 @@ static void reject_overload(struct http_request *request)
     routes_refuse(request, 503, "overloaded", NULL, "too many requests wait for another node");
 }
 
-static void tell_end(struct http_request *request, enum rpc_outcome end)
+static void refuse_failed(struct http_request *request, enum rpc_outcome end)
 {
     if (end == RPC_REJECTED)
         reject_overload(request);
-    else if (may_repeat(request))
+    else if (is_idempotent(request))
         routes_refuse(request, 503, "no_leader", NULL, "the node that knows does not answer");
     else
         routes_refuse(request, 504, "unknown", NULL,
@@ -156,7 +155,7 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
     struct forwarder *forwarder = forwarded->forwarder;
     struct http_request *request = forwarded->request;
     forwarded->number = 0;
-    if (end == RPC_LOST && may_repeat(request) && !forwarded->again) {
+    if (end == RPC_LOST && is_idempotent(request) && !forwarded->again) {
         TAILQ_INSERT_TAIL(&forwarder->lost, forwarded, entry);
         loop_timer_now(forwarder->work);
         return;
@@ -164,10 +163,10 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
     http_request_take_back(request);
     free_forwarded(forwarded);
     if (end != RPC_ANSWERED || !rpc_reply(request, answer, bytes))
-        tell_end(request, end);
+        refuse_failed(request, end);
 }
 
-static void ask(const struct call *call, uint64_t node)
+static void start_rpc(const struct call *call, uint64_t node)
 {
     struct forwarder *forwarder = call->routes->forwarder;
     struct http_request *request = call->request;
@@ -189,20 +188,20 @@ static void ask(const struct call *call, uint64_t node)
                                             .node = node,
                                             .again = forwarder->again == request};
     outgoing.text.head = head;
-    outgoing.until_ms = now_ms + (may_repeat(request) ? READ_MS : CHANGE_MS);
+    outgoing.until_ms = now_ms + (is_idempotent(request) ? READ_MS : CHANGE_MS);
     outgoing.context = forwarded;
     forwarded->number = rpc_start(forwarder->rpc, &outgoing);
     if (forwarded->number != 0) {
-        http_request_hold(request, forwarded, let_go);
+        http_request_hold(request, forwarded, on_released);
         return;
     }
     free_forwarded(forwarded);
     reject_overload(request);
 }
 
-/* --- Asking over HTTP ------------------------------------------------------------------------- */
+/* --- Forwarding over HTTP */
 
-/* A node that listens everywhere says so, and is found where its peers find it. */
+/* For a node that listens on a wildcard address, uses the host of its peer address. */
 static bool http_address(const struct member *member, char *text, size_t bytes)
 {
     struct address http, peer;
@@ -228,7 +227,8 @@ static bool forward_over_http(const struct call *call, uint64_t node)
     return true;
 }
 
-/* A node without a replica of the system group knows only who holds one, not who leads. */
+/* Allows a second hop to the system group's leader: a node without a replica of that group knows
+ * its holders, but not its leader. */
 static bool may_forward(const struct call *call, uint64_t node)
 {
     if (!http_request_is_inside(call->request))
@@ -244,11 +244,11 @@ bool routes_forward(const struct call *call, uint64_t node)
         return false;
     if (!rpc_supported(call->routes->forwarder->rpc, node))
         return forward_over_http(call, node);
-    if (http_request_body_bytes(call->request) > PASSED_BYTES_MAX) {
+    if (http_request_body_bytes(call->request) > FORWARDED_BYTES_MAX) {
         routes_refuse(call->request, 413, "body_too_large", NULL, "the body is too large");
         return true;
     }
-    ask(call, node);
+    start_rpc(call, node);
     return true;
 }
 
@@ -276,7 +276,7 @@ void routes_refuse_unknown_hunt(const struct call *call)
         routes_refuse_leaderless(call->request);
 }
 
-/* --- Answering others ------------------------------------------------------------------------- */
+/* --- Serving forwarded requests */
 
 static void answered_inside(void *context, const void *head, size_t head_bytes, const void *body,
                             size_t body_bytes)
@@ -287,7 +287,7 @@ static void answered_inside(void *context, const void *head, size_t head_bytes, 
                                                .body_bytes = body_bytes});
 }
 
-/* One, for others are waiting for the loop too. False: there is none. */
+/* Serves only one request, so as not to starve the event loop. Returns false if none is queued. */
 static bool answer_next(struct forwarder *forwarder)
 {
     const char *text;
@@ -301,8 +301,9 @@ static bool answer_next(struct forwarder *forwarder)
     return true;
 }
 
-/* As if it had just come: somebody else may lead by now, even this node. */
-static bool ask_again(struct forwarder *forwarder)
+/* Dispatches a lost request from the start, since the leader may have changed, even to this
+ * node. */
+static bool retry_next(struct forwarder *forwarder)
 {
     struct forwarded_request *forwarded = TAILQ_FIRST(&forwarder->lost);
     if (forwarded == NULL)
@@ -319,13 +320,13 @@ static bool ask_again(struct forwarder *forwarder)
     return true;
 }
 
-/* --- Links ------------------------------------------------------------------------------------ */
+/* --- Peer connections */
 
 static void on_work(void *context)
 {
     struct forwarder *forwarder = context;
     const bool answered = answer_next(forwarder);
-    if (ask_again(forwarder) || answered)
+    if (retry_next(forwarder) || answered)
         loop_timer_now(forwarder->work);
 }
 
@@ -341,7 +342,7 @@ static bool on_send(void *context, uint64_t node, const struct peer_frame *frame
     return node_send_frame(forwarder->routes->node, node, frame);
 }
 
-/* Only from who knows this start of ours: nobody else can mean an answer to us, or have one. */
+/* Accepts only frames addressed to this boot of the node; others cannot belong to a live RPC. */
 static void on_frame(void *context, const struct node_frame *frame)
 {
     const struct forwarder *forwarder = context;
@@ -353,7 +354,7 @@ static void on_frame(void *context, const struct node_frame *frame)
         node_metrics(node)->messages_dropped++;
 }
 
-static void look_at_nodes(struct forwarder *forwarder)
+static void check_peers(struct forwarder *forwarder)
 {
     struct cluster_member members[NODES_MAX];
     const struct node *node = forwarder->routes->node;
@@ -372,7 +373,7 @@ static void on_tick(void *context)
 {
     struct forwarder *forwarder = context;
     if (forwarder->ticks < NEW_TICKS || forwarder->ticks % LOOK_TICKS == 0)
-        look_at_nodes(forwarder);
+        check_peers(forwarder);
     forwarder->ticks++;
     const uint64_t now_ms = node_monotonic_us(forwarder->routes->node) / 1000;
     rpc_tick(forwarder->rpc, now_ms);
@@ -402,7 +403,7 @@ void routes_forwarder_free(struct forwarder *forwarder)
 {
     if (forwarder == NULL)
         return;
-    CHECK(TAILQ_EMPTY(&forwarder->lost)); /* the server let go of them */
+    CHECK(TAILQ_EMPTY(&forwarder->lost)); /* closing the server released them */
     loop_event_free(forwarder->tick);
     loop_event_free(forwarder->work);
     rpc_free(forwarder->rpc);

@@ -1,5 +1,5 @@
-/* Hunts whose boards are frozen: from a moment on only organisers and back ends see how it goes on,
- * until a version reveals it. */
+/* Frozen boards: from `frozen_at` on, only organisers and back ends see new results, until a later
+ * version of the hunt reveals them. */
 #include "cluster/base/hlc.h"
 #include "node/routes/auth.h"
 

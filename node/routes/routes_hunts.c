@@ -1,4 +1,4 @@
-/* Hunts: putting a new version, and reading them. */
+/* Uploading and reading hunt definitions. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,10 +15,10 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-/* Of a definition that can be read; with that many, the rest is only counted. */
+/* Maximum number of faults listed for a definition that parses. Further ones are only counted. */
 #define CHECKED_FAULTS_MAX 200
 
-/* Adds one member of `errors`; what does not apply is left out. */
+/* Appends one element of `errors`, omitting members that do not apply. */
 static bool append_fault(json_t *errors, const struct hunt_fault *fault)
 {
     json_t *error = json_object();
@@ -34,7 +34,7 @@ static bool append_fault(json_t *errors, const struct hunt_fault *fault)
     return false;
 }
 
-/* {"errors": [...]}; NULL: no memory. */
+/* Returns {"errors": [...]}, or NULL if out of memory. */
 static json_t *faults_json(const struct hunt_faults *faults)
 {
     json_t *errors = json_array();
@@ -60,7 +60,7 @@ static void refuse_faults(struct http_request *request, const struct hunt_faults
     json_decref(members);
 }
 
-/* Cancelled hunts are in no list, so they are named here. */
+/* Names the cancelled hunts, which count towards the limit but appear in no list. */
 static void explain_no_capacity(const struct system_state *system, struct definition_faults *faults)
 {
     definition_fault(faults, "hunt",
@@ -77,7 +77,7 @@ static void explain_no_capacity(const struct system_state *system, struct defini
     }
 }
 
-/* Whether this cluster could take the definition now; false, with faults: it could not. */
+/* Checks the definition against the cluster's state. Adds faults and returns false if it fails. */
 static bool check_definition(const struct call *call, const struct hunt_file *file,
                              const struct definition *definition, struct hunt_faults *faults)
 {
@@ -128,8 +128,8 @@ void routes_refuse_defined(struct http_request *request, const struct effect *de
     }
 }
 
-/* The definition of the newest active version before this one; NULL: there is none, or its text is
- * not kept any more. */
+/* Returns the definition of the newest active version before this one, or NULL if there is none or
+ * it has been discarded. */
 static const struct definition *definition_before(const struct hunt *hunt, uint32_t version)
 {
     const struct definition *before = NULL;
@@ -140,7 +140,7 @@ static const struct definition *definition_before(const struct hunt *hunt, uint3
     return before;
 }
 
-/* Claims before that are `not_open`, or judged by the version before. */
+/* Writes when the version takes effect. Earlier claims get `not_open` or the previous version. */
 static void write_start(struct json_text *text, const struct node *node, uint64_t epoch)
 {
     const struct settings *settings = system_state_settings(cluster_system(node_cluster(node)));
@@ -155,13 +155,13 @@ static void write_start(struct json_text *text, const struct node *node, uint64_
     json_text_number(text, from_us > now_us ? (from_us - now_us + 999999) / 1000000 : 0);
 }
 
-/* What a PUT has led to, with what the version adds, changes and removes, so that a file that was
- * cut short is noticed. */
+/* The result of a PUT. The response lists what the version adds, changes and removes, so that a
+ * truncated file is noticed. */
 struct outcome_of_put {
     const char *hunt;
     uint32_t version;
     uint64_t active_from_epoch;
-    const struct definition *before, *after; /* `after` is NULL where it is not kept */
+    const struct definition *before, *after; /* `after` is NULL if it was discarded */
 };
 
 static void reply_defined(struct http_request *request, const struct node *node,
@@ -216,7 +216,7 @@ static void define(const struct call *call, const struct definition *definition)
     node_define(call->routes->node, definition, decided, waiting);
 }
 
-/* What a GET answers; NULL: no memory. */
+/* Returns the body of a GET for this version, or NULL if out of memory. */
 static char *version_text(const struct call *call, const struct hunt *hunt,
                           const struct hunt_version *version)
 {
@@ -240,15 +240,15 @@ static char *version_text(const struct call *call, const struct hunt *hunt,
     return text;
 }
 
-/* The version that a GET answers; NULL: there is none. */
+/* Returns the version that a GET returns by default, or NULL. */
 static const struct hunt_version *present_version(const struct hunt *hunt)
 {
     const struct hunt_version *newest = hunt != NULL ? hunt_newest_active(hunt) : NULL;
     return newest != NULL && newest->definition != NULL ? newest : NULL;
 }
 
-/* Whoever changes what he has read is told when somebody else was faster. While a version is being
- * decided on, nobody knows yet whether he was. */
+/* Evaluates the preconditions that protect against lost updates. While another version is undecided
+ * they cannot be evaluated, so the reply is 409. */
 static bool admit_change(const struct call *call, const struct hunt *hunt)
 {
     struct http_request *request = call->request;
@@ -273,8 +273,8 @@ static bool admit_change(const struct call *call, const struct hunt *hunt)
     return may_change;
 }
 
-/* True, and answered: it is what the present version says already. A client that had no answer
- * sends the same again, and deployment tools send it each day. */
+/* Makes PUT idempotent: if the definition equals the current version, replies and returns true.
+ * Clients retry after a timeout, and deployment tools upload the same file daily. */
 static bool answer_same(const struct call *call, const struct hunt *hunt,
                         const struct definition *definition)
 {
@@ -296,16 +296,16 @@ static bool answer_same(const struct call *call, const struct hunt *hunt,
     return same;
 }
 
-/* A file that is, or was, read. */
+/* An upload and the result of parsing it. */
 struct hunt_reading {
-    struct reading reading; /* the first member */
+    struct reading reading; /* must be first */
     bool dry_run;
-    bool wants_all; /* of what a dry run has understood */
+    bool wants_all; /* include `understood` in a dry run's response */
     struct name name;
     struct hunt_file file;
-    enum status status; /* of the reading */
+    enum status status; /* of parsing */
     struct hunt_faults faults;
-    struct hunt_faults notes; /* of a dry run */
+    struct hunt_faults notes; /* from a dry run */
     struct definition *definition;
 };
 
@@ -317,7 +317,7 @@ static void read_file(struct reading *reading)
         hunt_file_note(&hunt->file, hunt->definition, &hunt->notes);
 }
 
-/* As a GET would answer it once it were put. */
+/* Writes the definition as a GET would return it after the upload. */
 static void write_understood(struct json_text *text, const struct definition *definition)
 {
     json_t *object = hunt_json(definition);
@@ -334,7 +334,7 @@ static void write_understood(struct json_text *text, const struct definition *de
     free(data);
 }
 
-/* Says what was understood, for people to compare with what they meant. */
+/* Answers a dry run with a summary that the organiser can check against their intent. */
 static void reply_checked(const struct call *call, const struct hunt_reading *reading)
 {
     const struct definition *definition = reading->definition;
@@ -356,7 +356,7 @@ static void reply_checked(const struct call *call, const struct hunt_reading *re
     routes_reply(call->request, &text);
 }
 
-/* The file has no fault. Between these looks at the hunt and its DEFINE nothing else happens. */
+/* Handles a valid file. Nothing else runs between these checks and the DEFINE proposal. */
 static void take_definition(const struct call *call, const struct hunt_reading *reading)
 {
     const struct hunt *hunt = system_state_find_hunt(
@@ -369,8 +369,8 @@ static void take_definition(const struct call *call, const struct hunt_reading *
         define(call, reading->definition);
 }
 
-/* The file is right, and too new for the cluster. */
-static void refuse_news(const struct call *call, const struct definition *definition)
+/* Rejects a valid file that needs a higher cluster level. */
+static void refuse_too_new(const struct call *call, const struct definition *definition)
 {
     const struct definition_news news = definition_news(definition);
     routes_refuse_level(call, news.field, news.what, definition_rules(definition));
@@ -381,7 +381,7 @@ static void refuse_file(const struct call *call, const struct hunt_reading *hunt
     const struct cluster *cluster = node_cluster(call->routes->node);
     if (hunt->status == STATUS_OK && hunt->faults.count == 1 &&
         definition_rules(hunt->definition) > cluster_level(cluster))
-        refuse_news(call, hunt->definition);
+        refuse_too_new(call, hunt->definition);
     else
         refuse_faults(call->request, &hunt->faults);
 }
@@ -409,7 +409,7 @@ static void free_file(struct reading *reading)
     free(hunt);
 }
 
-/* Reads the file here, or has it read. */
+/* Parses the file, on the worker thread if it is large. */
 static void open_file(const struct call *call, const struct hunt_reading *how)
 {
     struct hunt_reading *hunt = calloc(1, sizeof *hunt);
@@ -429,8 +429,8 @@ static void open_file(const struct call *call, const struct hunt_reading *how)
     free_file(&hunt->reading);
 }
 
-/* The format of the body; false, and refused: it is of another type. YAML had names long before it
- * was registered (RFC 9512), and programs go on using them. */
+/* Determines the body's format, or replies 415. Clients still use the media types that YAML had
+ * before it was registered (RFC 9512). */
 static bool take_format(const struct call *call, enum hunt_file_format *ret_format)
 {
     static const char *const yaml[] = {"application/yaml", "application/x-yaml", "text/yaml",
@@ -461,8 +461,8 @@ void routes_put_hunt(const struct call *call)
         open_file(call, &how);
 }
 
-/* The version asked for, or else the newest that is or will be active; NULL, and refused: it is
- * not there. Versions that never came to be active are not shown. */
+/* Returns the requested version, by default the newest that is or will be active. Replies with an
+ * error and returns NULL if there is none. Versions that never became active are not shown. */
 static const struct hunt_version *find_version(const struct call *call, const struct hunt *hunt)
 {
     const struct number_rule rule = {"version", 1, UINT32_MAX};
@@ -517,7 +517,7 @@ void routes_write_message(struct json_text *text, const struct hunt *hunt)
     json_text_string(text, hunt->message);
 }
 
-/* What a player's page must know before it can ask for anything else. */
+/* Writes what the player's page needs before it can make other requests. */
 static void write_frame(struct json_text *text, const struct definition *definition)
 {
     json_text_key(text, "plane");

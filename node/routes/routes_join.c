@@ -1,5 +1,4 @@
-/* Players who let themselves in, and another token for one who has lost his, or whose was stolen.
- */
+/* Self-service joining, and replacement of a lost or stolen player token. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,8 +13,8 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-/* In a second, on one node. No entrance is as wide, and a code that is guessed at this rate lasts:
- * ten letters for thousands of years, and five for seven hours. */
+/* Per node. This exceeds any real rate of arrivals, and slows guessing of the join code: ten
+ * letters last for thousands of years, and five for seven hours. */
 #define JOINS_PER_S 500
 
 static bool admit_joins(const struct call *call)
@@ -32,7 +31,7 @@ static bool admit_joins(const struct call *call)
     return false;
 }
 
-/* --- Reading ---------------------------------------------------------------------------------- */
+/* --- Parsing */
 
 struct join_request {
     char key[PLAYER_KEY_MAX + 1];
@@ -40,7 +39,7 @@ struct join_request {
     struct player_name name;
 };
 
-/* NULL: answered. */
+/* Returns a required string member, or replies 400 and returns NULL. */
 static const char *take_text(const struct call *call, const json_t *body, const char *key)
 {
     const json_t *value = json_object_get(body, key);
@@ -88,7 +87,7 @@ static bool take_members(const struct call *call, const json_t *body,
         return false;
     }
     memcpy(ret_request->key, key, strlen(key) + 1);
-    /* What can be no code is a wrong one. */
+    /* A malformed code is treated as a wrong one. */
     if (code_set(&ret_request->code, code, strlen(code)) != STATUS_OK)
         ret_request->code = (struct code){""};
     return routes_take_name(call, name, &ret_request->name);
@@ -102,9 +101,9 @@ static bool take_request(const struct call *call, struct join_request *ret_reque
     return taken;
 }
 
-/* --- Answering -------------------------------------------------------------------------------- */
+/* --- Responses */
 
-/* False: the hunt or the secret is gone. */
+/* Returns false if the hunt or the cluster's secret is gone. */
 static bool write_token(struct json_text *text, const struct waiting *waiting, uint16_t generation)
 {
     const struct call call = {.routes = waiting->routes, .request = waiting->request};
@@ -135,7 +134,7 @@ static void reply_entered(const struct waiting *waiting, const struct player_com
     json_text_key(&text, "last_seq");
     json_text_quoted(&text, done->last_seq);
     json_text_object_end(&text);
-    CHECK(written); /* neither goes within a turn */
+    CHECK(written); /* neither can disappear within a turn */
     routes_reply(waiting->request, &text);
 }
 
@@ -172,9 +171,10 @@ static void entered(void *context, const struct query_reply *reply)
     free(waiting);
 }
 
-/* --- Requests --------------------------------------------------------------------------------- */
+/* --- Joining */
 
-/* The hunt's entrance, with the right code; NULL: answered. */
+/* Implements ACCESS_JOIN_CODE. Returns the token keys, or replies with an error and returns
+ * NULL. */
 static const struct player_keys *open_entrance(const struct call *call, const struct hunt *hunt,
                                                const struct code *code)
 {
@@ -219,7 +219,7 @@ void routes_join_hunt(const struct call *call)
     node_player_command(call->routes->node, &command, entered, waiting);
 }
 
-/* --- Another token ---------------------------------------------------------------------------- */
+/* --- Replacing a token */
 
 static void reply_renewed(const struct waiting *waiting, const struct player_command_result *done)
 {

@@ -1,5 +1,5 @@
-/* The cluster's level (cluster/step/nodes/level.c): what it is, what the next one waits for, and
- * what an operator wants of it. Any node takes an order, and tells the others. */
+/* The cluster's level (cluster/step/nodes/level.c): its status, and the commands to hold, release
+ * and raise it. Any node accepts a command and propagates it to the others. */
 #include <stdio.h>
 #include <string.h>
 
@@ -10,7 +10,7 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-/* A year: who wants longer leaves the minutes out. */
+/* One year. To hold for longer, omit `minutes`. */
 #define HOLD_MINUTES_MAX 525600
 
 static const char *wait_name(enum level_waits waits)
@@ -161,7 +161,7 @@ void routes_hold_level(const struct call *call)
                        });
 }
 
-/* A member by its name; NULL: there is none. */
+/* Returns the member with this name, or NULL. */
 static const struct cluster_member *find_member(const struct cluster_member *members,
                                                 uint32_t count, const char *name, size_t length)
 {
@@ -172,8 +172,8 @@ static const struct cluster_member *find_member(const struct cluster_member *mem
     return NULL;
 }
 
-/* Names with commas between them; false: one was refused. Only who is away is left out: the level
- * would shut out a node that still serves players. */
+/* Parses a comma-separated list of node names; replies and returns false on error. Running nodes
+ * cannot be listed, because the new level would shut out a node that still serves players. */
 static bool take_without(const struct call *call, const char *names, struct level_command *command)
 {
     struct cluster_member members[NODES_MAX];

@@ -1,4 +1,4 @@
-/* Results for who runs a hunt: who plays, and who claimed a treasure, page by page. */
+/* Paginated lists for organisers and back ends: a hunt's players, and a treasure's finders. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,7 +9,7 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-/* Nobody but who asked may keep it. */
+/* Shared caches must not store these lists. */
 #define CACHE_PRIVATE "private, no-cache"
 
 static void write_player(struct json_text *text, const struct hunt *hunt,
@@ -121,7 +121,7 @@ static void list_read(void *context, const struct query_reply *reply)
     free(waiting);
 }
 
-/* Where the list is to go on, if that is said. */
+/* Parses the optional `cursor`. */
 static bool take_cursor(const struct call *call, uint16_t treasure, struct query *query)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
@@ -171,7 +171,7 @@ void routes_get_players(const struct call *call)
     ask(call, &query, LIST_CURSOR_PLAYERS);
 }
 
-/* False, and refused: no version of the hunt has it. */
+/* Looks up the path's treasure. Replies and returns false if no version of the hunt has it. */
 static bool find_treasure(const struct call *call, const struct hunt *hunt, uint16_t *ret_number)
 {
     const char *text = call->path->segments[4];

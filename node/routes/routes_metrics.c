@@ -1,6 +1,8 @@
-/* GET /metrics: everything that this node counts and measures, on one page. The numbers are read
- * while nothing else runs, so they belong to one moment, and in less than a millisecond. No label
- * has more values than are written down here: nothing grows with players, hunts or ranges. */
+/* GET /metrics, in the Prometheus text format.
+ *
+ * The values are read on the event loop in under a millisecond, so they are mutually consistent.
+ * Every label has a fixed set of values: cardinality does not grow with players, hunts or ranges.
+ * docs/metrics.md is generated from this output. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -17,7 +19,7 @@
 #include "node/store/store.h"
 #include "node/turn/metrics.h"
 
-/* The page, and whom it is about. */
+/* The output buffer and the sources of the values. */
 struct metrics_response {
     struct metrics_text *text;
     const struct call *call;
@@ -138,7 +140,7 @@ static void write_feeds(const struct metrics_response *page)
     const struct feeds_measures feeds = feeds_measure(page->call->routes->feeds);
     gauge(page, "cairn_event_streams", feeds.streams, "Readers who follow events on a stream.");
     gauge(page, "cairn_event_waiters", feeds.waiters, "Requests that wait for events.");
-    counter(page, "cairn_events_told_total", feeds.told,
+    counter(page, "cairn_events_told_total", feeds.published,
             "Events told on streams, once for all who read them live.");
     counter(page, "cairn_event_streams_cut_total", feeds.cut,
             "Streams that were cut off, because their readers did not take what they were sent.");
@@ -161,7 +163,7 @@ static void write_queues(const struct metrics_response *page)
           "Actions of ranges that other nodes lead, on their way there and back.");
 }
 
-/* Why messages of other nodes were not taken, or not for what they said. */
+/* Incoming peer messages that were rejected. */
 static void write_refused(const struct metrics_response *page, const struct peers_measures *peers)
 {
     metrics_text_family(page->text, "cairn_peer_messages_refused_total", METRICS_COUNTER,
@@ -176,7 +178,7 @@ static void write_refused(const struct metrics_response *page, const struct peer
             "Pieces of good messages that say nothing this node understands.");
 }
 
-/* What was to go to other nodes and did not. */
+/* Outgoing peer messages that were dropped. */
 static void write_dropped(const struct metrics_response *page, const struct peers_measures *peers)
 {
     const struct metrics_label full = {"reason", "full"};
@@ -239,7 +241,7 @@ static void write_members(const struct metrics_response *page)
           "Other members whose clocks are far from this one.");
 }
 
-/* What /readyz warns of, as numbers. */
+/* The warnings of /readyz, as gauges. */
 static void write_health(const struct metrics_response *page)
 {
     struct cluster_health health;
@@ -265,7 +267,7 @@ static void write_health(const struct metrics_response *page)
                   "How far this node's clock may be off, as awards say it.");
 }
 
-/* How far the cluster is from what it should be. */
+/* Rebalancing and availability of ranges. */
 static void write_moves(const struct metrics_response *page, const struct settings *settings)
 {
     const struct cluster *cluster = node_cluster(page->node);
@@ -298,7 +300,7 @@ static void write_moves(const struct metrics_response *page, const struct settin
             "Replicas that were placed since the cluster was founded: one more with each move.");
 }
 
-/* 1 for what the next level waits for, if there is one. */
+/* The cluster's level, and what the next level is waiting for. */
 static void write_level(const struct metrics_response *page)
 {
     static const char *const names[] = {"nodes", "operator", "rest", "marks"};
@@ -317,7 +319,7 @@ static void write_level(const struct metrics_response *page)
     }
 }
 
-/* Epochs by this node's clock: how far the boards and the settling are behind. */
+/* Epochs by this node's clock, and the lag of boards and settlement. */
 static void write_epochs(const struct metrics_response *page, const struct settings *settings)
 {
     const struct cluster *cluster = node_cluster(page->node);
@@ -346,7 +348,7 @@ static void write_epochs(const struct metrics_response *page, const struct setti
           "Epochs that are over and not settled in all ranges.");
 }
 
-/* This node's replicas, together. */
+/* Totals over this node's replicas. */
 struct routes_metrics_share {
     uint64_t replicas, led, applied, players, receipts, pending;
 };
@@ -441,7 +443,7 @@ static void write_disk(const struct metrics_response *page)
               "From a snapshot's first byte to its being durable.");
 }
 
-/* Zeros where there is none. */
+/* All zero if no archive is configured. */
 static void write_archive(const struct metrics_response *page)
 {
     struct archive_measures archive = {0};
@@ -455,7 +457,7 @@ static void write_archive(const struct metrics_response *page)
           "1 while the archive cannot be written, else 0.");
 }
 
-/* Memory of the core that no engine and no board has. */
+/* Memory of the core outside the engines and boards. */
 static void write_pools(const struct metrics_response *page)
 {
     struct cluster_memory memory;

@@ -1,5 +1,5 @@
-/* What players are called, and erasing them. Any node takes it, and the core brings it to the
- * player's range. */
+/* Naming and erasing players. Any node accepts these player commands, and the core routes them to
+ * the player's range. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,7 +26,7 @@ void routes_refuse_player_command(struct http_request *request, enum status stat
     }
 }
 
-/* --- Reading ---------------------------------------------------------------------------------- */
+/* --- Parsing */
 
 bool routes_take_name(const struct call *call, const char *text, struct player_name *ret_name)
 {
@@ -39,7 +39,7 @@ bool routes_take_name(const struct call *call, const char *text, struct player_n
     return status == STATUS_OK;
 }
 
-/* `{"name":"Anna"}`, and nothing else. */
+/* Accepts exactly `{"name":"Anna"}`. */
 static bool take_member(const struct call *call, const json_t *body, struct player_name *ret_name)
 {
     const char *key;
@@ -69,7 +69,7 @@ static bool take_name(const struct call *call, struct player_name *ret_name)
     return taken;
 }
 
-/* --- Answering -------------------------------------------------------------------------------- */
+/* --- Naming */
 
 struct naming {
     struct waiting *waiting;
@@ -88,7 +88,7 @@ static void reply_named(const struct naming *naming)
     routes_reply(naming->waiting->request, &text);
 }
 
-/* His range may not have heard of a new hunt yet. */
+/* The player's range may not know a new hunt yet. */
 static void named(void *context, const struct query_reply *reply)
 {
     struct naming *naming = context;
@@ -156,7 +156,7 @@ void routes_put_name(const struct call *call)
 
 /* --- Erasing ---------------------------------------------------------------------------------- */
 
-/* Whoever is unknown is as good as erased, so the same request has the same answer. */
+/* An unknown player counts as erased, which makes the request idempotent. */
 static void erased(void *context, const struct query_reply *reply)
 {
     struct waiting *waiting = context;
@@ -180,8 +180,8 @@ static void erased(void *context, const struct query_reply *reply)
     free(waiting);
 }
 
-/* Chance, with the marks of such a UUID (RFC 9562, version 4), and in the same range: whoever looks
- * for the one who took his place finds him. As many tries as there are ranges, on average. */
+/* Draws a random version 4 UUID (RFC 9562) in the same range, so that lookups of the replacement id
+ * reach the player's data. Takes as many tries as there are ranges, on average. */
 static struct player_id draw_other(const struct player_id *player, uint32_t ranges)
 {
     const uint32_t range = hash_range(hash_player(player), ranges);

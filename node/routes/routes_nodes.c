@@ -1,6 +1,5 @@
-/* What operators want of the cluster's nodes: that one drains, that it does not, that a dead one is
- * removed. The system group's leader decides (cluster/step/nodes/member_states.c); others pass it
- * on. */
+/* Node commands: drain, undrain, and remove a dead node. The system group's leader decides
+ * (cluster/step/nodes/member_states.c), and other nodes forward to it. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,7 +29,8 @@ static void refuse_unknown(struct http_request *request)
     routes_refuse(request, 404, "unknown_node", "name", "the cluster has no such node");
 }
 
-/* An administrator asks, without a body, and names a node; false: he was refused. */
+/* Parses the path's node name. Replies and returns false if it is invalid, if there is a body, or
+ * if this node is not in a cluster yet. */
 static bool take_node(const struct call *call, struct name *ret_name)
 {
     const char *text = call->path->segments[3];
@@ -42,7 +42,7 @@ static bool take_node(const struct call *call, struct name *ret_name)
     return routes_body_is_empty(call) && routes_settings(call) != NULL;
 }
 
-/* --- What came of it -------------------------------------------------------------------------- */
+/* --- Responses */
 
 static void refuse_few(const struct waiting *waiting)
 {
@@ -86,7 +86,7 @@ static void refuse(const struct waiting *waiting, enum status status)
 {
     switch (status) {
     case STATUS_NOT_FOUND:
-    case STATUS_INVALID: /* it was removed just now */
+    case STATUS_INVALID: /* removed a moment ago */
         refuse_unknown(waiting->request);
         return;
     case STATUS_CONFLICT:
@@ -145,9 +145,9 @@ static void decided(void *context, const struct effect *defined)
     free(waiting);
 }
 
-/* --- Orders ----------------------------------------------------------------------------------- */
+/* --- Handlers */
 
-/* Its only node has nobody to take over; and it is alive, since it answers. */
+/* The only node cannot be drained, since no other can take over, or removed, since it is alive. */
 static bool refuse_only(const struct call *call, enum member_state member_state)
 {
     if (member_state == MEMBER_STATE_FULL || system_state_members(system_of(call->routes)) > 1)

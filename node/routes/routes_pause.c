@@ -1,5 +1,5 @@
-/* What an organiser does with a whole hunt: pause it, and let it go on. The system group logs it,
- * so another node may answer. */
+/* Hunt commands: pause, resume, set the message, and delete. They are proposed to the system group,
+ * so they may be forwarded to its leader. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,7 +14,7 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-/* Of `reason` and `by`. */
+/* Limit for `reason` and `by`. */
 #define TEXT_BYTES_MAX 200
 
 bool routes_hunt_paused(const struct call *call, const struct hunt *hunt)
@@ -25,20 +25,20 @@ bool routes_hunt_paused(const struct call *call, const struct hunt *hunt)
     return hunt_paused(hunt, routes_present_epoch(call->routes, settings));
 }
 
-/* --- Reading ---------------------------------------------------------------------------------- */
+/* --- Parsing */
 
-/* Why it is done, and who says so: both for those who read the log. */
+/* The reason for a pause and its author, both for the log. */
 struct pause_body {
-    const char *reason, *by; /* NULL: not said */
+    const char *reason, *by; /* NULL if absent */
     json_t *body;
 };
 
-/* Texts for people, short enough; false: refused. */
-static bool take_said(const struct call *call, struct pause_body *said)
+/* Validates `reason` and `by`. Replies and returns false on error. */
+static bool take_note(const struct call *call, struct pause_body *note)
 {
     const char *key;
     json_t *value;
-    json_object_foreach(said->body, key, value)
+    json_object_foreach(note->body, key, value)
     {
         const bool reason = strcmp(key, "reason") == 0;
         const char *text = json_string_value(value);
@@ -49,7 +49,7 @@ static bool take_said(const struct call *call, struct pause_body *said)
         else if (strlen(text) > TEXT_BYTES_MAX || strlen(text) != json_string_length(value))
             routes_refuse(call->request, 422, "out_of_range", key, "has at most 200 bytes");
         else {
-            *(reason ? &said->reason : &said->by) = text;
+            *(reason ? &note->reason : &note->by) = text;
             continue;
         }
         return false;
@@ -57,14 +57,14 @@ static bool take_said(const struct call *call, struct pause_body *said)
     return true;
 }
 
-/* The body may be left out. What it has is to be freed in any case. */
-static bool read_said(const struct call *call, struct pause_body *ret_said)
+/* Parses the optional body. The caller releases its `body`, even on failure. */
+static bool read_note(const struct call *call, struct pause_body *ret_note)
 {
-    *ret_said = (struct pause_body){0};
+    *ret_note = (struct pause_body){0};
     if (http_request_body_bytes(call->request) == 0)
         return true;
-    ret_said->body = routes_take_object(call);
-    return ret_said->body != NULL && take_said(call, ret_said);
+    ret_note->body = routes_take_object(call);
+    return ret_note->body != NULL && take_note(call, ret_note);
 }
 
 static void put_text(struct writer *writer, const char *text)
@@ -74,7 +74,7 @@ static void put_text(struct writer *writer, const char *text)
     put_bytes(writer, text != NULL ? text : "", length);
 }
 
-/* --- Answering -------------------------------------------------------------------------------- */
+/* --- Responses */
 
 static void begin_reply(struct json_text *text, const struct hunt *hunt, bool paused)
 {
@@ -85,7 +85,7 @@ static void begin_reply(struct json_text *text, const struct hunt *hunt, bool pa
     json_text_string(text, paused ? "paused" : "open");
 }
 
-/* A version that resumes the hunt, or did: the newest one. */
+/* Replies with the newest version, which resumes the hunt or has already done so. */
 static void reply_resumed(const struct call *call, const struct hunt *hunt)
 {
     const struct settings *settings =
@@ -130,7 +130,7 @@ static void paused(void *context, const struct effect *defined)
     free(waiting);
 }
 
-/* Somebody else may have been faster. */
+/* STATUS_INVALID means that another request resumed the hunt first. */
 static void resumed(void *context, const struct effect *defined)
 {
     struct waiting *waiting = context;
@@ -143,9 +143,10 @@ static void resumed(void *context, const struct effect *defined)
     free(waiting);
 }
 
-/* --- Orders ----------------------------------------------------------------------------------- */
+/* --- Pausing and resuming */
 
-/* An administrator's order for a hunt that is there, on the node that takes it. NULL: answered. */
+/* Returns the path's hunt if this node should propose the command. Otherwise answers or forwards
+ * the request and returns NULL. */
 static const struct hunt *take_hunt(const struct call *call)
 {
     const struct hunt *hunt = routes_path_hunt(call);
@@ -153,7 +154,7 @@ static const struct hunt *take_hunt(const struct call *call)
         return NULL;
     if (hunt_newest_active(hunt) != NULL)
         return routes_admit_growth(call) ? hunt : NULL;
-    /* A node that has just started may not have read so far. */
+    /* A node that has just started may not have replayed that far. */
     if (cluster_system_read(node_cluster(call->routes->node)))
         routes_refuse(call->request, 409, "conflict", NULL,
                       "its first version is being decided on");
@@ -178,27 +179,27 @@ void routes_pause_hunt(const struct call *call)
 {
     const struct hunt *hunt = take_hunt(call);
     uint8_t logged[2 * (1 + TEXT_BYTES_MAX)];
-    struct pause_body said;
+    struct pause_body note;
     if (hunt == NULL)
         return;
-    if (read_said(call, &said)) {
+    if (read_note(call, &note)) {
         struct writer writer;
         writer_init(&writer, logged, sizeof logged);
-        put_text(&writer, said.reason);
-        put_text(&writer, said.by);
+        put_text(&writer, note.reason);
+        put_text(&writer, note.by);
         CHECK(writer_ok(&writer));
         log_write(LOG_LEVEL_INFO, "a hunt is to be paused",
                   LOG_FIELDS(log_text("hunt", hunt->name.text),
-                             log_text("reason", said.reason != NULL ? said.reason : ""),
-                             log_text("by", said.by != NULL ? said.by : "")));
+                             log_text("reason", note.reason != NULL ? note.reason : ""),
+                             log_text("by", note.by != NULL ? note.by : "")));
         const struct hunt_command given = {
             .kind = HUNT_PAUSE, .text = logged, .text_bytes = writer.used};
         command(call, hunt, &given, paused);
     }
-    json_decref(said.body);
+    json_decref(note.body);
 }
 
-/* What is not paused any more stays as it is: whoever had no answer asks again. */
+/* Idempotent: resuming a hunt that is not paused changes nothing. */
 void routes_resume_hunt(const struct call *call)
 {
     struct hunt_command given = {.kind = HUNT_RESUME};
@@ -230,7 +231,7 @@ static void reply_message(const struct waiting *waiting)
     routes_reply(waiting->request, &text);
 }
 
-static void told(void *context, const struct effect *defined)
+static void message_set(void *context, const struct effect *defined)
 {
     struct waiting *waiting = context;
     if (waiting->request != NULL && defined->defined.status == STATUS_OK)
@@ -240,8 +241,7 @@ static void told(void *context, const struct effect *defined)
     free(waiting);
 }
 
-/* {"text": "..."}: what is to be told; NULL, and refused: something else. It belongs to the body.
- */
+/* Returns the `text` member, which `body` owns, or replies with an error and returns NULL. */
 static const char *find_text(const struct call *call, const json_t *body)
 {
     const json_t *value = json_object_get(body, "text");
@@ -271,7 +271,7 @@ void routes_put_message(const struct call *call)
         command(call, hunt,
                 &(struct hunt_command){
                     .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = strlen(text)},
-                told);
+                message_set);
     json_decref(body);
 }
 
@@ -279,7 +279,7 @@ void routes_delete_message(const struct call *call)
 {
     const struct hunt *hunt = take_hunt(call);
     if (hunt != NULL)
-        command(call, hunt, &(struct hunt_command){.kind = HUNT_TELL}, told);
+        command(call, hunt, &(struct hunt_command){.kind = HUNT_TELL}, message_set);
 }
 
 /* --- Deleting --------------------------------------------------------------------------------- */

@@ -1,4 +1,4 @@
-/* A player's page: what he has, and what is open to him now. */
+/* A player's page: their score, their finds, and the treasures that are open to them. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -25,7 +25,7 @@ static void write_place(struct json_text *text, enum plane plane, const struct t
     json_text_number(text, treasure->radius);
 }
 
-/* Of a locked one the place is not told, even where it is shown to those who unlocked it. */
+/* The position of a locked treasure is withheld, even if it is `shown` once unlocked. */
 static void write_open_one(struct json_text *text, enum plane plane,
                            const struct treasure *treasure, const struct open_treasure *open)
 {
@@ -62,7 +62,7 @@ static void write_open_list(struct json_text *text, const struct definition *def
     }
 }
 
-/* What is open, and then what lacks reactions only. */
+/* Lists the open treasures, then those that lack only reactions. */
 static void write_open(struct json_text *text, const struct player_answer *answer)
 {
     const struct player_page *page = &answer->page;

@@ -1,6 +1,6 @@
-/* What a hunt proves: the winners of its limited treasures as a list that only grows (proofs.h),
- * and a player's receipt, both signed (proto/proof_note.h). They are put together when somebody
- * asks, of what the ranges keep anyway, so no claim costs more for it. */
+/* Signed proofs (proto/proof_note.h): a hunt's append-only list of winners (proofs.h), and players'
+ * receipts. Both are built on demand from data that the ranges keep anyway, so they add no cost to
+ * claims. */
 #include <string.h>
 
 #include "cluster/base/hash.h"
@@ -14,7 +14,7 @@
 
 /* --- Name and keys ---------------------------------------------------------------------------- */
 
-/* Of this hunt. False: nothing can have been won. */
+/* Builds the name of the hunt's proofs. Returns false if the hunt has not begun. */
 static bool name_proof(const struct routes *routes, const struct hunt *hunt,
                        struct proof_name *ret_name)
 {
@@ -26,7 +26,7 @@ static bool name_proof(const struct routes *routes, const struct hunt *hunt,
     return true;
 }
 
-/* NULL: the request is answered. */
+/* Returns the signing keys and the proof's name, or replies with an error and returns NULL. */
 static const struct proof_keys *open_proof(const struct call *call, const struct hunt *hunt,
                                            struct proof_name *ret_name)
 {
@@ -80,20 +80,20 @@ void routes_get_proof_key(const struct call *call)
 void routes_get_proof(const struct call *call)
 {
     const struct hunt *hunt = routes_path_hunt(call);
-    struct proof_wish wish = {0};
-    if (hunt == NULL || open_proof(call, hunt, &wish.name) == NULL || routes_forward_to_owner(call))
+    struct proof_list_key key = {0};
+    if (hunt == NULL || open_proof(call, hunt, &key.name) == NULL || routes_forward_to_owner(call))
         return;
-    wish.hunt = hunt->number;
-    /* What is known of a frozen hunt is what its last board counts, as with awards. */
+    key.hunt = hunt->number;
+    /* As with awards, a frozen hunt shows only what its last public board counts. */
     uint64_t last;
     if (routes_frozen_since(call, hunt) != 0 && routes_frozen(call, hunt, &last)) {
-        wish.frozen = true;
-        wish.epoch = last > 0 ? last - 1 : 0;
+        key.frozen = true;
+        key.epoch = last > 0 ? last - 1 : 0;
     }
-    proofs_answer(call->routes->proofs, &wish, call->request);
+    proofs_answer(call->routes->proofs, &key, call->request);
 }
 
-/* --- A receipt -------------------------------------------------------------------------------- */
+/* --- Receipts */
 
 static bool is_provable(const struct result *result, enum proof_word *ret_word)
 {
@@ -130,7 +130,7 @@ bool routes_reply_signed(const struct waiting *waiting, const struct result *res
         !name_proof(waiting->routes, hunt, &name))
         return false;
     entry.line.treasure = hunt->names.names[result->treasure];
-    /* As in the list: the id of one who was erased is another one than he won with. */
+    /* As in the list, an erased player keeps the tag of the id with which they won. */
     struct player_id tag = result->player;
     entry.open = !cluster_player_tag(cluster, hunt->number, &result->player, &tag);
     memcpy(entry.line.tag, tag.bytes, sizeof entry.line.tag);

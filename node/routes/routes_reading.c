@@ -1,10 +1,10 @@
-/* Large bodies are read on a thread of their own: what one takes, everybody else would wait for. */
+/* Parsing of large bodies on a worker thread, so that they do not block the event loop. */
 #include "cluster/base/check.h"
 #include "node/routes/routes.h"
 #include "node/routes/reply.h"
 #include "node/turn/metrics.h"
 
-/* So many large bodies may wait. */
+/* Maximum number of queued large bodies. */
 #define WAITING_MAX 32
 
 static void work(void *context)
@@ -26,17 +26,17 @@ static void done(void *context)
     http_request_take_back(reading->request);
     const struct call call = {
         .routes = reading->routes, .request = reading->request, .path = &path};
-    /* It could be split before. */
+    /* The dispatcher has already parsed this path. */
     const enum status status = http_path_segments(&path, http_request_path(reading->request));
     CHECK(status == STATUS_OK);
     reading->take(&call, reading);
 }
 
-/* The server is closed. */
-static void let_go(void *state)
+/* Called when the server closes. */
+static void on_released(void *state)
 {
     struct reading *reading = state;
-    body_reader_call_off(reading->routes->body_reader, &reading->job);
+    body_reader_cancel(reading->routes->body_reader, &reading->job);
 }
 
 void routes_read_large(const struct call *call, struct reading *reading)
@@ -51,7 +51,7 @@ void routes_read_large(const struct call *call, struct reading *reading)
     reading->routes = call->routes;
     reading->request = call->request;
     reading->job = (struct body_job){.work = work, .done = done, .drop = drop, .context = reading};
-    http_request_hold(call->request, reading, let_go);
+    http_request_hold(call->request, reading, on_released);
     body_reader_run(reader, &reading->job);
 }
 

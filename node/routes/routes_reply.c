@@ -1,4 +1,4 @@
-/* How a GET is answered: with a tag, coded or not, or with 304. */
+/* Responses: ETags, gzip and conditional requests; problems; shared JSON members. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,14 +10,14 @@
 #include "node/http/gzip.h"
 #include "node/routes/reply.h"
 
-/* Smaller bodies fit into one packet with their head, coded or not. */
+/* A smaller body fits in one packet with its head, compressed or not. */
 #define GZIP_BYTES_MIN 1024
 
-/* 16 digits, a suffix, quotes and a zero. */
+/* 16 hex digits, a suffix, quotes and a NUL. */
 #define TAG_BYTES 32
 
-/* The plain body and the gzipped one are different representations, and have tags of their own: a
- * strong tag stands for the same bytes (RFC 9110 8.8.3.3). */
+/* The plain and gzipped bodies are different representations, so each has its own strong ETag (RFC
+ * 9110 8.8.3.3). */
 struct tags {
     char plain[TAG_BYTES];
     char gzip[TAG_BYTES];
@@ -29,10 +29,10 @@ static void write_tags(struct tags *tags, uint64_t digest)
     (void)snprintf(tags->gzip, TAG_BYTES, "\"%016llx-gzip\"", (unsigned long long)digest);
 }
 
-/* Whether weak tags in a list count too: for If-None-Match (RFC 9110 13.1.2), not for If-Match. */
+/* Weak ETags match for If-None-Match (RFC 9110 13.1.2), but not for If-Match. */
 enum compare { STRONGLY, WEAKLY };
 
-/* No tag of ours holds a comma. */
+/* Our ETags contain no commas, so the list can be split at them. */
 static bool list_has(const char *list, const char *tag, enum compare compare)
 {
     const size_t length = strlen(tag);
@@ -48,8 +48,8 @@ static bool list_has(const char *list, const char *tag, enum compare compare)
     return false;
 }
 
-/* The tag of what the client has already and may be told to use; NULL: it has nothing that helps. A
- * plain body helps everybody, a gzipped one those who still take gzip. */
+/* Returns the ETag of a usable representation that the client has cached, or NULL. A plain body is
+ * always usable, and a gzipped one only if the client still accepts gzip. */
 static const char *find_had(struct http_request *request, const struct tags *tags, bool gzip)
 {
     const char *list = http_request_header(request, "If-None-Match");
@@ -118,7 +118,7 @@ static void send(struct http_request *request, const struct routes_body *body,
                                               .shared = body->shared});
 }
 
-/* Without memory for it the body goes out as it is, under its own tag. */
+/* If compression runs out of memory, sends the plain body with its own ETag. */
 static void send_gzip(struct http_request *request, const struct routes_body *body,
                       const struct tags *tags, struct headers *headers)
 {

@@ -1,12 +1,11 @@
-/* The pages for browsers, /play/{hunt} and others, and under /pages/ what they are made of.
+/* The web pages (/play/{hunt} and others), and their assets under /pages/.
  *
- * All files of a release have one tag, over all of them and the policy they come with. A browser
- * asks each time whether it still has the right ones, so an upgrade reaches it at once, and a page
- * that keeps its files (play-worker.js) sees by one tag whether they belong together, whichever
- * nodes they came from.
+ * All files share one ETag, computed over all of them and the security policy. Browsers revalidate
+ * on each use, so an upgrade takes effect at once. The service worker (play-worker.js) uses the
+ * ETag to check that its cached files belong together, whichever nodes served them.
  *
- * The policy (Content Security Policy Level 3) lets a page load and ask nothing but its own node
- * and those that members name as `http.public`, and run no script but our files. */
+ * The Content Security Policy (Level 3) lets a page run only our scripts, and connect only to its
+ * own node and to the members' `http.public` addresses. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,13 +17,13 @@
 #include "node/routes/table.h"
 #include "node/routes/site.h"
 
-/* The only one that may look after pages which do not lie beside it. */
+/* The only script that may control pages outside its own directory. */
 #define WORKER       "play-worker.js"
 #define WORKER_SCOPE "/play/"
 
 struct packed {
     void *data;
-    size_t bytes; /* 0: there was no memory for it */
+    size_t bytes; /* 0 if compression ran out of memory */
 };
 
 struct site {
@@ -58,12 +57,12 @@ void site_free(struct site *site)
     free(site);
 }
 
-/* --- Which file ------------------------------------------------------------------------------- */
+/* --- File lookup */
 
-/* What people open. */
+/* The entry pages. */
 static const struct site_page {
-    const char *name; /* the path's first segment; "": it has none */
-    bool of_hunt;     /* whose id is the second one */
+    const char *name; /* the path's first segment; "" for the root */
+    bool of_hunt;     /* the second segment is a hunt id */
     const char *file;
 } pages[] = {
     {"", false, "index.html"},
@@ -84,7 +83,7 @@ static const char *find_page(const struct http_path *path)
     return NULL;
 }
 
-/* "vendor/preact.js" is the segments "vendor" and "preact.js", behind "pages". */
+/* Matches "vendor/preact.js" against the segments "pages", "vendor" and "preact.js". */
 static bool is_file(const struct http_path *path, const char *file)
 {
     for (size_t i = 1; i < path->count; i++) {
@@ -99,7 +98,7 @@ static bool is_file(const struct http_path *path, const char *file)
     return path->count > 1;
 }
 
-/* site_files_count: there is none. */
+/* Returns the file's index, or site_files_count if there is none. */
 static size_t find_file(const struct http_path *path)
 {
     const char *page = find_page(path);
@@ -131,7 +130,7 @@ static const char *type_of(const char *path)
     return "text/plain; charset=utf-8";
 }
 
-/* --- Whom a page may ask ---------------------------------------------------------------------- */
+/* --- Content Security Policy and CORS */
 
 #define POLICY                                                                                     \
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "              \
@@ -139,7 +138,7 @@ static const char *type_of(const char *path)
     "frame-ancestors 'none'; connect-src 'self'"
 #define POLICY_BYTES (sizeof POLICY + (size_t)NODES_MAX * (1 + ADDRESS_LENGTH_MAX))
 
-/* Another node says it of itself: nothing in it may begin another rule of the policy. */
+/* The address comes from another node, so it must not be able to inject a policy directive. */
 static bool is_plain(const char *address)
 {
     return address[0] != '\0' &&
@@ -175,7 +174,7 @@ void routes_share_with_nodes(struct routes *routes, struct http_server *server)
     http_server_share(server, is_of_node, routes);
 }
 
-/* --- Answering -------------------------------------------------------------------------------- */
+/* --- Handler */
 
 void routes_get_site(const struct call *call)
 {

@@ -1,5 +1,5 @@
-/* GET /v1/hunts/{hunt}/events, followed as they happen: as a stream (Server-Sent Events), and what
- * the feeds (node/feed/) need to know of the cluster. */
+/* GET /v1/hunts/{hunt}/events as a Server-Sent Events stream, and the callbacks that connect the
+ * feeds (node/feed/) to the cluster. */
 #include <string.h>
 
 #include "node/base/loop.h"
@@ -12,12 +12,12 @@
 
 #define STREAM_TYPE "text/event-stream"
 
-/* Readers come back when others have left; there may be none to leave. */
+/* Retry-After when the reader limit is reached. Capacity returns only when other readers leave. */
 #define OVERLOAD_RETRY_S 5
 
-/* --- What feeds ask --------------------------------------------------------------------------- */
+/* --- Callbacks of the feeds */
 
-/* Whether this node holds all ranges, and a number that rises when one of them gets on. */
+/* Sets whether this node holds all ranges, and a counter that rises when any of them advances. */
 static void look_at_ranges(const struct cluster *cluster, struct feed_hunt *hunt)
 {
     hunt->whole = true;
@@ -52,7 +52,7 @@ static void write_state(void *context, uint16_t number, enum event_view view,
     const struct routes *routes = context;
     const struct system_state *system = cluster_system(node_cluster(routes->node));
     const struct hunt *hunt = system_state_hunt(system, number);
-    (void)view; /* how a hunt stands is no secret */
+    (void)view; /* the hunt's state is public */
     json_text_object(text);
     json_text_key(text, "type");
     json_text_string(text, "state");
@@ -103,7 +103,8 @@ void routes_refuse_reader(struct http_request *request)
                                               .retry_after_s = OVERLOAD_RETRY_S});
 }
 
-/* It was put a moment ago, at another node: pages come from there, but no stream can. */
+/* A hunt that was just created through another node is not known here yet. Requests for pages are
+ * forwarded in that case, but streams cannot be. */
 bool routes_knows_streamed(const struct call *call)
 {
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
@@ -115,20 +116,21 @@ bool routes_knows_streamed(const struct call *call)
     return false;
 }
 
-/* Each reader gets his own, now: caches and proxies are to keep out of it. */
+/* A stream is live and specific to its reader, so caches and proxies must not store or buffer
+ * it. */
 static const struct http_header headers[] = {{"Cache-Control", "no-store"},
                                              {"Vary", "Accept-Encoding, Accept"},
                                              {"X-Accel-Buffering", "no"}};
 
-void routes_stream_events(const struct call *call, const struct events_wish *wish)
+void routes_stream_events(const struct call *call, const struct events_request *wanted)
 {
     const struct http_answer answer = {.status = 200,
                                        .content_type = STREAM_TYPE,
                                        .headers = headers,
                                        .headers_count = sizeof headers / sizeof headers[0]};
-    struct event_positions told;
+    struct event_positions positions;
     struct http_stream stream;
-    if (!feeds_admit(call->routes->feeds, wish->access.view)) {
+    if (!feeds_admit(call->routes->feeds, wanted->access.view)) {
         routes_refuse_reader(call->request);
         return;
     }
@@ -136,12 +138,12 @@ void routes_stream_events(const struct call *call, const struct events_wish *wis
         http_reply(call->request, &answer);
         return;
     }
-    event_cursor_positions(&wish->cursor, &told);
-    const struct feed_wish followed = {.hunt = wish->hunt,
-                                       .view = wish->access.view,
-                                       .types = wish->types,
-                                       .newest = wish->newest ? wish->limit : 0,
-                                       .told = &told};
+    event_cursor_positions(&wanted->cursor, &positions);
+    const struct feed_subscription followed = {.hunt = wanted->hunt,
+                                               .view = wanted->access.view,
+                                               .types = wanted->types,
+                                               .newest = wanted->newest ? wanted->limit : 0,
+                                               .after = &positions};
     if (http_reply_stream(call->request, &answer, &stream))
         feeds_follow(call->routes->feeds, &followed, &stream);
 }

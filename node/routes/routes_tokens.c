@@ -1,5 +1,5 @@
-/* Players who come with a token of their own, and what they may do. Any node checks that the
- * cluster wrote it; that it is still the player's, the leader of his range does. */
+/* Player tokens. Any node verifies that the cluster issued a token; the leader of the player's
+ * range checks that it has not been revoked. */
 #include <string.h>
 
 #include <stdio.h>
@@ -15,12 +15,12 @@ const struct player_keys *routes_player_keys(const struct call *call)
     if (secret == NULL)
         return NULL;
     if (!keys->known)
-        player_keys_derive(&keys->keys, secret); /* it stays as long as the cluster */
+        player_keys_derive(&keys->keys, secret); /* the secret never changes */
     keys->known = true;
     return &keys->keys;
 }
 
-/* NULL: the request comes without one. */
+/* Returns the request's player token, or NULL. */
 static const char *token_of(const struct http_request *request)
 {
     const char *text = routes_bearer(request);
@@ -39,8 +39,8 @@ void routes_refuse_token(struct http_request *request)
     routes_challenge(request, "the player's token is not his, or not any more");
 }
 
-/* The token is for an earlier hunt of this id, or for a later one that this node has not heard of.
- * The system group's leader knows which. */
+/* The token is for an earlier hunt with this id, or for a later one that this node does not know
+ * yet. The system group's leader can tell which. */
 static void refuse_other_number(const struct call *call)
 {
     const uint64_t node = routes_system_node(call);
@@ -103,7 +103,8 @@ bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
     const bool open = hunt_entrance(hunt) == NULL;
     if (open && call->routes->backend.text == NULL)
         return true;
-    /* Where everybody needs a token, one of the others was seen before the body. */
+    /* If a back-end token is configured, the dispatcher has already checked it or the admin
+     * token. */
     if (!routes_is_player(call) && (open || routes_sees_all(call)))
         return true;
     struct player_token token;

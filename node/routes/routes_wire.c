@@ -8,7 +8,7 @@
 #include "proto/frame_lz4.h"
 #include "node/routes/reply.h"
 
-/* What the room keeps between requests; the largest of them and their answers need less. */
+/* Scratch memory retained between requests. The largest requests and responses need less. */
 #define SCRATCH_BYTES_KEPT ((size_t)1 << 20)
 
 #define TYPE_JSON     "application/json"
@@ -19,7 +19,7 @@ static bool is_protobuf(const struct http_request *request)
     return http_request_is_type(request, TYPE_PROTOBUF);
 }
 
-/* The room. */
+/* Scratch buffers. */
 
 enum status wire_scratch_init(struct wire_scratch *scratch, size_t decoded_bytes,
                               size_t body_bytes_max)
@@ -69,8 +69,8 @@ void routes_wire_refuse(const struct call *call, enum status status,
                       fault->field[0] != '\0' ? fault->field : NULL, fault->detail);
 }
 
-/* What a body may hold is bounded without its coding too. STATUS_TOO_LARGE: it may fit a larger
- * room than ours. */
+/* Decompresses the body, whose size limit also applies afterwards. Returns STATUS_TOO_LARGE if it
+ * exceeds this buffer but may fit a full-size one. */
 static enum status decode(struct wire_request *wire, struct request_fault *ret_fault)
 {
     const struct wire_scratch *scratch = wire->scratch;
@@ -128,8 +128,9 @@ static bool take_body(const struct call *call, struct wire_request *wire)
     return false;
 }
 
-/* Room for any body. A room of a request's own gets it only when that is read: many may wait. */
-static enum status make_place(struct wire_scratch *scratch)
+/* Allocates a full-size buffer. This is deferred until parsing, because many requests can be
+ * queued. */
+static enum status ensure_buffer(struct wire_scratch *scratch)
 {
     if (scratch->decoded != NULL)
         return STATUS_OK;
@@ -142,7 +143,7 @@ static enum status make_place(struct wire_scratch *scratch)
 
 enum status routes_wire_read(struct wire_request *wire, struct request_fault *ret_fault)
 {
-    enum status status = wire->coded ? make_place(wire->scratch) : STATUS_OK;
+    enum status status = wire->coded ? ensure_buffer(wire->scratch) : STATUS_OK;
     if (status == STATUS_OK && wire->coded)
         status = decode(wire, ret_fault);
     if (status != STATUS_OK)
@@ -183,7 +184,7 @@ bool routes_wire_open(const struct call *call, bool names_hunt, struct wire_requ
 bool routes_wire_move(const struct call *call, struct wire_request *wire)
 {
     CHECK(!wire->owns_scratch);
-    CHECK(wire->body.data != wire->scratch->decoded); /* what is decoded here is small */
+    CHECK(wire->body.data != wire->scratch->decoded); /* bodies decompressed in place are small */
     struct wire_scratch *scratch = calloc(1, sizeof *scratch);
     if (scratch == NULL ||
         wire_scratch_init(scratch, 0, wire->scratch->body_bytes_max) != STATUS_OK) {
@@ -223,7 +224,7 @@ bool routes_wire_actions(const struct call *call, const struct wire_request *wir
     return status == STATUS_OK;
 }
 
-/* Answers. */
+/* Responses. */
 
 #define REPLY_LINES "Cache-Control: no-store\r\nVary: Accept-Encoding\r\n"
 

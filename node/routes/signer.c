@@ -7,19 +7,19 @@
 
 #include "node/routes/reply.h"
 
-/* So many are signed in two milliseconds, and answered in half a one. */
+/* Batch size: signing takes about 2 ms, and replying about 0.5 ms. */
 #define ROUND_MAX 64
 
 struct slip {
     struct slip *next;
-    struct http_request *request; /* it holds this; NULL: it is over */
+    struct http_request *request; /* NULL once it is answered or closed */
     struct proof_name name;
     struct proof_entry entry;
     char text[PROOF_RECEIPT_BYTES];
     size_t bytes;
 };
 
-/* What the other thread has; it frees it. */
+/* A batch for the worker thread, which frees it. */
 struct round {
     struct body_job job;
     struct signer *signer;
@@ -29,9 +29,9 @@ struct round {
 
 struct signer {
     struct body_reader *thread;
-    struct round *round; /* that is being signed; NULL: none */
+    struct round *round; /* the batch being signed, or NULL */
     struct proof_keys keys;
-    struct slip *first, **end; /* those that wait for the next round */
+    struct slip *first, **end; /* queue for the next batch */
 };
 
 static void free_slips(struct slip *slip)
@@ -43,7 +43,7 @@ static void free_slips(struct slip *slip)
     }
 }
 
-/* --- On the other thread ---------------------------------------------------------------------- */
+/* --- On the worker thread */
 
 static void sign(void *context)
 {
@@ -62,10 +62,10 @@ static void drop(void *context)
     free(round);
 }
 
-/* --- On the loop's ---------------------------------------------------------------------------- */
+/* --- On the event loop */
 
-/* Answered, or the server is closed. */
-static void let_go(void *context)
+/* Called when the request is answered or the server closes. */
+static void on_released(void *context)
 {
     struct slip *slip = context;
     slip->request = NULL;
@@ -86,7 +86,7 @@ static void reply(void *context)
         begin(signer);
 }
 
-/* Takes the first of those that wait. */
+/* Dequeues up to one batch. */
 static struct slip *take_some(struct signer *signer)
 {
     struct slip *first = signer->first, **end = &signer->first;
@@ -141,7 +141,7 @@ void signer_free(struct signer *signer)
     if (signer == NULL)
         return;
     if (signer->round != NULL)
-        body_reader_call_off(signer->thread, &signer->round->job);
+        body_reader_cancel(signer->thread, &signer->round->job);
     body_reader_free(signer->thread);
     free_slips(signer->first);
     sodium_memzero(&signer->keys, sizeof signer->keys);
@@ -160,7 +160,7 @@ void signer_answer(struct signer *signer, const struct proof_keys *keys,
     slip->request = request;
     slip->name = *name;
     slip->entry = *entry;
-    http_request_hold(request, slip, let_go);
+    http_request_hold(request, slip, on_released);
     signer->keys = *keys;
     *signer->end = slip;
     signer->end = &slip->next;
@@ -168,7 +168,7 @@ void signer_answer(struct signer *signer, const struct proof_keys *keys,
         begin(signer);
 }
 
-bool signer_works(const struct signer *signer)
+bool signer_busy(const struct signer *signer)
 {
     return signer->round != NULL;
 }

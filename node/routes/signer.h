@@ -1,7 +1,7 @@
-/* node/routes/signer.h -- Signs players' receipts on a thread of its own, many at a time: phones
- * ask for theirs right after their claims, and a signature takes longer than all else about it.
+/* node/routes/signer.h -- Batched signing of receipts on a worker thread.
  *
- * All functions are for the loop's thread. */
+ * Phones request receipts right after their claims, and the signature is the most expensive part.
+ * All functions are called on the event loop. */
 #ifndef CAIRN_NODE_ROUTES_SIGNER_H
 #define CAIRN_NODE_ROUTES_SIGNER_H
 
@@ -13,17 +13,17 @@ struct event_base;
 struct http_request;
 struct signer;
 
-/* NULL: no memory, descriptor or thread. `base` outlives it. */
+/* Returns NULL if out of memory, descriptors or threads. `base` must outlive the signer. */
 struct signer *signer_new(struct event_base *base);
-/* Nobody waits any more. Accepts NULL. */
+/* No request may be waiting. Accepts NULL. */
 void signer_free(struct signer *signer);
 
-/* Answers the request with a receipt of the entry, later. */
+/* Replies later with a signed receipt for the entry. */
 void signer_answer(struct signer *signer, const struct proof_keys *keys,
                    const struct proof_name *name, const struct proof_entry *entry,
                    struct http_request *request);
 
-/* Some are being signed. */
-bool signer_works(const struct signer *signer);
+/* Returns true while a batch is being signed. */
+bool signer_busy(const struct signer *signer);
 
 #endif

@@ -1,12 +1,12 @@
-/* node/routes/site.h -- The pages for browsers: the files of node/pages/, byte for byte, as they
- * were when this was built, in the order of their paths. */
+/* node/routes/site.h -- The web pages: the files of node/pages/, embedded at build time and sorted
+ * by path. */
 #ifndef CAIRN_NODE_ROUTES_SITE_H
 #define CAIRN_NODE_ROUTES_SITE_H
 
 #include <stddef.h>
 
 struct site_file {
-    const char *path; /* in node/pages: "play.html", "vendor/preact.js" */
+    const char *path; /* relative to node/pages: "play.html", "vendor/preact.js" */
     const unsigned char *data;
     size_t bytes;
 };

@@ -160,9 +160,9 @@ static void a_job_that_is_called_off_in_time_is_not_worked_on(void **state)
     for (size_t i = 0; i < 3; i++)
         body_reader_run(scene->body_reader, &scene->tasks[i].job);
     assert_int_equal(sem_wait(&scene->begun), 0);
-    body_reader_call_off(scene->body_reader, &scene->tasks[2].job); /* the last one */
+    body_reader_cancel(scene->body_reader, &scene->tasks[2].job); /* the last one */
     body_reader_run(scene->body_reader, &scene->tasks[3].job);
-    body_reader_call_off(scene->body_reader, &scene->tasks[1].job); /* one in the middle */
+    body_reader_cancel(scene->body_reader, &scene->tasks[1].job); /* one in the middle */
     assert_int_equal(sem_post(&scene->go), 0);
     run_until_done(scene, 2);
     assert_int_equal(scene->tasks[3].done_as, 2);
@@ -178,7 +178,7 @@ static void one_that_is_under_way_is_waited_for_and_not_done(void **state)
     body_reader_run(scene->body_reader, &scene->tasks[0].job);
     assert_int_equal(sem_wait(&scene->begun), 0);
     assert_int_equal(sem_post(&scene->go), 0);
-    body_reader_call_off(scene->body_reader, &scene->tasks[0].job);
+    body_reader_cancel(scene->body_reader, &scene->tasks[0].job);
     assert_true(scene->tasks[0].worked);
     body_reader_run(scene->body_reader, &scene->tasks[1].job);
     run_until_done(scene, 1);
@@ -193,7 +193,7 @@ static void one_that_is_worked_on_may_still_be_called_off(void **state)
     body_reader_run(scene->body_reader, &scene->tasks[0].job);
     while (!atomic_load(&scene->tasks[0].worked))
         (void)sched_yield();
-    body_reader_call_off(scene->body_reader, &scene->tasks[0].job);
+    body_reader_cancel(scene->body_reader, &scene->tasks[0].job);
     body_reader_run(scene->body_reader, &scene->tasks[1].job);
     run_until_done(scene, 1);
     assert_int_equal(scene->tasks[0].done_as, 0);
@@ -216,7 +216,7 @@ static void no_job_begins_before_the_last_one_is_dropped(void **state)
         (void)sched_yield();
     let_it_run();
     assert_false(atomic_load(&scene->tasks[1].worked));
-    body_reader_call_off(scene->body_reader, &scene->tasks[0].job);
+    body_reader_cancel(scene->body_reader, &scene->tasks[0].job);
     run_until_done(scene, JOBS - 1);
     assert_int_equal(atomic_load(&scene->out_max), 1);
     assert_dropped(scene, JOBS);

@@ -217,11 +217,11 @@ static void handle(struct http_request *request, void *context)
         http_reply_problem(request, &(struct http_problem){.status = 503});
         return;
     }
-    const struct feed_wish wish = {.hunt = HUNT,
-                                   .view = (enum event_view)numbers[0],
-                                   .types = (uint32_t)numbers[1],
-                                   .newest = (uint32_t)numbers[2],
-                                   .told = &told};
+    const struct feed_subscription wish = {.hunt = HUNT,
+                                           .view = (enum event_view)numbers[0],
+                                           .types = (uint32_t)numbers[1],
+                                           .newest = (uint32_t)numbers[2],
+                                           .told = &told};
     if (http_reply_stream(request, &head, &stream))
         feeds_follow(scene->feeds, &wish, &stream);
 }
@@ -821,7 +821,7 @@ static bool never_leaves(void *context)
 static struct feed_waiter *await(struct scene *scene, uint64_t through, uint64_t wait_ms)
 {
     struct event_positions told;
-    const struct feed_wish wish = {.hunt = HUNT, .types = HUNT_EVENTS_ALL, .told = &told};
+    const struct feed_subscription wish = {.hunt = HUNT, .types = HUNT_EVENTS_ALL, .told = &told};
     for (uint32_t range = 0; range < RANGES_MAX; range++)
         told.through[range] = through;
     const struct feed_wait wait = {.until_us = clock_monotonic_us() + wait_ms * 1000,
