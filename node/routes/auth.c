@@ -45,13 +45,13 @@ void routes_challenge(struct http_request *request, const char *detail)
 static const char *refusal_of_loopback(const struct http_request *request)
 {
     if (!http_request_is_loopback(request))
-        return "no token is set on this node, so this is taken from loopback only";
+        return "no admin token is configured, so this request is accepted only from loopback";
     if (http_request_is_forwarded(request))
-        return "a proxy has passed this on, and without a token only this machine's own requests "
-               "are taken: set http.admin_token_file";
+        return "no admin token is configured, so requests through a proxy are rejected: set "
+               "http.admin_token_file";
     if (!http_request_names_loopback(request))
-        return "no token is set on this node, so this is taken only when it is asked for as "
-               "localhost or a loopback address";
+        return "no admin token is configured, so the Host header must be localhost or a loopback "
+               "address";
     return NULL;
 }
 
@@ -65,7 +65,7 @@ static bool admit_loopback(struct http_request *request)
     else if (http_request_header(request, "Origin") != NULL &&
              !http_request_origin_listed(request) && !http_request_origin_is_own(request))
         routes_refuse(request, 403, "foreign_origin", NULL,
-                      "no token is set on this node, and http.cors does not name this origin");
+                      "no admin token is configured, and http.cors does not list this origin");
     else
         return true;
     return false;
@@ -79,13 +79,14 @@ static bool admit_admin(const struct call *call)
     if (has_token(call->request, &routes->admin))
         return true;
     if (has_token(call->request, &routes->backend) || routes_is_player(call)) {
-        routes_refuse(call->request, 403, "admin_only", NULL,
-                      "a back end's or a player's token is not enough: this is for administrators");
+        routes_refuse(
+            call->request, 403, "admin_only", NULL,
+            "this request requires the admin token; a back-end or player token is not enough");
         return false;
     }
     if (routes->admin.text == NULL)
         return admit_loopback(call->request);
-    routes_challenge(call->request, "the administrator's token is needed");
+    routes_challenge(call->request, "the admin token is required");
     return false;
 }
 
@@ -96,7 +97,7 @@ static bool admit_submitter(const struct call *call)
         has_token(call->request, &routes->backend) || has_token(call->request, &routes->admin) ||
         routes_is_player(call))
         return true;
-    routes_challenge(call->request, "a back end's token is needed");
+    routes_challenge(call->request, "a back-end token is required");
     return false;
 }
 
@@ -106,13 +107,14 @@ static bool admit_backend(const struct call *call)
     if (has_token(call->request, &routes->backend))
         return true;
     if (routes_is_player(call)) {
-        routes_challenge(call->request, "a player's token is not enough");
+        routes_challenge(call->request,
+                         "a back-end or admin token is required; a player token is not enough");
         return false;
     }
     if (routes->admin.text == NULL || http_request_is_inside(call->request) ||
         has_token(call->request, &routes->admin))
         return admit_admin(call);
-    routes_challenge(call->request, "a back end's token is needed, or the administrator's");
+    routes_challenge(call->request, "a back-end or admin token is required");
     return false;
 }
 

@@ -7,6 +7,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "proto/result_fields.h"
+#include "node/routes/names_text.h"
 
 /* Returns the member's value, or records a fault and returns NULL if it is missing. */
 static const json_t *take_member(const struct request_reading *reading, const json_t *object,
@@ -30,9 +31,12 @@ static bool check_members(const struct request_reading *reading, const json_t *o
         size_t i = 0;
         while (i < count && strcmp(key, known[i]) != 0)
             i++;
-        if (i == count)
-            return request_refuse(reading, 400, "unknown_field", key,
-                                  "there is no such field here");
+        if (i < count)
+            continue;
+        char expected[ROUTES_NAMES_BYTES];
+        return request_refuse(reading, 400, "unknown_field", key,
+                              "unknown field; expected one of: %s",
+                              routes_join_names(expected, known, count));
     }
     return true;
 }
@@ -81,7 +85,7 @@ static bool take_seq(const struct request_reading *reading, const json_t *object
         return false;
     if (!read_whole(value, &seq) &&
         (!json_is_string(value) || !parse_digits(json_string_value(value), &seq)))
-        return request_refuse_type(reading, "seq", "a whole number, or its digits in a string,");
+        return request_refuse_type(reading, "seq", "an integer, or a string of digits,");
     /* A negative value converts to one far above the range. */
     return request_check_seq(reading, (uint64_t)seq, ret_seq);
 }
@@ -93,10 +97,10 @@ static bool take_whole(const struct request_reading *reading, const json_t *obje
     if (value == NULL)
         return false;
     if (!read_whole(value, ret_value))
-        return request_refuse_type(reading, member, "a whole number");
+        return request_refuse_type(reading, member, "an integer");
     const bool cut = *ret_value == INT64_MAX || *ret_value == INT64_MIN;
     return !cut || json_is_integer(value) ||
-           request_refuse_range(reading, member, "a number of 64 bits");
+           request_refuse_range(reading, member, "a 64-bit integer");
 }
 
 static bool take_player(const struct request_reading *reading, const json_t *object,
@@ -179,7 +183,7 @@ static bool check_plane(const struct request_reading *reading, const json_t *obj
     for (size_t i = 0; i < 2; i++) {
         const char *member = members[geo][i];
         if (json_object_get(object, member) != NULL)
-            return request_refuse(reading, 422, "wrong_plane", member, "this hunt is %s: give %s",
+            return request_refuse(reading, 422, "wrong_plane", member, "this hunt is %s: use %s",
                                   geo ? "geo" : "flat", geo ? "lat and lon" : "x and y");
     }
     return true;
@@ -248,7 +252,7 @@ static bool count_list(const struct request_reading *reading, const json_t *list
                        const char *member, size_t *count)
 {
     if (list != NULL && !json_is_array(list))
-        return request_refuse_type(reading, member, "a list");
+        return request_refuse_type(reading, member, "an array");
     *count += json_array_size(list);
     return request_check_count(reading, *count, member);
 }

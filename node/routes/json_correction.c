@@ -17,7 +17,8 @@ static bool check_members(const struct request_reading *reading, json_t *root, b
         if (strcmp(key, "reason") != 0 && strcmp(key, "by") != 0 &&
             !(points && strcmp(key, "points") == 0))
             return request_refuse(reading, 400, "unknown_field", key,
-                                  "there is no such field here");
+                                  "unknown field; expected one of: %sreason, by",
+                                  points ? "points, " : "");
     }
     return true;
 }
@@ -30,7 +31,7 @@ static const char *take_text(const struct request_reading *reading, const json_t
     if (value == NULL)
         return "";
     if (!json_is_string(value))
-        (void)request_refuse_type(reading, member, "a text");
+        (void)request_refuse_type(reading, member, "a string");
     return json_string_value(value);
 }
 
@@ -65,7 +66,7 @@ static bool take_points(const struct request_reading *reading, const json_t *roo
         return request_refuse_missing(reading, "points");
     const double points = json_number_value(value);
     if (!json_is_number(value) || points != floor(points))
-        return request_refuse_type(reading, "points", "a whole number");
+        return request_refuse_type(reading, "points", "an integer");
     if (points < -ADJUSTMENT_MAX || points > ADJUSTMENT_MAX)
         return request_refuse_range(reading, "points", "-1000000 to 1000000");
     *ret_points = (int32_t)points;

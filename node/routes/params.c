@@ -18,7 +18,7 @@ bool routes_hunt_name(const struct call *call, struct name *ret_name)
     if (name_set(ret_name, text, strlen(text)) == STATUS_OK)
         return true;
     routes_refuse(call->request, 400, "malformed", "hunt",
-                  "a hunt's id has 1 to 63 characters of a-z 0-9 -");
+                  "a hunt id must be 1 to 63 characters of a-z 0-9 -");
     return false;
 }
 
@@ -50,7 +50,7 @@ bool routes_path_player(const struct call *call, size_t at, struct player_id *re
     if (player_id_parse(ret_player, text, strlen(text)) == STATUS_OK)
         return true;
     routes_refuse(call->request, 400, "malformed", "player",
-                  "a player is a UUID in the form 8-4-4-4-12");
+                  "a player id must be a UUID in the form 8-4-4-4-12");
     return false;
 }
 
@@ -69,7 +69,8 @@ bool routes_number(const struct call *call, const struct number_rule *rule, cons
                    uint64_t *ret_number)
 {
     if (text[0] == '\0' || text[strspn(text, "0123456789")] != '\0') {
-        routes_refuse(call->request, 400, "malformed", rule->name, "a whole number is expected");
+        routes_refuse(call->request, 400, "malformed", rule->name,
+                      "must be a non-negative integer");
         return false;
     }
     const uint64_t number = read_digits(text);
@@ -120,7 +121,7 @@ bool routes_flag_parameter(const struct call *call, const char *name, bool *ret_
     *ret_flag = given && strcmp(text, "true") == 0;
     if (!given || *ret_flag || strcmp(text, "false") == 0)
         return true;
-    routes_refuse(call->request, 400, "malformed", name, "true or false is expected");
+    routes_refuse(call->request, 400, "malformed", name, "must be true or false");
     return false;
 }
 
@@ -128,7 +129,7 @@ bool routes_body_is_empty(const struct call *call)
 {
     if (http_request_body_bytes(call->request) == 0)
         return true;
-    routes_refuse(call->request, 400, "malformed", NULL, "this takes no body");
+    routes_refuse(call->request, 400, "malformed", NULL, "this request must not have a body");
     return false;
 }
 
@@ -138,12 +139,13 @@ bool routes_body_is_plain(const struct call *call)
     if (coding == NULL || strcasecmp(coding, "identity") == 0)
         return true;
     const struct http_header accepted = {"Accept-Encoding", "identity"};
-    http_reply_problem(call->request,
-                       &(struct http_problem){.status = 415,
-                                              .code = "unsupported_coding",
-                                              .detail = "the body must come without a coding",
-                                              .headers = &accepted,
-                                              .headers_count = 1});
+    http_reply_problem(
+        call->request,
+        &(struct http_problem){.status = 415,
+                               .code = "unsupported_coding",
+                               .detail = "the body must not be compressed: omit Content-Encoding",
+                               .headers = &accepted,
+                               .headers_count = 1});
     return false;
 }
 
@@ -151,7 +153,7 @@ json_t *routes_take_object(const struct call *call)
 {
     if (!http_request_is_type(call->request, "application/json")) {
         routes_refuse(call->request, 415, "unsupported_type", NULL,
-                      "this comes as application/json");
+                      "Content-Type must be application/json");
         return NULL;
     }
     if (!routes_body_is_plain(call))

@@ -294,11 +294,11 @@ void proof_gather_refuse(const struct proof_gather *gather, struct http_request 
         return;
     case GATHER_UNNAMED:
         routes_refuse(request, 503, "not_ready", NULL,
-                      "this node does not know the hunt's newest version yet");
+                      "this node has not received the hunt's latest version yet; retry shortly");
         return;
     case GATHER_LAGGING:
         routes_refuse(request, 503, "not_ready", NULL,
-                      "this node has not heard yet of all that was taken back");
+                      "a replica is lagging and may lack some voids; retry shortly");
         return;
     case GATHER_TOO_LONG:
         proof_gather_refuse_too_long(request);

@@ -6,6 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/values/levels.h"
 #include "node/routes/auth.h"
+#include "node/routes/names_text.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
@@ -214,6 +215,17 @@ static size_t find_parameter(const struct route_method *method, const char *name
     return at < ROUTE_PARAMETERS_MAX && method->parameters[at] != NULL ? at : ROUTE_PARAMETERS_MAX;
 }
 
+static void refuse_parameter(struct http_request *request, const struct route_method *method,
+                             const char *name)
+{
+    char names[ROUTES_NAMES_BYTES];
+    char detail[64 + ROUTES_NAMES_BYTES] = "this request takes no query parameters";
+    if (method->parameters[0] != NULL)
+        (void)snprintf(detail, sizeof detail, "unknown query parameter; expected one of: %s",
+                       routes_join_names(names, method->parameters, ROUTE_PARAMETERS_MAX));
+    routes_refuse(request, 400, "unknown_field", name, detail);
+}
+
 /* Rejects unknown and repeated query parameters. */
 static bool check_query(struct http_request *request, const struct route_method *method)
 {
@@ -223,19 +235,19 @@ static bool check_query(struct http_request *request, const struct route_method 
     enum status status = http_query_next(&parameter, &at);
     for (; status == STATUS_OK; status = http_query_next(&parameter, &at)) {
         const size_t found = find_parameter(method, parameter.name);
-        if (found == ROUTE_PARAMETERS_MAX || seen[found]) {
-            routes_refuse(request, 400,
-                          found == ROUTE_PARAMETERS_MAX ? "unknown_field" : "malformed",
-                          parameter.name,
-                          found == ROUTE_PARAMETERS_MAX ? "there is no such query parameter here"
-                                                        : "the query parameter is there twice");
+        if (found == ROUTE_PARAMETERS_MAX) {
+            refuse_parameter(request, method, parameter.name);
+            return false;
+        }
+        if (seen[found]) {
+            routes_refuse(request, 400, "malformed", parameter.name, "duplicate query parameter");
             return false;
         }
         seen[found] = true;
     }
     if (status == STATUS_NOT_FOUND)
         return true;
-    routes_refuse(request, 400, "malformed", "query", "the query cannot be read");
+    routes_refuse(request, 400, "malformed", "query", "malformed query string");
     return false;
 }
 
@@ -256,11 +268,13 @@ static void refuse_method(struct http_request *request, const struct http_route 
 {
     char methods[sizeof ALLOW_ALL];
     const struct http_header allow = {"Allow", list_methods(methods, route)};
-    http_reply_problem(request, &(struct http_problem){.status = 405,
-                                                       .code = "method_not_allowed",
-                                                       .detail = "the path has other methods",
-                                                       .headers = &allow,
-                                                       .headers_count = 1});
+    http_reply_problem(
+        request,
+        &(struct http_problem){.status = 405,
+                               .code = "method_not_allowed",
+                               .detail = "method not allowed for this path; see the Allow header",
+                               .headers = &allow,
+                               .headers_count = 1});
 }
 
 /* Answers OPTIONS, with the CORS headers if it is a preflight from an allowed origin. Only the
@@ -316,7 +330,7 @@ void routes_handle(struct http_request *request, void *context)
     }
     const enum status status = http_path_segments(&path, http_request_path(request));
     if (status == STATUS_INVALID) {
-        routes_refuse(request, 400, "malformed", "path", "the path cannot be read");
+        routes_refuse(request, 400, "malformed", "path", "malformed path");
         return;
     }
     /* A path that is too long cannot match any route. */
@@ -324,7 +338,7 @@ void routes_handle(struct http_request *request, void *context)
     if (route == NULL && status == STATUS_OK && site_has(&path))
         route = &site;
     if (route == NULL) {
-        routes_refuse(request, 404, "unknown_path", NULL, "there is nothing at this path");
+        routes_refuse(request, 404, "unknown_path", NULL, "no such route");
         return;
     }
     if (http_request_verb(request) == HTTP_VERB_OPTIONS) {
@@ -338,7 +352,8 @@ void routes_handle(struct http_request *request, void *context)
         return;
     }
     if (is_too_late(request)) {
-        routes_refuse(request, 503, "overloaded", NULL, "it waited too long, and is not done");
+        routes_refuse(request, 503, "overloaded", NULL,
+                      "the request waited too long in the queue and was not executed; retry it");
         return;
     }
     const struct call call = {

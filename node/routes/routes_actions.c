@@ -17,7 +17,7 @@
 static void reply_unavailable(struct http_request *request)
 {
     routes_refuse(request, 503, "unavailable", NULL,
-                  "not known to be judged; the same seqs may be sent again");
+                  "the outcome is unknown; it is safe to retry with the same seqs");
 }
 
 static bool all_unavailable(const struct result *results, uint32_t count)
@@ -279,7 +279,7 @@ static void reply_receipt(struct http_request *request, const struct query_reply
         routes_reply(request, &text);
         return;
     case STATUS_NOT_FOUND:
-        routes_refuse(request, 404, "not_judged", "seq", "this seq was never judged");
+        routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
         return;
     case STATUS_UNSUPPORTED:
         routes_refuse_frozen(request);
@@ -288,7 +288,7 @@ static void reply_receipt(struct http_request *request, const struct query_reply
         routes_refuse_token(request);
         return;
     case STATUS_TRUNCATED:
-        routes_refuse(request, 410, "receipt_gone", "seq", "this receipt is not kept any more");
+        routes_refuse(request, 410, "receipt_gone", "seq", "this receipt has expired");
         return;
     default:
         routes_refuse_leaderless(request);
@@ -301,7 +301,7 @@ static void receipt_read(void *context, const struct query_reply *reply)
     if (waiting->request != NULL && waiting->is_signed && reply->status == STATUS_OK) {
         if (!routes_reply_signed(waiting, &reply->receipt))
             routes_refuse(waiting->request, 409, "nothing_to_prove", "seq",
-                          "only finds and claims to limited treasures are proved");
+                          "only finds and claims of limited treasures have proofs");
     } else if (waiting->request != NULL) {
         reply_receipt(waiting->request, reply);
     }
@@ -321,7 +321,7 @@ static void get_receipt(const struct call *call, bool is_signed)
         !routes_take_own(call, hunt, &query.player, &query.generation))
         return;
     if (query.generation == 0 && hunt_entrance(hunt) != NULL && !routes_sees_all(call)) {
-        routes_challenge(call->request, "this is for the player himself, with his token");
+        routes_challenge(call->request, "this receipt requires the player's own token");
         return;
     }
     if (routes_forward_to_owner(call))

@@ -9,7 +9,7 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-_Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page can be asked for");
+_Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
 
 static void write_winner(struct json_text *text, const struct award_winner *winner, bool frozen)
 {
@@ -100,7 +100,7 @@ static void awards_read(void *context, const struct query_reply *reply)
         reply_awards(waiting, reply);
     else if (waiting->request != NULL && reply->status == STATUS_NOT_FOUND)
         routes_refuse(waiting->request, 503, "not_settled", waiting->field,
-                      "not all ranges have settled this epoch yet");
+                      "this epoch is not settled in all ranges yet");
     else if (waiting->request != NULL)
         routes_refuse_unanswered(waiting->request, reply);
     free(waiting);
@@ -116,7 +116,7 @@ static bool take_epoch(const struct call *call, struct query *query)
     if (!query->pinned || (query->epoch >= settings->first_epoch &&
                            query->epoch <= routes_present_epoch(call->routes, settings)))
         return true;
-    routes_refuse(call->request, 404, "unknown_epoch", "epoch", "nothing of this epoch is known");
+    routes_refuse(call->request, 404, "unknown_epoch", "epoch", "unknown epoch");
     return false;
 }
 
@@ -130,7 +130,7 @@ static bool take_cursor(const struct call *call, const struct hunt *hunt, struct
     if (award_cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != hunt->number ||
         (query->pinned && cursor.epoch != query->epoch)) {
         routes_refuse(call->request, 400, "malformed", "cursor",
-                      "not a cursor that these awards gave out");
+                      "invalid cursor: use a next_cursor from these awards");
         return false;
     }
     query->pinned = true;

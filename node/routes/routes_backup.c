@@ -37,7 +37,7 @@ static bool is_addressed(const struct call *call)
     if (member->id == node_id(call->routes->node))
         return true;
     if (!routes_forward(call, member->id))
-        routes_refuse(call->request, 503, "no_leader", "node", "the node does not answer");
+        routes_refuse(call->request, 503, "no_leader", "node", "the node is unreachable");
     return false;
 }
 
@@ -110,7 +110,7 @@ void routes_get_backup(const struct call *call)
     if (!is_addressed(call) || !routes_number_parameter(call, &rule, &epoch, NULL))
         return;
     if (!node_hold_backup(node)) {
-        routes_refuse(call->request, 503, "overloaded", NULL, "the node is busy");
+        routes_refuse(call->request, 503, "overloaded", NULL, "the node is busy; retry shortly");
         return;
     }
     const struct settings *settings = cluster_settings(node_cluster(node));
@@ -159,7 +159,8 @@ static void noted(void *context, const struct effect *defined)
         json_text_object_end(&text);
         routes_reply(waiting->request, &text);
     } else if (waiting->request != NULL && defined->defined.status == STATUS_INVALID) {
-        routes_refuse(waiting->request, 422, "out_of_range", "epoch", "this epoch is not over yet");
+        routes_refuse(waiting->request, 422, "out_of_range", "epoch",
+                      "this epoch has not ended yet");
     } else if (waiting->request != NULL) {
         routes_refuse_leaderless(waiting->request);
     }
@@ -175,7 +176,8 @@ void routes_note_backup(const struct call *call)
     if (!routes_number_parameter(call, &rule, &epoch, &given) || !routes_body_is_empty(call))
         return;
     if (!given) {
-        routes_refuse(call->request, 400, "missing_field", "epoch", "the last one that is in it");
+        routes_refuse(call->request, 400, "missing_field", "epoch",
+                      "`epoch` is required: the last epoch that the backup contains");
         return;
     }
     if (!routes_admit_level_brief(call, NULL) || routes_forward_to_owner(call))
@@ -246,7 +248,7 @@ static void take_chunk(const struct call *call, struct reading *reading)
         routes_refuse_memory(call->request);
     else
         routes_refuse(call->request, 410, "backup_gone", NULL,
-                      "this is not there, or not any more: begin the backup anew");
+                      "this part of the backup does not exist or has expired; restart the backup");
 }
 
 static void free_chunk(struct reading *reading)

@@ -38,7 +38,7 @@ static bool take_cursor(const struct call *call, struct board_request *wanted)
     if (cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != wanted->hunt->number ||
         (wanted->pinned && cursor.epoch != wanted->epoch)) {
         routes_refuse(call->request, 400, "malformed", "cursor",
-                      "not a cursor that this leaderboard gave out");
+                      "invalid cursor: use a next_cursor from this leaderboard");
         return false;
     }
     wanted->pinned = true;
@@ -80,10 +80,9 @@ static void refuse_epoch(const struct call *call, const struct settings *setting
     uint64_t newest = 0;
     const bool any = merge != NULL && merge_complete(merge, &newest);
     if (any && epoch >= settings->first_epoch && epoch <= newest)
-        routes_refuse(call->request, 410, "epoch_gone", "epoch", "this epoch is not kept any more");
+        routes_refuse(call->request, 410, "epoch_gone", "epoch", "this epoch's board has expired");
     else
-        routes_refuse(call->request, 404, "unknown_epoch", "epoch",
-                      "nothing of this epoch is known");
+        routes_refuse(call->request, 404, "unknown_epoch", "epoch", "unknown epoch");
 }
 
 static void refuse_boardless(struct http_request *request)

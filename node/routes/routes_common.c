@@ -77,20 +77,21 @@ static bool routes_init(struct routes *routes, struct node *node)
 {
     const struct config *config = node_config(node);
     if (!make_parts(routes, node)) {
-        log_write(LOG_LEVEL_ERROR, "no memory, descriptor or thread to answer requests with", NULL);
+        log_write(LOG_LEVEL_ERROR,
+                  "cannot initialise the HTTP routes: out of memory, descriptors or threads", NULL);
         return false;
     }
     return take_token(&routes->admin, config->http.admin_token_file,
-                      "the administrator's token cannot be read") &&
+                      "cannot read the admin token") &&
            take_token(&routes->backend, config->http.backend_token_file,
-                      "the back ends' token cannot be read");
+                      "cannot read the back-end token");
 }
 
 struct routes *routes_new(struct node *node)
 {
     struct routes *routes = calloc(1, sizeof *routes);
     if (routes == NULL) {
-        log_write(LOG_LEVEL_ERROR, "no memory to answer requests with", NULL);
+        log_write(LOG_LEVEL_ERROR, "cannot initialise the HTTP routes: out of memory", NULL);
         return NULL;
     }
     if (routes_init(routes, node))
@@ -129,7 +130,7 @@ bool routes_admit_load(const struct call *call)
 {
     if (node_admits(call->routes->node, http_request_received_us(call->request)))
         return true;
-    routes_refuse(call->request, 503, "overloaded", NULL, "too much waits already");
+    routes_refuse(call->request, 503, "overloaded", NULL, "this node is overloaded; retry shortly");
     return false;
 }
 
@@ -140,12 +141,13 @@ bool routes_admit_growth(const struct call *call)
 {
     if (!node_disk_full(call->routes->node))
         return true;
-    http_reply_problem(call->request,
-                       &(struct http_problem){.status = 503,
-                                              .code = "disk_full",
-                                              .detail = "this node's disk is nearly full: nothing "
-                                                        "new is taken until there is room",
-                                              .retry_after_s = DISK_FULL_RETRY_S});
+    http_reply_problem(
+        call->request,
+        &(struct http_problem){
+            .status = 503,
+            .code = "disk_full",
+            .detail = "this node's disk is nearly full; writes are rejected until space is freed",
+            .retry_after_s = DISK_FULL_RETRY_S});
     return false;
 }
 
@@ -162,7 +164,8 @@ const struct settings *routes_settings(const struct call *call)
     const struct settings *settings =
         system_state_settings(cluster_system(node_cluster(call->routes->node)));
     if (settings == NULL)
-        routes_refuse(call->request, 503, "not_ready", NULL, "this node is not in a cluster yet");
+        routes_refuse(call->request, 503, "not_ready", NULL,
+                      "this node has not joined a cluster yet");
     return settings;
 }
 

@@ -14,8 +14,8 @@
 #include "node/routes/table.h"
 
 static const char range_full[] =
-    "the table of corrections of this player's range is full: its size "
-    "follows cluster.players_max, and deleting a hunt makes room";
+    "the table of corrections of this player's range is full; its size depends on "
+    "cluster.players_max, and deleting a hunt frees space";
 
 /* A correction that awaits the core's reply. */
 struct pending_correction {
@@ -30,12 +30,12 @@ struct pending_correction {
 /* Explains why the action cannot be voided. */
 static void refuse_void(struct http_request *request, const struct result *receipt)
 {
-    char detail[160] = "the action brought nothing that could be voided";
+    char detail[160] = "the action gained nothing that could be voided";
     if (receipt->outcome == OUTCOME_PENDING)
         (void)snprintf(detail, sizeof detail,
                        "the claim is pending until epoch %" PRIu64 " is settled", receipt->epoch);
     else if (receipt->outcome == OUTCOME_LOST)
-        (void)snprintf(detail, sizeof detail, "the claim has lost, and brought nothing");
+        (void)snprintf(detail, sizeof detail, "the claim lost, so there is nothing to void");
     routes_refuse(request, 409, "nothing_to_void", "seq", detail);
 }
 
@@ -46,16 +46,17 @@ static void refuse(const struct pending_correction *pending,
     const bool voids = pending->correction.kind == CORRECTION_VOID;
     if (!corrected->known)
         routes_refuse(request, 404, "unknown_player", "player",
-                      "the hunt has judged nothing of this player");
+                      "this player has no judged actions in the hunt");
     else if (corrected->status == STATUS_NOT_FOUND)
-        routes_refuse(request, 404, "not_judged", "seq", "this seq was never judged");
+        routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
     else if (voids && corrected->status != STATUS_FULL)
         refuse_void(request, &corrected->receipt);
     else if (corrected->status == STATUS_CONFLICT)
-        routes_refuse(request, 409, "conflict", "points",
-                      "this key was used for other points: withdraw them first");
+        routes_refuse(
+            request, 409, "conflict", "points",
+            "this key is already used with different points; withdraw that adjustment first");
     else if (!corrected->range_full)
-        routes_refuse(request, 409, "full", "key", "a player has at most 64 adjustments");
+        routes_refuse(request, 409, "full", "key", "a player can have at most 64 adjustments");
     else if (pending->correction.kind == CORRECTION_ADJUST)
         routes_refuse(request, 409, "full", "key", range_full);
     else
@@ -116,7 +117,7 @@ static void log_correction(const struct pending_correction *pending)
     const struct hunt *hunt = system_state_hunt(system, correction->hunt);
     char player[PLAYER_TEXT_LENGTH + 1];
     player_id_format(player, &correction->player);
-    log_write(LOG_LEVEL_INFO, "a player was corrected by hand",
+    log_write(LOG_LEVEL_INFO, "correction applied",
               LOG_FIELDS(log_text("what", kinds[correction->kind]),
                          log_text("hunt", hunt != NULL ? hunt->name.text : ""),
                          log_text("player", player), log_text("key", correction->key.text),
@@ -135,7 +136,7 @@ static void decided(void *context, const struct query_reply *answer)
         routes_refuse_level(&call, NULL, pending->level->feature, pending->level->minimum);
     else if (pending->request != NULL && answer->status == STATUS_FULL)
         routes_refuse(pending->request, 503, "overloaded", NULL,
-                      "too many corrections wait for this player's range");
+                      "too many corrections are pending for this player's range; retry shortly");
     else if (pending->request != NULL && answer->status != STATUS_OK)
         routes_refuse_leaderless(pending->request);
     else if (pending->request != NULL && answer->corrected.status != STATUS_OK)
@@ -159,7 +160,8 @@ static bool take_body(const struct call *call, struct correction *correction)
     const size_t bytes = http_request_body_bytes(request);
     struct request_fault fault;
     if (bytes > 0 && !http_request_is_type(request, "application/json")) {
-        routes_refuse(request, 415, "unsupported_type", NULL, "this comes as application/json");
+        routes_refuse(request, 415, "unsupported_type", NULL,
+                      "Content-Type must be application/json");
         return false;
     }
     if (!routes_body_is_plain(call))
@@ -216,7 +218,7 @@ static void command_adjustment(const struct call *call, enum correction_kind kin
         command(call, &correction);
     else
         routes_refuse(call->request, 400, "malformed", "key",
-                      "a key has 1 to 63 characters of a-z 0-9 -");
+                      "a key must be 1 to 63 characters of a-z 0-9 -");
 }
 
 void routes_put_adjustment(const struct call *call)

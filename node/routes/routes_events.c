@@ -45,7 +45,7 @@ bool routes_admit_events(const struct call *call, const struct hunt *hunt,
     *ret_access = (struct events_access){.view = EVENT_VIEW_WHOLE};
     /* A node that does not know the hunt forwards without checking access, so check it here. */
     if (http_request_is_inside(call->request) && !routes_sees_all(call)) {
-        routes_challenge(call->request, "a back end's token is needed, or the administrator's");
+        routes_challenge(call->request, "a back-end or admin token is required");
         return false;
     }
     return routes_authorize(call, ACCESS_BACKEND);
@@ -65,8 +65,8 @@ static bool take_types(const struct call *call, uint32_t *types)
         enum hunt_event_type type;
         if (!hunt_event_find(at, length, &type)) {
             routes_refuse(call->request, 400, "malformed", "types",
-                          "a list such as found,won; there are found, pending, won, lost, voided, "
-                          "adjusted, banned and unbanned");
+                          "must be a comma-separated list of found, pending, won, lost, voided, "
+                          "adjusted, banned or unbanned");
             return false;
         }
         wanted |= UINT32_C(1) << type;
@@ -92,9 +92,8 @@ static void refuse_gone(const struct call *call)
             .status = 410,
             .code = "cursor_gone",
             .field = "cursor",
-            .detail = "this cluster did not give it out: it was restored or recovered since. "
-                      "Forget the hunt's events, and read them again from "
-                      "restart_cursor",
+            .detail = "the cursor is from another cluster, or from before a restore or recovery; "
+                      "discard the hunt's events and read them again from restart_cursor",
             .members = members});
     json_decref(members);
 }
@@ -109,7 +108,7 @@ bool routes_events_cursor(const struct call *call, const char *text, struct even
         return true;
     if (event_cursor_parse(&wanted->cursor, text) != STATUS_OK) {
         routes_refuse(call->request, 400, "malformed", "cursor",
-                      "latest, or a next_cursor that was given out here");
+                      "invalid cursor: use `latest` or a next_cursor from these events");
         return false;
     }
     if (wanted->cursor.cluster == settings->cluster_id)
@@ -281,7 +280,7 @@ static void reply_page(struct reading_events *reading, const struct events_answe
         routes_reply(reading->request, &text);
     else
         routes_refuse(reading->request, 503, "not_ready", NULL,
-                      "this node does not know the hunt's newest version yet");
+                      "this node has not received the hunt's latest version yet; retry shortly");
 }
 
 static void ask(struct reading_events *reading);

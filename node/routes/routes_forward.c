@@ -134,7 +134,8 @@ static void on_released(void *state)
 
 static void reject_overload(struct http_request *request)
 {
-    routes_refuse(request, 503, "overloaded", NULL, "too many requests wait for another node");
+    routes_refuse(request, 503, "overloaded", NULL,
+                  "too many forwarded requests are pending; retry shortly");
 }
 
 static void refuse_failed(struct http_request *request, enum rpc_outcome end)
@@ -142,11 +143,12 @@ static void refuse_failed(struct http_request *request, enum rpc_outcome end)
     if (end == RPC_REJECTED)
         reject_overload(request);
     else if (is_idempotent(request))
-        routes_refuse(request, 503, "no_leader", NULL, "the node that knows does not answer");
+        routes_refuse(request, 503, "no_leader", NULL,
+                      "the request was forwarded to another node, which did not respond");
     else
-        routes_refuse(request, 504, "unknown", NULL,
-                      "the node that decides does not answer, and may have done it: look before "
-                      "you repeat it");
+        routes_refuse(
+            request, 504, "unknown", NULL,
+            "the leader did not respond, and may have applied the change; check before you retry");
 }
 
 static void ended(void *context, enum rpc_outcome end, const char *answer, size_t bytes)
@@ -245,7 +247,8 @@ bool routes_forward(const struct call *call, uint64_t node)
     if (!rpc_supported(call->routes->forwarder->rpc, node))
         return forward_over_http(call, node);
     if (http_request_body_bytes(call->request) > FORWARDED_BYTES_MAX) {
-        routes_refuse(call->request, 413, "body_too_large", NULL, "the body is too large");
+        routes_refuse(call->request, 413, "body_too_large", NULL,
+                      "the body is too large to forward");
         return true;
     }
     start_rpc(call, node);

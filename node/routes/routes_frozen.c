@@ -29,11 +29,12 @@ uint64_t routes_frozen_since(const struct call *call, const struct hunt *hunt)
 void routes_refuse_frozen(struct http_request *request)
 {
     static const struct http_header uncached = {"Cache-Control", "no-store"};
-    http_reply_problem(request,
-                       &(struct http_problem){.status = 403,
-                                              .code = "frozen",
-                                              .detail = "the hunt's boards are frozen: this "
-                                                        "is told when they are revealed",
-                                              .headers = &uncached,
-                                              .headers_count = 1});
+    http_reply_problem(
+        request,
+        &(struct http_problem){
+            .status = 403,
+            .code = "frozen",
+            .detail = "the hunt's boards are frozen; this is hidden until they are revealed",
+            .headers = &uncached,
+            .headers_count = 1});
 }

@@ -52,7 +52,7 @@ static void refuse_faults(struct http_request *request, const struct hunt_faults
 {
     char detail[64];
     json_t *members = faults_json(faults);
-    (void)snprintf(detail, sizeof detail, "the hunt has %u fault%s", faults->count,
+    (void)snprintf(detail, sizeof detail, "the hunt has %u error%s", faults->count,
                    faults->count == 1 ? "" : "s");
     http_reply_problem(
         request, &(struct http_problem){
@@ -64,15 +64,15 @@ static void refuse_faults(struct http_request *request, const struct hunt_faults
 static void explain_no_capacity(const struct system_state *system, struct definition_faults *faults)
 {
     definition_fault(faults, "hunt",
-                     "the cluster has %d hunts already, and can have no more; one that is "
-                     "deleted makes room after %d epochs",
+                     "the cluster already has the maximum of %d hunts; deleting one frees its "
+                     "place after %d epochs",
                      HUNTS_MAX, BOARDS_KEPT + 2);
     for (uint32_t i = 0; i < system_state_hunts(system); i++) {
         const struct hunt *hunt = system_state_hunt(system, i);
         if (hunt_cancelled(hunt))
             definition_fault(faults, "hunt",
-                             "the upload of `%s` was cancelled, and it still counts as a hunt: "
-                             "delete it to make room",
+                             "the upload of `%s` was cancelled, but it still counts as a hunt: "
+                             "delete it to free its place",
                              hunt->name.text);
     }
 }
@@ -97,7 +97,7 @@ static void refuse_missing(struct http_request *request, const struct effect *de
     const struct http_problem problem = {
         .status = 503,
         .code = "ranges_unavailable",
-        .detail = "not all ranges could take the new version; it was cancelled",
+        .detail = "the new version was cancelled because some ranges were unavailable",
     };
     routes_refuse_ranges(request, &problem, defined->defined.missing,
                          defined->defined.missing_count);
@@ -107,18 +107,21 @@ void routes_refuse_defined(struct http_request *request, const struct effect *de
 {
     switch (defined->defined.status) {
     case STATUS_CONFLICT:
-        routes_refuse(request, 409, "conflict", NULL, "another version of it is being decided on");
+        routes_refuse(request, 409, "conflict", NULL,
+                      "another version of the hunt is being published; retry shortly");
         return;
     case STATUS_NOT_FOUND:
         refuse_missing(request, defined);
         return;
     case STATUS_FULL:
-        routes_refuse(request, 422, "full", NULL,
-                      "the cluster has no room for another hunt, or the hunt for another treasure");
+        routes_refuse(
+            request, 422, "full", NULL,
+            "the cluster has reached its limit of hunts, or the hunt its limit of treasures");
         return;
     case STATUS_INVALID:
-        routes_refuse(request, 422, "invalid_hunt", NULL,
-                      "another version came first, and this one may not follow it");
+        routes_refuse(
+            request, 422, "invalid_hunt", NULL,
+            "another version was published first, and this one is not compatible with it");
         return;
     case STATUS_TOO_LARGE:
         routes_refuse(request, 422, "too_large", NULL, "the hunt is too large to be replicated");
@@ -256,7 +259,8 @@ static bool admit_change(const struct call *call, const struct hunt *hunt)
         http_request_header(request, "If-None-Match") == NULL)
         return true;
     if (hunt != NULL && hunt_undecided(hunt) != NULL) {
-        routes_refuse(request, 409, "conflict", NULL, "another version of it is being decided on");
+        routes_refuse(request, 409, "conflict", NULL,
+                      "another version of the hunt is being published; retry shortly");
         return false;
     }
     const struct hunt_version *version = present_version(hunt);
@@ -267,9 +271,11 @@ static bool admit_change(const struct call *call, const struct hunt *hunt)
     if (lacks_memory)
         routes_refuse_memory(request);
     else if (!may_change)
-        routes_refuse(request, 412, "version_changed", NULL,
-                      version == NULL ? "there is no such hunt yet"
-                                      : "the hunt is not as it was: get it first");
+        routes_refuse(
+            request, 412, "version_changed", NULL,
+            version == NULL
+                ? "the hunt does not exist yet"
+                : "the precondition does not match the hunt's current version; fetch it again");
     return may_change;
 }
 
@@ -392,7 +398,7 @@ static void take_file(const struct call *call, struct reading *reading)
     if (hunt->status == STATUS_NO_MEMORY)
         routes_refuse_memory(call->request);
     else if (hunt->status == STATUS_TOO_LARGE)
-        routes_refuse(call->request, 422, "too_large", NULL, "a hunt file has at most 1 MiB");
+        routes_refuse(call->request, 422, "too_large", NULL, "a hunt file must not exceed 1 MiB");
     else if (hunt->status != STATUS_OK ||
              !check_definition(call, &hunt->file, hunt->definition, &hunt->faults))
         refuse_file(call, hunt);
@@ -446,7 +452,7 @@ static bool take_format(const struct call *call, enum hunt_file_format *ret_form
         return true;
     }
     routes_refuse(call->request, 415, "unsupported_type", NULL,
-                  "a hunt comes as application/yaml or application/json");
+                  "Content-Type must be application/yaml or application/json");
     return false;
 }
 
@@ -476,7 +482,7 @@ static const struct hunt_version *find_version(const struct call *call, const st
         return version;
     if (given && hunt->version_count > 0 && number < hunt->versions[0].version)
         routes_refuse(call->request, 410, "version_gone", "version",
-                      "this version is not kept any more");
+                      "this version has been discarded");
     else
         routes_refuse(call->request, 404, "unknown_version", "version",
                       "the hunt has no such active version");

@@ -27,7 +27,7 @@ static bool admit_joins(const struct call *call)
     if (now->joins++ < JOINS_PER_S)
         return true;
     routes_refuse(call->request, 429, "too_many_joins", NULL,
-                  "too many people come in at this node: try again in a moment");
+                  "too many join requests on this node; retry shortly");
     return false;
 }
 
@@ -44,9 +44,9 @@ static const char *take_text(const struct call *call, const json_t *body, const 
 {
     const json_t *value = json_object_get(body, key);
     if (value == NULL)
-        routes_refuse(call->request, 400, "missing_field", key, "the field is missing");
+        routes_refuse(call->request, 400, "missing_field", key, "the field is required");
     else if (!json_is_string(value))
-        routes_refuse(call->request, 400, "wrong_type", key, "a string is expected");
+        routes_refuse(call->request, 400, "wrong_type", key, "must be a string");
     else
         return json_string_value(value);
     return NULL;
@@ -64,7 +64,8 @@ static bool take_known(const struct call *call, const json_t *body)
             at++;
         if (at < 3)
             continue;
-        routes_refuse(call->request, 400, "unknown_field", key, "there is no such field here");
+        routes_refuse(call->request, 400, "unknown_field", key,
+                      "unknown field; expected one of: key, name, code");
         return false;
     }
     return true;
@@ -83,7 +84,7 @@ static bool take_members(const struct call *call, const json_t *body,
         return false;
     if (!player_key_is_one(key)) {
         routes_refuse(call->request, 422, "invalid_key", "key",
-                      "must be 22 to 64 characters of A-Z a-z 0-9 - _, drawn by chance");
+                      "must be 22 to 64 random characters of A-Z a-z 0-9 - _");
         return false;
     }
     memcpy(ret_request->key, key, strlen(key) + 1);
@@ -142,19 +143,22 @@ static void refuse_entry(struct http_request *request, enum status done)
 {
     switch (done) {
     case STATUS_CONFLICT:
-        routes_challenge(request, "this key was replaced by another token: ask the organiser");
+        routes_challenge(request, "this key has been revoked; ask the organiser for the new token");
         return;
     case STATUS_TOO_LARGE:
-        routes_refuse(request, 422, "full", NULL, "as many people are in the hunt as may be");
+        routes_refuse(request, 422, "full", NULL,
+                      "the hunt has reached its player limit (join.max)");
         return;
     case STATUS_FULL:
-        routes_refuse(request, 422, "full", NULL, "the cluster has as many players as it may hold");
+        routes_refuse(request, 422, "full", NULL,
+                      "the cluster has reached its player limit (cluster.players_max)");
         return;
     case STATUS_NOT_LEADER:
         routes_refuse_stale(request);
         return;
     default:
-        routes_refuse(request, 503, "not_ready", NULL, "the hunt is not everywhere yet");
+        routes_refuse(request, 503, "not_ready", NULL,
+                      "the hunt has not reached all ranges yet; retry shortly");
     }
 }
 
@@ -186,11 +190,12 @@ static const struct player_keys *open_entrance(const struct call *call, const st
         routes_refuse_stale(call->request);
     else if (entrance == NULL)
         routes_refuse(call->request, 403, "no_join", "hunt",
-                      "nobody lets himself into this hunt: its players come through its app");
+                      "this hunt does not allow joining; its players use the organiser's app");
     else if (!right)
-        routes_refuse(call->request, 403, "wrong_code", "code", "this is not the hunt's code");
+        routes_refuse(call->request, 403, "wrong_code", "code", "wrong join code");
     else if (keys == NULL)
-        routes_refuse(call->request, 503, "not_ready", NULL, "the cluster has no secret yet");
+        routes_refuse(call->request, 503, "not_ready", NULL,
+                      "the cluster has not generated its secret yet; retry shortly");
     else
         return keys;
     return NULL;
@@ -253,7 +258,8 @@ void routes_renew_token(const struct call *call)
         return;
     if (routes_player_keys(call) == NULL) {
         if (routes_admit_level(call))
-            routes_refuse(call->request, 503, "not_ready", NULL, "the cluster has no secret yet");
+            routes_refuse(call->request, 503, "not_ready", NULL,
+                          "the cluster has not generated its secret yet; retry shortly");
         return;
     }
     const struct hunt *hunt = routes_path_hunt(call);

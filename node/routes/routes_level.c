@@ -79,8 +79,8 @@ static void describe_shortfall(char detail[DETAIL_BYTES], const char *what, uint
                                uint32_t level)
 {
     (void)snprintf(detail, DETAIL_BYTES,
-                   "%s is known from level %u on, and the cluster's is %u: it rises when all nodes "
-                   "run this program",
+                   "%s requires cluster level %u, but the cluster is at level %u; the level rises "
+                   "once all nodes are upgraded",
                    what, needed, level);
 }
 
@@ -138,7 +138,7 @@ static void give_command(const struct call *call, const struct level_command *co
     if (node_level_command(call->routes->node, command))
         routes_get_level(call);
     else
-        routes_refuse(call->request, 503, "unavailable", NULL, "the node is busy: ask again");
+        routes_refuse(call->request, 503, "unavailable", NULL, "the node is busy; retry shortly");
 }
 
 void routes_release_level(const struct call *call)
@@ -189,7 +189,7 @@ static bool take_without(const struct call *call, const char *names, struct leve
         }
         if (member->liveness == LIVENESS_ALIVE) {
             routes_refuse(call->request, 409, "node_alive", "without",
-                          "it is running: upgrade it, or stop it first");
+                          "the node is running: upgrade it, or stop it first");
             return false;
         }
         command->without[command->without_count++] = member->id;
@@ -198,9 +198,9 @@ static bool take_without(const struct call *call, const char *names, struct leve
                           command->without_count))
         return true;
     routes_refuse(call->request, 409, "too_few_nodes", "without",
-                  "some ranges have no quorum without these nodes, and would never have one again: "
-                  "start the missing nodes with their data directories; if those are lost, "
-                  "cairnd --recover makes a new cluster of what is left");
+                  "without these nodes some ranges would lose their quorum permanently: start the "
+                  "missing nodes with their data directories; if those are lost, cairnd --recover "
+                  "creates a new cluster from the survivors");
     return false;
 }
 
@@ -215,7 +215,7 @@ void routes_raise_level(const struct call *call)
     (void)routes_text_parameter(call, "without", without);
     if (view.next == 0)
         routes_refuse(call->request, 409, "newest_level", NULL,
-                      "this node's program knows no higher level");
+                      "the cluster is already at the highest level that this node supports");
     else if (take_without(call, without, &command))
         give_command(call, &command);
 }

@@ -131,7 +131,7 @@ static bool take_cursor(const struct call *call, uint16_t treasure, struct query
     if (list_cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != query->hunt ||
         cursor.treasure != treasure) {
         routes_refuse(call->request, 400, "malformed", "cursor",
-                      "not a cursor that this list gave out");
+                      "invalid cursor: use a next_cursor from this list");
         return false;
     }
     query->pinned = true;
@@ -178,7 +178,7 @@ static bool find_treasure(const struct call *call, const struct hunt *hunt, uint
     struct name name;
     if (name_set(&name, text, strlen(text)) != STATUS_OK) {
         routes_refuse(call->request, 400, "malformed", "treasure",
-                      "a treasure's id has 1 to 63 characters of a-z 0-9 -");
+                      "a treasure id must be 1 to 63 characters of a-z 0-9 -");
         return false;
     }
     for (uint16_t number = 0; number < hunt->names.count; number++) {

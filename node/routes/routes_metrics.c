@@ -62,51 +62,50 @@ static void write_node(const struct metrics_response *page)
     const struct metrics_label version = {"version", CAIRN_VERSION};
     const uint64_t up_us = page->now.monotonic_us - page->metrics->started.monotonic_us;
     metrics_text_family(page->text, "cairn_build_info", METRICS_GAUGE,
-                        "1; the label says which version runs.");
+                        "Always 1; the label carries the version.");
     metrics_text_number(page->text, &version, 1);
     gauge_seconds(page, "cairn_start_time_seconds", page->metrics->started.physical_us,
-                  "When the node started, since 1970 UTC.");
-    gauge_seconds(page, "cairn_uptime_seconds", up_us, "For how long the node has been running.");
+                  "Start time of the node, in Unix seconds.");
+    gauge_seconds(page, "cairn_uptime_seconds", up_us, "Time since the node started.");
     gauge(page, "cairn_ready", cluster_ready(node_cluster(page->node), &reason),
-          "1 while /readyz says so, else 0.");
+          "1 if /readyz reports the node ready, otherwise 0.");
 }
 
 static void write_actions(const struct metrics_response *page)
 {
     const struct metrics *metrics = page->metrics;
     metrics_text_family(page->text, "cairn_actions_total", METRICS_COUNTER,
-                        "Actions answered, by outcome; repeated ones count again.");
+                        "Actions answered, by outcome. Retries are counted again.");
     for (unsigned i = OUTCOME_NONE + 1; i < OUTCOME_COUNT; i++) {
         const struct metrics_label outcome = {"outcome", outcome_name((enum outcome)i)};
         metrics_text_number(page->text, &outcome, metrics->actions[i]);
     }
     counter(page, "cairn_requests_shed_total", metrics->requests_shed,
-            "Requests turned away unread, because too much waited already.");
+            "Requests rejected unread by load shedding.");
     counter(page, "cairn_requests_expired_total", metrics->requests_expired,
-            "Requests that the node did not answer in time.");
+            "Requests that timed out waiting for the core.");
     durations(page, "cairn_parse_duration_seconds", &metrics->parse,
-              "Reading the body of a request with actions.");
+              "Time to parse the body of a request with actions.");
     durations(page, "cairn_commit_duration_seconds", &metrics->commit,
-              "From taking the actions of a request to having all their results.");
+              "Time from submitting a request's actions until all their results are known.");
     durations(page, "cairn_apply_duration_seconds", &metrics->apply,
-              "Steps of the core that commit what is durable, judge it and make the answers.");
+              "Duration of core steps that commit durable entries, apply them and build replies.");
 }
 
 static void write_connections(const struct metrics_response *page, const struct http_counters *http)
 {
-    gauge(page, "cairn_http_connections", http->connections_open, "Connections that are open.");
+    gauge(page, "cairn_http_connections", http->connections_open, "Open HTTP connections.");
     counter(page, "cairn_http_connections_accepted_total", http->connections_total,
-            "Connections accepted, those refused afterwards too.");
+            "HTTP connections accepted, including those that were then rejected.");
     counter(page, "cairn_http_connections_refused_total", http->connections_refused,
-            "Connections over limits.connections.");
+            "HTTP connections rejected because of limits.connections.");
     counter(page, "cairn_http_accept_failures_total", http->accept_failures,
-            "Connections that could not be accepted: no descriptor, or no memory.");
-    counter(page, "cairn_http_handshakes_total", http->handshakes,
-            "TLS handshakes that ended well.");
+            "Failures to accept a connection, for lack of descriptors or memory.");
+    counter(page, "cairn_http_handshakes_total", http->handshakes, "Successful TLS handshakes.");
     counter(page, "cairn_http_handshakes_failed_total", http->handshakes_failed,
-            "Those that did not, and connections that ended before one.");
+            "Failed TLS handshakes, including connections closed before one completed.");
     gauge(page, "cairn_http_certificate_end_seconds", node_certificate_end(page->node),
-          "When the certificate of HTTPS ends, since 1970 UTC; 0 for plain HTTP.");
+          "Expiry of the HTTPS certificate, in Unix seconds; 0 for plain HTTP.");
 }
 
 static void write_http(const struct metrics_response *page)
@@ -117,65 +116,70 @@ static void write_http(const struct metrics_response *page)
     } classes[] = {{2, "2xx"}, {3, "3xx"}, {4, "4xx"}, {5, "5xx"}};
     const struct http_counters *http =
         http_server_counters(http_request_server(page->call->request));
-    counter(page, "cairn_http_requests_total", http->requests, "Well-formed requests received.");
+    counter(page, "cairn_http_requests_total", http->requests,
+            "Well-formed HTTP requests received.");
     metrics_text_family(page->text, "cairn_http_responses_total", METRICS_COUNTER,
-                        "Answers, by class; those to malformed requests too.");
+                        "HTTP responses by status class, including those to malformed requests.");
     for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++) {
         const struct metrics_label class_label = {"class", classes[i].name};
         metrics_text_number(page->text, &class_label, http->replies[classes[i].at]);
     }
     counter(page, "cairn_http_malformed_total", http->malformed,
-            "Requests refused because they broke the protocol or a limit.");
+            "Requests rejected for violating the protocol or a limit.");
     counter(page, "cairn_http_timeouts_total", http->timeouts,
-            "Requests that were not complete in time, a part of the malformed ones.");
-    counter(page, "cairn_http_received_bytes_total", http->bytes_in, "Bytes of requests.");
-    counter(page, "cairn_http_sent_bytes_total", http->bytes_out, "Bytes of answers.");
+            "Requests that were not received in time. Also counted as malformed.");
+    counter(page, "cairn_http_received_bytes_total", http->bytes_in,
+            "Bytes received in HTTP requests.");
+    counter(page, "cairn_http_sent_bytes_total", http->bytes_out, "Bytes sent in HTTP responses.");
     durations(page, "cairn_http_request_duration_seconds", &http->answer_time,
-              "From the last byte of a request to its answer.");
+              "Time from the last byte of a request to its response.");
     write_connections(page, http);
 }
 
 static void write_feeds(const struct metrics_response *page)
 {
     const struct feeds_measures feeds = feeds_measure(page->call->routes->feeds);
-    gauge(page, "cairn_event_streams", feeds.streams, "Readers who follow events on a stream.");
-    gauge(page, "cairn_event_waiters", feeds.waiters, "Requests that wait for events.");
+    gauge(page, "cairn_event_streams", feeds.streams, "Open event streams.");
+    gauge(page, "cairn_event_waiters", feeds.waiters, "Long polls waiting for events.");
     counter(page, "cairn_events_told_total", feeds.published,
-            "Events told on streams, once for all who read them live.");
+            "Events published to live streams, each counted once for all readers.");
     counter(page, "cairn_event_streams_cut_total", feeds.cut,
-            "Streams that were cut off, because their readers did not take what they were sent.");
-    counter(page, "cairn_event_sent_bytes_total", feeds.sent_bytes, "Bytes sent on streams.");
+            "Event streams closed because the consumer was too slow.");
+    counter(page, "cairn_event_sent_bytes_total", feeds.sent_bytes, "Bytes sent on event streams.");
 }
 
 static void write_queues(const struct metrics_response *page)
 {
     const struct node_load load = node_load(page->node);
-    gauge(page, "cairn_requests_waiting", load.requests, "Requests that the core has to answer.");
-    gauge(page, "cairn_actions_waiting", load.actions, "Actions in them.");
+    gauge(page, "cairn_requests_waiting", load.requests,
+          "Requests waiting for a reply from the core.");
+    gauge(page, "cairn_actions_waiting", load.actions,
+          "Actions in the requests that are waiting for the core.");
     gauge(page, "cairn_large_bodies_waiting", routes_bodies_waiting(page->call->routes),
-          "Large bodies that wait to be read, or are being read.");
-    gauge(page, "cairn_log_backlog_bytes", load.write_backlog, "What waits for the disk.");
+          "Large request bodies queued or being parsed.");
+    gauge(page, "cairn_log_backlog_bytes", load.write_backlog,
+          "Log bytes waiting to be written to disk.");
     gauge_seconds(page, "cairn_queue_wait_seconds", load.queue_us,
-                  "How long it takes to come to a request that is there.");
+                  "Time that an incoming request waits before the event loop handles it.");
     durations(page, "cairn_tick_late_seconds", &page->metrics->tick_late,
-              "How late the node's regular work was, which heartbeats are part of.");
+              "Delay of the node's periodic tick, which drives heartbeats.");
     gauge(page, "cairn_forwards_waiting", cluster_forwards(node_cluster(page->node)),
-          "Actions of ranges that other nodes lead, on their way there and back.");
+          "Actions forwarded to leaders on other nodes and not yet answered.");
 }
 
 /* Incoming peer messages that were rejected. */
 static void write_refused(const struct metrics_response *page, const struct peers_measures *peers)
 {
     metrics_text_family(page->text, "cairn_peer_messages_refused_total", METRICS_COUNTER,
-                        "Messages from elsewhere that were not taken, by why.");
+                        "Incoming peer messages rejected, by reason.");
     for (unsigned i = ENVELOPE_OK + 1; i < ENVELOPE_FAULTS; i++) {
         const struct metrics_label why = {"reason", envelope_fault_name((enum envelope_fault)i)};
         metrics_text_number(page->text, &why, peers->refused[i]);
     }
     counter(page, "cairn_peer_messages_replayed_total", peers->replayed,
-            "Messages that had come before, or that a former start of their sender sent.");
+            "Peer messages that were duplicates, or came from an earlier boot of their sender.");
     counter(page, "cairn_peer_pieces_malformed_total", page->metrics->messages_malformed,
-            "Pieces of good messages that say nothing this node understands.");
+            "Frames of valid peer messages that this node could not decode.");
 }
 
 /* Outgoing peer messages that were dropped. */
@@ -184,35 +188,37 @@ static void write_dropped(const struct metrics_response *page, const struct peer
     const struct metrics_label full = {"reason", "full"};
     const struct metrics_label stale = {"reason", "stale"};
     const struct metrics_label no_link = {"reason", "no_link"};
-    metrics_text_family(page->text, "cairn_peer_dropped_total", METRICS_COUNTER,
-                        "Pieces for other nodes that were dropped: their queue was full, they "
-                        "had waited too long, or there was no link.");
+    metrics_text_family(
+        page->text, "cairn_peer_dropped_total", METRICS_COUNTER,
+        "Outgoing peer frames dropped, by reason: queue full, waited too long, or no connection.");
     metrics_text_number(page->text, &full, peers->dropped_full);
     metrics_text_number(page->text, &stale, peers->dropped_stale);
     metrics_text_number(page->text, &no_link, peers->dropped_unlinked);
     counter(page, "cairn_peer_connections_dropped_total", peers->connections_dropped,
             "Incoming peer connections that were closed because they broke the protocol, stalled "
             "or exceeded a limit.");
-    counter(
-        page, "cairn_messages_dropped_total", page->metrics->messages_dropped,
-        "Messages of the core, to other nodes or from them, that were not passed on: no link, a "
-        "full queue, a core that was busy, a wrong address or an unknown kind.");
+    counter(page, "cairn_messages_dropped_total", page->metrics->messages_dropped,
+            "Core messages dropped in either direction: no connection, a full queue, a busy core, "
+            "a wrong address or an unknown kind.");
 }
 
 static void write_peers(const struct metrics_response *page)
 {
     struct peers_measures peers;
     node_measure_peers(page->node, &peers);
-    gauge(page, "cairn_peer_links", peers.links, "Links to other nodes.");
-    gauge(page, "cairn_peer_links_up", peers.links_up, "Those of them that are connected.");
-    gauge(page, "cairn_peer_queued_bytes", peers.queued_bytes, "What waits for those links.");
-    counter(page, "cairn_peer_messages_sent_total", peers.sent, "Messages sent to other nodes.");
-    counter(page, "cairn_peer_sent_bytes_total", peers.sent_bytes, "Bytes of those.");
+    gauge(page, "cairn_peer_links", peers.links,
+          "Outbound peer connections, whether or not they are established.");
+    gauge(page, "cairn_peer_links_up", peers.links_up,
+          "Outbound peer connections that are established.");
+    gauge(page, "cairn_peer_queued_bytes", peers.queued_bytes, "Bytes queued for peers.");
+    counter(page, "cairn_peer_messages_sent_total", peers.sent, "Messages sent to peers.");
+    counter(page, "cairn_peer_sent_bytes_total", peers.sent_bytes, "Bytes sent to peers.");
     counter(page, "cairn_peer_messages_received_total", peers.received,
-            "Messages of other nodes that were taken.");
-    counter(page, "cairn_peer_received_bytes_total", peers.received_bytes, "Bytes of those.");
+            "Messages accepted from peers.");
+    counter(page, "cairn_peer_received_bytes_total", peers.received_bytes,
+            "Bytes accepted from peers.");
     counter(page, "cairn_peer_links_replaced_total", peers.replaced,
-            "Sockets of links that were silent and were replaced.");
+            "Peer connections that were reopened because they had gone silent.");
     write_dropped(page, &peers);
     write_refused(page, &peers);
 }
@@ -224,21 +230,22 @@ static void write_members(const struct metrics_response *page)
     const struct metrics_label live = {"state", "live"};
     const struct metrics_label gone = {"state", "gone"};
     metrics_text_family(page->text, "cairn_members", METRICS_GAUGE,
-                        "Members as this node sees them, itself included: alive or suspected, and "
-                        "failed or left.");
+                        "Members as seen by this node, including itself: live (alive or suspected) "
+                        "or gone (failed or left).");
     metrics_text_number(page->text, &live, membership.live);
     metrics_text_number(page->text, &gone, membership.gone);
     counter(page, "cairn_member_failures_total", membership.failures,
-            "How often a member was found to have failed.");
+            "Times that a member was declared failed.");
     counter(page, "cairn_gossip_messages_sent_total", membership.sent,
-            "Messages about who is alive that were sent.");
-    counter(page, "cairn_gossip_messages_received_total", membership.received, "Those that came.");
+            "Membership (gossip) messages sent.");
+    counter(page, "cairn_gossip_messages_received_total", membership.received,
+            "Membership (gossip) messages received.");
     counter(page, "cairn_peer_messages_ahead_total", membership.messages_refused,
-            "Messages that were dropped because their stamps are too far ahead of this clock.");
+            "Peer messages dropped because their stamps were too far ahead of this node's clock.");
     gauge(page, "cairn_clock_skewed", membership.skew != SKEW_NONE,
-          "1 while this node stands aside because most others' clocks disagree with its own.");
+          "1 while this node stands aside because its clock disagrees with most others.");
     gauge(page, "cairn_clocks_apart", membership.clocks_apart,
-          "Other members whose clocks are far from this one.");
+          "Other members whose clocks are far from this node's.");
 }
 
 /* The warnings of /readyz, as gauges. */
@@ -248,23 +255,24 @@ static void write_health(const struct metrics_response *page)
     struct alarms alarms;
     cluster_health(node_cluster(page->node), &health);
     node_alarms(page->node, &alarms);
-    metrics_text_family(page->text, "cairn_warning", METRICS_GAUGE,
-                        "1 while /readyz warns of this cause, with the details; else 0.");
+    metrics_text_family(
+        page->text, "cairn_warning", METRICS_GAUGE,
+        "1 while /readyz, which gives the details, has a warning with this cause; otherwise 0.");
     for (int kind = 0; kind < ALARM_COUNT; kind++) {
         const struct metrics_label cause = {"cause", alarm_cause((enum alarm_kind)kind)};
         metrics_text_number(page->text, &cause, alarms.text[kind][0] != '\0');
     }
     gauge(page, "cairn_range_copies_wanted", health.copies_wanted,
-          "How many voting replicas each range should have on nodes that are there.");
+          "Target number of voters on live nodes for each range.");
     gauge(page, "cairn_range_copies_least", health.copies_least,
-          "How many the range with the fewest has.");
-    gauge(page, "cairn_ranges_short", health.ranges_short, "Ranges with fewer than wanted.");
+          "Lowest number of voters on live nodes of any range.");
+    gauge(page, "cairn_ranges_short", health.ranges_short, "Under-replicated ranges.");
     gauge(page, "cairn_ranges_without_majority", health.ranges_stalled,
-          "Ranges that take no claims, because most of their voters are gone.");
+          "Ranges that accept no claims because they have lost their quorum.");
     gauge(page, "cairn_clock_synchronised", alarms.text[ALARM_UNSYNCHRONISED][0] == '\0',
-          "1 while something keeps the machine's clock right, as the kernel says, else 0.");
+          "1 if the kernel reports the machine's clock as synchronised, otherwise 0.");
     gauge_seconds(page, "cairn_clock_uncertainty_seconds", page->now.uncertainty_us,
-                  "How far this node's clock may be off, as awards say it.");
+                  "Error bound of this node's clock, as recorded in awards.");
 }
 
 /* Rebalancing and availability of ranges. */
@@ -284,20 +292,20 @@ static void write_moves(const struct metrics_response *page, const struct settin
     for (uint32_t i = 0; i < system_state_members(system); i++)
         draining += system_state_member(system, i)->member_state != MEMBER_STATE_FULL;
     gauge(page, "cairn_ranges_without_leader", leaderless,
-          "Ranges of which no leader has been heard for seconds: they take no claims.");
-    gauge(page, "cairn_ranges_moving", moving,
-          "Ranges that get a replica elsewhere, or give one up.");
+          "Ranges with no known leader for several seconds. They accept no claims.");
+    gauge(page, "cairn_ranges_moving", moving, "Ranges that are adding or removing a replica.");
     gauge(page, "cairn_replicas_joining", joining,
-          "Replicas of ranges held here that are to vote and do not yet.");
-    gauge(page, "cairn_replicas_leaving", leaving, "Replicas that their ranges shall do without.");
+          "Replicas waiting for promotion to voter, in the ranges held by this node.");
+    gauge(page, "cairn_replicas_leaving", leaving,
+          "Replicas that are being removed from their ranges.");
     if (cluster_level(cluster) >= LEVEL_BACKUP_TIME)
         gauge_seconds(page, "cairn_last_backup_seconds",
                       routes_last_backup_ms(page->call->routes) * 1000,
-                      "Until when the newest whole backup has everything, since 1970 UTC; 0: none "
-                      "was taken. The cluster remembers it, so all nodes say the same.");
-    gauge(page, "cairn_members_draining", draining, "Members that an operator drains.");
+                      "Time up to which the latest complete backup has all data, in Unix seconds; "
+                      "0 if there is none. The same on all nodes.");
+    gauge(page, "cairn_members_draining", draining, "Members that an operator has set to drain.");
     counter(page, "cairn_replicas_placed_total", system_state_placement(system)->next_number - 1,
-            "Replicas that were placed since the cluster was founded: one more with each move.");
+            "Replicas placed since the cluster was founded. Each move adds one.");
 }
 
 /* The cluster's level, and what the next level is waiting for. */
@@ -308,11 +316,13 @@ static void write_level(const struct metrics_response *page)
                                              LEVEL_WAITS_FOR_REST, LEVEL_WAITS_FOR_MARKS};
     struct cluster_level_view view;
     cluster_level_view(node_cluster(page->node), &view);
-    gauge(page, "cairn_level", view.level, "The level of the records that are written.");
-    gauge(page, "cairn_level_known", view.known, "The highest level that this program knows.");
+    gauge(page, "cairn_level", view.level,
+          "The cluster's level: the version of the log and peer formats in use.");
+    gauge(page, "cairn_level_known", view.known,
+          "Highest level that this node's program supports.");
     metrics_text_family(page->text, "cairn_level_waits", METRICS_GAUGE,
-                        "1 for what the next level waits for: nodes with an older program, an "
-                        "operator, a while without restarts, or marks on data directories.");
+                        "1 for what the next level is waiting for: nodes to be upgraded, an "
+                        "operator, a period without restarts, or marks on data directories.");
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         const struct metrics_label label = {"for", names[i]};
         metrics_text_number(page->text, &label, view.waits == waits[i]);
@@ -333,19 +343,19 @@ static void write_epochs(const struct metrics_response *page, const struct setti
         cluster_settled(cluster, &settled) ? settled + 1 : settings->first_epoch;
     const uint64_t end_us = hlc_us(epoch_start(incomplete_from, settings->epoch_ms));
     const uint64_t now_us = page->now.physical_us;
-    gauge(page, "cairn_epoch", present, "The epoch that is open by this node's clock.");
+    gauge(page, "cairn_epoch", present, "Current epoch by this node's clock.");
     gauge_seconds(page, "cairn_epoch_length_seconds", (uint64_t)settings->epoch_ms * 1000,
-                  "How long an epoch is.");
+                  "Length of an epoch.");
     gauge_seconds(page, "cairn_epoch_lag_seconds", now_us > end_us ? now_us - end_us : 0,
-                  "Since the end of the newest epoch that has a complete board.");
+                  "Time since the end of the newest epoch with a complete board.");
     durations(page, "cairn_epoch_completion_seconds", &page->metrics->completion,
-              "From the end of an epoch to its complete board.");
+              "Time from the end of an epoch until its board is complete.");
     counter(page, "cairn_epochs_completed_total", page->metrics->epochs_completed,
-            "Complete boards published; one may stand for a run of quiet epochs.");
+            "Complete boards published. One board can cover several idle epochs.");
     gauge_seconds(page, "cairn_epoch_duration_seconds", page->metrics->completing_us,
-                  "Between the two newest complete boards.");
+                  "Time between the two newest complete boards.");
     gauge(page, "cairn_settle_lag_epochs", present > unsettled_from ? present - unsettled_from : 0,
-          "Epochs that are over and not settled in all ranges.");
+          "Epochs that have ended but are not settled in all ranges.");
 }
 
 /* Totals over this node's replicas. */
@@ -377,19 +387,19 @@ static void write_ranges(const struct metrics_response *page, const struct setti
     const struct cluster *cluster = node_cluster(page->node);
     const struct merge *merge = cluster_merge(cluster);
     const struct routes_metrics_share share = add_up(cluster, settings->ranges);
-    gauge(page, "cairn_ranges", settings->ranges, "Ranges of the cluster.");
-    gauge(page, "cairn_ranges_held", share.replicas, "Ranges that this node has a replica of.");
+    gauge(page, "cairn_ranges", settings->ranges, "Number of ranges in the cluster.");
+    gauge(page, "cairn_ranges_held", share.replicas, "Ranges with a replica on this node.");
     gauge(page, "cairn_ranges_led", share.led, "Ranges that this node leads.");
     counter(page, "cairn_log_entries_applied_total", share.applied,
-            "Entries applied of the ranges held here, since the cluster was founded.");
+            "Log entries applied since the cluster was founded, in the ranges held by this node.");
     gauge(page, "cairn_players", share.players,
-          "Players of the ranges held here, counted once for each of their hunts.");
+          "Players in the ranges held by this node, counted once per hunt.");
     gauge(page, "cairn_receipts", share.receipts,
-          "Receipts of accepted claims, in the ranges held here.");
+          "Receipts of accepted claims in the ranges held by this node.");
     gauge(page, "cairn_claims_pending", share.pending,
-          "Claims that wait for their epoch to be settled, in the ranges held here.");
+          "Claims awaiting settlement in the ranges held by this node.");
     gauge(page, "cairn_boards_bytes", merge != NULL ? merge_bytes(merge) : 0,
-          "Memory of summaries and boards.");
+          "Memory used by summaries and boards.");
 }
 
 static void write_store(const struct metrics_response *page)
@@ -397,26 +407,27 @@ static void write_store(const struct metrics_response *page)
     struct store_measures store;
     node_measure_store(page->node, &store);
     durations(page, "cairn_log_sync_duration_seconds", &page->metrics->sync,
-              "From handing writes to the log to their being durable.");
-    counter(page, "cairn_log_turns_total", store.turns, "Turns made durable.");
-    counter(page, "cairn_log_writes_total", store.writes, "Synced writes that carried them.");
-    counter(page, "cairn_log_written_bytes_total", store.bytes, "Bytes in those writes.");
+              "Time from submitting a log write until it is durable (fsync).");
+    counter(page, "cairn_log_turns_total", store.turns,
+            "Event-loop turns made durable. One fsync can cover several.");
+    counter(page, "cairn_log_writes_total", store.writes, "Synced log writes.");
+    counter(page, "cairn_log_written_bytes_total", store.bytes, "Bytes written to the log.");
     gauge(page, "cairn_store_memtable_bytes", store.memtable_bytes,
-          "Memory of RocksDB's memtables.");
+          "Memory used by RocksDB memtables.");
     gauge(page, "cairn_store_memtables_waiting", store.memtables,
-          "Memtables that wait to be written out.");
+          "RocksDB memtables waiting to be flushed.");
     gauge(page, "cairn_store_level0_files", store.level0_files,
-          "Table files of level 0; many of them slow writing down.");
-    gauge(page, "cairn_store_table_bytes", store.table_bytes, "Bytes of all table files.");
+          "RocksDB level-0 table files. A high count slows writes.");
+    gauge(page, "cairn_store_table_bytes", store.table_bytes, "Total size of RocksDB table files.");
     gauge(page, "cairn_store_stalled", store.stalled,
-          "1 while RocksDB delays or stops writes, else 0.");
+          "1 while RocksDB delays or stops writes, otherwise 0.");
     metrics_text_family(page->text, "cairn_store_stalled_seconds_total", METRICS_COUNTER,
-                        "For how long RocksDB delayed or stopped writes.");
+                        "Time for which RocksDB has delayed or stopped writes.");
     metrics_text_seconds(page->text, NULL, store.stalled_us);
     gauge(page, "cairn_store_table_memory_bytes", store.table_memory_bytes,
-          "Memory of open table files: their indices and filters.");
+          "Memory used by the indexes and filters of open RocksDB table files.");
     gauge(page, "cairn_disk_free_bytes", store.disk_free_bytes,
-          "What is free for this user in the file system of the data directory.");
+          "Space available to this user on the data directory's file system.");
 }
 
 static void write_disk(const struct metrics_response *page)
@@ -426,21 +437,23 @@ static void write_disk(const struct metrics_response *page)
     const uint64_t newest_us = metrics->snapshot_stored_us != 0 ? metrics->snapshot_stored_us
                                                                 : metrics->started.monotonic_us;
     gauge(page, "cairn_disk_reserve_bytes", disk.reserve_bytes,
-          "What must be free for claims and hunts to be taken.");
-    gauge(page, "cairn_disk_full", disk.full, "1 while they are refused for want of room, else 0.");
-    gauge(page, "cairn_snapshots", disk.snapshots, "Groups that have a snapshot on the disk.");
-    gauge(page, "cairn_snapshots_bytes", disk.snapshot_bytes, "The files of those snapshots.");
+          "Free space required for claims and hunts to be accepted.");
+    gauge(page, "cairn_disk_full", disk.full,
+          "1 while claims and hunts are rejected for lack of disk space, otherwise 0.");
+    gauge(page, "cairn_snapshots", disk.snapshots, "Raft groups with a snapshot on disk.");
+    gauge(page, "cairn_snapshots_bytes", disk.snapshot_bytes,
+          "Total size of the snapshots on disk.");
     gauge(page, "cairn_log_behind_snapshots_bytes", cluster_log_bytes(node_cluster(page->node)),
-          "Entries of the log behind the snapshots: what a start has to apply again.");
+          "Size of the log after the snapshots, which a restart must replay.");
     counter(page, "cairn_snapshots_stored_total", metrics->snapshots_stored, "Snapshots stored.");
     counter(page, "cairn_snapshots_failed_total", metrics->snapshots_failed,
-            "Snapshots that found no room on the disk.");
+            "Snapshots that failed for lack of disk space.");
     counter(page, "cairn_snapshots_written_bytes_total", metrics->snapshot_bytes,
-            "Bytes of the files of those stored.");
+            "Bytes written to stored snapshots.");
     gauge_seconds(page, "cairn_snapshot_age_seconds", page->now.monotonic_us - newest_us,
-                  "Since a snapshot was stored, or since the start while none was.");
+                  "Time since the last snapshot was stored, or since startup if none was.");
     durations(page, "cairn_snapshot_duration_seconds", &metrics->snapshot,
-              "From a snapshot's first byte to its being durable.");
+              "Time from a snapshot's first byte until it is durable.");
 }
 
 /* All zero if no archive is configured. */
@@ -449,12 +462,13 @@ static void write_archive(const struct metrics_response *page)
     struct archive_measures archive = {0};
     (void)node_measure_archive(page->node, &archive);
     counter(page, "cairn_archive_files_total", archive.files,
-            "Pieces of the log that were written into the archive.");
-    counter(page, "cairn_archive_written_bytes_total", archive.bytes, "Bytes of their files.");
+            "Log segments written to the archive.");
+    counter(page, "cairn_archive_written_bytes_total", archive.bytes,
+            "Bytes written to the archive.");
     counter(page, "cairn_archive_gaps_total", archive.gaps,
-            "Pieces that could not be written when the log behind a snapshot went.");
+            "Log segments that could not be archived before compaction.");
     gauge(page, "cairn_archive_failing", archive.failing,
-          "1 while the archive cannot be written, else 0.");
+          "1 while the archive cannot be written, otherwise 0.");
 }
 
 /* Memory of the core outside the engines and boards. */
@@ -463,11 +477,11 @@ static void write_pools(const struct metrics_response *page)
     struct cluster_memory memory;
     cluster_memory(node_cluster(page->node), &memory);
     gauge(page, "cairn_turn_memory_bytes", memory.turn_bytes,
-          "Memory for the turns' effects, kept from turn to turn.");
+          "Memory retained between turns for the core's effects.");
     gauge(page, "cairn_log_tail_bytes", memory.tails_bytes,
-          "Entries of the log that are kept in memory for other replicas.");
+          "Memory used by log entries cached for other replicas.");
     gauge(page, "cairn_ledgers_bytes", memory.ledgers_bytes,
-          "Claims and reactions that wait to be settled, of all ranges.");
+          "Memory used by claims and reactions awaiting settlement, for all ranges.");
 }
 
 static uint64_t growth(uint64_t before, uint64_t after)
@@ -480,18 +494,18 @@ static void write_memory(const struct metrics_response *page, const struct vital
     const uint64_t resident_then = page->metrics->resident_at_ready_bytes;
     const uint64_t heap_then = page->metrics->heap_at_ready_bytes;
     const uint64_t heap_now = vitals->heap_used_bytes + vitals->heap_mapped_bytes;
-    gauge(page, "cairn_resident_bytes", vitals->resident_bytes, "Memory of the process in RAM.");
+    gauge(page, "cairn_resident_bytes", vitals->resident_bytes, "Resident memory of the process.");
     gauge(page, "cairn_resident_max_bytes", vitals->resident_max_bytes,
-          "The most that it ever was.");
+          "Peak resident memory of the process.");
     gauge(page, "cairn_resident_start_bytes", resident_then,
-          "What it was when the node became ready; 0 until then.");
+          "Resident memory when the node became ready; 0 until then.");
     gauge(page, "cairn_resident_growth_bytes", growth(resident_then, vitals->resident_bytes),
-          "What it has grown by since; 0 where it shrank.");
+          "Growth of resident memory since the node became ready; 0 if it shrank.");
     gauge(page, "cairn_heap_growth_bytes", growth(heap_then, heap_now),
-          "What the blocks in use, large ones too, have grown by since the node became ready.");
+          "Growth of allocated heap memory, including mapped blocks, since the node became ready.");
     if (ALLOCATIONS_COUNTED)
         counter(page, "cairn_heap_allocations_total", allocations_count(),
-                "Blocks asked of the allocator, resized ones too, by all threads.");
+                "Heap allocations and reallocations by all threads.");
 }
 
 static void write_process(const struct metrics_response *page)
@@ -500,16 +514,17 @@ static void write_process(const struct metrics_response *page)
     vitals_read(&vitals);
     write_memory(page, &vitals);
     gauge(page, "cairn_heap_arena_bytes", vitals.heap_arena_bytes,
-          "What the allocator took from the system, large blocks aside.");
+          "Memory that the allocator has obtained from the system, excluding mapped blocks.");
     gauge(page, "cairn_heap_used_bytes", vitals.heap_used_bytes,
-          "What of it is allocated; the rest is free and kept.");
+          "Allocated part of the heap arena. The rest is free but retained.");
     gauge(page, "cairn_heap_mapped_bytes", vitals.heap_mapped_bytes,
-          "Large blocks with pages of their own, touched or not.");
-    gauge(page, "cairn_heap_mapped_blocks", vitals.heap_mapped_blocks, "How many those are.");
-    gauge(page, "cairn_descriptors_open", vitals.descriptors, "Descriptors in use.");
-    gauge(page, "cairn_descriptors_max", vitals.descriptors_max, "Descriptors allowed.");
+          "Size of large blocks mapped separately (mmap), whether or not they are resident.");
+    gauge(page, "cairn_heap_mapped_blocks", vitals.heap_mapped_blocks,
+          "Number of large blocks mapped separately (mmap).");
+    gauge(page, "cairn_descriptors_open", vitals.descriptors, "Open file descriptors.");
+    gauge(page, "cairn_descriptors_max", vitals.descriptors_max, "Limit on open file descriptors.");
     metrics_text_family(page->text, "cairn_cpu_seconds_total", METRICS_COUNTER,
-                        "Processor time of all threads.");
+                        "CPU time used by all threads.");
     metrics_text_seconds(page->text, NULL, vitals.cpu_us);
 }
 

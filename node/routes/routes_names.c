@@ -18,11 +18,12 @@ void routes_refuse_player_command(struct http_request *request, enum status stat
 {
     switch (status) {
     case STATUS_FULL:
-        routes_refuse(request, 503, "overloaded", NULL, "too much waits for other nodes");
+        routes_refuse(request, 503, "overloaded", NULL,
+                      "too many commands are waiting for other nodes; retry shortly");
         return;
     default:
         routes_refuse(request, 503, "unavailable", NULL,
-                      "not known to be done; it is safe to ask for it again");
+                      "the outcome is unknown; it is safe to retry");
     }
 }
 
@@ -48,14 +49,15 @@ static bool take_member(const struct call *call, const json_t *body, struct play
     {
         if (strcmp(key, "name") == 0)
             continue;
-        routes_refuse(call->request, 400, "unknown_field", key, "there is no such field here");
+        routes_refuse(call->request, 400, "unknown_field", key,
+                      "unknown field; expected only: name");
         return false;
     }
     const json_t *name = json_object_get(body, "name");
     if (name == NULL)
-        routes_refuse(call->request, 400, "missing_field", "name", "the field is missing");
+        routes_refuse(call->request, 400, "missing_field", "name", "the field is required");
     else if (!json_is_string(name))
-        routes_refuse(call->request, 400, "wrong_type", "name", "a string is expected");
+        routes_refuse(call->request, 400, "wrong_type", "name", "must be a string");
     else
         return routes_take_name(call, json_string_value(name), ret_name);
     return false;
@@ -101,11 +103,13 @@ static void named(void *context, const struct query_reply *reply)
     else if (request != NULL && done == STATUS_CONFLICT)
         routes_refuse_token(request);
     else if (request != NULL && done == STATUS_FULL)
-        routes_refuse(request, 422, "full", NULL, "the cluster has as many players as it may hold");
+        routes_refuse(request, 422, "full", NULL,
+                      "the cluster has reached its player limit (cluster.players_max)");
     else if (request != NULL && done == STATUS_INVALID)
         routes_refuse(request, 404, "unknown_player", "player", "this player was erased");
     else if (request != NULL && done != STATUS_OK)
-        routes_refuse(request, 503, "not_ready", NULL, "the hunt is not everywhere yet");
+        routes_refuse(request, 503, "not_ready", NULL,
+                      "the hunt has not reached all ranges yet; retry shortly");
     else if (request != NULL)
         reply_named(naming);
     free(naming->waiting);
@@ -133,7 +137,7 @@ void routes_put_name(const struct call *call)
         return;
     if (routes_is_player(call) && command.generation == 0) {
         routes_refuse(call->request, 403, "other_player", "player",
-                      "the token is another player's");
+                      "the token belongs to another player");
         return;
     }
     struct naming *naming = calloc(1, sizeof *naming);
@@ -173,7 +177,7 @@ static void erased(void *context, const struct query_reply *reply)
         routes_reply(request, &text);
     } else if (request != NULL && done == STATUS_CONFLICT) {
         routes_refuse(request, 409, "conflict", "player",
-                      "a claim of his is pending until its epoch is settled: ask again in a while");
+                      "the player has a pending claim; retry once its epoch is settled");
     } else if (request != NULL) {
         routes_refuse_player_command(request, done);
     }

@@ -36,7 +36,7 @@ static bool take_node(const struct call *call, struct name *ret_name)
     const char *text = call->path->segments[3];
     if (name_set(ret_name, text, strlen(text)) != STATUS_OK) {
         routes_refuse(call->request, 400, "malformed", "name",
-                      "a node's name has 1 to 63 characters of a-z 0-9 -");
+                      "a node name must be 1 to 63 characters of a-z 0-9 -");
         return false;
     }
     return routes_body_is_empty(call) && routes_settings(call) != NULL;
@@ -51,35 +51,33 @@ static void refuse_few(const struct waiting *waiting)
     char detail[320];
     if (replicas == 1)
         (void)snprintf(detail, sizeof detail,
-                       "cluster.replicas is 1: the only voting copy of a range cannot move");
+                       "cluster.replicas is 1: a range's only voter cannot be moved");
     else if (members <= 2)
-        (void)snprintf(detail, sizeof detail,
-                       "only one other node is left, and a range never shrinks to one voter. To go "
-                       "on with one node, take a backup (cairnctl backup) and restore it there "
-                       "(cairnd --restore). A node that never had a vote needs no drain: stop it, "
-                       "and remove it");
+        (void)snprintf(
+            detail, sizeof detail,
+            "only one other node is left, and a range never shrinks to one voter. To continue with "
+            "one node, take a backup (cairnctl backup) and restore it there (cairnd --restore). A "
+            "node that was never a voter needs no drain: stop it and remove it");
     else if (waiting->forced)
         (void)snprintf(detail, sizeof detail,
-                       "fewer than two other nodes are running and not drained, so nobody could "
-                       "take over what it leads: start, undrain or add a node first");
+                       "fewer than two other nodes are running and not drained, so no node could "
+                       "take over its leaders: start, undrain or add a node first");
     else
         (void)snprintf(
             detail, sizeof detail,
-            "fewer than %u other nodes (cluster.replicas) are there to take over what it "
-            "holds. Where two are, ?force=true (cairnctl: --force) moves only what it "
-            "leads: its copies stay, and when it is stopped, one more loss stops the "
-            "claims",
+            "fewer than %u other nodes (cluster.replicas) are available to take over its replicas. "
+            "With at least two, ?force=true (cairnctl: --force) moves only its leaders: its "
+            "replicas stay, and while it is stopped, one more failure stops the claims",
             replicas);
     routes_refuse(waiting->request, 409, "too_few_nodes", "name", detail);
 }
 
 static void refuse_waited_for(const struct waiting *waiting)
 {
-    routes_refuse(
-        waiting->request, 409, "too_few_nodes", "name",
-        "ranges have no majority without it, and would never have one again: start it, or "
-        "others that they wait for, with their data directories; if these are lost, "
-        "cairnd --recover makes a new cluster of what is left");
+    routes_refuse(waiting->request, 409, "too_few_nodes", "name",
+                  "without this node some ranges would lose their quorum permanently: start it, or "
+                  "their other missing voters, with their data directories; if those are lost, "
+                  "cairnd --recover creates a new cluster from the survivors");
 }
 
 static void refuse(const struct waiting *waiting, enum status status)
@@ -90,8 +88,9 @@ static void refuse(const struct waiting *waiting, enum status status)
         refuse_unknown(waiting->request);
         return;
     case STATUS_CONFLICT:
-        routes_refuse(waiting->request, 409, "node_alive", "name",
-                      "it is running; only a dead node is removed: drain it, then stop it");
+        routes_refuse(
+            waiting->request, 409, "node_alive", "name",
+            "the node is running, and only a dead node can be removed: drain it, then stop it");
         return;
     case STATUS_FULL:
         if (waiting->removes)
@@ -153,7 +152,7 @@ static bool refuse_only(const struct call *call, enum member_state member_state)
     if (member_state == MEMBER_STATE_FULL || system_state_members(system_of(call->routes)) > 1)
         return false;
     routes_refuse(call->request, 409, "only_node", "name",
-                  "it is the only node: no other could take its ranges over");
+                  "it is the only node, so no other can take over its ranges");
     return true;
 }
 

@@ -43,11 +43,12 @@ static bool take_note(const struct call *call, struct pause_body *note)
         const bool reason = strcmp(key, "reason") == 0;
         const char *text = json_string_value(value);
         if (!reason && strcmp(key, "by") != 0)
-            routes_refuse(call->request, 400, "unknown_field", key, "there is no such member here");
+            routes_refuse(call->request, 400, "unknown_field", key,
+                          "unknown field; expected one of: reason, by");
         else if (text == NULL)
             routes_refuse(call->request, 400, "wrong_type", key, "must be a string");
         else if (strlen(text) > TEXT_BYTES_MAX || strlen(text) != json_string_length(value))
-            routes_refuse(call->request, 422, "out_of_range", key, "has at most 200 bytes");
+            routes_refuse(call->request, 422, "out_of_range", key, "must be at most 200 bytes");
         else {
             *(reason ? &note->reason : &note->by) = text;
             continue;
@@ -157,7 +158,7 @@ static const struct hunt *take_hunt(const struct call *call)
     /* A node that has just started may not have replayed that far. */
     if (cluster_system_read(node_cluster(call->routes->node)))
         routes_refuse(call->request, 409, "conflict", NULL,
-                      "its first version is being decided on");
+                      "the hunt's first version is still being published; retry shortly");
     else
         routes_refuse_leaderless(call->request);
     return NULL;
@@ -188,7 +189,7 @@ void routes_pause_hunt(const struct call *call)
         put_text(&writer, note.reason);
         put_text(&writer, note.by);
         CHECK(writer_ok(&writer));
-        log_write(LOG_LEVEL_INFO, "a hunt is to be paused",
+        log_write(LOG_LEVEL_INFO, "pausing a hunt",
                   LOG_FIELDS(log_text("hunt", hunt->name.text),
                              log_text("reason", note.reason != NULL ? note.reason : ""),
                              log_text("by", note.by != NULL ? note.by : "")));
@@ -247,14 +248,15 @@ static const char *find_text(const struct call *call, const json_t *body)
     const json_t *value = json_object_get(body, "text");
     const char *text = json_string_value(value);
     if (json_object_size(body) > (value != NULL ? 1 : 0))
-        routes_refuse(call->request, 400, "unknown_field", NULL, "the only member is text");
+        routes_refuse(call->request, 400, "unknown_field", NULL,
+                      "unknown field; expected only: text");
     else if (value == NULL)
-        routes_refuse(call->request, 400, "missing_field", "text", "is missing");
+        routes_refuse(call->request, 400, "missing_field", "text", "the field is required");
     else if (text == NULL)
         routes_refuse(call->request, 400, "wrong_type", "text", "must be a string");
     else if (text[0] == '\0' || strlen(text) != json_string_length(value) ||
              strlen(text) > MESSAGE_BYTES_MAX)
-        routes_refuse(call->request, 422, "out_of_range", "text", "has 1 to 200 bytes");
+        routes_refuse(call->request, 422, "out_of_range", "text", "must be 1 to 200 bytes");
     else
         return text;
     return NULL;

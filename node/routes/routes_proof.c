@@ -36,7 +36,7 @@ static const struct proof_keys *open_proof(const struct call *call, const struct
     if (keys != NULL && name_proof(call->routes, hunt, ret_name))
         return keys;
     routes_refuse(call->request, 503, "not_ready", NULL,
-                  "nothing can have been won yet: the hunt has not begun");
+                  "there is no proof yet: the hunt has not begun");
     return NULL;
 }
 

@@ -44,7 +44,8 @@ void routes_read_large(const struct call *call, struct reading *reading)
     struct body_reader *reader = call->routes->body_reader;
     if (body_reader_waiting(reader) >= WAITING_MAX) {
         node_metrics(call->routes->node)->requests_shed++;
-        routes_refuse(call->request, 503, "overloaded", NULL, "too many large bodies wait");
+        routes_refuse(call->request, 503, "overloaded", NULL,
+                      "too many large bodies are queued; retry shortly");
         reading->free(reading);
         return;
     }

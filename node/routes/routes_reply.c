@@ -206,7 +206,7 @@ void routes_refuse(struct http_request *request, int status, const char *code, c
 
 void routes_refuse_leaderless(struct http_request *request)
 {
-    routes_refuse(request, 503, "no_leader", NULL, "no leader can be asked now");
+    routes_refuse(request, 503, "no_leader", NULL, "no leader is available; retry shortly");
 }
 
 void routes_refuse_ranges(struct http_request *request, const struct http_problem *problem,
@@ -225,9 +225,12 @@ void routes_refuse_ranges(struct http_request *request, const struct http_proble
 void routes_refuse_unanswered(struct http_request *request, const struct query_reply *reply)
 {
     const struct http_problem silent = {
-        .status = 503, .code = "no_leader", .detail = "these ranges have no leader that answers"};
+        .status = 503,
+        .code = "no_leader",
+        .detail = "the ranges in missing_ranges have no reachable leader"};
     if (reply->status == STATUS_FULL)
-        routes_refuse(request, 503, "overloaded", NULL, "too many questions to all ranges wait");
+        routes_refuse(request, 503, "overloaded", NULL,
+                      "too many cross-range queries are pending; retry shortly");
     else if (reply->status == STATUS_NOT_LEADER && reply->missing.count > 0)
         routes_refuse_ranges(request, &silent, reply->missing.list, reply->missing.count);
     else
@@ -236,7 +239,7 @@ void routes_refuse_unanswered(struct http_request *request, const struct query_r
 
 void routes_refuse_memory(struct http_request *request)
 {
-    routes_refuse(request, 503, "no_memory", NULL, "this node is short of memory");
+    routes_refuse(request, 503, "no_memory", NULL, "this node is out of memory");
 }
 
 void routes_refuse_stale(struct http_request *request)

@@ -95,12 +95,12 @@ bool routes_wants_stream(const struct call *call)
 
 void routes_refuse_reader(struct http_request *request)
 {
-    http_reply_problem(request,
-                       &(struct http_problem){.status = 503,
-                                              .code = "too_many_readers",
-                                              .detail = "as many follow events here as may: "
-                                                        "another node may have room",
-                                              .retry_after_s = OVERLOAD_RETRY_S});
+    http_reply_problem(
+        request, &(struct http_problem){.status = 503,
+                                        .code = "too_many_readers",
+                                        .detail = "this node has reached its limit of event "
+                                                  "readers (limits.readers); try another node",
+                                        .retry_after_s = OVERLOAD_RETRY_S});
 }
 
 /* A hunt that was just created through another node is not known here yet. Requests for pages are
@@ -112,7 +112,8 @@ bool routes_knows_streamed(const struct call *call)
                            routes_system_node(call) != 0;
     if (!elsewhere && !http_request_is_inside(call->request))
         return true;
-    routes_refuse(call->request, 503, "not_ready", NULL, "this node does not know the hunt yet");
+    routes_refuse(call->request, 503, "not_ready", NULL,
+                  "this node has not received the hunt yet; retry shortly");
     return false;
 }
 

@@ -36,7 +36,7 @@ bool routes_is_player(const struct call *call)
 
 void routes_refuse_token(struct http_request *request)
 {
-    routes_challenge(request, "the player's token is not his, or not any more");
+    routes_challenge(request, "the player token is invalid or revoked");
 }
 
 /* The token is for an earlier hunt with this id, or for a later one that this node does not know
@@ -62,7 +62,7 @@ static bool take_token(const struct call *call, const struct hunt *hunt,
     if (issued && ret_token->hunt == hunt->number)
         return true;
     if (text == NULL)
-        routes_challenge(call->request, "players of this hunt come with their token");
+        routes_challenge(call->request, "this hunt requires a player token");
     else if (issued)
         refuse_other_number(call);
     else
@@ -94,7 +94,7 @@ static void refuse_other(const struct call *call, const struct request_actions *
     (void)snprintf(field, sizeof field, "%s[%u].player",
                    actions->list[at].kind == ACTION_CLAIM ? "claims" : "reactions",
                    (unsigned)place);
-    routes_refuse(call->request, 403, "other_player", field, "the token is another player's");
+    routes_refuse(call->request, 403, "other_player", field, "the token belongs to another player");
 }
 
 bool routes_admit_actions(const struct call *call, const struct hunt *hunt,

@@ -88,10 +88,10 @@ static enum status decode(struct wire_request *wire, struct request_fault *ret_f
     *ret_fault = status == STATUS_TOO_LARGE
                      ? (struct request_fault){.status = 413,
                                               .code = "body_too_large",
-                                              .detail = "the body is too large without its coding"}
+                                              .detail = "the decompressed body is too large"}
                      : (struct request_fault){.status = 400,
                                               .code = "malformed",
-                                              .detail = "the body is not one LZ4 frame"};
+                                              .detail = "the body is not a single valid LZ4 frame"};
     return STATUS_INVALID;
 }
 
@@ -118,13 +118,13 @@ static bool take_body(const struct call *call, struct wire_request *wire)
     wire->coded = strcasecmp(coding, "lz4") == 0;
     if (wire->coded)
         return wire->large || decode_small(call, wire);
-    http_reply_problem(call->request,
-                       &(struct http_problem){.status = 415,
-                                              .code = "unsupported_coding",
-                                              .detail = "the body must be an LZ4 frame (lz4), or "
-                                                        "come without a coding",
-                                              .headers = &accepted,
-                                              .headers_count = 1});
+    http_reply_problem(
+        call->request,
+        &(struct http_problem){.status = 415,
+                               .code = "unsupported_coding",
+                               .detail = "Content-Encoding must be lz4 (one LZ4 frame) or identity",
+                               .headers = &accepted,
+                               .headers_count = 1});
     return false;
 }
 
@@ -169,7 +169,7 @@ bool routes_wire_open(const struct call *call, bool names_hunt, struct wire_requ
                                 .scratch = call->routes->scratch};
     if (!wire.is_protobuf && !http_request_is_type(call->request, TYPE_JSON)) {
         routes_refuse(call->request, 415, "unsupported_type", NULL,
-                      "actions come as " TYPE_JSON " or " TYPE_PROTOBUF);
+                      "Content-Type must be " TYPE_JSON " or " TYPE_PROTOBUF);
         return false;
     }
     scratch_enter(wire.scratch);

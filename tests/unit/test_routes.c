@@ -421,8 +421,8 @@ static void why_there_is_no_start_is_said(void **state)
     struct stage *stage = *state;
     char path[] = "/nonexistent/token";
     stage->node.config.http.admin_token_file = path;
-    assert_true(refusal_says(stage, 100, "the administrator's token cannot be read"));
-    assert_true(refusal_says(stage, 0, "no memory, descriptor or thread"));
+    assert_true(refusal_says(stage, 100, "cannot read the admin token"));
+    assert_true(refusal_says(stage, 0, "out of memory, descriptors or threads"));
 }
 
 /* --- Actions ---------------------------------------------------------------------------------- */

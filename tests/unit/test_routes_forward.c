@@ -445,7 +445,7 @@ static void nobody_knows_what_became_of_a_lost_change(void **state)
     wait_for_frames(stage, 1);
     end(stage, fd);
     assert_problem(504, "unknown", "");
-    assert_true(says(reply.body, "look before you repeat"));
+    assert_true(says(reply.body, "check before you retry"));
     assert_false(says(reply.body, "retryable"));
     assert_int_equal(frame_count, 1);
 }
