@@ -51,7 +51,7 @@ struct answer {
     node_answer_fn *fn;
     void *context;
     struct query_reply reply;
-    struct event_positions told;
+    struct event_positions positions;
     struct hunt_event *list;
 };
 
@@ -127,7 +127,7 @@ static void read_events(const struct scene *scene, const struct query *query, st
         const struct hunt_event *event = &scene->events[i];
         if (scene->silent[event->range] || (query->types >> event->type & 1) == 0 ||
             (query->before != 0 && event->hlc >= query->before) ||
-            (!query->newest && event->hlc <= answer->told.through[event->range]))
+            (!query->newest && event->hlc <= answer->positions.through[event->range]))
             continue;
         if (events->count == query->limit) {
             end = answer->list[events->count - 1].hlc;
@@ -139,11 +139,11 @@ static void read_events(const struct scene *scene, const struct query *query, st
     events->complete = UINT64_MAX;
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint64_t through = range_through(scene, range);
-        uint64_t *told = &answer->told.through[range];
+        uint64_t *through = &answer->positions.through[range];
         const uint64_t now = through < end ? through : end;
-        if (!scene->silent[range] && now > *told)
-            *told = now;
-        events->complete = *told < events->complete ? *told : events->complete;
+        if (!scene->silent[range] && now > *through)
+            *through = now;
+        events->complete = *through < events->complete ? *through : events->complete;
     }
 }
 
@@ -161,9 +161,9 @@ static void ask(void *context, const struct query *query, node_answer_fn *fn, vo
     answer->list = calloc(query->limit, sizeof *answer->list);
     assert_non_null(answer->list);
     if (query->told != NULL)
-        answer->told = *query->told;
+        answer->positions = *query->told;
     answer->reply.events.list = answer->list;
-    answer->reply.events.told = &answer->told;
+    answer->reply.events.told = &answer->positions;
     read_events(scene, query, answer);
     scene->answers[scene->answer_count++] = answer;
     scene->asked++;
@@ -203,7 +203,7 @@ static void handle(struct http_request *request, void *context)
 {
     struct scene *scene = context;
     const struct http_answer head = {.status = 200, .content_type = "text/event-stream"};
-    struct event_positions told;
+    struct event_positions after;
     struct http_stream stream;
     unsigned long long numbers[4] = {0};
     char *at = (char *)(uintptr_t)http_request_path(request);
@@ -212,18 +212,18 @@ static void handle(struct http_request *request, void *context)
         numbers[i] = strtoull(at + 1, &at, 10);
     }
     for (uint32_t range = 0; range < RANGES_MAX; range++)
-        told.through[range] = numbers[3];
+        after.through[range] = numbers[3];
     if (!feeds_admit(scene->feeds, (enum event_view)numbers[0])) {
         http_reply_problem(request, &(struct http_problem){.status = 503});
         return;
     }
-    const struct feed_subscription wish = {.hunt = HUNT,
+    const struct feed_subscription subscription = {.hunt = HUNT,
                                            .view = (enum event_view)numbers[0],
                                            .types = (uint32_t)numbers[1],
                                            .newest = (uint32_t)numbers[2],
-                                           .told = &told};
+                                           .after = &after};
     if (http_reply_stream(request, &head, &stream))
-        feeds_follow(scene->feeds, &wish, &stream);
+        feeds_follow(scene->feeds, &subscription, &stream);
 }
 
 static int set_up(void **state)
@@ -820,15 +820,15 @@ static bool never_leaves(void *context)
 
 static struct feed_waiter *await(struct scene *scene, uint64_t through, uint64_t wait_ms)
 {
-    struct event_positions told;
-    const struct feed_subscription wish = {.hunt = HUNT, .types = HUNT_EVENTS_ALL, .told = &told};
+    struct event_positions after;
+    const struct feed_subscription subscription = {.hunt = HUNT, .types = HUNT_EVENTS_ALL, .after = &after};
     for (uint32_t range = 0; range < RANGES_MAX; range++)
-        told.through[range] = through;
+        after.through[range] = through;
     const struct feed_wait wait = {.until_us = clock_monotonic_us() + wait_ms * 1000,
                                    .fn = on_woken,
                                    .left = never_leaves,
                                    .context = scene};
-    return feeds_await(scene->feeds, &wish, &wait);
+    return feeds_await(scene->feeds, &subscription, &wait);
 }
 
 static void who_waits_is_woken_by_news_or_in_time(void **state)

@@ -457,6 +457,8 @@ static void unknown_members_are_named(void **state)
     assert_member_refused(claim_members, &(struct member){"Seq", "1"}, 400, "unknown_field");
     assert_member_refused(reaction_members, &(struct member){"x", "1"}, 400, "unknown_field");
     assert_refused("{\"hunt\":\"harbour\",\"claim\":[]}", 400, "unknown_field", "claim");
+    const struct reading reading = read_text("{\"hunt\":\"harbour\",\"claim\":[]}");
+    assert_string_equal(reading.fault.detail, "unknown field; expected one of: claims, reactions, hunt");
 }
 
 static void a_place_in_the_other_plane_is_told_so(void **state)

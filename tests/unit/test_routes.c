@@ -85,6 +85,9 @@ static void whoever_watches_a_node_may_add_parameters(void **state)
 static void unknown_and_double_parameters_are_named(void **state)
 {
     assert_get_refused(*state, "/v1/cluster?verbose=1", 400, "unknown_field", "verbose");
+    assert_non_null(strstr(reply.body, "takes no query parameters"));
+    assert_get_refused(*state, "/v1/hunts/a/leaderboard?limt=1", 400, "unknown_field", "limt");
+    assert_non_null(strstr(reply.body, "expected one of: limit, cursor, epoch\""));
     assert_get_refused(*state, "/v1/hunts/a/leaderboard?limit=1&limit=1", 400, "malformed",
                        "limit");
     assert_get_refused(*state, "/v1/hunts/a/leaderboard?%zz", 400, "malformed", "query");

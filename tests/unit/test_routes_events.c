@@ -115,16 +115,16 @@ static void each_page_goes_on_where_the_last_one_ended(void **state)
 {
     struct stage *stage = *state;
     char path[1200] = PATH "/events?limit=3";
-    size_t told = 0;
+    size_t seen = 0;
     for (size_t count = 3; count > 0;) {
         json_t *page = get_json(stage, path);
         count = json_array_size(json_object_get(page, "events"));
-        for (size_t i = 0; i < count; i++, told++)
-            assert_string_equal(text_of(event_at(page, i), "type"), happened[told]);
+        for (size_t i = 0; i < count; i++, seen++)
+            assert_string_equal(text_of(event_at(page, i), "type"), happened[seen]);
         go_on(path, "limit=3&", page);
         json_decref(page);
     }
-    assert_int_equal(told, HAPPENED);
+    assert_int_equal(seen, HAPPENED);
 }
 
 /* No epoch ends here, so no quiet range moves the stamp that nothing is missing up to. */

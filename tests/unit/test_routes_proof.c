@@ -75,13 +75,13 @@ static void let_core_answer(struct stage *stage)
     stage_step(&stage->node, &(struct cluster_event){.kind = EVENT_QUERY, .query = query});
 }
 
-static void answer(struct stage *stage, const struct query_reply *told)
+static void answer(struct stage *stage, const struct query_reply *result)
 {
     struct asked *place = stage_find(&stage->node, stage->node.kept.token);
     const struct asked asked = *place;
     place->token = 0;
     stage->node.kept = (struct query){0};
-    asked.on_answer(asked.context, told);
+    asked.on_answer(asked.context, result);
 }
 
 /* --- The list --------------------------------------------------------------------------------- */
@@ -222,17 +222,17 @@ static void tell_winners(struct stage *stage, uint32_t count)
 {
     static struct award_winner page[QUERY_LIMIT_MAX];
     const uint64_t last = STAGE_START_US / 1000 / STAGE_EPOCH_MS - 1;
-    for (uint32_t told = 0; told < count;) {
-        const uint32_t size = count - told < QUERY_LIMIT_MAX ? count - told : QUERY_LIMIT_MAX;
-        for (uint32_t i = 0; i < size; i++, told++)
-            page[i].award = (struct engine_award){.place = told + 1, .epoch = last, .hlc = told};
+    for (uint32_t sent = 0; sent < count;) {
+        const uint32_t size = count - sent < QUERY_LIMIT_MAX ? count - sent : QUERY_LIMIT_MAX;
+        for (uint32_t i = 0; i < size; i++, sent++)
+            page[i].award = (struct engine_award){.place = sent + 1, .epoch = last, .hlc = sent};
         while (stage->node.kept.kind != QUERY_AWARDS)
             assert_int_equal(event_base_loop(stage->base, EVLOOP_ONCE), 0);
         answer(stage, &(struct query_reply){.status = STATUS_OK,
                                             .awards = {.settled_through = last,
                                                        .winners = page,
                                                        .winner_count = size,
-                                                       .more = told < count}});
+                                                       .more = sent < count}});
     }
 }
 
@@ -300,12 +300,12 @@ static void serve_frozen(struct http_request *request, void *context)
 {
     const struct stage *stage = context;
     const struct system_state *system = cluster_system(stage->node.cluster);
-    const struct proof_wish wish = {.name = {"cairn/test"},
+    const struct proof_list_key key = {.name = {"cairn/test"},
                                     .hunt = system_state_find_hunt(system, "harbour")->number,
                                     .frozen = true,
                                     .epoch = strtoull(http_request_path(request) + 1, NULL, 10)};
     assert_non_null(proofs_keys(stage->routes->proofs));
-    proofs_answer(stage->routes->proofs, &wish, request);
+    proofs_answer(stage->routes->proofs, &key, request);
 }
 
 static int ask_for_frozen(struct stage *stage, unsigned epoch)
