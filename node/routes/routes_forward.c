@@ -6,7 +6,7 @@
  * RPCs, so while the cluster's level admits them, they are reached over HTTP (proxy.h).
  *
  * An idempotent request (a read, a claim, a correction) is retried once if the RPC or its response
- * is lost. Any other write may have taken effect, so its client is told that the outcome is
+ * is lost. Any other write may have taken effect, so its client learns that the outcome is
  * unknown, and should check before retrying. */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,7 @@
-/* tests/unit/metrics_page.h -- Reads a page of metrics as Prometheus would, only stricter: every
- * family has one HELP, one TYPE and then its samples; every series comes once; the buckets of a
- * histogram add up. Whatever is not so fails the test. */
+/* tests/unit/metrics_page.h -- Strict parser for the Prometheus text format.
+ *
+ * Each family must have one HELP, one TYPE and then its samples; each series must be unique;
+ * histogram buckets must add up. Any violation fails the test. */
 #ifndef CAIRN_TESTS_UNIT_METRICS_PAGE_H
 #define CAIRN_TESTS_UNIT_METRICS_PAGE_H
 
@@ -16,8 +17,8 @@
 struct page_reader {
     char families[PAGE_FAMILIES_MAX][PAGE_NAME_BYTES];
     size_t family_count;
-    char type[16]; /* of the last one; "": not said yet */
-    /* Of a histogram: its last bucket, and the one without a bound. */
+    char type[16]; /* of the current family; "" until its TYPE line */
+    /* The current histogram's last bound, that bucket's count, and the +Inf count. */
     double bound, below, all;
 };
 
@@ -56,7 +57,7 @@ static inline void page_take_type(struct page_reader *reader, const char *line)
     reader->all = -1;
 }
 
-/* One of the lines that belong to a histogram; `rest` is what follows its name. */
+/* Checks one line of a histogram. `rest` is the text after the family name. */
 static inline void page_take_chunk(struct page_reader *reader, const char *rest, double value)
 {
     char bound[32];
@@ -101,7 +102,7 @@ static inline void page_take_sample(struct page_reader *reader, const char *page
     assert_null(strstr(first + 1, key));
 }
 
-/* The whole page, line by line. */
+/* Validates the whole page. */
 static inline void page_check(const char *page)
 {
     static struct page_reader reader;
@@ -124,8 +125,8 @@ static inline void page_check(const char *page)
     assert_true(reader.family_count > 0);
 }
 
-/* The value of a series, as it is written, such as `cairn_actions_total{outcome="found"}`; it is
- * not the page's first line. */
+/* Returns the value of a series such as `cairn_actions_total{outcome="found"}`, which must not be
+ * on the first line. */
 static inline double page_value(const char *page, const char *series)
 {
     char key[256];
@@ -143,7 +144,7 @@ static inline void page_assert(const char *page, const char *series, double valu
         fail_msg("%s is %f and not %f", series, got, value);
 }
 
-/* All series of a family with one label. */
+/* Sums all series of a family that has one label. */
 static inline double page_sum(const char *page, const char *family)
 {
     char key[PAGE_NAME_BYTES];

@@ -1,6 +1,7 @@
-/* tests/unit/routes_stage.h -- A node for the routes' tests: the real core, whose writes are
- * durable at once and whose clock the test moves by hand, behind the calls of node/turn/node.h; and
- * a client that talks to the routes over a real HTTP server on loopback. All in one thread. */
+/* tests/unit/routes_stage.h -- Single-threaded fixture for the route tests.
+ *
+ * It implements node/turn/node.h over the real core, with instantly durable writes and a manual
+ * clock. A client talks to the routes through a real HTTP server on loopback. */
 #ifndef CAIRN_TESTS_UNIT_ROUTES_STAGE_H
 #define CAIRN_TESTS_UNIT_ROUTES_STAGE_H
 
@@ -29,11 +30,11 @@
 #define STAGE_START_US (UINT64_C(1790000000) * 1000000)
 #define STAGE_RANGES   3
 #define STEP_US        10000
-#define PATIENCE       2000 /* steps of the clock that an answer may take */
+#define PATIENCE       2000 /* clock steps to wait for a response */
 #define ASKED_MAX      8
 #define REPLY_BYTES    (1 << 18)
 
-/* Who waits for the core. */
+/* A pending call into the core. */
 struct asked {
     uint64_t token; /* 0: free */
     struct result *results;
@@ -52,19 +53,19 @@ struct node {
     struct now now;
     bool wrote;
     uint64_t last_token;
-    uint32_t load;        /* what node_load shall say */
-    struct alarms alarms; /* what it says of itself */
+    uint32_t load;        /* returned by node_load() */
+    struct alarms alarms; /* returned by node_alarms() */
     struct admission admission;
-    bool disk_full;               /* what node_disk_full shall say */
-    bool deaf;                    /* keeps what it is asked to itself ... */
-    struct query kept;            /* ... and this is it */
-    bool frozen;                  /* time passes, but the core is not told */
-    const struct effect *defined; /* what becomes of a hunt instead of what the core would do */
+    bool disk_full;               /* returned by node_disk_full() */
+    bool deaf;                    /* withhold calls from the core */
+    struct query kept;            /* the last query withheld */
+    bool frozen;                  /* the clock advances, but the core gets no ticks */
+    const struct effect *defined; /* overrides the core's result for a definition */
     struct metrics metrics;
     struct asked asked[ASKED_MAX];
-    node_frame_fn *takes; /* what other nodes say to the routes ... */
+    node_frame_fn *takes; /* the routes' handler for incoming frames */
     void *takes_context;
-    /* ... and who is told what they say to those; NULL: there is no link. */
+    /* Receives outgoing frames. NULL means no peer connection. */
     bool (*sends)(uint64_t to, const struct peer_frame *frame);
 };
 
@@ -86,7 +87,7 @@ static struct asked *stage_ask(struct node *node, void *context)
             return &node->asked[i];
         }
     }
-    fail_msg("too many requests wait");
+    fail_msg("too many pending requests");
     return NULL;
 }
 
@@ -96,7 +97,7 @@ static struct asked *stage_find(struct node *node, uint64_t token)
         if (node->asked[i].token == token)
             return &node->asked[i];
     }
-    fail_msg("an answer to nobody");
+    fail_msg("a reply matches no request");
     return NULL;
 }
 
@@ -104,7 +105,7 @@ static void stage_result(struct node *node, const struct reply *reply)
 {
     struct asked *asked = stage_find(node, reply->token);
     if (asked->results == NULL) {
-        fail_msg("an answer to nobody");
+        fail_msg("a reply matches no request");
         return;
     }
     asked->results[reply->place] = reply->result;
@@ -158,7 +159,7 @@ static void stage_step_once(struct node *node, const struct cluster_event *event
         stage_carry_out(node, &node->effects->list[i]);
 }
 
-/* Steps the event and all that follows from it; what is written is durable when the turn ends. */
+/* Steps the event and its consequences. Writes become durable at the end of the turn. */
 static void stage_step(struct node *node, const struct cluster_event *event)
 {
     struct cluster_event next = *event;
@@ -244,20 +245,20 @@ void node_define(struct node *node, const struct definition *definition, node_de
     stage_step(node, &event);
 }
 
-void node_member_command(struct node *node, const struct member_command *order, node_defined_fn *fn,
-                         void *context)
+void node_member_command(struct node *node, const struct member_command *command,
+                         node_defined_fn *fn, void *context)
 {
-    struct cluster_event event = {.kind = EVENT_MEMBER_STATE, .member_state = *order};
+    struct cluster_event event = {.kind = EVENT_MEMBER_STATE, .member_state = *command};
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
     event.member_state.token = asked->token;
     stage_step(node, &event);
 }
 
-void node_hunt_command(struct node *node, const struct hunt_command *order, node_defined_fn *fn,
+void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
                        void *context)
 {
-    struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *order};
+    struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *command};
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
     event.hunt_command.token = asked->token;
@@ -269,9 +270,9 @@ const struct cluster *node_cluster(const struct node *node)
     return node->cluster;
 }
 
-bool node_level_command(struct node *node, const struct level_command *order)
+bool node_level_command(struct node *node, const struct level_command *command)
 {
-    stage_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = *order});
+    stage_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = *command});
     return true;
 }
 
@@ -283,7 +284,7 @@ void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, vo
                                              .backed_up = {.token = asked->token, .epoch = epoch}});
 }
 
-/* There is no disk that a backup could be read from. */
+/* There is no disk to back up. */
 bool node_hold_backup(struct node *node)
 {
     stage_step(node, &(struct cluster_event){.kind = EVENT_BACKUP});
@@ -382,7 +383,7 @@ bool node_admits(struct node *node, uint64_t received_us)
     return admits;
 }
 
-/* The routes take all kinds of pieces alike. */
+/* The routes use one handler for all frame kinds. */
 void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *context)
 {
     (void)kind;
@@ -400,7 +401,7 @@ struct metrics *node_metrics(struct node *node)
     return &node->metrics;
 }
 
-/* There are no other nodes; each field has a value of its own. */
+/* There are no peers. Each field gets a distinct value. */
 void node_measure_peers(const struct node *node, struct peers_measures *ret_measures)
 {
     (void)node;
@@ -421,7 +422,7 @@ void node_measure_peers(const struct node *node, struct peers_measures *ret_meas
         ret_measures->refused[i] = 220 + i;
 }
 
-/* There is no disk; each field has a value of its own. */
+/* There is no disk. Each field gets a distinct value. */
 void node_measure_store(const struct node *node, struct store_measures *ret_measures)
 {
     (void)node;
@@ -441,18 +442,18 @@ void node_measure_store(const struct node *node, struct store_measures *ret_meas
     };
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle */
 
 static char stage_no_text[] = "";
 static const char *stage_listen = "127.0.0.1:0";
-static in_addr_t stage_address = INADDR_LOOPBACK; /* where clients find it */
+static in_addr_t stage_address = INADDR_LOOPBACK; /* where clients connect */
 static char stage_name[] = "n1";
-static const char *stage_public = ""; /* where browsers find it */
-static uint32_t stage_level;          /* that it founds with; 0: the newest */
-static uint32_t stage_level_known;    /* by its program; 0: the newest */
-static uint32_t stage_readers;        /* who may follow events */
+static const char *stage_public = ""; /* http.public */
+static uint32_t stage_level;          /* the founding level; 0: the newest */
+static uint32_t stage_level_known;    /* the highest supported; 0: the newest */
+static uint32_t stage_readers;        /* limits.readers */
 static uint32_t stage_ranges = STAGE_RANGES;
-static uint32_t stage_body_bytes = UINT32_C(1) << 20; /* the most that a body may have */
+static uint32_t stage_body_bytes = UINT32_C(1) << 20; /* limits.body_bytes */
 
 static void stage_found(struct node *node)
 {
@@ -487,8 +488,8 @@ static void stage_found(struct node *node)
 
 static char stage_no_token[] = "";
 
-/* A cluster of one that was just founded, and a server for it. `token_file` may be ""; `cors` are
- * the origins whose pages may read. */
+/* Founds a one-node cluster and starts its server. `token_file` may be ""; `cors` lists the allowed
+ * origins. */
 static inline void stage_open_to(struct stage *stage, char *token_file, struct config_list cors)
 {
     struct http_settings settings;
@@ -555,21 +556,21 @@ static int stage_connect(const struct stage *stage)
 
 static void stage_turn(struct stage *stage)
 {
-    /* The clock stands still while another thread reads a body, or writes a list. */
+    /* The clock is stopped while a worker thread parses a body or writes a list. */
     const bool reads = body_reader_waiting(stage->routes->body_reader) > 0 ||
                        proofs_writing(stage->routes->proofs);
     assert_true(event_base_loop(stage->base, reads ? EVLOOP_ONCE : EVLOOP_NONBLOCK) >= 0);
     stage_pass(&stage->node, STEP_US);
 }
 
-/* What one request looks like; NULL: none of it. */
+/* A request. NULL members are omitted. */
 struct asking {
     const char *method, *path;
     const char *host;    /* NULL: localhost */
-    const char *headers; /* lines, each with its end */
+    const char *headers; /* each line ends with CR LF */
     const char *type;
     const char *body;
-    size_t body_bytes; /* 0: the body is a text */
+    size_t body_bytes; /* 0: use strlen(body) */
 };
 
 static void stage_send(int fd, const struct asking *asking)
@@ -617,7 +618,7 @@ static void stage_receive(struct stage *stage, int fd, struct reply_text *reply)
     memcpy(reply->body, end + 4, reply->body_bytes + 1);
 }
 
-/* Asks, and turns the node and the server until the answer is there. */
+/* Sends the request, and runs the node and the server until the response arrives. */
 static void stage_call(struct stage *stage, const struct asking *asking, struct reply_text *reply)
 {
     const int fd = stage_connect(stage);

@@ -1,5 +1,4 @@
-/* tests/unit/routes_talk.h -- Asking the routes, and reading what they say: shared by their tests.
- */
+/* tests/unit/routes_talk.h -- Request and assertion helpers for the route tests. */
 #ifndef CAIRN_TESTS_UNIT_ROUTES_TALK_H
 #define CAIRN_TESTS_UNIT_ROUTES_TALK_H
 
@@ -14,7 +13,7 @@
 #define PLAYER "4be0643f-1d98-573b-97cd-ca98a65347dd"
 #define OTHER  "0b7a2f6e-93e1-4f6e-9d8e-0c4f5a1b2c3d"
 
-static struct reply_text reply; /* the last answer */
+static struct reply_text reply; /* the last response */
 
 static inline void call(struct stage *stage, const char *method, const char *path)
 {
@@ -38,7 +37,7 @@ static inline void assert_status(int status)
     assert_int_equal(reply.status, status);
 }
 
-/* The last answer is a problem with this status, code and field ("": no field). */
+/* Asserts that the last response is a problem with this status, code and field ("" for none). */
 static inline void assert_problem(int status, const char *code, const char *field)
 {
     assert_status(status);
@@ -63,7 +62,7 @@ static inline void get(struct stage *stage, const char *path)
     assert_status(200);
 }
 
-/* The answer is the caller's to release. */
+/* The caller releases the result. */
 static inline json_t *get_json(struct stage *stage, const char *path)
 {
     get(stage, path);
@@ -100,7 +99,7 @@ static inline int open_stage(void **state)
     return 0;
 }
 
-/* Puts this as the hunt "harbour"; afterwards it is active. */
+/* Uploads the hunt "harbour" and waits until it is active. */
 static inline void play_harbour(struct stage *stage, const char *text)
 {
     put_hunt(stage, "/v1/hunts/harbour", text);
@@ -133,13 +132,13 @@ static inline int close_stage(void **state)
     return 0;
 }
 
-/* This is in the head of the last answer. */
+/* Returns true if the last response's head contains this text. */
 static inline bool has(const char *line)
 {
     return strstr(reply.head, line) != NULL;
 }
 
-/* The ETag of the last answer, with its quotes. */
+/* Copies the last response's ETag, with its quotes. */
 static inline void take_tag(char tag[64])
 {
     const char *from = strstr(reply.head, "ETag: ");
@@ -162,7 +161,7 @@ static inline const char *text_of(const json_t *object, const char *key)
     return text;
 }
 
-/* A number beyond what JSON's readers keep is written as text. */
+/* Reads a 64-bit number, which the API writes as a string. */
 static inline uint64_t digits_of(const json_t *object, const char *key)
 {
     return strtoull(text_of(object, key), NULL, 10);

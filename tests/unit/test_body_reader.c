@@ -1,4 +1,4 @@
-/* tests/unit/test_body_reader.c -- What is worked on beside the loop, and where it comes back. */
+/* tests/unit/test_body_reader.c -- The worker thread's job order, threads and cancellation. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -23,8 +23,8 @@ struct task {
     bool waits; /* for the scene's `go` */
     pthread_t worked_on, done_on, dropped_on;
     atomic_bool worked;
-    unsigned dropped; /* how often */
-    unsigned done_as; /* 0: not */
+    unsigned dropped; /* number of calls */
+    unsigned done_as; /* completion order; 0 if not done */
 };
 
 struct scene {
@@ -104,7 +104,7 @@ static void run_until_done(struct scene *scene, unsigned wanted)
     assert_int_equal(scene->done, wanted);
 }
 
-/* Ends the thread, after which it is known what was dropped. */
+/* Stops the thread first, so that the drop counts are final. */
 static void assert_dropped(struct scene *scene, unsigned jobs)
 {
     body_reader_free(scene->body_reader);
@@ -133,7 +133,7 @@ static void jobs_are_worked_on_elsewhere_and_done_here_in_order(void **state)
         assert_true(pthread_equal(scene->tasks[i].dropped_on, scene->tasks[i].worked_on));
 }
 
-/* The loop goes on while a job takes its time. */
+/* The loop keeps running during a slow job. */
 static void end_wait(void *context)
 {
     struct scene *scene = context;
@@ -153,7 +153,7 @@ static void the_loop_does_not_wait_for_a_job(void **state)
     loop_event_free(timer);
 }
 
-static void a_job_that_is_called_off_in_time_is_not_worked_on(void **state)
+static void a_cancelled_queued_job_does_not_run(void **state)
 {
     struct scene *scene = *state;
     scene->tasks[0].waits = true;
@@ -171,7 +171,7 @@ static void a_job_that_is_called_off_in_time_is_not_worked_on(void **state)
     assert_dropped(scene, 4);
 }
 
-static void one_that_is_under_way_is_waited_for_and_not_done(void **state)
+static void cancelling_waits_for_a_running_job(void **state)
 {
     struct scene *scene = *state;
     scene->tasks[0].waits = true;
@@ -186,8 +186,8 @@ static void one_that_is_under_way_is_waited_for_and_not_done(void **state)
     assert_dropped(scene, 2);
 }
 
-/* The news of it is on its way already. */
-static void one_that_is_worked_on_may_still_be_called_off(void **state)
+/* Its completion has already been signalled. */
+static void a_finished_job_can_still_be_cancelled(void **state)
 {
     struct scene *scene = *state;
     body_reader_run(scene->body_reader, &scene->tasks[0].job);
@@ -200,7 +200,7 @@ static void one_that_is_worked_on_may_still_be_called_off(void **state)
     assert_dropped(scene, 2);
 }
 
-/* Long enough for the other thread to go on, if it did. */
+/* Waits long enough for the worker to proceed, if it were going to. */
 static void let_it_run(void)
 {
     for (unsigned i = 0; i < 1000; i++)
@@ -228,7 +228,7 @@ static void be_requested(void *context)
     scene->requested = true;
 }
 
-static void what_is_worked_on_comes_behind_the_requests_that_are_there(void **state)
+static void completion_queues_behind_pending_requests(void **state)
 {
     struct scene *scene = *state;
     struct loop_event *request = loop_timer_new(scene->base, LOOP_REQUESTS, be_requested, scene);
@@ -243,7 +243,7 @@ static void what_is_worked_on_comes_behind_the_requests_that_are_there(void **st
     loop_event_free(request);
 }
 
-static void without_a_descriptor_there_is_none(void **state)
+static void creation_fails_without_a_descriptor(void **state)
 {
     struct scene *scene = *state;
     struct rlimit before;
@@ -261,12 +261,12 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(jobs_are_worked_on_elsewhere_and_done_here_in_order),
         TEST(the_loop_does_not_wait_for_a_job),
-        TEST(a_job_that_is_called_off_in_time_is_not_worked_on),
-        TEST(one_that_is_under_way_is_waited_for_and_not_done),
-        TEST(one_that_is_worked_on_may_still_be_called_off),
+        TEST(a_cancelled_queued_job_does_not_run),
+        TEST(cancelling_waits_for_a_running_job),
+        TEST(a_finished_job_can_still_be_cancelled),
         TEST(no_job_begins_before_the_last_one_is_dropped),
-        TEST(what_is_worked_on_comes_behind_the_requests_that_are_there),
-        TEST(without_a_descriptor_there_is_none),
+        TEST(completion_queues_behind_pending_requests),
+        TEST(creation_fails_without_a_descriptor),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,7 @@
-/* tests/unit/test_feeds.c -- Streams of events over real sockets on loopback, from a cluster that
- * is made up here: ranges whose answers are late, old when they come, or do not come. Server and
- * readers share one thread. With the argument "secure" all is spoken over TLS. */
+/* tests/unit/test_feeds.c -- Event streams over real loopback sockets.
+ *
+ * The cluster is a fake whose replies can be late, stale or missing. The server and the readers
+ * share one thread. The argument "secure" runs everything over TLS. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -72,7 +73,7 @@ struct scene {
     bool answers_held;
     uint64_t before;
     unsigned version;
-    unsigned asked, pages; /* questions; for pages of those who come back */
+    unsigned asked, pages; /* all queries; those for catch-up pages */
 
     struct answer *answers[ANSWERS_MAX];
     uint32_t answer_count;
@@ -105,7 +106,7 @@ static void write_state(void *context, uint16_t hunt, enum event_view view, stru
     json_text_object_end(text);
 }
 
-/* What a range has told when it has told everything. */
+/* Returns a range's position once it has reported everything. */
 static uint64_t range_through(const struct scene *scene, uint32_t range)
 {
     uint64_t through = scene->closed;
@@ -147,7 +148,7 @@ static void read_events(const struct scene *scene, const struct query *query, st
     }
 }
 
-/* Read now, and told later. */
+/* Reads the events now, and delivers the reply later. */
 static void ask(void *context, const struct query *query, node_answer_fn *fn, void *fn_context)
 {
     struct scene *scene = context;
@@ -176,8 +177,8 @@ static void free_answer(struct answer *answer)
     free(answer);
 }
 
-/* Tells some that wait, in any order. */
-static void tell_some(struct scene *scene)
+/* Delivers some of the pending replies, in random order. */
+static void deliver_some(struct scene *scene)
 {
     while (scene->answer_count > 0 && rng_below(&scene->rng, 4) != 0) {
         const uint32_t at = (uint32_t)rng_below(&scene->rng, scene->answer_count);
@@ -218,10 +219,10 @@ static void handle(struct http_request *request, void *context)
         return;
     }
     const struct feed_subscription subscription = {.hunt = HUNT,
-                                           .view = (enum event_view)numbers[0],
-                                           .types = (uint32_t)numbers[1],
-                                           .newest = (uint32_t)numbers[2],
-                                           .after = &after};
+                                                   .view = (enum event_view)numbers[0],
+                                                   .types = (uint32_t)numbers[1],
+                                                   .newest = (uint32_t)numbers[2],
+                                                   .after = &after};
     if (http_reply_stream(request, &head, &stream))
         feeds_follow(scene->feeds, &subscription, &stream);
 }
@@ -281,7 +282,7 @@ static void turn(struct scene *scene)
 {
     const struct timeval moment = {.tv_usec = 500};
     if (!scene->answers_held)
-        tell_some(scene);
+        deliver_some(scene);
     assert_int_equal(event_base_loopexit(scene->base, &moment), 0);
     assert_true(event_base_loop(scene->base, EVLOOP_ONCE) >= 0);
 }
@@ -299,17 +300,17 @@ struct listener {
     int fd; /* -1: none */
     struct ssl_st *session;
     bool ended; /* by the server */
-    bool whole; /* with the last chunk */
+    bool whole; /* the final chunk was received */
     bool in_body;
     char head[2048];
     size_t head_bytes;
     struct http_chunks chunks;
-    char *body; /* what is not read yet */
+    char *body; /* not parsed yet */
     size_t used, capacity;
 
     uint64_t id;          /* of the last message that had one */
-    uint64_t old[RANGES]; /* the last event taken of each ... */
-    uint32_t at[RANGES];  /* ... and where the next one may be */
+    uint64_t old[RANGES]; /* the last event received from each range */
+    uint32_t at[RANGES];  /* where to search for the next one */
     uint32_t taken, repeated, states, silences;
     char state[256];
 };
@@ -360,7 +361,7 @@ struct wanted {
 };
 static const struct wanted everything = {.types = HUNT_EVENTS_ALL};
 
-/* Goes on from his last id. */
+/* Connects, resuming from the listener's last id. */
 static void listen_on(struct listener *listener, struct scene *scene, const struct wanted *wanted)
 {
     char request[256];
@@ -370,7 +371,7 @@ static void listen_on(struct listener *listener, struct scene *scene, const stru
     listener->scene = scene;
     listener->fd = socket(AF_INET, SOCK_STREAM, 0);
     assert_true(listener->fd >= 0);
-    const int bytes = 16384; /* who does not read is to be found out soon */
+    const int bytes = 16384; /* small, so that a slow consumer is detected quickly */
     assert_int_equal(setsockopt(listener->fd, SOL_SOCKET, SO_RCVBUF, &bytes, sizeof bytes), 0);
     assert_int_equal(connect(listener->fd, (struct sockaddr *)&to, sizeof to), 0);
     assert_int_equal(fcntl(listener->fd, F_SETFL, O_NONBLOCK), 0);
@@ -382,7 +383,7 @@ static void listen_on(struct listener *listener, struct scene *scene, const stru
     say(listener, request);
 }
 
-/* The next event of its range that he does not have, and no later one. */
+/* Checks that the event skips none of its range's events. */
 static void take_event(struct listener *listener, uint32_t range, uint64_t hlc)
 {
     const struct scene *scene = listener->scene;
@@ -423,7 +424,7 @@ static void take_data(struct listener *listener, const char *line)
     json_decref(message);
 }
 
-/* Up to an empty line. */
+/* Parses one block, which ends with an empty line. */
 static void take_block(struct listener *listener, char *block)
 {
     uint64_t id = 0;
@@ -486,7 +487,7 @@ static void take_input(struct listener *listener, struct http_span input)
     }
 }
 
-/* Reads what is there. */
+/* Reads the available data. */
 static void hear(struct listener *listener)
 {
     char data[16384];
@@ -508,7 +509,7 @@ static bool hear_all(struct listener *listener)
 
 /* --- Tests ------------------------------------------------------------------------------------ */
 
-static void a_reader_hears_of_the_hunt_and_of_what_happens(void **state)
+static void a_reader_gets_the_state_and_then_events(void **state)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -531,8 +532,8 @@ static void a_reader_hears_of_the_hunt_and_of_what_happens(void **state)
     WAIT_UNTIL(scene, feeds_measure(scene->feeds).streams == 0);
 }
 
-/* Readers come and go, ranges fall silent, and answers overtake each other. */
-static void whoever_comes_back_misses_nothing(void **state)
+/* Readers reconnect, ranges go silent, and replies are reordered. */
+static void a_reconnecting_reader_misses_nothing(void **state)
 {
     struct scene *scene = begin(state);
     struct listener listeners[READERS];
@@ -566,7 +567,7 @@ static void whoever_comes_back_misses_nothing(void **state)
     }
 }
 
-static void a_silent_range_holds_up_nobody_but_the_id(void **state)
+static void a_silent_range_delays_only_the_id(void **state)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -584,7 +585,7 @@ static void a_silent_range_holds_up_nobody_but_the_id(void **state)
     listener_free(&listener);
 }
 
-static void those_who_come_the_same_way_share_the_pages(void **state)
+static void readers_at_one_position_share_pages(void **state)
 {
     struct scene *scene = begin(state);
     struct listener listeners[READERS];
@@ -598,7 +599,7 @@ static void those_who_come_the_same_way_share_the_pages(void **state)
     for (uint32_t i = 0; i < READERS; i++)
         WAIT_UNTIL(scene, hear_all(&listeners[i]));
     WAIT_UNTIL(scene, feeds_measure(scene->feeds).streams == READERS);
-    /* Eight pages each, and few of them twice. */
+    /* Each reader needs eight pages, and few are queried twice. */
     assert_true(scene->pages >= 8);
     assert_true(scene->pages < 8 * READERS / 2);
     for (uint32_t i = 0; i < READERS; i++) {
@@ -663,7 +664,7 @@ static void a_reader_that_keeps_sending_is_disconnected(void **state)
     listener_free(&listener);
 }
 
-static void a_reader_who_does_not_read_is_cut_off_and_goes_on_from_his_id(void **state)
+static void a_slow_consumer_is_disconnected_and_resumes_from_its_id(void **state)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -699,9 +700,9 @@ static void a_screen_begins_with_the_newest(void **state)
     listener_free(&listener);
 }
 
-/* What is frozen is told when it is revealed, from the id on that came last: also when an answer is
- * the first to see that it is. */
-static void who_may_see_finds_only_hears_nothing_of_what_is_frozen(void **state)
+/* After the reveal, withheld events are delivered from the last id. This also holds if a query
+ * reply is the first to notice the reveal. */
+static void the_public_view_withholds_frozen_events(void **state)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -721,7 +722,7 @@ static void who_may_see_finds_only_hears_nothing_of_what_is_frozen(void **state)
     scene->before = 0;
     scene->version++;
     while (scene->answer_count > 0)
-        tell_some(scene);
+        deliver_some(scene);
     WAIT_UNTIL(scene, (hear(&listener), listener.ended));
     assert_true(listener.whole);
     listener_close(&listener);
@@ -732,7 +733,7 @@ static void who_may_see_finds_only_hears_nothing_of_what_is_frozen(void **state)
     listener_free(&listener);
 }
 
-static void types_are_told_apart(void **state)
+static void events_are_filtered_by_type(void **state)
 {
     struct scene *scene = begin(state);
     struct listener found = {.fd = -1}, lost = {.fd = -1};
@@ -764,7 +765,7 @@ static void silence_is_broken_by_a_comment_and_moves_the_id(void **state)
     listener_free(&listener);
 }
 
-static void a_stop_ends_the_streams_and_admits_nobody(void **state)
+static void shutdown_ends_streams_and_rejects_new_ones(void **state)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1}, late = {.fd = -1};
@@ -793,7 +794,7 @@ static void streams_end_with_their_hunt(void **state)
     listener_free(&listener);
 }
 
-static void a_node_that_is_not_ready_tells_later(void **state)
+static void events_follow_once_the_node_is_ready(void **state)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -821,7 +822,8 @@ static bool never_leaves(void *context)
 static struct feed_waiter *await(struct scene *scene, uint64_t through, uint64_t wait_ms)
 {
     struct event_positions after;
-    const struct feed_subscription subscription = {.hunt = HUNT, .types = HUNT_EVENTS_ALL, .after = &after};
+    const struct feed_subscription subscription = {
+        .hunt = HUNT, .types = HUNT_EVENTS_ALL, .after = &after};
     for (uint32_t range = 0; range < RANGES_MAX; range++)
         after.through[range] = through;
     const struct feed_wait wait = {.until_us = clock_monotonic_us() + wait_ms * 1000,
@@ -831,7 +833,7 @@ static struct feed_waiter *await(struct scene *scene, uint64_t through, uint64_t
     return feeds_await(scene->feeds, &subscription, &wait);
 }
 
-static void who_waits_is_woken_by_news_or_in_time(void **state)
+static void a_waiter_wakes_on_events_or_timeout(void **state)
 {
     struct scene *scene = begin(state);
     assert_non_null(await(scene, 0, PATIENCE_MS));
@@ -847,8 +849,8 @@ static void who_waits_is_woken_by_news_or_in_time(void **state)
     assert_int_equal(feeds_measure(scene->feeds).waiters, 0);
 }
 
-/* What happened between his page and now would not come again. */
-static void who_knows_less_than_others_were_told_does_not_wait(void **state)
+/* Otherwise the waiter would miss the events published since its page. */
+static void a_waiter_behind_the_feed_wakes_at_once(void **state)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -890,7 +892,7 @@ static void one_reader_too_many_is_not_admitted(void **state)
     listener_free(&second);
 }
 
-static void everybody_leaves_room_for_those_with_a_token(void **state)
+static void capacity_is_reserved_for_readers_with_a_token(void **state)
 {
     struct scene *scene = *state;
     scene->settings.readers_max = 8;
@@ -925,26 +927,26 @@ static void be_secure(void)
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
-        IN_SCENE(a_reader_hears_of_the_hunt_and_of_what_happens),
-        IN_SCENE(whoever_comes_back_misses_nothing),
-        IN_SCENE(a_silent_range_holds_up_nobody_but_the_id),
-        IN_SCENE(those_who_come_the_same_way_share_the_pages),
+        IN_SCENE(a_reader_gets_the_state_and_then_events),
+        IN_SCENE(a_reconnecting_reader_misses_nothing),
+        IN_SCENE(a_silent_range_delays_only_the_id),
+        IN_SCENE(readers_at_one_position_share_pages),
         IN_SCENE(a_reader_catches_up_over_more_pages_than_are_cached),
         IN_SCENE(readers_wait_while_all_cached_pages_are_unanswered),
         IN_SCENE(a_reader_that_keeps_sending_is_disconnected),
-        IN_SCENE(a_reader_who_does_not_read_is_cut_off_and_goes_on_from_his_id),
+        IN_SCENE(a_slow_consumer_is_disconnected_and_resumes_from_its_id),
         IN_SCENE(a_screen_begins_with_the_newest),
-        IN_SCENE(who_may_see_finds_only_hears_nothing_of_what_is_frozen),
-        IN_SCENE(types_are_told_apart),
+        IN_SCENE(the_public_view_withholds_frozen_events),
+        IN_SCENE(events_are_filtered_by_type),
         IN_SCENE(silence_is_broken_by_a_comment_and_moves_the_id),
-        IN_SCENE(a_stop_ends_the_streams_and_admits_nobody),
+        IN_SCENE(shutdown_ends_streams_and_rejects_new_ones),
         IN_SCENE(streams_end_with_their_hunt),
-        IN_SCENE(a_node_that_is_not_ready_tells_later),
-        IN_SCENE(who_waits_is_woken_by_news_or_in_time),
-        IN_SCENE(who_knows_less_than_others_were_told_does_not_wait),
+        IN_SCENE(events_follow_once_the_node_is_ready),
+        IN_SCENE(a_waiter_wakes_on_events_or_timeout),
+        IN_SCENE(a_waiter_behind_the_feed_wakes_at_once),
         IN_SCENE(a_feed_without_readers_asks_nothing),
         IN_SCENE(one_reader_too_many_is_not_admitted),
-        IN_SCENE(everybody_leaves_room_for_those_with_a_token),
+        IN_SCENE(capacity_is_reserved_for_readers_with_a_token),
     };
     if (signal(SIGPIPE, SIG_IGN) == SIG_ERR)
         return 1;

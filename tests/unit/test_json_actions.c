@@ -1,5 +1,5 @@
-/* tests/unit/test_json_actions.c -- Actions in JSON: what is taken, what is refused and why, and
- * how results read. */
+/* tests/unit/test_json_actions.c -- JSON actions: valid input, errors, and the encoding of
+ * results. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -61,7 +61,7 @@ static void assert_refused(const char *text, int status, const char *code, const
     assert_fault(&reading, status, code, field);
 }
 
-/* A good claim's and a good reaction's members; a test replaces or drops some. */
+/* Members of a valid claim and a valid reaction. Tests replace or drop some. */
 struct member {
     const char *name;
     const char *value;
@@ -92,8 +92,8 @@ static void append(char text[TEXT_MAX], const char *chunk)
     memcpy(text + used, chunk, strlen(chunk) + 1);
 }
 
-/* A request with one action, with `changed` in place of its namesake, or dropped when its value is
- * NULL, or added when there is no namesake. */
+/* Builds a request with one action. `changed` replaces the member of that name, drops it if its
+ * value is NULL, or is added if there is none. */
 static void make_request(char text[TEXT_MAX], const struct member *members,
                          const struct member *changed)
 {
@@ -158,7 +158,7 @@ static void assert_member_refused(const struct member *members, const struct mem
     assert_fault(&reading, status, code, field);
 }
 
-/* What is taken. */
+/* Valid input. */
 
 static void a_claim_is_taken_as_it_was_sent(void **state)
 {
@@ -250,7 +250,7 @@ static void degrees_are_taken_exactly_to_seven_places(void **state)
     }
 }
 
-/* Every multiple would take hours; a stride that is prime to ten meets all endings. */
+/* Testing every multiple would take hours. A stride coprime to ten covers all last digits. */
 static void no_multiple_of_the_seventh_place_drifts(void **state)
 {
     (void)state;
@@ -385,7 +385,7 @@ static void a_hunts_name_has_its_limits_too(void **state)
     assert_refused("{\"claims\":[]}", 400, "missing_field", "hunt");
 }
 
-/* Form. */
+/* Structure. */
 
 static void every_member_is_needed(void **state)
 {
@@ -458,10 +458,11 @@ static void unknown_members_are_named(void **state)
     assert_member_refused(reaction_members, &(struct member){"x", "1"}, 400, "unknown_field");
     assert_refused("{\"hunt\":\"harbour\",\"claim\":[]}", 400, "unknown_field", "claim");
     const struct reading reading = read_text("{\"hunt\":\"harbour\",\"claim\":[]}");
-    assert_string_equal(reading.fault.detail, "unknown field; expected one of: claims, reactions, hunt");
+    assert_string_equal(reading.fault.detail,
+                        "unknown field; expected one of: claims, reactions, hunt");
 }
 
-static void a_place_in_the_other_plane_is_told_so(void **state)
+static void coordinates_of_the_other_plane_are_wrong_plane(void **state)
 {
     (void)state;
     assert_member_refused(claim_members, &(struct member){"lat", "1"}, 422, "wrong_plane");
@@ -510,8 +511,8 @@ static void assert_is_text(const char *text)
     assert_int_equal(utf8_prefix(text, strlen(text)), strlen(text));
 }
 
-/* A name that is cut at the end of its room, within a character, and bytes that are none. */
-static void what_is_told_of_a_fault_is_text(void **state)
+/* Covers a name that is truncated within a character, and invalid UTF-8. */
+static void error_messages_are_valid_utf8(void **state)
 {
     (void)state;
     char text[TEXT_MAX] = "{\"hunt\":\"h\",\"a";
@@ -569,47 +570,48 @@ static void a_request_without_actions_is_invalid(void **state)
     assert_refused("{\"hunt\":\"h\",\"claims\":[],\"reactions\":[]}", 422, "no_actions", "");
 }
 
-/* How many. */
+/* Counts. */
 
-struct crowd {
+struct request_size {
     unsigned claims, reactions; /* actions */
-    unsigned each;              /* of one player, one after the other */
+    unsigned each;              /* consecutive actions per player */
 };
 
-/* A request of a crowd; the caller frees it. */
-static char *crowd_text(const struct crowd *crowd)
+/* Builds a request with many actions. The caller frees it. */
+static char *sized_text(const struct request_size *request_size)
 {
-    const size_t capacity = (size_t)(crowd->claims + crowd->reactions) * 200 + 100;
+    const size_t capacity = (size_t)(request_size->claims + request_size->reactions) * 200 + 100;
     char *text = malloc(capacity);
     assert_non_null(text);
     size_t used = (size_t)snprintf(text, capacity, "{\"hunt\":\"h\",\"claims\":[");
-    for (unsigned i = 0; i < crowd->claims; i++)
+    for (unsigned i = 0; i < request_size->claims; i++)
         used += (size_t)snprintf(text + used, capacity - used,
                                  "%s{\"player\":\"%08x-0000-0000-0000-000000000000\",\"seq\":%u,"
                                  "\"x\":0,\"y\":0,\"time_ms\":0}",
-                                 i > 0 ? "," : "", i / crowd->each, i + 1);
+                                 i > 0 ? "," : "", i / request_size->each, i + 1);
     used += (size_t)snprintf(text + used, capacity - used, "],\"reactions\":[");
-    for (unsigned i = 0; i < crowd->reactions; i++)
+    for (unsigned i = 0; i < request_size->reactions; i++)
         used += (size_t)snprintf(text + used, capacity - used,
                                  "%s{\"player\":\"%08x-0000-0000-0000-000000000000\",\"seq\":%u,"
                                  "\"to\":\"" RECEIVER "\",\"emoji\":\"a\",\"time_ms\":0}",
-                                 i > 0 ? "," : "", (crowd->claims + i) / crowd->each, i + 2000);
+                                 i > 0 ? "," : "", (request_size->claims + i) / request_size->each,
+                                 i + 2000);
     used += (size_t)snprintf(text + used, capacity - used, "]}");
     assert_true(used < capacity);
     return text;
 }
 
-static struct reading read_crowd(unsigned claims, unsigned reactions, unsigned each)
+static struct reading read_sized(unsigned claims, unsigned reactions, unsigned each)
 {
-    char *text = crowd_text(&(struct crowd){claims, reactions, each});
+    char *text = sized_text(&(struct request_size){claims, reactions, each});
     const struct reading reading = read_text(text);
     free(text);
     return reading;
 }
 
-static void assert_crowd_taken(unsigned claims, unsigned reactions, unsigned each)
+static void assert_size_accepted(unsigned claims, unsigned reactions, unsigned each)
 {
-    const struct reading reading = read_crowd(claims, reactions, each);
+    const struct reading reading = read_sized(claims, reactions, each);
     assert_int_equal(reading.status, STATUS_OK);
     assert_int_equal(reading.actions.count, claims + reactions);
     free(reading.actions.list);
@@ -618,37 +620,37 @@ static void assert_crowd_taken(unsigned claims, unsigned reactions, unsigned eac
 static void a_thousand_actions_are_taken_and_no_more(void **state)
 {
     (void)state;
-    assert_crowd_taken(999, 0, 1);
-    assert_crowd_taken(1000, 0, 1);
-    assert_crowd_taken(0, 1000, 1);
-    assert_crowd_taken(500, 500, 16);
-    struct reading reading = read_crowd(1001, 0, 1);
+    assert_size_accepted(999, 0, 1);
+    assert_size_accepted(1000, 0, 1);
+    assert_size_accepted(0, 1000, 1);
+    assert_size_accepted(500, 500, 16);
+    struct reading reading = read_sized(1001, 0, 1);
     assert_fault(&reading, 422, "too_many_actions", "claims");
-    reading = read_crowd(0, 1001, 1);
+    reading = read_sized(0, 1001, 1);
     assert_fault(&reading, 422, "too_many_actions", "reactions");
-    reading = read_crowd(501, 500, 1);
+    reading = read_sized(501, 500, 1);
     assert_fault(&reading, 422, "too_many_actions", "reactions");
 }
 
 static void sixteen_actions_of_a_player_are_taken_and_no_more(void **state)
 {
     (void)state;
-    assert_crowd_taken(15, 0, 16);
-    assert_crowd_taken(16, 0, 16);
-    assert_crowd_taken(8, 8, 16);
-    assert_crowd_taken(992, 0, 16);
-    struct reading reading = read_crowd(17, 0, 17);
+    assert_size_accepted(15, 0, 16);
+    assert_size_accepted(16, 0, 16);
+    assert_size_accepted(8, 8, 16);
+    assert_size_accepted(992, 0, 16);
+    struct reading reading = read_sized(17, 0, 17);
     assert_fault(&reading, 422, "too_many_actions", "claims[16].player");
-    reading = read_crowd(16, 1, 17);
+    reading = read_sized(16, 1, 17);
     assert_fault(&reading, 422, "too_many_actions", "reactions[0].player");
-    reading = read_crowd(34, 0, 17);
+    reading = read_sized(34, 0, 17);
     assert_fault(&reading, 422, "too_many_actions", "claims[16].player");
 }
 
 static void one_bad_action_refuses_the_whole_request(void **state)
 {
     (void)state;
-    char *text = crowd_text(&(struct crowd){1000, 0, 1});
+    char *text = sized_text(&(struct request_size){1000, 0, 1});
     char *last = strstr(text, "\"seq\":1000");
     assert_non_null(last);
     memset(last + strlen("\"seq\":"), ' ', strlen("1000"));
@@ -720,7 +722,7 @@ static void each_outcome_tells_what_belongs_to_it(void **state)
     }
 }
 
-static void a_seq_that_was_not_taken_tells_how_to_go_on(void **state)
+static void a_rejected_seq_includes_recovery_members(void **state)
 {
     (void)state;
     struct result result = result_of(OUTCOME_STALE);
@@ -759,7 +761,7 @@ static void what_waits_for_settling_is_pending(void **state)
                            "\"state\":\"pending\"," REST);
 }
 
-static void what_was_settled_tells_when(void **state)
+static void a_settled_result_has_its_final_epoch(void **state)
 {
     (void)state;
     static const enum outcome outcomes[] = {OUTCOME_WON, OUTCOME_LOST};
@@ -820,7 +822,7 @@ static void results_are_a_list_in_their_order(void **state)
     json_text_fini(&text);
 }
 
-/* The text itself. */
+/* The JSON writer. */
 
 static void assert_text(struct json_text *text, const char *expected)
 {
@@ -916,10 +918,10 @@ int main(void)
         cmocka_unit_test(whole_numbers_are_whole),
         cmocka_unit_test(a_player_is_a_uuid_and_nothing_else),
         cmocka_unit_test(unknown_members_are_named),
-        cmocka_unit_test(a_place_in_the_other_plane_is_told_so),
+        cmocka_unit_test(coordinates_of_the_other_plane_are_wrong_plane),
         cmocka_unit_test(a_member_that_is_there_twice_is_refused),
         cmocka_unit_test(what_is_no_json_object_is_malformed),
-        cmocka_unit_test(what_is_told_of_a_fault_is_text),
+        cmocka_unit_test(error_messages_are_valid_utf8),
         cmocka_unit_test(nesting_beyond_the_reader_is_malformed),
         cmocka_unit_test(numbers_beyond_64_bits_are_out_of_range),
         cmocka_unit_test(lists_are_lists_of_objects),
@@ -929,9 +931,9 @@ int main(void)
         cmocka_unit_test(one_bad_action_refuses_the_whole_request),
         cmocka_unit_test(a_find_reads_as_in_the_contract),
         cmocka_unit_test(each_outcome_tells_what_belongs_to_it),
-        cmocka_unit_test(a_seq_that_was_not_taken_tells_how_to_go_on),
+        cmocka_unit_test(a_rejected_seq_includes_recovery_members),
         cmocka_unit_test(what_waits_for_settling_is_pending),
-        cmocka_unit_test(what_was_settled_tells_when),
+        cmocka_unit_test(a_settled_result_has_its_final_epoch),
         cmocka_unit_test(what_was_not_judged_has_no_origin_and_is_final),
         cmocka_unit_test(a_replay_of_what_was_not_accepted_has_no_place_in_the_log),
         cmocka_unit_test(results_are_a_list_in_their_order),

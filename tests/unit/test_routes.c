@@ -1,5 +1,5 @@
-/* tests/unit/test_routes.c -- The public interface, request by request: a real HTTP server and a
- * real core, without a disk, in one thread. */
+/* tests/unit/test_routes.c -- The public API, request by request, with a real HTTP server and a
+ * real core in one thread, without a disk. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -41,7 +41,7 @@ static void an_unknown_path_is_not_found(void **state)
         assert_get_refused(*state, paths[i], 404, "unknown_path", "");
 }
 
-static void a_malformed_path_is_told_so(void **state)
+static void a_malformed_path_is_400(void **state)
 {
     assert_get_refused(*state, "/v1/%zz", 400, "malformed", "path");
     assert_get_refused(*state, "/v1/../hunt", 400, "malformed", "path");
@@ -55,7 +55,7 @@ static void a_malformed_path_is_told_so(void **state)
     assert_get_refused(*state, "/v1/epochs/newest", 400, "malformed", "epoch");
 }
 
-static void another_method_is_told_which_are_allowed(void **state)
+static void a_405_lists_the_allowed_methods(void **state)
 {
     call(*state, "GET", "/hunt");
     assert_problem(405, "method_not_allowed", "");
@@ -75,7 +75,7 @@ static void head_answers_like_get_without_the_body(void **state)
     assert_string_equal(reply.body, "");
 }
 
-static void whoever_watches_a_node_may_add_parameters(void **state)
+static void monitoring_routes_ignore_the_query(void **state)
 {
     static const char *const paths[] = {"/healthz?x=1", "/readyz?t=1&t=2", "/metrics?%zz"};
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
@@ -181,8 +181,8 @@ static void a_dry_run_checks_and_changes_nothing(void **state)
 #define STOP(id, radius) "- {id: " id ", at: {x: 5, y: 7}, radius: " radius ", points: 1}\n"
 #define TRAIL            "hunt: trail\nplane: flat\ntitle: Hunt #1\ntreasures:\n"
 
-/* As it happens to files that were cut short on their way. */
-static void what_a_version_adds_changes_and_removes_is_told(void **state)
+/* The summary exposes a file that was truncated in transit. */
+static void an_upload_reports_its_changes(void **state)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/trail", TRAIL STOP("a", "1") STOP("b", "1") STOP("c", "1"));
@@ -204,7 +204,7 @@ static void what_a_version_adds_changes_and_removes_is_told(void **state)
         strstr(reply.body, ",\"added\":[\"d\"],\"changed\":[\"a\"],\"removed\":[\"b\",\"c\"]}"));
 }
 
-/* For whoever draws the places, or shows what would change in them. */
+/* For clients that draw the treasures or show a diff. */
 static void a_dry_run_tells_the_whole_hunt_where_that_is_asked_for(void **state)
 {
     struct stage *stage = *state;
@@ -222,8 +222,8 @@ static void a_dry_run_tells_the_whole_hunt_where_that_is_asked_for(void **state)
     free(understood);
 }
 
-/* A screen counts down to them. */
-static void everybody_is_told_when_a_hunt_begins_and_ends(void **state)
+/* The big screen counts down to these times. */
+static void opening_and_closing_times_are_public(void **state)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/trail",
@@ -237,7 +237,7 @@ static void everybody_is_told_when_a_hunt_begins_and_ends(void **state)
                                        "\"frozen_at_ms\":1780329000000,"));
 }
 
-/* What GET answers is a hunt file. */
+/* The response to GET is a valid hunt file. */
 static void what_was_got_can_be_put_again(void **state)
 {
     struct stage *stage = *state;
@@ -245,14 +245,14 @@ static void what_was_got_can_be_put_again(void **state)
     get(stage, "/v1/hunts/trail");
     char *body = strdup(reply.body);
     assert_non_null(strstr(body, "\"active_from_epoch\""));
-    /* Of YAML it is a part, too. */
+    /* JSON is also valid YAML. */
     put_hunt(stage, "/v1/hunts/trail?dry_run=true", body);
     assert_status(200);
     assert_non_null(strstr(reply.body, "\"added\":[],\"changed\":[],\"removed\":[],\"notes\":[]"));
     free(body);
 }
 
-static void every_fault_of_a_hunt_is_told_with_its_line(void **state)
+static void each_error_in_a_hunt_has_its_line(void **state)
 {
     static const char text[] = "hunt: harbour\n"
                                "plane: flat\n"
@@ -274,7 +274,7 @@ static void every_fault_of_a_hunt_is_told_with_its_line(void **state)
     json_decref(root);
 }
 
-static void a_change_that_is_not_allowed_is_told_with_its_line(void **state)
+static void a_forbidden_change_has_its_line(void **state)
 {
     static const char text[] = "hunt: harbour\n"
                                "plane: geo\n"
@@ -343,7 +343,7 @@ static void a_token_guards_what_shows_or_changes_hunts(void **state)
     stage_call(&stage, &asking, &reply);
     assert_problem(404, "unknown_hunt", "hunt");
     get(&stage, "/v1/hunts");
-    /* Which nodes there are is not told without it either. */
+    /* Without the token, node names cannot be probed either. */
     post(&stage, "/v1/cluster/nodes/n2/drain", "");
     assert_problem(401, "unauthorized", "");
     call(&stage, "DELETE", "/v1/cluster/nodes/n2");
@@ -362,7 +362,7 @@ static void a_token_guards_what_shows_or_changes_hunts(void **state)
     assert_int_equal(unlink(path), 0);
 }
 
-/* The only node cannot be drained or removed; it says so instead of doing something else. */
+/* Draining or removing the only node is rejected. */
 static void the_only_node_can_be_neither_drained_nor_removed(void **state)
 {
     struct stage *stage = *state;
@@ -401,8 +401,8 @@ static void an_unreadable_token_file_stops_the_start(void **state)
     assert_null(routes_new(&stage->node));
 }
 
-/* Whether this part of a sentence is in what is logged when routes cannot be made, with no more
- * than so many descriptors. */
+/* Returns true if routes_new(), with this descriptor limit, fails and logs a message containing
+ * `part`. */
 static bool refusal_says(struct stage *stage, rlim_t descriptors, const char *part)
 {
     char said[1024];
@@ -419,7 +419,7 @@ static bool refusal_says(struct stage *stage, rlim_t descriptors, const char *pa
     return strstr(said, part) != NULL;
 }
 
-static void why_there_is_no_start_is_said(void **state)
+static void startup_failures_are_logged(void **state)
 {
     struct stage *stage = *state;
     char path[] = "/nonexistent/token";
@@ -523,7 +523,7 @@ static void other_types_of_actions_are_refused(void **state)
     assert_problem(400, "missing_field", "hunt");
 }
 
-static void a_node_with_too_much_to_do_turns_claims_away(void **state)
+static void an_overloaded_node_sheds_claims(void **state)
 {
     struct stage *stage = *state;
     stage->node.load = 49999;
@@ -535,7 +535,7 @@ static void a_node_with_too_much_to_do_turns_claims_away(void **state)
     assert_non_null(strstr(reply.head, "Retry-After: 1"));
 }
 
-static void what_asks_the_core_is_turned_away_too_and_what_is_cheap_is_not(void **state)
+static void overload_sheds_queries_but_not_cheap_requests(void **state)
 {
     static const char *const shed[] = {
         "/v1/hunts/harbour/players/" PLAYER, "/v1/hunts/harbour/players/" PLAYER "/actions/1",
@@ -574,7 +574,7 @@ static void a_node_whose_disk_is_nearly_full_takes_nothing_new(void **state)
              "  - { id: gate, at: { x: 0, y: 0 }, radius: 5, points: 1 }\n");
     assert_problem(503, "disk_full", "");
 
-    /* What does not grow the log goes on. */
+    /* Requests that do not grow the log still work. */
     put_hunt(stage, "/v1/hunts/other?dry_run=true",
              "hunt: other\nplane: flat\ntreasures:\n"
              "  - { id: gate, at: { x: 0, y: 0 }, radius: 5, points: 1 }\n");
@@ -630,7 +630,7 @@ static void an_unknown_player_has_an_empty_page(void **state)
     get(stage, "/v1/hunts/harbour/players/" OTHER);
     assert_non_null(strstr(reply.body, "{\"player\":\"" OTHER "\",\"score\":\"0\",\"found\":[],"
                                        "\"pending\":[],\"won\":[],\"lost\":[],\"open\":[{"));
-    /* What is not shown does not tell where it is. */
+    /* A treasure that is not `shown` has no position. */
     assert_non_null(strstr(reply.body, "{\"id\":\"anchor\",\"points\":100}"));
     assert_non_null(strstr(reply.body, "\"last_seq\":\"0\""));
 }
@@ -658,7 +658,7 @@ static void a_page_is_sent_again_only_when_it_has_changed(void **state)
     assert_status(200);
 }
 
-static void a_board_that_nobody_has_published_is_not_there_yet(void **state)
+static void there_is_no_board_before_the_first_epoch_ends(void **state)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour", HARBOUR);
@@ -701,7 +701,7 @@ static void a_board_lists_the_best_page_by_page(void **state)
     (void)snprintf(query, sizeof query, "?limit=1&cursor=%s", text_of(root, "next_cursor"));
     json_decref(root);
 
-    /* Later epochs have other boards; the cursor stays with its own. */
+    /* Later epochs have new boards, but the cursor keeps its own. */
     claim_at(stage, OTHER, 2, 1200, -340);
     pass_epochs(stage, 2);
     root = board(stage, query);
@@ -866,7 +866,7 @@ static void an_epoch_is_open_then_complete(void **state)
     assert_non_null(strstr(reply.body, "\"state\":\"complete\""));
 }
 
-/* --- Ends ------------------------------------------------------------------------------------- */
+/* --- Shutdown */
 
 static void an_answer_after_the_server_has_closed_goes_nowhere(void **state)
 {
@@ -894,41 +894,41 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(an_unknown_path_is_not_found),
-        TEST(a_malformed_path_is_told_so),
-        TEST(another_method_is_told_which_are_allowed),
+        TEST(a_malformed_path_is_400),
+        TEST(a_405_lists_the_allowed_methods),
         TEST(head_answers_like_get_without_the_body),
-        TEST(whoever_watches_a_node_may_add_parameters),
+        TEST(monitoring_routes_ignore_the_query),
         TEST(unknown_and_double_parameters_are_named),
         TEST(a_node_that_serves_is_healthy_and_ready),
         TEST(a_node_that_stops_is_healthy_but_not_ready),
         TEST(a_hunt_is_put_and_read_back),
         TEST(versions_are_counted_and_kept),
         TEST(a_dry_run_checks_and_changes_nothing),
-        TEST(what_a_version_adds_changes_and_removes_is_told),
+        TEST(an_upload_reports_its_changes),
         TEST(a_dry_run_tells_the_whole_hunt_where_that_is_asked_for),
-        TEST(everybody_is_told_when_a_hunt_begins_and_ends),
+        TEST(opening_and_closing_times_are_public),
         TEST(what_was_got_can_be_put_again),
-        TEST(every_fault_of_a_hunt_is_told_with_its_line),
-        TEST(a_change_that_is_not_allowed_is_told_with_its_line),
+        TEST(each_error_in_a_hunt_has_its_line),
+        TEST(a_forbidden_change_has_its_line),
         TEST(a_hunt_must_be_the_one_of_its_path),
         TEST(other_types_of_a_hunt_are_refused),
         cmocka_unit_test(a_token_guards_what_shows_or_changes_hunts),
         TEST(the_only_node_can_be_neither_drained_nor_removed),
         TEST(an_unreadable_token_file_stops_the_start),
-        TEST(why_there_is_no_start_is_said),
+        TEST(startup_failures_are_logged),
         TEST(a_claim_is_judged_and_its_receipt_kept),
         TEST(a_receipt_that_left_the_window_is_gone),
         TEST(claims_may_name_their_hunt_in_the_path),
         TEST(a_bad_claim_is_refused_and_named),
         TEST(other_types_of_actions_are_refused),
-        TEST(a_node_with_too_much_to_do_turns_claims_away),
-        TEST(what_asks_the_core_is_turned_away_too_and_what_is_cheap_is_not),
+        TEST(an_overloaded_node_sheds_claims),
+        TEST(overload_sheds_queries_but_not_cheap_requests),
         TEST(a_node_whose_disk_is_nearly_full_takes_nothing_new),
         TEST(a_request_of_which_nothing_is_known_is_unavailable),
         TEST(a_page_tells_what_a_player_has_and_what_is_open),
         TEST(an_unknown_player_has_an_empty_page),
         TEST(a_page_is_sent_again_only_when_it_has_changed),
-        TEST(a_board_that_nobody_has_published_is_not_there_yet),
+        TEST(there_is_no_board_before_the_first_epoch_ends),
         TEST(a_board_lists_the_best_page_by_page),
         TEST(a_complete_board_may_be_kept_for_ever),
         TEST(old_and_future_epochs_have_no_board),

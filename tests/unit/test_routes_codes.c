@@ -1,5 +1,4 @@
-/* tests/unit/test_routes_codes.c -- Treasures that are found by a code: what players are answered,
- * and who is never told a code. */
+/* tests/unit/test_routes_codes.c -- Treasures with a code: outcomes, and the secrecy of codes. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -43,7 +42,7 @@ static void assert_outcome(const char *outcome)
         fail_msg("not %s: %s", outcome, reply.body);
 }
 
-static void whoever_brings_the_code_was_there(void **state)
+static void the_code_alone_finds_its_treasure(void **state)
 {
     struct stage *stage = *state;
     claim(stage, PLAYER, 1, CODED("k7qx-m2pl-ra"));
@@ -54,16 +53,16 @@ static void whoever_brings_the_code_was_there(void **state)
     assert_outcome("conflict");
     claim(stage, PLAYER, 2, CODED("K7QXM2PLRA"));
     assert_outcome("already");
-    /* He comes to no other treasure by a code, wherever he stands. */
+    /* A claim with a code finds no other treasure, whatever its position. */
     claim(stage, PLAYER, 3, PLACED("K7QXM2PLRB", 0, 0));
     assert_outcome("nothing");
     claim(stage, PLAYER, 4, "\"x\":0,\"y\":0");
     assert_outcome("found\",\"treasure\":\"gate");
-    claim(stage, PLAYER, 5, CODED("K7QXM2PLRC")); /* a wrong one has taken its token */
+    claim(stage, PLAYER, 5, CODED("K7QXM2PLRC")); /* a wrong code counts against the rate */
     assert_outcome("rate_limited");
 }
 
-static void with_a_place_that_must_be_right_too(void **state)
+static void a_code_with_a_position_needs_both(void **state)
 {
     struct stage *stage = *state;
     claim(stage, PLAYER, 1, CODED("W8QXM2PLRA"));
@@ -72,7 +71,7 @@ static void with_a_place_that_must_be_right_too(void **state)
     assert_outcome("nothing");
     claim(stage, PLAYER, 3, PLACED("W8QXM2PLRA", 0, 0));
     assert_outcome("found\",\"treasure\":\"wall");
-    /* Without a place nobody is too fast, and he is still where he was. */
+    /* A claim without a position is never too fast, and does not move the player. */
     claim(stage, PLAYER, 4, CODED("K7QXM2PLRA"));
     assert_outcome("found\",\"treasure\":\"card");
     claim(stage, OTHER, 1, PLACED("K7QXM2PLRA", 1000, 0));
@@ -100,10 +99,10 @@ static void assert_secret(struct stage *stage, const char *path)
 {
     get(stage, path);
     if (strstr(reply.body, "QXM2PLRA") != NULL)
-        fail_msg("%s tells a code: %s", path, reply.body);
+        fail_msg("%s reveals a code: %s", path, reply.body);
 }
 
-static void players_are_never_told_a_code(void **state)
+static void players_never_see_a_code(void **state)
 {
     struct stage *stage = *state;
     assert_secret(stage, "/v1/hunts");
@@ -113,7 +112,7 @@ static void players_are_never_told_a_code(void **state)
     claim(stage, PLAYER, 1, CODED("K7QXM2PLRA"));
     assert_outcome("found");
     assert_secret(stage, "/v1/hunts/harbour/players/" PLAYER "/actions/1");
-    /* An organiser has it back as he gave it. */
+    /* The organiser gets the code back as uploaded. */
     get(stage, "/v1/hunts/harbour");
     assert_non_null(strstr(reply.body, "{\"id\":\"card\",\"code\":\"K7QXM2PLRA\",\"points\":10,"));
 }
@@ -129,7 +128,7 @@ static void a_dry_run_of_cards_alone_has_no_extent(void **state)
     assert_null(strstr(reply.body, "K7QX"));
 }
 
-/* A cluster in which programs may run that do not know codes. */
+/* A cluster whose level does not support codes. */
 static int open_third_level(void **state)
 {
     stage_level = stage_level_known = 3;
@@ -164,10 +163,10 @@ int main(void)
 {
 #define TEST(name, open) cmocka_unit_test_setup_teardown(name, open, close_stage)
     const struct CMUnitTest tests[] = {
-        TEST(whoever_brings_the_code_was_there, open_harbour),
-        TEST(with_a_place_that_must_be_right_too, open_harbour),
+        TEST(the_code_alone_finds_its_treasure, open_harbour),
+        TEST(a_code_with_a_position_needs_both, open_harbour),
         TEST(codes_of_another_form_are_refused, open_harbour),
-        TEST(players_are_never_told_a_code, open_harbour),
+        TEST(players_never_see_a_code, open_harbour),
         TEST(a_dry_run_of_cards_alone_has_no_extent, open_stage),
         TEST(codes_wait_for_the_level, open_third_level),
     };

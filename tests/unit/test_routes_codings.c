@@ -1,4 +1,4 @@
-/* tests/unit/test_routes_codings.c -- gzip on the answers of GET, and what tags mean with it. */
+/* tests/unit/test_routes_codings.c -- gzip for GET responses, and its effect on ETags. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,7 +26,7 @@ static void ask(struct stage *stage, const char *path, const char *headers)
     stage_call(stage, &(struct asking){.method = "GET", .path = path, .headers = headers}, &reply);
 }
 
-/* The last answer's body without its coding. */
+/* Returns the last response's body, decompressed. */
 static const char *unzipped(void)
 {
     static char text[1 << 18];
@@ -42,7 +42,7 @@ static const char *unzipped(void)
     return text;
 }
 
-/* A hunt that so many players have found something in, and a complete board of them. */
+/* Creates a hunt in which `players` players have scored, and waits for a complete board. */
 static void play(struct stage *stage, unsigned players)
 {
     static char text[1 << 16];
@@ -61,7 +61,7 @@ static void play(struct stage *stage, unsigned players)
     pass_epochs(stage, 2);
 }
 
-/* --- Which coding ----------------------------------------------------------------------------- */
+/* --- Content negotiation */
 
 static void gzip_is_sent_to_those_who_take_it(void **state)
 {
@@ -124,7 +124,7 @@ static void what_was_gzipped_reads_as_it_was(void **state)
     assert_true(has("\r\nContent-Type: application/json"));
     assert_true(reply.body_bytes < plain_bytes);
     assert_string_equal(unzipped(), plain);
-    /* From what was kept it is the same. */
+    /* The cached page is identical. */
     ask(stage, BOARD, "Accept-Encoding: gzip\r\n");
     assert_string_equal(unzipped(), plain);
     free(plain);
@@ -145,7 +145,7 @@ static void head_tells_of_the_gzipped_body(void **state)
     assert_int_equal(reply.body_bytes, 0);
 }
 
-/* A hunt whose hints are so long that a player's page has so many bytes. */
+/* Uploads a hunt with hints that pad a player's page to `bytes`. */
 static void fill_page(struct stage *stage, const char *path, size_t bytes)
 {
     char hunt[2048];
@@ -199,7 +199,7 @@ static void answers_of_other_methods_and_problems_stay_as_they_are(void **state)
     assert_false(has("Vary"));
 }
 
-/* --- Tags ------------------------------------------------------------------------------------- */
+/* --- ETags */
 
 static void ask_unless(struct stage *stage, const char *accept, const char *tag)
 {
@@ -233,7 +233,7 @@ static void each_coding_has_a_tag_of_its_own(void **state)
     assert_non_null(strstr(reply.head, plain));
 }
 
-static void what_a_client_has_helps_him_where_he_can_read_it(void **state)
+static void a_cached_body_matches_only_if_its_coding_is_accepted(void **state)
 {
     char plain[64];
     char gzip[64];
@@ -244,7 +244,7 @@ static void what_a_client_has_helps_him_where_he_can_read_it(void **state)
     take_tag(plain);
     ask(stage, BOARD, "Accept-Encoding: gzip\r\n");
     take_tag(gzip);
-    /* The plain body is good for who takes gzip, too; the 304 says which one is meant. */
+    /* A client that accepts gzip can reuse a plain body. The 304 names the matching ETag. */
     ask_unless(stage, "gzip", plain);
     assert_status(304);
     assert_non_null(strstr(reply.head, plain));
@@ -262,9 +262,9 @@ static void what_a_client_has_helps_him_where_he_can_read_it(void **state)
     assert_status(200);
 }
 
-/* --- Pages that are kept ---------------------------------------------------------------------- */
+/* --- The page cache */
 
-static void pages_of_other_questions_are_other_pages(void **state)
+static void different_queries_get_different_pages(void **state)
 {
     char epoch[64];
     char path[128];
@@ -303,7 +303,7 @@ static char *text_page(char letter)
     return text;
 }
 
-static void the_page_that_was_not_asked_for_longest_makes_room(void **state)
+static void the_least_recently_used_page_is_evicted(void **state)
 {
     (void)state;
     static struct page_cache cache;
@@ -358,9 +358,9 @@ int main(void)
         TEST(small_bodies_stay_as_they_are),
         TEST(answers_of_other_methods_and_problems_stay_as_they_are),
         TEST(each_coding_has_a_tag_of_its_own),
-        TEST(what_a_client_has_helps_him_where_he_can_read_it),
-        TEST(pages_of_other_questions_are_other_pages),
-        cmocka_unit_test(the_page_that_was_not_asked_for_longest_makes_room),
+        TEST(a_cached_body_matches_only_if_its_coding_is_accepted),
+        TEST(different_queries_get_different_pages),
+        cmocka_unit_test(the_least_recently_used_page_is_evicted),
         cmocka_unit_test(gzip_grows_what_cannot_shrink_only_little),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* tests/unit/test_routes_corrections.c -- What an organiser does to players by hand, as he asks for
- * it, and what players, boards and awards show of it. */
+/* tests/unit/test_routes_corrections.c -- Bans, adjustments and voids, and their effect on players'
+ * pages, boards and awards. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -38,7 +38,7 @@ static int open_harbour(void **state)
     return open_harbour_as(state, HUNT);
 }
 
-static void a_banned_player_is_out_until_he_is_not(void **state)
+static void a_ban_lasts_until_it_is_lifted(void **state)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -158,7 +158,7 @@ static void a_voided_award_lets_another_one_win(void **state)
     assert_problem(404, "not_judged", "seq");
 }
 
-static void what_is_said_of_it_has_a_form(void **state)
+static void correction_bodies_are_validated(void **state)
 {
     struct stage *stage = *state;
     const char *ban = PLAYERS PLAYER "/ban";
@@ -185,8 +185,8 @@ static void what_is_said_of_it_has_a_form(void **state)
     assert_null(strstr(reply.body, "banned"));
 }
 
-/* Who asks why his points changed is told, by whom it was done, too. */
-static void what_was_done_is_told(void **state)
+/* The audit trail says why a player's points changed, and who changed them. */
+static void corrections_are_listed(void **state)
 {
     struct stage *stage = *state;
     const char *done = PLAYERS PLAYER "/corrections";
@@ -209,7 +209,7 @@ static void what_was_done_is_told(void **state)
     assert_null(strstr(reply.body, "\"log_index\":\"0\""));
 }
 
-static void only_the_newest_are_told(void **state)
+static void only_the_newest_corrections_are_listed(void **state)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -230,7 +230,7 @@ static int open_first_level(void **state)
     return status;
 }
 
-static void older_nodes_hold_it_back(void **state)
+static void corrections_require_their_level(void **state)
 {
     struct stage *stage = *state;
     static const char *const paths[] = {PLAYERS PLAYER "/ban", PLAYERS PLAYER "/actions/1/void"};
@@ -251,15 +251,16 @@ static void older_nodes_hold_it_back(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(a_banned_player_is_out_until_he_is_not),
+        TEST(a_ban_lasts_until_it_is_lifted),
         TEST(points_are_given_and_taken_back_under_a_key),
         cmocka_unit_test_setup_teardown(a_rejected_adjustment_names_the_limit_that_was_reached,
                                         open_one_range, close_stage),
         TEST(a_voided_award_lets_another_one_win),
-        TEST(what_is_said_of_it_has_a_form),
-        TEST(what_was_done_is_told),
-        TEST(only_the_newest_are_told),
-        cmocka_unit_test_setup_teardown(older_nodes_hold_it_back, open_first_level, close_stage),
+        TEST(correction_bodies_are_validated),
+        TEST(corrections_are_listed),
+        TEST(only_the_newest_corrections_are_listed),
+        cmocka_unit_test_setup_teardown(corrections_require_their_level, open_first_level,
+                                        close_stage),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,4 @@
-/* tests/unit/test_routes_cors.c -- What web pages of other origins may read and do. */
+/* tests/unit/test_routes_cors.c -- CORS, and the trust placed in local requests. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,7 +26,7 @@ static bool allows(const char *origin)
     return has(line) && has("\r\nAccess-Control-Expose-Headers: ETag, Retry-After");
 }
 
-static bool allows_nobody(void)
+static bool allows_no_origin(void)
 {
     return !has("Access-Control-");
 }
@@ -55,7 +55,7 @@ static int open_to_all(void **state)
     return 0;
 }
 
-/* --- Answers ---------------------------------------------------------------------------------- */
+/* --- Responses */
 
 static void a_listed_origin_may_read(void **state)
 {
@@ -84,12 +84,12 @@ static void other_origins_may_not(void **state)
         (void)snprintf(headers, sizeof headers, "Origin: %s\r\n", others[i]);
         ask(*state, "GET", "/healthz", headers);
         assert_status(200);
-        assert_true(allows_nobody());
-        /* Another origin's answer would differ. */
+        assert_true(allows_no_origin());
+        /* The response depends on the origin. */
         assert_true(has("\r\nVary: Origin"));
     }
     call(*state, "GET", "/healthz");
-    assert_true(allows_nobody());
+    assert_true(allows_no_origin());
     assert_true(has("\r\nVary: Origin"));
 }
 
@@ -97,7 +97,7 @@ static void nothing_is_said_where_nothing_is_configured(void **state)
 {
     ask(*state, "GET", "/healthz", FROM(PLAY));
     assert_status(200);
-    assert_true(allows_nobody());
+    assert_true(allows_no_origin());
     assert_false(has("Origin"));
 }
 
@@ -108,12 +108,12 @@ static void a_star_lets_everybody_read(void **state)
     assert_false(has("Vary: Origin"));
     ask(*state, "GET", "/healthz", FROM(LOCAL));
     assert_true(allows("*\r\n"));
-    /* A cache may give this answer to a page later. */
+    /* A cache may later serve this response to a page. */
     call(*state, "GET", "/healthz");
     assert_true(allows("*\r\n"));
 }
 
-/* A page must be able to read why it was refused. */
+/* A page must be able to read why its request was rejected. */
 static void problems_may_be_read_too(void **state)
 {
     struct stage *stage = *state;
@@ -139,12 +139,12 @@ static void problems_may_be_read_too(void **state)
     assert_true(has("\r\nRetry-After: 1"));
 }
 
-/* Of a head that cannot be read the origin is not known, and nothing of it may be taken. */
+/* A malformed head has no trustworthy origin. */
 static void what_cannot_be_read_has_no_origin(void **state)
 {
     ask(*state, "GET", "/healthz", FROM(PLAY) "Bad Header: x\r\n");
     assert_problem(400, "malformed_request", "");
-    assert_true(allows_nobody());
+    assert_true(allows_no_origin());
     assert_true(has("\r\nVary: Origin"));
 }
 
@@ -212,11 +212,11 @@ static void others_learn_the_methods_only(void **state)
 {
     ask(*state, "OPTIONS", "/v1/hunts", ASKS("https://evil.example", "GET"));
     assert_status(204);
-    assert_true(allows_nobody());
+    assert_true(allows_no_origin());
     assert_true(has("\r\nAllow: GET, HEAD, OPTIONS\r\n"));
     call(*state, "OPTIONS", "/v1/hunts");
     assert_status(204);
-    assert_true(allows_nobody());
+    assert_true(allows_no_origin());
     call(*state, "OPTIONS", "*");
     assert_status(204);
     assert_true(has("\r\nAllow: GET, HEAD, POST, PUT"));
@@ -259,7 +259,7 @@ static void expect_as_host(struct stage *stage, const char *host, const char *he
         assert_problem(403, "loopback_only", "");
 }
 
-/* Behind a proxy on this machine is the rest of the world, and any name may lead here. */
+/* A local proxy can relay requests from anywhere, and any DNS name can point to loopback. */
 static void without_a_token_only_requests_of_this_machine_are_trusted(void **state)
 {
     static const char *const passed_on[] = {

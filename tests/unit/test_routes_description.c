@@ -1,6 +1,5 @@
-/* tests/unit/test_routes_description.c -- The description that the node serves is of the routes
- * that it has, path by path, method by method, parameter by parameter. That real answers are as it
- * says is for tests/integration/test_contract.py. */
+/* tests/unit/test_routes_description.c -- Consistency of the route table with openapi.yaml: paths,
+ * methods, parameters and access rules. tests/integration/test_contract.py checks the responses. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -17,7 +16,7 @@
 
 #define PATH "/v1/openapi.yaml"
 
-/* --- Reading it ------------------------------------------------------------------------------- */
+/* --- YAML helpers */
 
 static yaml_document_t document;
 
@@ -47,7 +46,7 @@ static const char *text_at(int at)
     return (const char *)node->data.scalar.value;
 }
 
-/* The member of that name; NULL: there is none. */
+/* Returns the member with this name, or NULL. */
 static yaml_node_t *find(const yaml_node_t *map, const char *key, size_t key_bytes)
 {
     assert_int_equal(map->type, YAML_MAPPING_NODE);
@@ -81,7 +80,7 @@ static const char *text(const yaml_node_t *map, const char *key)
     return (const char *)node->data.scalar.value;
 }
 
-/* Where it is only "{ $ref: '#/a/b' }", what that points to. */
+/* Follows a "{ $ref: '#/a/b' }" node. */
 static const yaml_node_t *resolve(const yaml_node_t *node)
 {
     const yaml_node_t *reference = find(node, "$ref", 4);
@@ -99,7 +98,7 @@ static const yaml_node_t *resolve(const yaml_node_t *node)
     return found;
 }
 
-/* Appends "name " of each parameter of that kind. */
+/* Appends "name " for each parameter of this kind. */
 static void list_parameters(char *list, size_t bytes, const yaml_node_t *operation,
                             const char *kind)
 {
@@ -116,7 +115,7 @@ static void list_parameters(char *list, size_t bytes, const yaml_node_t *operati
 
 /* --- The routes ------------------------------------------------------------------------------- */
 
-/* "a b " of "/x/{a}/y/{b}". */
+/* Appends "a b " for "/x/{a}/y/{b}". */
 static void list_braces(char *list, size_t bytes, const char *pattern)
 {
     for (const char *at = strchr(pattern, '{'); at != NULL; at = strchr(at + 1, '{'))
@@ -172,9 +171,9 @@ static void everything_described_is_a_route(void **state)
         for (size_t i = 0; i < count; i++)
             found = found || strcmp(table[i].pattern, text_at(pair->key)) == 0;
         if (!found)
-            print_error("%s is no route\n", text_at(pair->key));
+            print_error("%s is not a route\n", text_at(pair->key));
         assert_true(found);
-        /* No operation besides those that were compared. */
+        /* No other operations may be described. */
         const yaml_node_t *path = yaml_document_get_node(&document, pair->value);
         for (const yaml_node_pair_t *one = path->data.mapping.pairs.start;
              one < path->data.mapping.pairs.top; one++)
@@ -359,7 +358,7 @@ static void it_is_of_this_version(void **state)
     assert_int_equal(strncmp(text(root(), "openapi"), "3.1.", 4), 0);
 }
 
-/* The file's text, which is static. */
+/* Returns the file's text in a static buffer. */
 static const char *read_source(const char *name)
 {
     static char data[1 << 18];
@@ -402,7 +401,7 @@ static void it_is_served_as_it_is_written(void **state)
     assert_true(reply.body_bytes * 3 < plain.body_bytes);
     take_tag(tag);
     get_unless(*state, PATH, tag);
-    assert_status(200); /* gzipped it would not help who does not take that */
+    assert_status(200); /* this client cannot use the gzipped form */
 }
 
 #define READING(name) cmocka_unit_test_setup_teardown(name, load, unload)

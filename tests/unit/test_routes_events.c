@@ -1,5 +1,5 @@
-/* tests/unit/test_routes_events.c -- GET /v1/hunts/{hunt}/events: what happened, page by page, each
- * event once. */
+/* tests/unit/test_routes_events.c -- GET /v1/hunts/{hunt}/events: pagination delivers each event
+ * once. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -73,7 +73,7 @@ static void assert_event(const json_t *event, const char *wanted)
     json_decref(members);
 }
 
-static void all_that_happened_is_told(void **state)
+static void all_events_are_listed(void **state)
 {
     struct stage *stage = *state;
     json_t *page = get_json(stage, PATH "/events");
@@ -104,7 +104,7 @@ static void all_that_happened_is_told(void **state)
     json_decref(page);
 }
 
-/* Puts the page's cursor behind the path. */
+/* Builds the path of the next page. */
 static void go_on(char path[1200], const char *parameters, const json_t *page)
 {
     (void)snprintf(path, 1200, PATH "/events?%scursor=%s", parameters,
@@ -127,7 +127,7 @@ static void each_page_goes_on_where_the_last_one_ended(void **state)
     assert_int_equal(seen, HAPPENED);
 }
 
-/* No epoch ends here, so no quiet range moves the stamp that nothing is missing up to. */
+/* No epoch ends during this test, so idle ranges do not advance the cursor. */
 static void only_what_is_new_comes_behind_a_page(void **state)
 {
     struct stage *stage = *state;
@@ -174,7 +174,7 @@ static void what_is_wrong_is_refused(void **state)
     assert_problem(403, "loopback_only", "");
 }
 
-/* Names, treasures and points; nobody's id. */
+/* The public view has names, treasures and points, but no player ids. */
 static void everybody_may_see_finds_where_the_hunt_says_so(void **state)
 {
     struct stage *stage = *state;
@@ -204,7 +204,7 @@ static void a_cursor_of_another_cluster_is_gone(void **state)
     json_decref(page);
 }
 
-static void older_nodes_hold_it_back(void **state)
+static void events_require_their_level(void **state)
 {
     struct stage *stage = *state;
     stage_close(stage);
@@ -218,7 +218,7 @@ static void older_nodes_hold_it_back(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(all_that_happened_is_told, play, close_stage),
+        cmocka_unit_test_setup_teardown(all_events_are_listed, play, close_stage),
         cmocka_unit_test_setup_teardown(each_page_goes_on_where_the_last_one_ended, play,
                                         close_stage),
         cmocka_unit_test_setup_teardown(only_what_is_new_comes_behind_a_page, play, close_stage),
@@ -227,7 +227,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(everybody_may_see_finds_where_the_hunt_says_so, play,
                                         close_stage),
         cmocka_unit_test_setup_teardown(a_cursor_of_another_cluster_is_gone, play, close_stage),
-        cmocka_unit_test_setup_teardown(older_nodes_hold_it_back, play, close_stage),
+        cmocka_unit_test_setup_teardown(events_require_their_level, play, close_stage),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

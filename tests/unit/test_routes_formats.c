@@ -1,4 +1,5 @@
-/* tests/unit/test_routes_formats.c -- POST /hunt in each type and coding: all say the same. */
+/* tests/unit/test_routes_formats.c -- POST /hunt gives the same results in every media type and
+ * encoding. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -55,7 +56,7 @@ static void send_body(struct stage *stage, const char *type, const char *headers
     stage_call(stage, &asking, &reply);
 }
 
-/* The last answer without its coding. */
+/* Returns the last response's body, decompressed. */
 static struct actions_bytes answer_body(bool coded)
 {
     static char plain[REPLY_BYTES];
@@ -68,7 +69,7 @@ static struct actions_bytes answer_body(bool coded)
     return (struct actions_bytes){plain, bytes};
 }
 
-/* The last answer as JSON would have it. */
+/* Returns the last response, converted to JSON. */
 static json_t *answer_as_json(bool protobuf, bool coded)
 {
     struct json_text text = {0};
@@ -160,7 +161,7 @@ static void the_path_may_name_the_hunt_of_a_protobuf_request(void **state)
     assert_problem(400, "unknown_field", "hunt");
 }
 
-static void faults_are_told_in_json_whatever_the_format(void **state)
+static void errors_are_json_in_every_format(void **state)
 {
     struct stage *stage = *state;
     send_body(stage, PROTOBUF, ACCEPTED, (struct actions_bytes){"\x12\x00\x0a\x07harbour", 11});
@@ -188,7 +189,7 @@ static void what_is_no_lz4_frame_is_malformed(void **state)
     assert_problem(400, "malformed", "");
 }
 
-static void a_body_is_as_small_without_its_coding(void **state)
+static void the_size_limit_applies_after_decompression(void **state)
 {
     static char spaces[(1 << 20) + 1];
     struct stage *stage = *state;
@@ -221,9 +222,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(all_types_and_codings_say_the_same),
         TEST(the_path_may_name_the_hunt_of_a_protobuf_request),
-        TEST(faults_are_told_in_json_whatever_the_format),
+        TEST(errors_are_json_in_every_format),
         TEST(what_is_no_lz4_frame_is_malformed),
-        TEST(a_body_is_as_small_without_its_coding),
+        TEST(the_size_limit_applies_after_decompression),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

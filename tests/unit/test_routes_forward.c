@@ -1,7 +1,5 @@
-/* tests/unit/test_routes_forward.c -- Requests that another node answers, and those that others
- * pass on to this one. The other node is the test: it reads what is sent to it, and says what it
- * likes.
- */
+/* tests/unit/test_routes_forward.c -- Request forwarding in both directions. The test plays the
+ * other node: it inspects the frames sent and scripts the responses. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,7 +24,7 @@
 #define TEXT_BYTES 2048
 #define WAIT_S     20
 
-/* What was sent to the other node. */
+/* A frame sent to the other node. */
 struct frame {
     uint8_t kind;
     uint64_t number;
@@ -35,11 +33,10 @@ struct frame {
 static struct frame frames[FRAMES_MAX];
 static uint32_t frame_count;
 
-/* A server whose handler passes everything on to the other node, as routes do that cannot answer;
- * and what would be the other node's, over HTTP. */
+/* A server that forwards every request, and the other node's HTTP server. */
 static struct http_server *forwarder, *other;
 static uint32_t other_asked;
-static uint64_t waits_since_us; /* the request that was passed on last */
+static uint64_t waits_since_us; /* of the last forwarded request */
 
 /* --- The other node --------------------------------------------------------------------------- */
 
@@ -56,7 +53,7 @@ static bool take_frame(uint64_t to, const struct peer_frame *frame)
     taken->number = take_u64(&reader);
     if (frame->kind != RPC_FRAME_REQUEST && frame->kind != RPC_FRAME_RESPONSE)
         return true;
-    assert_int_equal(take_u32(&reader), frame->bytes - 16); /* one piece is all of it */
+    assert_int_equal(take_u32(&reader), frame->bytes - 16); /* the message fits in one frame */
     assert_int_equal(take_u32(&reader), 0);
     assert_true(frame->bytes - 16 < TEXT_BYTES);
     memcpy(taken->text, take_bytes(&reader, frame->bytes - 16), frame->bytes - 16);
@@ -104,9 +101,9 @@ static void take_http(struct http_request *request, void *context)
     http_reply(request, &(struct http_answer){.status = 200, .body = "by http", .body_bytes = 7});
 }
 
-/* --- This one --------------------------------------------------------------------------------- */
+/* --- This node */
 
-static void pass_on(struct http_request *request, void *context)
+static void forward_all(struct http_request *request, void *context)
 {
     waits_since_us = http_request_received_us(request);
     const struct call call = {.routes = context, .request = request};
@@ -138,7 +135,7 @@ static int open_strangers(void **state)
     frame_count = 0;
     other_asked = 0;
     stage->node.sends = take_frame;
-    forwarder = serve(stage, pass_on, stage->routes);
+    forwarder = serve(stage, forward_all, stage->routes);
     other = serve(stage, take_http, NULL);
     return 0;
 }
@@ -154,8 +151,7 @@ static void say_to_core(struct stage *stage, const struct message *message)
     stage_step(&stage->node, &event);
 }
 
-/* The other node is a member, of which it is known where it is reached over HTTP; it has said
- * nothing of questions. */
+/* The other node is a member with a known HTTP address, and has not announced RPC support. */
 static int open_members(void **state)
 {
     static const struct level_command none;
@@ -183,7 +179,7 @@ static int open_members(void **state)
     return 0;
 }
 
-/* The same of one of the first release, which says nothing of levels either. */
+/* The same for a node of release 0.1.0, which does not announce a level either. */
 static int open_first_level(void **state)
 {
     stage_level = RULES_FIRST;
@@ -192,7 +188,7 @@ static int open_first_level(void **state)
     return status;
 }
 
-/* It has said that it takes questions. */
+/* The other node has announced RPC support. */
 static int open_pair(void **state)
 {
     const uint8_t heard = 1;
@@ -208,7 +204,7 @@ static int close_pair(void **state)
     return close_stage(state);
 }
 
-/* Asks what this node cannot answer; the reply is still to come. */
+/* Sends a request that will be forwarded, without waiting for the response. */
 static int begin(struct stage *stage, const struct asking *asking)
 {
     const uint16_t port = stage->port;
@@ -223,7 +219,7 @@ static void turn(struct stage *stage, time_t since)
 {
     stage_turn(stage);
     if (time(NULL) - since > WAIT_S)
-        fail_msg("nothing more happens");
+        fail_msg("timed out without progress");
     (void)poll(NULL, 0, 1);
 }
 
@@ -235,7 +231,7 @@ static void wait_for_frames(struct stage *stage, uint32_t count)
     assert_int_equal(frame_count, count);
 }
 
-/* The whole reply is there when its connection is closed. */
+/* Reads the response until the connection closes. */
 static void end(struct stage *stage, int fd)
 {
     struct pollfd readable = {.fd = fd, .events = POLLIN};
@@ -251,7 +247,7 @@ static bool says(const char *text, const char *line)
     return strstr(text, line) != NULL;
 }
 
-/* --- Passing on ------------------------------------------------------------------------------- */
+/* --- Forwarding */
 
 static void a_request_and_its_answer_go_over_the_link_as_they_are(void **state)
 {
@@ -268,7 +264,7 @@ static void a_request_and_its_answer_go_over_the_link_as_they_are(void **state)
     assert_int_equal(strncmp(text, "GET /v1/hunts/a%2Db?limit=3&cursor=x HTTP/1.1\r\n", 47), 0);
     assert_true(says(text, "\r\nIf-None-Match: \"tag\"\r\n"));
     assert_true(says(text, "\r\nAccept-Encoding: gzip\r\n"));
-    /* That was judged here. */
+    /* These were checked here, and are not forwarded. */
     assert_false(says(text, "sesame"));
     assert_false(says(text, "Origin"));
     say_text(stage, RPC_FRAME_RESPONSE, frames[0].number,
@@ -283,7 +279,7 @@ static void a_request_and_its_answer_go_over_the_link_as_they_are(void **state)
     assert_false(says(reply.head, "then"));
 }
 
-/* It is judged there too. */
+/* The other node checks a player token too. */
 static void a_players_token_goes_along_however_it_is_written(void **state)
 {
     struct stage *stage = *state;
@@ -352,7 +348,7 @@ static void head_is_asked_as_get_and_has_no_body(void **state)
     assert_int_equal(reply.body_bytes, 0);
 }
 
-static void who_says_nothing_of_questions_is_asked_over_http(void **state)
+static void a_peer_without_rpc_is_reached_over_http(void **state)
 {
     struct stage *stage = *state;
     end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
@@ -374,9 +370,9 @@ static void an_unused_http_connection_to_a_member_is_closed(void **state)
         turn(stage, since);
 }
 
-/* No node of the first release can be in such a cluster: this one has just started, and says so
+/* Such a cluster has no 0.1.0 nodes, so the peer has just started and will announce RPC support
  * soon. */
-static void at_a_higher_level_nobody_is_asked_over_http(void **state)
+static void http_forwarding_is_off_above_level_one(void **state)
 {
     struct stage *stage = *state;
     end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
@@ -384,9 +380,9 @@ static void at_a_higher_level_nobody_is_asked_over_http(void **state)
     assert_int_equal(other_asked, 0);
 }
 
-/* Two nodes that each take the other for the leader must not pass one request back and forth: the
- * load would feed itself, in the very moment of an election. */
-static void what_was_passed_on_is_not_passed_on_again(void **state)
+/* Two nodes that each believe the other leads must not bounce a request between them, which would
+ * amplify the load during an election. */
+static void a_proxied_request_is_not_forwarded_again(void **state)
 {
     struct stage *stage = *state;
     const struct asking asking = {
@@ -397,19 +393,19 @@ static void what_was_passed_on_is_not_passed_on_again(void **state)
     assert_int_equal(other_asked, 0);
 }
 
-/* By then somebody else may lead, or this node: so it is looked at as if it had just come. */
-static void what_is_lost_is_read_once_more(void **state)
+/* The leader may have changed, even to this node, so the request is dispatched from the start. */
+static void a_lost_read_is_retried_once(void **state)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
     wait_for_frames(stage, 1);
     const uint64_t first_us = waits_since_us;
     wait_for_frames(stage, 2);
-    /* That the other node was slow is no sign of a crowd here. */
+    /* Time spent on the other node does not count as queueing here. */
     assert_true(waits_since_us > first_us);
     assert_string_equal(frames[0].text, frames[1].text);
     assert_true(frames[1].number > frames[0].number);
-    /* The first one's answer is too late. */
+    /* The response to the first attempt arrives too late. */
     say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, "HTTP/1.1 200 OK\r\n\r\nlate");
     say_text(stage, RPC_FRAME_RESPONSE, frames[1].number, "HTTP/1.1 200 OK\r\n\r\ngood");
     end(stage, fd);
@@ -417,7 +413,7 @@ static void what_is_lost_is_read_once_more(void **state)
     assert_string_equal(reply.body, "good");
 }
 
-static void what_is_lost_twice_is_not_read_again(void **state)
+static void a_read_lost_twice_fails(void **state)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
@@ -426,7 +422,7 @@ static void what_is_lost_twice_is_not_read_again(void **state)
     assert_int_equal(frame_count, 2);
 }
 
-static void who_has_no_room_is_not_asked_again(void **state)
+static void a_rejected_rpc_is_not_retried(void **state)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
@@ -436,7 +432,7 @@ static void who_has_no_room_is_not_asked_again(void **state)
     assert_problem(503, "overloaded", "");
 }
 
-static void nobody_knows_what_became_of_a_lost_change(void **state)
+static void a_lost_write_has_an_unknown_outcome(void **state)
 {
     struct stage *stage = *state;
     const struct asking asking = {
@@ -469,7 +465,7 @@ static void an_answer_that_cannot_be_read_is_none(void **state)
     }
 }
 
-static void so_many_wait_for_a_node_and_no_more(void **state)
+static void pending_rpcs_per_node_are_bounded(void **state)
 {
     static int fds[RPC_WAITING_MAX];
     struct stage *stage = *state;
@@ -477,7 +473,7 @@ static void so_many_wait_for_a_node_and_no_more(void **state)
     stage->node.frozen = true;
     for (uint32_t i = 0; i < RPC_WAITING_MAX; i++) {
         fds[i] = begin(stage, &asking);
-        /* No time passes here, or the first would be lost. */
+        /* The clock must not advance, or the first RPC would time out. */
         while (frame_count <= i)
             assert_true(event_base_loop(stage->base, EVLOOP_ONCE) >= 0);
     }
@@ -493,7 +489,7 @@ static void so_many_wait_for_a_node_and_no_more(void **state)
         (void)close(fds[i]);
 }
 
-/* A server that closes lets go of what waits, here and in the list of what is lost. */
+/* Closing the server releases pending requests, including those queued for a retry. */
 static void what_still_waits_at_the_end_is_forgotten(void **state)
 {
     struct stage *stage = *state;
@@ -505,7 +501,7 @@ static void what_still_waits_at_the_end_is_forgotten(void **state)
     (void)close(fd);
 }
 
-/* --- Answering -------------------------------------------------------------------------------- */
+/* --- Serving forwarded requests */
 
 #define HARBOUR                                                                                    \
     "hunt: harbour\nplane: flat\ntreasures: [{ id: a, at: { x: 0, y: 0 }, radius: 1, points: 1 "   \
@@ -515,12 +511,13 @@ static void ask_here(struct stage *stage, uint64_t number, const char *text)
 {
     const uint32_t count = frame_count;
     say_text(stage, RPC_FRAME_REQUEST, number, text);
-    assert_int_equal(frame_count, count); /* not within the message */
+    assert_int_equal(frame_count,
+                     count); /* the response is not sent from within the frame handler */
     wait_for_frames(stage, count + 1);
     assert_int_equal(frames[count].number, number);
 }
 
-static void what_others_pass_on_is_answered(void **state)
+static void forwarded_requests_are_answered(void **state)
 {
     struct stage *stage = *state;
     ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\nContent-Length: 0\r\n\r\n");
@@ -530,8 +527,9 @@ static void what_others_pass_on_is_answered(void **state)
     assert_int_equal(http_server_busy(stage->server), 0);
 }
 
-/* Without a token here, and without being on loopback: the node that took it has seen to that. */
-static void others_have_judged_who_may(void **state)
+/* A forwarded request needs neither a token nor loopback: the forwarding node has checked
+ * access. */
+static void forwarded_requests_are_already_authorised(void **state)
 {
     struct stage *stage = *state;
     char text[512];
@@ -547,8 +545,8 @@ static void others_have_judged_who_may(void **state)
     assert_true(says(frames[0].text, "\"version\":1"));
 }
 
-/* But for events: which of them everybody may see, the hunt says, and it may be unknown there. */
-static void who_may_read_events_is_judged_here(void **state)
+/* Events are the exception: access depends on the hunt, which the forwarding node may not know. */
+static void forwarded_event_requests_are_authorised_here(void **state)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -559,8 +557,8 @@ static void who_may_read_events_is_judged_here(void **state)
     assert_true(says(frames[1].text, "HTTP/1.1 200 OK\r\n"));
 }
 
-/* Its asker passed it on; one more hop could be the way back. */
-static void a_question_is_not_passed_on(void **state)
+/* The request was already forwarded once, and a second hop could form a loop. */
+static void an_rpc_is_not_forwarded_again(void **state)
 {
     struct stage *stage = *state;
     routes_serve_nodes(stage->routes, forwarder);
@@ -572,7 +570,7 @@ static void a_question_is_not_passed_on(void **state)
     assert_int_equal(other_asked, 0);
 }
 
-static void an_unreadable_piece_is_counted_as_dropped(void **state)
+static void a_malformed_frame_is_counted_as_dropped(void **state)
 {
     struct stage *stage = *state;
     say(stage, RPC_FRAME_REQUEST, "x", 1);
@@ -607,27 +605,27 @@ int main(void)
         TEST(a_body_goes_along),
         TEST(a_body_beyond_the_limit_of_a_link_is_413),
         TEST(head_is_asked_as_get_and_has_no_body),
-        cmocka_unit_test_setup_teardown(who_says_nothing_of_questions_is_asked_over_http,
-                                        open_first_level, close_pair),
+        cmocka_unit_test_setup_teardown(a_peer_without_rpc_is_reached_over_http, open_first_level,
+                                        close_pair),
         cmocka_unit_test_setup_teardown(an_unused_http_connection_to_a_member_is_closed,
                                         open_first_level, close_pair),
-        cmocka_unit_test_setup_teardown(at_a_higher_level_nobody_is_asked_over_http, open_members,
+        cmocka_unit_test_setup_teardown(http_forwarding_is_off_above_level_one, open_members,
                                         close_pair),
-        TEST(what_was_passed_on_is_not_passed_on_again),
-        cmocka_unit_test_setup_teardown(what_was_passed_on_is_not_passed_on_again, open_first_level,
+        TEST(a_proxied_request_is_not_forwarded_again),
+        cmocka_unit_test_setup_teardown(a_proxied_request_is_not_forwarded_again, open_first_level,
                                         close_pair),
-        TEST(what_is_lost_is_read_once_more),
-        TEST(what_is_lost_twice_is_not_read_again),
-        TEST(who_has_no_room_is_not_asked_again),
-        TEST(nobody_knows_what_became_of_a_lost_change),
+        TEST(a_lost_read_is_retried_once),
+        TEST(a_read_lost_twice_fails),
+        TEST(a_rejected_rpc_is_not_retried),
+        TEST(a_lost_write_has_an_unknown_outcome),
         TEST(an_answer_that_cannot_be_read_is_none),
-        TEST(so_many_wait_for_a_node_and_no_more),
+        TEST(pending_rpcs_per_node_are_bounded),
         TEST(what_still_waits_at_the_end_is_forgotten),
-        TEST(what_others_pass_on_is_answered),
-        TEST(others_have_judged_who_may),
-        TEST(who_may_read_events_is_judged_here),
-        TEST(a_question_is_not_passed_on),
-        TEST(an_unreadable_piece_is_counted_as_dropped),
+        TEST(forwarded_requests_are_answered),
+        TEST(forwarded_requests_are_already_authorised),
+        TEST(forwarded_event_requests_are_authorised_here),
+        TEST(an_rpc_is_not_forwarded_again),
+        TEST(a_malformed_frame_is_counted_as_dropped),
         TEST(what_is_no_request_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* tests/unit/test_routes_frozen.c -- From `frozen_at` on, whoever has no token learns nothing new,
- * by whatever path. */
+/* tests/unit/test_routes_frozen.c -- From `frozen_at` on, no route reveals new results to a caller
+ * without a token. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -22,7 +22,7 @@
     "  - { id: mast, at: { x: 100, y: 0 }, radius: 5, points: 10 }\n"                              \
     "  - { id: rare, at: { x: 200, y: 0 }, radius: 5, points: 100, supply: 2 }\n"
 
-/* As everybody does who comes through a proxy, without a token. */
+/* Sends the request as a public client: through a proxy, without a token. */
 static void get_publicly(struct stage *stage, const char *path)
 {
     const struct asking asking = {
@@ -51,7 +51,7 @@ static void assert_hides(const char *text)
         fail_msg("%s is in %s", text, reply.body);
 }
 
-/* PLAYER has the gate when it is frozen, and wins all the rest afterwards; OTHER comes then. */
+/* PLAYER has found the gate at the freeze, and wins the rest afterwards. OTHER starts after it. */
 static int open_frozen(void **state)
 {
     (void)open_harbour_as(state, FROZEN HARBOUR);
@@ -82,7 +82,7 @@ static void the_board_stays_as_it_was(void **state)
     assert_tells("\"score\":\"1\"");
 }
 
-static void later_epochs_are_refused_and_kept_by_nobody(void **state)
+static void later_epochs_are_forbidden_and_uncacheable(void **state)
 {
     struct stage *stage = *state;
     get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH);
@@ -171,7 +171,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(the_board_stays_as_it_was),
-        TEST(later_epochs_are_refused_and_kept_by_nobody),
+        TEST(later_epochs_are_forbidden_and_uncacheable),
         TEST(players_are_as_they_were),
         TEST(receipts_and_awards_are_those_of_then),
         TEST(a_version_without_it_reveals_all),

@@ -1,5 +1,5 @@
-/* tests/unit/test_routes_join.c -- Who lets himself into a hunt plays with his token, and nobody
- * else can do anything as him. */
+/* tests/unit/test_routes_join.c -- A player who joins plays with their token, and cannot be
+ * impersonated. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,7 +21,7 @@
     "  - { id: mast, at: { x: 100, y: 0 }, radius: 5, points: 10 }\n"
 #define JOINED "join: { code: HAFEN, max: 3 }\n" HARBOUR
 
-/* As who comes through a proxy: no right of loopback. */
+/* Makes a request look proxied, so that it is not trusted as local. */
 #define PUBLICLY "X-Forwarded-For: 192.0.2.7\r\n"
 
 struct phone {
@@ -213,7 +213,7 @@ static void a_new_token_ends_the_old_one_and_its_key(void **state)
     assert_true(tells("found"));
 }
 
-static void as_many_come_in_as_may(void **state)
+static void joins_stop_at_the_limit(void **state)
 {
     struct stage *stage = *state;
     char key[23] = KEY2;
@@ -227,7 +227,7 @@ static void as_many_come_in_as_may(void **state)
     }
     assert_int_equal(in, 3);
     join(stage, KEY2, "Anna", "HAFEN");
-    assert_status(200); /* who is in comes back */
+    assert_status(200); /* an existing player can rejoin */
 }
 
 static void a_limit_that_comes_later_counts_who_is_in(void **state)
@@ -245,7 +245,7 @@ static void a_limit_that_comes_later_counts_who_is_in(void **state)
     assert_problem(422, "full", "");
 }
 
-static void a_crowd_beyond_all_entrances_is_asked_to_wait(void **state)
+static void joins_are_rate_limited(void **state)
 {
     struct stage *stage = *state;
     for (unsigned i = 0; i < 500; i++)
@@ -304,9 +304,9 @@ int main(void)
         JOINS(an_id_alone_can_do_nothing),
         JOINS(others_see_what_the_board_shows),
         JOINS(a_new_token_ends_the_old_one_and_its_key),
-        JOINS(as_many_come_in_as_may),
+        JOINS(joins_stop_at_the_limit),
         JOINS(a_limit_that_comes_later_counts_who_is_in),
-        JOINS(a_crowd_beyond_all_entrances_is_asked_to_wait),
+        JOINS(joins_are_rate_limited),
         JOINS(the_code_is_the_organisers),
         cmocka_unit_test_setup_teardown(without_an_entrance_a_back_end_is_trusted_as_ever,
                                         open_trusted, close_stage),

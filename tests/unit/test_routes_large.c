@@ -1,5 +1,5 @@
-/* tests/unit/test_routes_large.c -- Bodies that are read on the other thread: they say what small
- * ones say, are bounded in number, and may outlive the server. */
+/* tests/unit/test_routes_large.c -- Bodies that are parsed on the worker thread: they behave like
+ * small ones, their queue is bounded, and they may outlive the server. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -23,20 +23,20 @@
 
 #define WAITING_MAX 32
 
-/* A byte more than is read here. */
+/* One byte more than the event loop parses. */
 #define LARGE_BYTES (ROUTES_LARGE_BYTES + 1)
 
 #define MEBIBYTE ((size_t)1 << 20)
 
 static char large[MEBIBYTE + 2];
-static char coded[2 * MEBIBYTE]; /* room for what is not smaller, too */
+static char coded[2 * MEBIBYTE]; /* also fits incompressible data */
 
 static int open_harbour(void **state)
 {
     return open_harbour_as(state, HARBOUR);
 }
 
-/* The text, with spaces behind it up to so many bytes. */
+/* Returns the text, padded with spaces to `bytes`. */
 static const char *padded(const char *text, size_t bytes)
 {
     assert_true(strlen(text) <= bytes && bytes < sizeof large);
@@ -56,7 +56,7 @@ static const char *claim(unsigned seq, const char *more)
     return text;
 }
 
-/* The only result of the last answer. */
+/* Asserts the outcome of the last response's only result. */
 static void assert_outcome(const char *outcome)
 {
     assert_status(200);
@@ -80,7 +80,7 @@ static void a_large_body_says_what_a_small_one_says(void **state)
     assert_outcome("found");
 }
 
-/* What lies in `coded`, as a frame. */
+/* Sends the contents of `coded` as an LZ4 frame. */
 static void send_frame(struct stage *stage, size_t bytes)
 {
     stage_call(stage,
@@ -110,8 +110,8 @@ static void a_body_that_is_large_without_its_coding_is_too(void **state)
     assert_outcome("already");
 }
 
-/* Digits that LZ4 makes no smaller than half. */
-static void so_is_one_that_is_large_with_it(void **state)
+/* LZ4 cannot compress these digits to less than half. */
+static void a_large_compressed_body_is_accepted(void **state)
 {
     struct stage *stage = *state;
     static char body[4 * LARGE_BYTES];
@@ -138,7 +138,7 @@ static void one_that_is_too_large_without_it_is_refused(void **state)
     assert_problem(413, "body_too_large", "");
 }
 
-/* Wherever the limit lies, just as many bytes are taken, plain and coded. */
+/* For any limit, the same size is accepted plain and compressed. */
 static void the_limit_may_be_near_to_what_is_large(void **state)
 {
     static const size_t limits[] = {ROUTES_LARGE_BYTES - 1, ROUTES_LARGE_BYTES, LARGE_BYTES};
@@ -158,7 +158,7 @@ static void the_limit_may_be_near_to_what_is_large(void **state)
     }
 }
 
-static void faults_of_a_large_body_are_told(void **state)
+static void errors_in_a_large_body_are_reported(void **state)
 {
     struct stage *stage = *state;
     post(stage, "/hunt", padded(claim(1, ",\"z\":1"), LARGE_BYTES));
@@ -173,7 +173,7 @@ static void faults_of_a_large_body_are_told(void **state)
     assert_outcome("found");
 }
 
-static void a_large_hunt_is_read_and_its_faults_are_told(void **state)
+static void a_large_hunt_is_parsed_and_its_errors_reported(void **state)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour", padded(HARBOUR "max_speed: 9\n#", LARGE_BYTES));
@@ -188,7 +188,7 @@ static void a_large_hunt_is_read_and_its_faults_are_told(void **state)
     json_decref(root);
 }
 
-/* --- The other thread is busy ----------------------------------------------------------------- */
+/* --- With a busy worker thread */
 
 static sem_t begun, go;
 
@@ -206,7 +206,7 @@ static void do_nothing(void *context)
 
 static struct body_job holding[WAITING_MAX];
 
-/* So many jobs wait, the first of them for us. */
+/* Queues `count` jobs. The first blocks until the test releases it. */
 static void busy(struct stage *stage, unsigned count)
 {
     assert_int_equal(sem_init(&begun, 0, 0), 0);
@@ -226,8 +226,8 @@ static void turn_until_done(struct stage *stage)
         stage_turn(stage);
 }
 
-/* Sends it, and looks at the server until it has come to it: the loop blocks while the thread is
- * busy. */
+/* Sends the body, and polls the server until it is queued, since the loop blocks while the worker
+ * is busy. */
 static int send_large(struct stage *stage, const char *body, unsigned waiting)
 {
     const int fd = stage_connect(stage);
@@ -248,7 +248,7 @@ static int begin(struct stage *stage, const struct asking *asking)
     return fd;
 }
 
-/* The whole answer, without waiting for the thread as stage_receive does. */
+/* Reads the whole response. Unlike stage_receive(), does not wait for the worker. */
 static const char *receive_meanwhile(struct stage *stage, int fd)
 {
     static char text[REPLY_BYTES];
@@ -289,7 +289,7 @@ static void small_ones_do_not_wait_for_it(void **state)
     (void)close(fd);
 }
 
-static void not_too_many_wait(void **state)
+static void the_queue_is_bounded(void **state)
 {
     struct stage *stage = *state;
     busy(stage, WAITING_MAX - 1);
@@ -309,7 +309,7 @@ static void not_too_many_wait(void **state)
     (void)close(last);
 }
 
-/* The stage's clock passes meanwhile; the reading is timed by the machine's. */
+/* The stage's clock advances during the wait, but parsing is timed by the real clock. */
 static void the_wait_is_no_part_of_the_time_it_takes_to_read(void **state)
 {
     struct stage *stage = *state;
@@ -330,7 +330,7 @@ static void a_client_may_vanish_meanwhile(void **state)
     struct stage *stage = *state;
     busy(stage, 1);
     (void)close(send_large(stage, padded(claim(1, ""), LARGE_BYTES), 2));
-    (void)scrape_meanwhile(stage); /* after which the server knows */
+    (void)scrape_meanwhile(stage); /* lets the server notice the disconnect */
     turn_until_done(stage);
     const struct http_counters *counters = http_server_counters(stage->server);
     for (unsigned i = 0; i < PATIENCE && counters->connections_open > 0; i++)
@@ -360,13 +360,13 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_large_body_says_what_a_small_one_says),
         TEST(a_body_that_is_large_without_its_coding_is_too),
-        TEST(so_is_one_that_is_large_with_it),
+        TEST(a_large_compressed_body_is_accepted),
         TEST(one_that_is_too_large_without_it_is_refused),
         cmocka_unit_test(the_limit_may_be_near_to_what_is_large),
-        TEST(faults_of_a_large_body_are_told),
-        TEST(a_large_hunt_is_read_and_its_faults_are_told),
+        TEST(errors_in_a_large_body_are_reported),
+        TEST(a_large_hunt_is_parsed_and_its_errors_reported),
         TEST(small_ones_do_not_wait_for_it),
-        TEST(not_too_many_wait),
+        TEST(the_queue_is_bounded),
         TEST(the_wait_is_no_part_of_the_time_it_takes_to_read),
         TEST(a_client_may_vanish_meanwhile),
         TEST(the_server_may_close_meanwhile),

@@ -1,4 +1,4 @@
-/* tests/unit/test_routes_metrics.c -- GET /metrics: what the page says is what has happened. */
+/* tests/unit/test_routes_metrics.c -- GET /metrics reports what has happened. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -31,7 +31,7 @@ static void the_page_is_text_of_version_0_0_4(void **state)
     (void)scrape(*state);
     assert_non_null(strstr(reply.head, "\r\nContent-Type: text/plain; version=0.0.4\r\n"));
     assert_non_null(strstr(reply.head, "\r\nCache-Control: no-store\r\n"));
-    /* A page has room for twice what there is to say. */
+    /* The buffer has at least twice the size needed. */
     assert_true(strlen(reply.body) < METRICS_TEXT_BYTES / 2);
 }
 
@@ -124,7 +124,7 @@ static void players_receipts_and_pending_claims_are_added_up_over_the_ranges(voi
     page_assert(scrape(stage), "cairn_claims_pending", 0);
 }
 
-/* An alert that fires an epoch early is one that nobody believes. */
+/* An alert must not fire an epoch early. */
 static void the_lag_counts_from_the_end_of_the_newest_complete_epoch(void **state)
 {
     struct stage *stage = *state;
@@ -142,7 +142,7 @@ static void the_lag_counts_from_the_end_of_the_newest_complete_epoch(void **stat
     }
 }
 
-static void the_lag_of_epochs_is_told(void **state)
+static void epoch_lag_is_reported(void **state)
 {
     struct stage *stage = *state;
     const char *page = scrape(stage);
@@ -254,8 +254,8 @@ static void epochs_and_steps_are_timed(void **state)
     page_assert(page, "cairn_apply_duration_seconds_count", 5);
 }
 
-/* Growth is from what it was when the node became ready; less than that is none. */
-static void memory_is_told_with_its_growth(void **state)
+/* Growth is measured from when the node became ready, and is never negative. */
+static void memory_and_its_growth_are_reported(void **state)
 {
     struct stage *stage = *state;
     stage->node.metrics.resident_at_ready_bytes = 1000;
@@ -264,7 +264,7 @@ static void memory_is_told_with_its_growth(void **state)
     const double resident = page_value(page, "cairn_resident_bytes");
     page_assert(page, "cairn_resident_start_bytes", 1000);
     page_assert(page, "cairn_resident_growth_bytes", resident - 1000);
-    /* A sanitizer's allocator says that it holds nothing. */
+    /* A sanitizer's allocator reports no memory in use. */
     const double heap =
         page_value(page, "cairn_heap_used_bytes") + page_value(page, "cairn_heap_mapped_bytes");
     page_assert(page, "cairn_heap_growth_bytes", heap > 1000 ? heap - 1000 : 0);
@@ -277,7 +277,7 @@ static void memory_is_told_with_its_growth(void **state)
     page_assert(page, "cairn_heap_growth_bytes", 0);
 }
 
-static void what_the_core_holds_is_told(void **state)
+static void core_memory_is_reported(void **state)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -313,13 +313,13 @@ int main(void)
         METRICS_TEST(bodies_are_timed_whether_good_or_bad_and_shed_requests_are_counted),
         METRICS_TEST(players_receipts_and_pending_claims_are_added_up_over_the_ranges),
         METRICS_TEST(the_lag_counts_from_the_end_of_the_newest_complete_epoch),
-        METRICS_TEST(the_lag_of_epochs_is_told),
+        METRICS_TEST(epoch_lag_is_reported),
         METRICS_TEST(what_the_store_measures_is_on_the_page),
         METRICS_TEST(links_to_other_nodes_are_on_the_page),
         METRICS_TEST(snapshots_and_room_are_on_the_page),
         METRICS_TEST(epochs_and_steps_are_timed),
-        METRICS_TEST(memory_is_told_with_its_growth),
-        METRICS_TEST(what_the_core_holds_is_told),
+        METRICS_TEST(memory_and_its_growth_are_reported),
+        METRICS_TEST(core_memory_is_reported),
         METRICS_TEST(allocations_are_counted_where_they_can_be),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,6 +1,6 @@
-/* tests/unit/test_routes_pages.c -- What players and operators see of a whole hunt: limited
- * treasures, reactions, awards, boards, neighbours, settled epochs. Through a real HTTP server and
- * a real core with three ranges, in one thread and by a clock that only the tests move. */
+/* tests/unit/test_routes_pages.c -- Read routes over a whole hunt: limited treasures, reactions,
+ * awards, boards, neighbours and settled epochs. Uses a real HTTP server and a real core with three
+ * ranges, in one thread with a manual clock. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -36,7 +36,7 @@ struct id {
     char text[PLAYER_TEXT_LENGTH + 1];
 };
 
-/* Players with small numbers; their ranges differ. */
+/* Returns the id of a numbered player. The ids spread over the ranges. */
 static struct id id_of(unsigned number)
 {
     struct id id;
@@ -44,7 +44,7 @@ static struct id id_of(unsigned number)
     return id;
 }
 
-/* A claim; the x of a treasure names it. The answer's only result is returned, to be released. */
+/* Claims the treasure at `x`. Returns the only result, which the caller releases. */
 static json_t *claim(struct stage *stage, unsigned player, unsigned seq, int x)
 {
     char text[512];
@@ -81,7 +81,7 @@ static void react(struct stage *stage, unsigned player, unsigned seq, unsigned t
     assert_non_null(strstr(reply.body, "\"state\":\"pending\""));
 }
 
-/* Puts the hunt, and waits until it counts. */
+/* Uploads the hunt and waits until it is active. */
 static void play(struct stage *stage, const char *hunt)
 {
     put_hunt(stage, "/v1/hunts/harbour", hunt);
@@ -89,7 +89,7 @@ static void play(struct stage *stage, const char *hunt)
     pass_epochs(stage, 3);
 }
 
-/* Until what is pending now is settled in every range. */
+/* Waits until every range has settled the pending claims. */
 static void settle(struct stage *stage)
 {
     pass_epochs(stage, 3);
@@ -117,7 +117,7 @@ static json_int_t number(const json_t *object, const char *key)
     return json_integer_value(value);
 }
 
-/* The member's value as compact JSON is `expected`. */
+/* Asserts that the member, as compact JSON, equals `expected`. */
 static void assert_member(const json_t *object, const char *key, const char *expected)
 {
     char *text = json_dumps(json_object_get(object, key), JSON_COMPACT | JSON_ENCODE_ANY);
@@ -133,7 +133,7 @@ static const json_t *member(const json_t *root, const char *list, size_t at)
     return found;
 }
 
-/* The member of `open` with this id; NULL: it is not open. */
+/* Returns the element of `open` with this id, or NULL. */
 static const json_t *open_one(const json_t *root, const char *id)
 {
     const json_t *open = json_object_get(root, "open");
@@ -216,7 +216,7 @@ static void a_page_tells_how_much_is_left(void **state)
     json_decref(root);
     for (unsigned player = 1; player <= 3; player++)
         assert_claim(stage, player, 1, CHEST, "pending");
-    /* What is only pending is not awarded yet. */
+    /* A pending claim does not reduce the supply. */
     root = page(stage, 9);
     assert_int_equal(number(open_one(root, "chest"), "supply_left"), 2);
     json_decref(root);
@@ -225,7 +225,7 @@ static void a_page_tells_how_much_is_left(void **state)
     assert_int_equal(number(open_one(root, "chest"), "supply_left"), 0);
     json_decref(root);
 
-    /* A supply below what was awarded leaves none. */
+    /* A supply below the number awarded leaves none. */
     play(stage,
          HEAD "treasures:\n"
               "  - { id: chest, at: { x: 1000, y: 0 }, radius: 50, points: 9, supply: 1 }\n");
@@ -348,10 +348,9 @@ static void a_treasure_is_open_within_its_window_only(void **state)
     json_decref(root);
 }
 
-/* --- Tags ------------------------------------------------------------------------------------- */
+/* --- ETags */
 
-/* Waits for the middle of an epoch: what its start brings is settled, and nothing changes for a
- * while. */
+/* Waits for the middle of an epoch, when settlement is done and the state is stable. */
 static void await_epoch(struct stage *stage)
 {
     const uint64_t length_us = UINT64_C(1000) * STAGE_EPOCH_MS;
@@ -360,7 +359,7 @@ static void await_epoch(struct stage *stage)
     while (stage->node.now.physical_us % length_us != length_us / 2);
 }
 
-/* The page with the members that change by themselves taken out, and its tag. */
+/* A page without its time-dependent members, and its ETag. */
 struct seen {
     char tag[64];
     char *text;
@@ -410,11 +409,11 @@ static void a_page_has_another_tag_whenever_it_reads_otherwise(void **state)
     assert_changed(stage, 1, &seen); /* a reaction was delivered */
     assert_claim(stage, 3, 1, CHEST, "pending");
     settle(stage);
-    assert_changed(stage, 1, &seen); /* less is left for him */
+    assert_changed(stage, 1, &seen); /* the remaining supply has dropped */
     assert_claim(stage, 1, 2, CHEST, "pending");
     assert_changed(stage, 1, &seen);
     settle(stage);
-    assert_changed(stage, 1, &seen); /* he has won */
+    assert_changed(stage, 1, &seen); /* the player has won */
     free(seen.text);
 }
 
@@ -451,7 +450,7 @@ static void awards_tell_who_won_what_and_when(void **state)
     assert_string_equal(text_of(second, "log_index"), text_of(result, "log_index"));
     assert_string_equal(text_of(second, "epoch"), text_of(result, "epoch"));
     assert_int_equal(number(second, "uncertainty_us"), 0);
-    /* A limited treasure that nobody has won is told of, too. */
+    /* A limited treasure without winners is listed too. */
     const json_t *anchor = member(root, "awards", 1);
     assert_string_equal(text_of(anchor, "treasure"), "anchor");
     assert_int_equal(number(anchor, "awarded"), 0);
@@ -511,7 +510,7 @@ static void append_winners(char *text, size_t bytes, const json_t *root)
     }
 }
 
-/* All pages of `limit` winners from a page on, which is released; `between` them others win. */
+/* Reads all pages of `limit` winners, starting with `root`, which it releases. */
 static void read_on(struct stage *stage, json_t *root, unsigned limit, char *text, size_t bytes)
 {
     char query[96];
@@ -579,7 +578,7 @@ static void the_cursor_of_awards_stays_with_its_epoch(void **state)
     assert_string_equal(text, WINNERS "anchor/6/00000008 ");
 }
 
-static void awards_of_an_earlier_epoch_are_told_as_they_stood(void **state)
+static void awards_can_be_read_as_of_an_earlier_epoch(void **state)
 {
     struct stage *stage = *state;
     char query[96];
@@ -607,7 +606,7 @@ static void awards_of_an_earlier_epoch_are_told_as_they_stood(void **state)
     assert_get_refused(stage, "/v1/hunts/harbour/awards?epoch=1", 404, "unknown_epoch", "epoch");
 }
 
-static void a_treasure_that_was_told_is_not_told_again(void **state)
+static void a_finished_treasure_is_not_repeated_on_the_next_page(void **state)
 {
     struct stage *stage = *state;
     char query[96];
@@ -674,7 +673,7 @@ static void a_cursor_of_awards_reads_back_as_it_was_written(void **state)
 
 /* --- Ranks ------------------------------------------------------------------------------------ */
 
-static void a_newcomer_has_no_rank_until_a_board_counts_him(void **state)
+static void a_newcomer_has_no_rank_until_the_next_board(void **state)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -695,7 +694,7 @@ static void a_newcomer_has_no_rank_until_a_board_counts_him(void **state)
     json_decref(root);
 }
 
-/* Three players, of whom the first two have as many points. */
+/* Three players, of whom the first two are tied. */
 static void assert_ranks(struct stage *stage, const char *hunt, const json_int_t ranks[3])
 {
     play(stage, hunt);
@@ -738,7 +737,7 @@ static json_t *around(struct stage *stage, unsigned player, const char *query)
     return get_json(stage, path);
 }
 
-/* The players of the entries are those from `first` on, and ranked so. */
+/* Asserts that the entries are the players from `first` on, with matching ranks. */
 static void assert_entries(const json_t *root, unsigned first, size_t count)
 {
     const json_t *entries = json_object_get(root, "entries");
@@ -751,7 +750,7 @@ static void assert_entries(const json_t *root, unsigned first, size_t count)
 
 #define LADDER 30
 
-/* Players 1 to 30: the earlier, the more finds; the last five have none. */
+/* Players 1 to 30: lower numbers have more finds, and the last five have none. */
 static void climb(struct stage *stage)
 {
     char hunt[4096] = "hunt: harbour\nplane: flat\ntreasures:\n";
@@ -809,7 +808,7 @@ static void neighbours_are_found_everywhere_on_the_board(void **state)
     json_decref(root);
 }
 
-/* Without points all share the last rank; their order is that of the ranges, then of their ids. */
+/* Players without points share the last rank, sorted by range and then by id. */
 static void those_without_points_have_neighbours_too(void **state)
 {
     struct stage *stage = *state;
@@ -828,7 +827,7 @@ static void those_without_points_have_neighbours_too(void **state)
         there = there || strcmp(text_of(entry, "player"), id_of(28).text) == 0;
     }
     assert_true(there);
-    /* The last of all has all his neighbours before him. */
+    /* All neighbours of the last player are above them. */
     char last[PLAYER_TEXT_LENGTH + 1];
     (void)snprintf(last, sizeof last, "%s", text_of(json_array_get(entries, LADDER - 1), "player"));
     json_decref(root);
@@ -851,7 +850,7 @@ static void an_unknown_player_has_no_neighbours(void **state)
     json_decref(root);
 }
 
-static void a_newcomer_stands_among_his_neighbours_without_a_rank(void **state)
+static void a_newcomer_has_neighbours_but_no_rank(void **state)
 {
     struct stage *stage = *state;
     climb(stage);
@@ -867,7 +866,7 @@ static void a_newcomer_stands_among_his_neighbours_without_a_rank(void **state)
     json_decref(root);
 }
 
-/* Neighbours stand as they are now, but a rank is that of the board, and the same on every page. */
+/* Neighbours are ordered by current score, but ranks come from the board, as on every page. */
 static void ranks_around_a_player_are_those_of_the_pages(void **state)
 {
     struct stage *stage = *state;
@@ -880,7 +879,7 @@ static void ranks_around_a_player_are_those_of_the_pages(void **state)
     assert_string_equal(text_of(own, "rank_epoch"), text_of(root, "epoch"));
     assert_int_equal(number(own, "rank"), 25);
     assert_int_equal(number(root, "rank"), 25);
-    /* He has risen past those with 20 points by now. */
+    /* The player has since overtaken those with 20 points. */
     assert_string_equal(text_of(member(root, "entries", 21), "player"), id_of(25).text);
     assert_string_equal(text_of(member(root, "entries", 21), "score"), "30");
     assert_int_equal(number(member(root, "entries", 21), "rank"), 25);
@@ -888,7 +887,7 @@ static void ranks_around_a_player_are_those_of_the_pages(void **state)
     json_decref(root);
 }
 
-static void faults_of_a_question_for_neighbours_are_named(void **state)
+static void invalid_neighbour_queries_are_rejected(void **state)
 {
     struct stage *stage = *state;
     static const char path[] = "/v1/hunts/harbour/leaderboard/around/" PLAYER;
@@ -962,19 +961,19 @@ int main(void)
         TEST(a_removed_treasure_keeps_its_awards),
         TEST(awards_are_read_page_by_page),
         TEST(the_cursor_of_awards_stays_with_its_epoch),
-        TEST(awards_of_an_earlier_epoch_are_told_as_they_stood),
-        TEST(a_treasure_that_was_told_is_not_told_again),
+        TEST(awards_can_be_read_as_of_an_earlier_epoch),
+        TEST(a_finished_treasure_is_not_repeated_on_the_next_page),
         TEST(other_cursors_of_awards_are_refused),
         cmocka_unit_test(a_cursor_of_awards_reads_back_as_it_was_written),
-        TEST(a_newcomer_has_no_rank_until_a_board_counts_him),
+        TEST(a_newcomer_has_no_rank_until_the_next_board),
         TEST(ties_go_to_the_first_where_the_hunt_says_so),
         TEST(ties_are_shared_where_the_hunt_says_so),
         TEST(neighbours_are_found_everywhere_on_the_board),
         TEST(those_without_points_have_neighbours_too),
         TEST(an_unknown_player_has_no_neighbours),
-        TEST(a_newcomer_stands_among_his_neighbours_without_a_rank),
+        TEST(a_newcomer_has_neighbours_but_no_rank),
         TEST(ranks_around_a_player_are_those_of_the_pages),
-        TEST(faults_of_a_question_for_neighbours_are_named),
+        TEST(invalid_neighbour_queries_are_rejected),
         TEST(an_epoch_tells_how_far_all_ranges_have_settled),
         TEST(nothing_is_settled_at_first),
     };

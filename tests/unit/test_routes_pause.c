@@ -1,6 +1,4 @@
-/* tests/unit/test_routes_pause.c -- What an organiser does with a whole hunt, as programs ask for
- * it.
- */
+/* tests/unit/test_routes_pause.c -- Hunt commands: pause, resume, message and delete. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -31,7 +29,7 @@ static void put_json(struct stage *stage, const char *path, const char *text)
     stage_call(stage, &asking, &reply);
 }
 
-/* A member of the last answer, as JSON writes it. */
+/* Asserts a member of the last response, as JSON text. */
 static void assert_member(const char *key, const char *expected)
 {
     json_t *root = parsed();
@@ -73,8 +71,8 @@ static void a_hunt_is_paused_and_goes_on(void **state)
     assert_null(strstr(reply.body, "2090-01-01T00:00:00Z"));
 }
 
-/* Whoever had no answer asks again. */
-static void asked_twice_nothing_more_happens(void **state)
+/* The commands are idempotent, so a client can retry. */
+static void pause_and_resume_are_idempotent(void **state)
 {
     struct stage *stage = *state;
     call(stage, "DELETE", PAUSE);
@@ -95,7 +93,7 @@ static void asked_twice_nothing_more_happens(void **state)
     assert_member("version", "2");
 }
 
-static void bad_orders_are_refused(void **state)
+static void invalid_commands_are_rejected(void **state)
 {
     struct stage *stage = *state;
     put_json(stage, PAUSE, "{\"why\":\"rain\"}");
@@ -119,7 +117,7 @@ static void bad_orders_are_refused(void **state)
     assert_member("play", "\"open\"");
 }
 
-static void players_are_told_something(void **state)
+static void a_message_is_set_and_deleted(void **state)
 {
     struct stage *stage = *state;
     put_json(stage, PATH "/message", "{\"text\":\"storm: come back\"}");
@@ -181,9 +179,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_hunt_is_paused_and_goes_on),
-        TEST(asked_twice_nothing_more_happens),
-        TEST(bad_orders_are_refused),
-        TEST(players_are_told_something),
+        TEST(pause_and_resume_are_idempotent),
+        TEST(invalid_commands_are_rejected),
+        TEST(a_message_is_set_and_deleted),
         TEST(a_deleted_hunt_is_unknown_and_may_come_again),
         cmocka_unit_test_setup_teardown(the_level_says_whom_it_waits_for, open_first_level,
                                         close_stage),

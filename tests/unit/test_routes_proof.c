@@ -1,5 +1,5 @@
-/* tests/unit/test_routes_proof.c -- What a hunt proves is whole before it is signed, whatever this
- * node has heard by then. Where the core would know more, the test answers in its place. */
+/* tests/unit/test_routes_proof.c -- A list of winners is complete before it is signed, even if this
+ * node lags. The test replies in place of the core to simulate lag. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -24,7 +24,7 @@
     "treasures:\n"                                                                                 \
     "  - { id: rare, at: { x: 0, y: 0 }, radius: 5, points: 100, supply: 1 }\n"
 
-/* PLAYER wins the rare one, and has to give it back. */
+/* PLAYER wins the rare treasure, and the award is voided. */
 static int play(void **state)
 {
     const struct asking asking = {.method = "PUT",
@@ -86,7 +86,7 @@ static void answer(struct stage *stage, const struct query_reply *result)
 
 /* --- The list --------------------------------------------------------------------------------- */
 
-static void what_a_replica_here_has_not_heard_is_waited_for(void **state)
+static void a_lagging_replica_is_awaited(void **state)
 {
     static const struct event_positions nothing;
     struct stage *stage = *state;
@@ -106,8 +106,8 @@ static void what_a_replica_here_has_not_heard_is_waited_for(void **state)
     assert_non_null(strstr(reply.body, "\nvoid rare 1 "));
 }
 
-/* In a cluster that was recovered a moment ago. */
-static void what_was_taken_back_is_asked_for_before_any_epoch_is_settled(void **state)
+/* This happens in a cluster that has just been recovered. */
+static void voids_are_queried_before_any_epoch_is_settled(void **state)
 {
     const uint64_t last = STAGE_START_US / 1000 / STAGE_EPOCH_MS - 1;
     const struct award_winner winner = {.award = {.place = 1, .epoch = last}};
@@ -141,9 +141,9 @@ static void a_treasure_may_be_new_to_this_node(void **state)
     assert_problem(503, "not_ready", "");
 }
 
-/* --- What is kept ----------------------------------------------------------------------------- */
+/* --- The cache */
 
-/* Until it is the newest one for a while: then nobody has to be asked. */
+/* Repeats the request until the list is served from the cache, without a query. */
 static void get_kept(struct stage *stage)
 {
     uint64_t asked;
@@ -153,7 +153,7 @@ static void get_kept(struct stage *stage)
     } while (stage->node.last_token != asked);
 }
 
-static void a_crowd_that_asks_at_once_costs_one_list(void **state)
+static void concurrent_requests_share_one_update(void **state)
 {
     struct stage *stage = *state;
     int crowd[50];
@@ -217,8 +217,8 @@ static void a_node_may_stop_while_a_list_is_written(void **state)
 
 /* --- Limits ----------------------------------------------------------------------------------- */
 
-/* Answers the questions for awards with `count` winners, page by page. */
-static void tell_winners(struct stage *stage, uint32_t count)
+/* Answers the queries for awards with `count` winners, page by page. */
+static void reply_winners(struct stage *stage, uint32_t count)
 {
     static struct award_winner page[QUERY_LIMIT_MAX];
     const uint64_t last = STAGE_START_US / 1000 / STAGE_EPOCH_MS - 1;
@@ -240,7 +240,7 @@ static void a_list_beyond_the_line_limit_is_rejected_for_good(void **state)
 {
     struct stage *stage = *state;
     const int fd = begin(stage);
-    tell_winners(stage, PROOF_LINES_MAX + 1);
+    reply_winners(stage, PROOF_LINES_MAX + 1);
     end(stage, fd);
     assert_problem(422, "list_too_long", "");
     assert_non_null(strstr(reply.body, "1048576 lines"));
@@ -256,7 +256,7 @@ static void a_replica_that_stays_behind_is_not_awaited_for_ever(void **state)
     static const struct event_positions nothing;
     struct stage *stage = *state;
     const int fd = begin(stage);
-    tell_winners(stage, 1);
+    reply_winners(stage, 1);
     for (uint32_t i = 0; i <= 60; i++) {
         wait_for_query(stage, QUERY_EVENTS);
         answer(stage, &(struct query_reply){.status = STATUS_OK, .events = {.told = &nothing}});
@@ -301,9 +301,9 @@ static void serve_frozen(struct http_request *request, void *context)
     const struct stage *stage = context;
     const struct system_state *system = cluster_system(stage->node.cluster);
     const struct proof_list_key key = {.name = {"cairn/test"},
-                                    .hunt = system_state_find_hunt(system, "harbour")->number,
-                                    .frozen = true,
-                                    .epoch = strtoull(http_request_path(request) + 1, NULL, 10)};
+                                       .hunt = system_state_find_hunt(system, "harbour")->number,
+                                       .frozen = true,
+                                       .epoch = strtoull(http_request_path(request) + 1, NULL, 10)};
     assert_non_null(proofs_keys(stage->routes->proofs));
     proofs_answer(stage->routes->proofs, &key, request);
 }
@@ -348,7 +348,7 @@ static void more_lists_are_served_than_are_updated_or_kept_at_once(void **state)
 
 /* --- Receipts --------------------------------------------------------------------------------- */
 
-/* Of the line that begins with "won rare": who has won. */
+/* Copies the winner's tag from the line that begins with "won rare". */
 static void take_mark(char mark[64])
 {
     const char *line = strstr(reply.body, "won rare ");
@@ -378,7 +378,7 @@ static void an_erased_winners_receipt_is_that_of_the_list(void **state)
 
 #define OWN PATH "/players/" PLAYER "/actions/1/proof"
 
-static void a_crowd_of_phones_gets_receipts(void **state)
+static void many_concurrent_receipts_are_signed(void **state)
 {
     struct stage *stage = *state;
     int crowd[100];
@@ -416,10 +416,10 @@ static void a_node_may_stop_while_receipts_are_signed(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(what_a_replica_here_has_not_heard_is_waited_for),
-        TEST(what_was_taken_back_is_asked_for_before_any_epoch_is_settled),
+        TEST(a_lagging_replica_is_awaited),
+        TEST(voids_are_queried_before_any_epoch_is_settled),
         TEST(a_treasure_may_be_new_to_this_node),
-        TEST(a_crowd_that_asks_at_once_costs_one_list),
+        TEST(concurrent_requests_share_one_update),
         TEST(a_list_grows_to_what_it_is_when_it_is_written_at_once),
         TEST(a_node_may_stop_while_a_list_is_written),
         TEST(a_list_beyond_the_line_limit_is_rejected_for_good),
@@ -427,7 +427,7 @@ int main(void)
         TEST(a_list_of_many_lines_and_treasures_is_sound),
         TEST(more_lists_are_served_than_are_updated_or_kept_at_once),
         TEST(an_erased_winners_receipt_is_that_of_the_list),
-        TEST(a_crowd_of_phones_gets_receipts),
+        TEST(many_concurrent_receipts_are_signed),
         TEST(a_node_may_stop_while_receipts_are_signed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* tests/unit/test_routes_remote.c -- What those may do who do not come from loopback. In a network
- * of its own, which holds this process only: nothing here can be reached from elsewhere. */
+/* tests/unit/test_routes_remote.c -- Access for clients that are not on loopback. Runs in a private
+ * network namespace, which nothing else can reach. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -20,7 +20,7 @@
     "hunt: harbour\nplane: flat\ntreasures: [{ id: a, at: { x: 0, y: 0 }, radius: 1, points: 1 "   \
     "}]\n"
 
-/* The new network's only device gets a second address. */
+/* Adds a second address to the namespace's only interface. */
 static bool set_up_address(void)
 {
     struct ifreq address = {.ifr_name = "lo:1"};
@@ -60,7 +60,7 @@ static void assert_loopback_only(struct stage *stage)
 static void without_a_token_only_loopback_is_trusted(void **state)
 {
     assert_loopback_only(*state);
-    /* Whatever is claimed. */
+    /* The headers that the client sends make no difference. */
     const struct asking asking = {.method = "GET",
                                   .path = "/v1/hunts/harbour",
                                   .headers = "Authorization: Bearer sesame\r\n"
@@ -110,7 +110,7 @@ int main(void)
     };
     if ((unshare(CLONE_NEWNET) != 0 && unshare(CLONE_NEWUSER | CLONE_NEWNET) != 0) ||
         !set_up_address()) {
-        print_message("skipped: a network of its own is not allowed here\n");
+        print_message("skipped: cannot create a network namespace\n");
         return EXIT_SKIPPED;
     }
     return cmocka_run_group_tests(tests, NULL, NULL);

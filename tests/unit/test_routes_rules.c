@@ -1,6 +1,5 @@
-/* tests/unit/test_routes_rules.c -- Sentences of the contract about whole answers: what is refused
- * as a whole, how long things are kept, how long lists are, and what becomes of a hunt that is put.
- */
+/* tests/unit/test_routes_rules.c -- API guarantees: atomic rejection of requests, retention, list
+ * limits, and the outcomes of uploading a hunt. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -30,7 +29,7 @@ static void play(struct stage *stage)
     pass_epochs(stage, 3);
 }
 
-/* Players 1 to `count` claim what lies at x. */
+/* Players 1 to `count` claim the treasure at x. */
 static void all_claim(struct stage *stage, unsigned count, unsigned seq, int x)
 {
     static char text[1 << 16];
@@ -114,7 +113,7 @@ static void reading_a_page_creates_no_player(void **state)
 
 /* --- Lists ------------------------------------------------------------------------------------ */
 
-static void lists_have_fifty_members_unless_told_otherwise(void **state)
+static void the_default_limit_is_fifty(void **state)
 {
     struct stage *stage = *state;
     play(stage);
@@ -189,7 +188,7 @@ static void the_newest_sixteen_epochs_are_kept(void **state)
         all_claim(stage, 3, seq, 5000);
         pass_epochs(stage, 1);
     }
-    /* So that no further epoch closes while we ask. */
+    /* Keep further epochs from closing during the requests. */
     stage->node.frozen = true;
     json_t *root = get_json(stage, "/v1/epochs/latest");
     const uint64_t newest = digits_of(root, "epoch");
@@ -204,7 +203,8 @@ static void the_newest_sixteen_epochs_are_kept(void **state)
     assert_problem(410, "epoch_gone", "epoch");
 }
 
-/* A node whose clock is ahead would let a backup wait for an epoch that nobody begins. */
+/* If the node's clock were used and were ahead, a backup would wait for an epoch that no range has
+ * begun. */
 static void a_backup_ends_with_an_epoch_that_a_range_has_begun(void **state)
 {
     struct stage *stage = *state;
@@ -292,8 +292,8 @@ static void put_and_become(struct stage *stage, enum status status)
     stage->node.defined = NULL;
 }
 
-/* The core's answers come true in the simulator; here it is how they are told. */
-static void what_becomes_of_a_hunt_is_told(void **state)
+/* The simulator tests when the core returns these statuses. This tests their HTTP responses. */
+static void upload_failures_map_to_problems(void **state)
 {
     struct stage *stage = *state;
     put_and_become(stage, STATUS_NOT_FOUND);
@@ -323,14 +323,14 @@ int main(void)
         TEST(the_hunt_is_named_in_one_place),
         TEST(the_receipt_of_an_accepted_claim_is_kept),
         TEST(reading_a_page_creates_no_player),
-        TEST(lists_have_fifty_members_unless_told_otherwise),
+        TEST(the_default_limit_is_fifty),
         TEST(the_limits_of_lists_are_kept),
         TEST(the_newest_sixteen_epochs_are_kept),
         TEST(a_backup_ends_with_an_epoch_that_a_range_has_begun),
         TEST(a_cursor_goes_with_its_epoch),
         TEST(a_hunt_is_active_at_most_two_epochs_after_the_answer),
         TEST(a_cluster_has_sixty_four_hunts),
-        TEST(what_becomes_of_a_hunt_is_told),
+        TEST(upload_failures_map_to_problems),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,4 @@
-/* tests/unit/test_routes_site.c -- The pages for browsers: how they are served, and whom they may
- * ask. */
+/* tests/unit/test_routes_site.c -- Serving of the web pages, and their security policy. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -92,7 +91,7 @@ static void links_may_carry_what_others_append(void **state)
     get(*state, "/play/harbour?utm_source=poster");
 }
 
-/* So a page that is kept on a phone can tell whether its files belong together. */
+/* This lets a page that is cached on a phone check that its files belong together. */
 static void all_files_of_a_release_have_one_tag(void **state)
 {
     char page[64];
@@ -142,11 +141,11 @@ static void pages_of_members_may_read_answers_and_others_not(void **state)
     ask(*state, "/healthz", ABROAD);
     assert_false(has("Access-Control-"));
     assert_true(has("\r\nVary: Origin"));
-    call(*state, "GET", "/healthz"); /* a cache may not give this to a page of another node */
+    call(*state, "GET", "/healthz"); /* a cache must not serve this to another node's page */
     assert_true(has("\r\nVary: Origin"));
 }
 
-/* Who may read answers is not the administrator for that, where loopback is trusted. */
+/* Permission to read responses does not imply admin access, even where loopback is trusted. */
 static void pages_of_members_are_trusted_no_more(void **state)
 {
     ask(*state, "/v1/hunts/harbour", "Origin: " HOME "\r\n");

@@ -1,5 +1,4 @@
-/* tests/unit/test_routes_stream.c -- GET /v1/hunts/{hunt}/events as it happens: streams, and pages
- * that are waited for. */
+/* tests/unit/test_routes_stream.c -- GET /v1/hunts/{hunt}/events: streams and long polls. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -25,7 +24,7 @@
     "  - { id: gate, at: { x: 0, y: 0 }, radius: 5, points: 1 }\n"                                 \
     "  - { id: mast, at: { x: 100, y: 0 }, radius: 5, points: 10 }\n"
 
-/* A client that reads what comes, as long as it comes. */
+/* A client that accumulates everything it receives. */
 struct listener {
     struct stage *stage;
     int fd;
@@ -153,7 +152,7 @@ static void a_page_is_waited_for(void **state)
     claim_at(stage, PLAYER, 1, 0, 0);
     hear_until(&listener, "\"treasure\":\"gate\"");
     hear_end(&listener);
-    /* Nothing comes, and time passes. */
+    /* No event arrives before the timeout. */
     (void)snprintf(path, sizeof path, EVENTS "?wait_ms=30&cursor=latest&types=lost");
     listen_to(&listener, stage, path, "");
     hear_until(&listener, "\"events\":[]");
@@ -173,8 +172,8 @@ static void a_node_that_stops_answers_who_waits(void **state)
     hear_end(&listener);
 }
 
-/* His page comes later than he asked for it, and tells no more than one that is asked for then. */
-static void whoever_waits_while_boards_freeze_is_told_nothing_new(void **state)
+/* A long poll that began before the freeze reveals no more than a request made after it. */
+static void a_long_poll_respects_a_later_freeze(void **state)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -198,7 +197,8 @@ static int open_wide_harbour(void **state)
     return failed;
 }
 
-/* A find that the cursor has no room for, since so many other ranges are beyond its stamp. */
+/* Makes a find that the cursor has no capacity for, because too many other ranges are past its
+ * stamp. */
 static void find_beyond(struct stage *stage, char text[EVENT_CURSOR_BYTES])
 {
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -217,8 +217,9 @@ static void find_beyond(struct stage *stage, char text[EVENT_CURSOR_BYTES])
     json_decref(page);
 }
 
-/* It comes when its epoch is over: an empty page before would only be asked for again. */
-static void what_the_cursor_has_no_room_for_is_waited_for(void **state)
+/* The event is delivered when its epoch ends. An earlier empty page would only cause another
+ * request. */
+static void a_long_poll_awaits_held_back_events(void **state)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -234,8 +235,8 @@ static void what_the_cursor_has_no_room_for_is_waited_for(void **state)
     hear_end(&listener);
 }
 
-/* Who hangs up makes room, long before his time is over. */
-static void whoever_leaves_waits_no_more(void **state)
+/* A client that disconnects frees its place well before its timeout. */
+static void a_disconnect_ends_the_long_poll(void **state)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -250,7 +251,7 @@ static void whoever_leaves_waits_no_more(void **state)
     }
 }
 
-static void there_is_room_for_so_many_readers(void **state)
+static void readers_are_limited(void **state)
 {
     struct stage *stage = *state;
     struct listener listeners[2];
@@ -263,7 +264,7 @@ static void there_is_room_for_so_many_readers(void **state)
     assert_problem(503, "too_many_readers", "");
     assert_true(has("\r\nRetry-After: 5"));
     assert_get_refused(stage, EVENTS "?wait_ms=10000", 503, "too_many_readers", "");
-    get(stage, EVENTS); /* who does not wait takes no room */
+    get(stage, EVENTS); /* a plain request does not count as a reader */
     routes_stop(stage->routes);
     hear_end(&listeners[0]);
     hear_end(&listeners[1]);
@@ -294,7 +295,7 @@ static void a_stream_has_a_head(void **state)
     assert_true(has("\r\nContent-Type: text/event-stream"));
 }
 
-static void whoever_takes_json_as_gladly_gets_a_page(void **state)
+static void json_is_preferred_on_a_tie(void **state)
 {
     struct stage *stage = *state;
     static const char *const accepts[] = {
@@ -318,14 +319,14 @@ int main(void)
         IN_HARBOUR(the_last_id_wins_over_the_cursor),
         IN_HARBOUR(a_page_is_waited_for),
         IN_HARBOUR(a_node_that_stops_answers_who_waits),
-        IN_HARBOUR(whoever_waits_while_boards_freeze_is_told_nothing_new),
-        cmocka_unit_test_setup_teardown(what_the_cursor_has_no_room_for_is_waited_for,
-                                        open_wide_harbour, close_stage),
-        IN_HARBOUR(whoever_leaves_waits_no_more),
-        IN_HARBOUR(there_is_room_for_so_many_readers),
+        IN_HARBOUR(a_long_poll_respects_a_later_freeze),
+        cmocka_unit_test_setup_teardown(a_long_poll_awaits_held_back_events, open_wide_harbour,
+                                        close_stage),
+        IN_HARBOUR(a_disconnect_ends_the_long_poll),
+        IN_HARBOUR(readers_are_limited),
         IN_HARBOUR(what_is_wrong_is_refused),
         IN_HARBOUR(a_stream_has_a_head),
-        IN_HARBOUR(whoever_takes_json_as_gladly_gets_a_page),
+        IN_HARBOUR(json_is_preferred_on_a_tie),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

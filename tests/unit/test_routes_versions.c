@@ -1,4 +1,4 @@
-/* tests/unit/test_routes_versions.c -- Hunts that are put again, by the same hand or another. */
+/* tests/unit/test_routes_versions.c -- Repeated and concurrent uploads of a hunt. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -46,7 +46,7 @@ static void the_other_editors_version_is_not_lost(void **state)
     get(stage, PATH);
     take_tag(tag);
     (void)snprintf(weak, sizeof weak, "W/%s", tag);
-    put_if(stage, "If-Match", weak, HUNT(2)); /* a weak tag does not say that it is the same */
+    put_if(stage, "If-Match", weak, HUNT(2)); /* If-Match needs a strong ETag */
     assert_problem(412, "version_changed", "");
     put_if(stage, "If-Match", tag, HUNT(2));
     assert_status(200);
@@ -167,7 +167,7 @@ static void yaml_has_many_names(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
 
-/* The node founds at the first release's level, which does not know the key. */
+/* The cluster is founded at level 1, which does not support the key. */
 static int open_first_level(void **state)
 {
     stage_level = RULES_FIRST;
@@ -185,7 +185,7 @@ static void what_older_nodes_do_not_know_waits_for_the_level(void **state)
     assert_int_equal(json_integer_value(json_object_get(json_object_get(root, "level"), "level")),
                      RULES_FIRST);
     json_decref(root);
-    /* Beside other faults it is one of them. */
+    /* Together with other errors, it is listed as one of them. */
     put_hunt(stage, PATH, "timing: player\nclaim_ttl_ms: 60000\n" HUNT(-1));
     assert_problem(422, "invalid_hunt", "");
     put_hunt(stage, PATH, HUNT(1));
