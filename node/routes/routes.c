@@ -11,8 +11,6 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-#define LEVEL_AUDIT 4
-
 /* clang-format off */
 #define NEEDS_CORRECTIONS   {LEVEL_CORRECTIONS, "correcting a player", .deferred = true}
 #define NEEDS_HUNT_COMMANDS {LEVEL_HUNT_COMMANDS, "this operation", .deferred = false}

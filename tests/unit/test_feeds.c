@@ -140,11 +140,11 @@ static void read_events(const struct scene *scene, const struct query *query, st
     events->complete = UINT64_MAX;
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint64_t through = range_through(scene, range);
-        uint64_t *through = &answer->positions.through[range];
+        uint64_t *position = &answer->positions.through[range];
         const uint64_t now = through < end ? through : end;
-        if (!scene->silent[range] && now > *through)
-            *through = now;
-        events->complete = *through < events->complete ? *through : events->complete;
+        if (!scene->silent[range] && now > *position)
+            *position = now;
+        events->complete = *position < events->complete ? *position : events->complete;
     }
 }
 

@@ -249,8 +249,8 @@ static void joins_are_rate_limited(void **state)
 {
     struct stage *stage = *state;
     for (unsigned i = 0; i < 500; i++)
-        stage->routes->under_way->joins++;
-    stage->routes->under_way->second = node_monotonic_us(&stage->node) / 1000000;
+        stage->routes->join_rate->joins++;
+    stage->routes->join_rate->second = node_monotonic_us(&stage->node) / 1000000;
     join(stage, KEY, "Anna", "HAFEN");
     assert_problem(429, "too_many_joins", "");
     pass_epochs(stage, 1);

@@ -156,24 +156,24 @@ static void get_kept(struct stage *stage)
 static void concurrent_requests_share_one_update(void **state)
 {
     struct stage *stage = *state;
-    int crowd[50];
+    int clients[50];
     get_kept(stage);
     char *text = strdup(reply.body);
     assert_non_null(text);
     proofs_free(stage->routes->proofs);
     stage->routes->proofs = proofs_new(&stage->node);
     const uint64_t asked = stage->node.last_token;
-    crowd[0] = begin(stage);
+    clients[0] = begin(stage);
     wait_for_query(stage, QUERY_AWARDS);
     for (size_t i = 1; i < 50; i++) {
-        crowd[i] = stage_connect(stage);
-        stage_send(crowd[i], &(struct asking){.method = "GET", .path = PATH "/proof"});
+        clients[i] = stage_connect(stage);
+        stage_send(clients[i], &(struct asking){.method = "GET", .path = PATH "/proof"});
         stage_turn(stage);
     }
     stage->node.deaf = false;
     let_core_answer(stage);
     for (size_t i = 0; i < 50; i++) {
-        end(stage, crowd[i]);
+        end(stage, clients[i]);
         assert_status(200);
         assert_string_equal(reply.body, text);
     }
@@ -381,16 +381,16 @@ static void an_erased_winners_receipt_is_that_of_the_list(void **state)
 static void many_concurrent_receipts_are_signed(void **state)
 {
     struct stage *stage = *state;
-    int crowd[100];
+    int clients[100];
     get(stage, OWN);
     char *text = strdup(reply.body);
     assert_non_null(text);
     for (size_t i = 0; i < 100; i++) {
-        crowd[i] = stage_connect(stage);
-        stage_send(crowd[i], &(struct asking){.method = "GET", .path = OWN});
+        clients[i] = stage_connect(stage);
+        stage_send(clients[i], &(struct asking){.method = "GET", .path = OWN});
     }
     for (size_t i = 0; i < 100; i++) {
-        end(stage, crowd[i]);
+        end(stage, clients[i]);
         assert_status(200);
         assert_string_equal(reply.body, text);
     }
