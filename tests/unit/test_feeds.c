@@ -777,7 +777,7 @@ static void shutdown_ends_streams_and_rejects_new_ones(void **state)
     assert_true(listener.whole);
     listen_on(&late, scene, &everything);
     WAIT_UNTIL(scene, (hear(&late), strncmp(late.head, "HTTP/1.1 503 ", 13) == 0));
-    assert_int_equal(feeds_measure(scene->feeds).streams, 0);
+    WAIT_UNTIL(scene, feeds_measure(scene->feeds).streams == 0);
     listener_free(&listener);
     listener_free(&late);
 }
