@@ -68,7 +68,7 @@ static void write_node(const struct metrics_response *page)
                   "Start time of the node, in Unix seconds.");
     gauge_seconds(page, "cairn_uptime_seconds", up_us, "Time since the node started.");
     gauge(page, "cairn_ready", cluster_ready(node_cluster(page->node), &reason),
-          "1 if /readyz reports the node ready, otherwise 0.");
+          "1 if /readyz reports the node ready.");
 }
 
 static void write_actions(const struct metrics_response *page)
@@ -103,7 +103,7 @@ static void write_connections(const struct metrics_response *page, const struct 
             "Failures to accept a connection, for lack of descriptors or memory.");
     counter(page, "cairn_http_handshakes_total", http->handshakes, "Successful TLS handshakes.");
     counter(page, "cairn_http_handshakes_failed_total", http->handshakes_failed,
-            "Failed TLS handshakes, including connections closed before one completed.");
+            "Failed or abandoned TLS handshakes.");
     gauge(page, "cairn_http_certificate_end_seconds", node_certificate_end(page->node),
           "Expiry of the HTTPS certificate, in Unix seconds; 0 for plain HTTP.");
 }
@@ -153,14 +153,13 @@ static void write_queues(const struct metrics_response *page)
     const struct node_load load = node_load(page->node);
     gauge(page, "cairn_requests_waiting", load.requests,
           "Requests waiting for a reply from the core.");
-    gauge(page, "cairn_actions_waiting", load.actions,
-          "Actions in the requests that are waiting for the core.");
+    gauge(page, "cairn_actions_waiting", load.actions, "Actions waiting for the core.");
     gauge(page, "cairn_large_bodies_waiting", routes_bodies_waiting(page->call->routes),
           "Large request bodies queued or being parsed.");
     gauge(page, "cairn_log_backlog_bytes", load.write_backlog,
           "Log bytes waiting to be written to disk.");
     gauge_seconds(page, "cairn_queue_wait_seconds", load.queue_us,
-                  "Time that an incoming request waits before the event loop handles it.");
+                  "Time that a request waits for the event loop.");
     durations(page, "cairn_tick_late_seconds", &page->metrics->tick_late,
               "Delay of the node's periodic tick, which drives heartbeats.");
     gauge(page, "cairn_forwards_waiting", cluster_forwards(node_cluster(page->node)),
@@ -177,7 +176,7 @@ static void write_refused(const struct metrics_response *page, const struct peer
         metrics_text_number(page->text, &why, peers->refused[i]);
     }
     counter(page, "cairn_peer_messages_replayed_total", peers->replayed,
-            "Peer messages that were duplicates, or came from an earlier boot of their sender.");
+            "Peer messages that were duplicates or from an earlier boot.");
     counter(page, "cairn_peer_pieces_malformed_total", page->metrics->messages_malformed,
             "Frames of valid peer messages that this node could not decode.");
 }
@@ -195,8 +194,7 @@ static void write_dropped(const struct metrics_response *page, const struct peer
     metrics_text_number(page->text, &stale, peers->dropped_stale);
     metrics_text_number(page->text, &no_link, peers->dropped_unlinked);
     counter(page, "cairn_peer_connections_dropped_total", peers->connections_dropped,
-            "Incoming peer connections that were closed because they broke the protocol, stalled "
-            "or exceeded a limit.");
+            "Incoming peer connections closed for a protocol error, a stall or an exceeded limit.");
     counter(page, "cairn_messages_dropped_total", page->metrics->messages_dropped,
             "Core messages dropped in either direction: no connection, a full queue, a busy core, "
             "a wrong address or an unknown kind.");
@@ -206,10 +204,8 @@ static void write_peers(const struct metrics_response *page)
 {
     struct peers_measures peers;
     node_measure_peers(page->node, &peers);
-    gauge(page, "cairn_peer_links", peers.links,
-          "Outbound peer connections, whether or not they are established.");
-    gauge(page, "cairn_peer_links_up", peers.links_up,
-          "Outbound peer connections that are established.");
+    gauge(page, "cairn_peer_links", peers.links, "Outbound peer connections, up or down.");
+    gauge(page, "cairn_peer_links_up", peers.links_up, "Outbound peer connections that are up.");
     gauge(page, "cairn_peer_queued_bytes", peers.queued_bytes, "Bytes queued for peers.");
     counter(page, "cairn_peer_messages_sent_total", peers.sent, "Messages sent to peers.");
     counter(page, "cairn_peer_sent_bytes_total", peers.sent_bytes, "Bytes sent to peers.");
@@ -218,7 +214,7 @@ static void write_peers(const struct metrics_response *page)
     counter(page, "cairn_peer_received_bytes_total", peers.received_bytes,
             "Bytes accepted from peers.");
     counter(page, "cairn_peer_links_replaced_total", peers.replaced,
-            "Peer connections that were reopened because they had gone silent.");
+            "Silent peer connections that were reopened.");
     write_dropped(page, &peers);
     write_refused(page, &peers);
 }
@@ -255,9 +251,8 @@ static void write_health(const struct metrics_response *page)
     struct alarms alarms;
     cluster_health(node_cluster(page->node), &health);
     node_alarms(page->node, &alarms);
-    metrics_text_family(
-        page->text, "cairn_warning", METRICS_GAUGE,
-        "1 while /readyz, which gives the details, has a warning with this cause; otherwise 0.");
+    metrics_text_family(page->text, "cairn_warning", METRICS_GAUGE,
+                        "1 while /readyz, which gives the details, has a warning with this cause.");
     for (int kind = 0; kind < ALARM_COUNT; kind++) {
         const struct metrics_label cause = {"cause", alarm_cause((enum alarm_kind)kind)};
         metrics_text_number(page->text, &cause, alarms.text[kind][0] != '\0');
@@ -270,7 +265,7 @@ static void write_health(const struct metrics_response *page)
     gauge(page, "cairn_ranges_without_majority", health.ranges_stalled,
           "Ranges that accept no claims because they have lost their quorum.");
     gauge(page, "cairn_clock_synchronised", alarms.text[ALARM_UNSYNCHRONISED][0] == '\0',
-          "1 if the kernel reports the machine's clock as synchronised, otherwise 0.");
+          "1 if the kernel reports the machine's clock as synchronised.");
     gauge_seconds(page, "cairn_clock_uncertainty_seconds", page->now.uncertainty_us,
                   "Error bound of this node's clock, as recorded in awards.");
 }
@@ -295,7 +290,7 @@ static void write_moves(const struct metrics_response *page, const struct settin
           "Ranges with no known leader for several seconds. They accept no claims.");
     gauge(page, "cairn_ranges_moving", moving, "Ranges that are adding or removing a replica.");
     gauge(page, "cairn_replicas_joining", joining,
-          "Replicas waiting for promotion to voter, in the ranges held by this node.");
+          "Replicas awaiting promotion to voter, in ranges held here.");
     gauge(page, "cairn_replicas_leaving", leaving,
           "Replicas that are being removed from their ranges.");
     if (cluster_level(cluster) >= LEVEL_BACKUP_TIME)
@@ -391,15 +386,14 @@ static void write_ranges(const struct metrics_response *page, const struct setti
     gauge(page, "cairn_ranges_held", share.replicas, "Ranges with a replica on this node.");
     gauge(page, "cairn_ranges_led", share.led, "Ranges that this node leads.");
     counter(page, "cairn_log_entries_applied_total", share.applied,
-            "Log entries applied since the cluster was founded, in the ranges held by this node.");
+            "Log entries applied since the cluster was founded, in local replicas.");
     gauge(page, "cairn_players", share.players,
-          "Players in the ranges held by this node, counted once per hunt.");
-    gauge(page, "cairn_receipts", share.receipts,
-          "Receipts of accepted claims in the ranges held by this node.");
+          "Players in local replicas, counted once per hunt.");
+    gauge(page, "cairn_receipts", share.receipts, "Receipts of accepted claims in local replicas.");
     gauge(page, "cairn_claims_pending", share.pending,
-          "Claims awaiting settlement in the ranges held by this node.");
+          "Claims awaiting settlement in local replicas.");
     gauge(page, "cairn_boards_bytes", merge != NULL ? merge_bytes(merge) : 0,
-          "Memory used by summaries and boards.");
+          "Memory for summaries and boards.");
 }
 
 static void write_store(const struct metrics_response *page)
@@ -413,19 +407,18 @@ static void write_store(const struct metrics_response *page)
     counter(page, "cairn_log_writes_total", store.writes, "Synced log writes.");
     counter(page, "cairn_log_written_bytes_total", store.bytes, "Bytes written to the log.");
     gauge(page, "cairn_store_memtable_bytes", store.memtable_bytes,
-          "Memory used by RocksDB memtables.");
+          "Memory for RocksDB memtables.");
     gauge(page, "cairn_store_memtables_waiting", store.memtables,
           "RocksDB memtables waiting to be flushed.");
     gauge(page, "cairn_store_level0_files", store.level0_files,
           "RocksDB level-0 table files. A high count slows writes.");
     gauge(page, "cairn_store_table_bytes", store.table_bytes, "Total size of RocksDB table files.");
-    gauge(page, "cairn_store_stalled", store.stalled,
-          "1 while RocksDB delays or stops writes, otherwise 0.");
+    gauge(page, "cairn_store_stalled", store.stalled, "1 while RocksDB delays or stops writes.");
     metrics_text_family(page->text, "cairn_store_stalled_seconds_total", METRICS_COUNTER,
                         "Time for which RocksDB has delayed or stopped writes.");
     metrics_text_seconds(page->text, NULL, store.stalled_us);
     gauge(page, "cairn_store_table_memory_bytes", store.table_memory_bytes,
-          "Memory used by the indexes and filters of open RocksDB table files.");
+          "Memory for the indexes and filters of open RocksDB table files.");
     gauge(page, "cairn_disk_free_bytes", store.disk_free_bytes,
           "Space available to this user on the data directory's file system.");
 }
@@ -439,7 +432,7 @@ static void write_disk(const struct metrics_response *page)
     gauge(page, "cairn_disk_reserve_bytes", disk.reserve_bytes,
           "Free space required for claims and hunts to be accepted.");
     gauge(page, "cairn_disk_full", disk.full,
-          "1 while claims and hunts are rejected for lack of disk space, otherwise 0.");
+          "1 while claims and hunts are rejected for lack of disk space.");
     gauge(page, "cairn_snapshots", disk.snapshots, "Raft groups with a snapshot on disk.");
     gauge(page, "cairn_snapshots_bytes", disk.snapshot_bytes,
           "Total size of the snapshots on disk.");
@@ -467,8 +460,7 @@ static void write_archive(const struct metrics_response *page)
             "Bytes written to the archive.");
     counter(page, "cairn_archive_gaps_total", archive.gaps,
             "Log segments that could not be archived before compaction.");
-    gauge(page, "cairn_archive_failing", archive.failing,
-          "1 while the archive cannot be written, otherwise 0.");
+    gauge(page, "cairn_archive_failing", archive.failing, "1 while the archive cannot be written.");
 }
 
 /* Memory of the core outside the engines and boards. */
@@ -479,9 +471,9 @@ static void write_pools(const struct metrics_response *page)
     gauge(page, "cairn_turn_memory_bytes", memory.turn_bytes,
           "Memory retained between turns for the core's effects.");
     gauge(page, "cairn_log_tail_bytes", memory.tails_bytes,
-          "Memory used by log entries cached for other replicas.");
+          "Memory for log entries cached for other replicas.");
     gauge(page, "cairn_ledgers_bytes", memory.ledgers_bytes,
-          "Memory used by claims and reactions awaiting settlement, for all ranges.");
+          "Memory for claims and reactions awaiting settlement, for all ranges.");
 }
 
 static uint64_t growth(uint64_t before, uint64_t after)
@@ -501,8 +493,9 @@ static void write_memory(const struct metrics_response *page, const struct vital
           "Resident memory when the node became ready; 0 until then.");
     gauge(page, "cairn_resident_growth_bytes", growth(resident_then, vitals->resident_bytes),
           "Growth of resident memory since the node became ready; 0 if it shrank.");
-    gauge(page, "cairn_heap_growth_bytes", growth(heap_then, heap_now),
-          "Growth of allocated heap memory, including mapped blocks, since the node became ready.");
+    gauge(
+        page, "cairn_heap_growth_bytes", growth(heap_then, heap_now),
+        "Growth of allocated heap memory, including mmapped blocks, since the node became ready.");
     if (ALLOCATIONS_COUNTED)
         counter(page, "cairn_heap_allocations_total", allocations_count(),
                 "Heap allocations and reallocations by all threads.");
@@ -514,13 +507,13 @@ static void write_process(const struct metrics_response *page)
     vitals_read(&vitals);
     write_memory(page, &vitals);
     gauge(page, "cairn_heap_arena_bytes", vitals.heap_arena_bytes,
-          "Memory that the allocator has obtained from the system, excluding mapped blocks.");
+          "Heap obtained from the system, excluding mmapped blocks.");
     gauge(page, "cairn_heap_used_bytes", vitals.heap_used_bytes,
           "Allocated part of the heap arena. The rest is free but retained.");
     gauge(page, "cairn_heap_mapped_bytes", vitals.heap_mapped_bytes,
-          "Size of large blocks mapped separately (mmap), whether or not they are resident.");
+          "Size of mmapped heap blocks, resident or not.");
     gauge(page, "cairn_heap_mapped_blocks", vitals.heap_mapped_blocks,
-          "Number of large blocks mapped separately (mmap).");
+          "Number of mmapped heap blocks.");
     gauge(page, "cairn_descriptors_open", vitals.descriptors, "Open file descriptors.");
     gauge(page, "cairn_descriptors_max", vitals.descriptors_max, "Limit on open file descriptors.");
     metrics_text_family(page->text, "cairn_cpu_seconds_total", METRICS_COUNTER,
