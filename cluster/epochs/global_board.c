@@ -9,8 +9,8 @@
 _Static_assert(GLOBAL_PLACES >= 2 * BOARD_TOP, "the map of players must stay half empty");
 _Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "scores are kept in 32 bits");
 
-/* A digest over numbers that is the same on every machine: they are hashed as little-endian bytes,
- * a block at a time, each block's digest being the seed of the next. */
+/* A portable digest of integers. They are hashed as little-endian bytes, in blocks; each block's
+ * digest seeds the next. */
 struct digest {
     uint64_t value;
     size_t used;
@@ -23,7 +23,7 @@ static void digest_flush(struct digest *digest)
     digest->used = 0;
 }
 
-/* Written out so that compilers make one store of it: a million buckets pass here. */
+/* Unrolled so that compilers emit a single store: this runs for up to a million buckets. */
 static void digest_u64(struct digest *digest, uint64_t value)
 {
     CHECK(digest->used + 8 <= sizeof digest->block);
@@ -91,9 +91,9 @@ static uint64_t board_digest(const struct global_board *board)
     return digest.value;
 }
 
-/* Sorts by the upper 32 bits, the score: three rounds of eleven bits, which for the histograms of
- * many ranges takes less time than any merge by comparison. `spare` is as long as `pairs`; answers
- * which of the two holds the result. */
+/* Radix sort by the upper 32 bits (the score), in three passes of 11 bits. For the histograms of
+ * many ranges this is faster than a comparison merge. `spare` is as long as `pairs`. Returns
+ * whichever of the two holds the result. */
 #define DIGIT_BITS 11
 #define DIGITS     (1U << DIGIT_BITS)
 
@@ -118,7 +118,7 @@ static uint64_t *sort_pairs(uint64_t *pairs, uint64_t *spare, size_t count)
     return pairs;
 }
 
-/* What the ranges have of a hunt, all together. */
+/* A hunt's totals over all ranges. */
 struct sizes {
     size_t buckets, entries;
 };
@@ -137,7 +137,7 @@ static struct sizes add_sizes(const struct global_input *input, uint16_t number)
     return sizes;
 }
 
-/* All buckets of the ranges as score << 32 | players. */
+/* Collects the buckets of all ranges as score << 32 | players. */
 static void gather_pairs(const struct global_input *input, uint16_t number, uint64_t *pairs)
 {
     size_t count = 0;
@@ -154,7 +154,7 @@ static void gather_pairs(const struct global_input *input, uint16_t number, uint
     }
 }
 
-/* Adds up the pairs of one score, in place. */
+/* Sums the pairs with equal scores, in place. */
 static uint32_t combine_pairs(uint64_t *pairs, size_t count)
 {
     size_t combined = 0;
@@ -199,13 +199,13 @@ static bool merge_histograms(const struct global_input *input, struct global_hun
     return filled;
 }
 
-/* One range's top list on its way into the merged one. */
+/* One input of the k-way merge: a range's top list. */
 struct global_board_lane {
     struct summary_cursor cursor;
     struct board_entry entry;
 };
 
-/* Restores the heap (the best first) below `at`. */
+/* Restores the heap property (best first) below `at`. */
 static void sift_down(struct global_board_lane *heap, uint32_t at, uint32_t count)
 {
     const struct global_board_lane moving = heap[at];
@@ -260,8 +260,8 @@ static void add_entry(struct global_hunt *hunt, const struct board_entry *entry)
     place_player(hunt, &entry->player, at);
 }
 
-/* The name of a lane's entry goes with it. Room doubles; the first byte is nobody's. False: no
- * memory. */
+/* Copies the cursor's name to the last entry. The buffer grows by doubling; offset 0 is reserved
+ * for "no name". Returns false if out of memory. */
 static bool add_name(struct global_hunt *hunt, const struct summary_cursor *cursor,
                      size_t *capacity)
 {
@@ -309,7 +309,7 @@ static bool merge_entries(const struct global_input *input, struct global_hunt *
     return fits;
 }
 
-/* As the ranges that have the hunt say. False: they do not all say the same. */
+/* Finds the hunt's tie rule. Returns false if the ranges disagree. */
 static bool find_ties(const struct global_input *input, uint16_t number, enum ties *ret_ties)
 {
     const struct summary_hunt *first = NULL;
@@ -328,7 +328,7 @@ static bool find_ties(const struct global_input *input, uint16_t number, enum ti
     return true;
 }
 
-/* Which hunts any of the summaries has; there are 65536 numbers. */
+/* Bitmap of the hunt numbers that occur in any summary. */
 struct hunt_set {
     uint64_t bits[65536 / 64];
 };
@@ -486,10 +486,10 @@ const char *global_entry_name(const struct global_hunt *hunt, const struct globa
     return entry->name != 0 ? hunt->names + entry->name : NULL;
 }
 
-/* Players whose score is higher; any score may be asked for. */
+/* Counts the players with a higher score. Accepts any score. */
 static uint64_t count_above(const struct global_hunt *hunt, int64_t score)
 {
-    uint32_t low = 0, high = hunt->bucket_count; /* the first bucket of a higher score */
+    uint32_t low = 0, high = hunt->bucket_count; /* find the first higher bucket */
     while (low < high) {
         const uint32_t middle = low + (high - low) / 2;
         if ((int64_t)hunt->scores[middle] > score)

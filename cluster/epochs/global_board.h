@@ -1,14 +1,14 @@
-/* cluster/epochs/global_board.h -- The leaderboards of all hunts over all ranges, as one epoch left
- * them: merged from the summaries that are there, immutable, and read directly by any thread.
+/* cluster/epochs/global_board.h -- Global board: the leaderboards of all hunts across all ranges at
+ * the end of an epoch, merged from the available summaries.
  *
- * COMPLETE: all ranges are in, and every node makes the same board; else PARTIAL, with the missing
- * ranges named, whose players are not counted.
+ * A board is complete if it includes every range; every node then builds the same board. Otherwise
+ * it is partial: it lists the missing ranges and does not count their players.
  *
- * Rank: one more than the players with a higher score. In the top list that is so where the hunt's
- * ties are shared; where the first wins, it is the place in the list. Whoever is in the list has
- * his rank there everywhere.
+ * A player's rank is 1 plus the number of players with a higher score. The exception is the top
+ * list of a hunt in which the first to reach a score wins ties: there the rank is the position in
+ * the list. A listed player has that same rank in every response.
  *
- * References are counted atomically; everything else never changes. */
+ * A board is immutable and its reference count is atomic, so any thread may read it. */
 #ifndef CAIRN_CLUSTER_EPOCHS_GLOBAL_BOARD_H
 #define CAIRN_CLUSTER_EPOCHS_GLOBAL_BOARD_H
 
@@ -27,7 +27,7 @@
 struct global_entry {
     uint64_t rank;
     struct board_entry entry;
-    uint32_t name; /* where it begins in the hunt's names; 0: he has none */
+    uint32_t name; /* offset into the hunt's `names`; 0: no name */
 };
 
 #define GLOBAL_PLACES 2048
@@ -37,17 +37,16 @@ struct global_hunt {
     enum ties ties;
     uint64_t players;
     uint32_t bucket_count;
-    uint32_t *scores; /* the occupied scores, upwards */
-    uint32_t *above;  /* players above each of them */
+    uint32_t *scores; /* distinct scores, ascending */
+    uint32_t *above;  /* number of players above each score */
     uint32_t entry_count;
     struct global_entry *entries; /* the best BOARD_TOP, best first */
-    char *names;                  /* theirs, as they were when the epoch ended, each with a zero
-                                   * behind it; NULL: none of them has one */
+    char *names; /* NUL-terminated, as of the epoch's end; NULL: no entry has a name */
     size_t names_bytes;
-    /* Over number, ties, players, histogram, and entries with their ranks and names; not over the
-     * epoch. */
+    /* Covers number, ties, players, histogram, and the entries with their ranks and names, but not
+     * the epoch. */
     uint64_t digest;
-    uint16_t places[GLOBAL_PLACES]; /* position + 1 by the player's hash; 0: free */
+    uint16_t places[GLOBAL_PLACES]; /* hash table by player: entry index + 1; 0: free */
 };
 
 struct global_summary {
@@ -58,44 +57,44 @@ struct global_summary {
 
 struct global_board {
     atomic_uint references;
-    uint64_t from, through; /* the board of each of these epochs; a partial one has one epoch */
+    uint64_t from, through; /* epochs covered; a partial board covers one */
     bool complete;
     uint32_t ranges, ranges_in;
-    uint32_t *missing;                /* ranges - ranges_in of them, upwards */
-    struct global_summary *summaries; /* ranges_in of them, by rising range */
+    uint32_t *missing;                /* ranges - ranges_in elements, ascending */
+    struct global_summary *summaries; /* ranges_in elements, sorted by range */
     uint32_t hunt_count;
-    struct global_hunt *hunts; /* by rising number */
-    uint64_t digest;           /* over the missing ranges and the hunts' digests; not the epoch */
-    size_t bytes;              /* of memory, for the metrics */
+    struct global_hunt *hunts; /* sorted by number */
+    uint64_t digest;           /* covers the missing ranges and hunt digests, not the epoch */
+    size_t bytes;              /* memory used, for metrics */
 };
 
 struct global_input {
     uint64_t from, through;
     uint32_t ranges;
-    /* By range; NULL where there is none. At most UINT32_MAX / ranges players each. */
+    /* Indexed by range; NULL if missing. Each has at most UINT32_MAX / ranges players. */
     struct summary *const *summaries;
 };
 
-/* A board with one reference, the caller's. It keeps nothing of the input. STATUS_CORRUPT: two
- * ranges say of one hunt that its ties are broken in different ways; STATUS_NO_MEMORY. */
+/* Builds a board with one reference, owned by the caller. Does not retain the input. Returns
+ * STATUS_CORRUPT if two ranges disagree on a hunt's tie rule, or STATUS_NO_MEMORY. */
 MUST_USE enum status global_board_new(const struct global_input *input,
                                       struct global_board **ret_board);
 
 struct global_board *global_board_hold(struct global_board *board);
 void global_board_release(struct global_board *board);
 
-/* NULL: nobody has played this hunt. */
+/* Returns NULL if nobody has played the hunt. */
 const struct global_hunt *global_board_hunt(const struct global_board *board, uint16_t hunt);
 
-/* The player's entry in the top list; NULL: he is not in it. */
+/* Returns the player's entry in the top list, or NULL. */
 const struct global_entry *global_hunt_entry(const struct global_hunt *hunt,
                                              const struct player_id *player);
 
-/* What the entry's player was called; NULL: nothing. */
+/* Returns the name of the entry's player, or NULL. */
 const char *global_entry_name(const struct global_hunt *hunt, const struct global_entry *entry);
 
-/* The rank of a player (NULL: of anybody) with this score; of one in the top list, whatever the
- * score, his rank there. 0: the board does not have the hunt. */
+/* Returns the rank for this score. If `player` (optional) is in the top list, returns the listed
+ * rank regardless of the score. Returns 0 if the board does not include the hunt. */
 uint64_t global_board_rank(const struct global_board *board, uint16_t hunt, int64_t score,
                            const struct player_id *player);
 

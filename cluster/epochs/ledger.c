@@ -5,7 +5,7 @@
 
 #include "cluster/base/check.h"
 
-/* The least that an item takes: what bounds a count by the bytes that are left. */
+/* Minimum encoded sizes, used to check a count against the remaining input. */
 #define HUNT_BYTES           (2 + 4)
 #define HUNT_BYTES_LEAST     (HUNT_BYTES + 1 + 1)
 #define TREASURE_BYTES       (2 + 4)
@@ -138,13 +138,13 @@ void ledger_encode(const struct ledger *ledger, struct writer *writer)
     }
 }
 
-/* The bytes are gone through twice by the same rules: first only to look and to count, then with
- * places to fill. */
+/* Decoder state. The same code makes two passes: the first validates and counts, the second fills
+ * the arrays. */
 struct ledger_walk {
     struct reader reader;
     struct ledger_outline seen;
     bool has_returns;
-    struct ledger_hunt *hunts; /* these five NULL: only looking */
+    struct ledger_hunt *hunts; /* all five are NULL in the first pass */
     struct ledger_treasure *treasures;
     struct ledger_claim *claims;
     struct ledger_reaction *reactions;
@@ -180,7 +180,7 @@ static bool read_claims(struct ledger_walk *walk, uint32_t count)
     return true;
 }
 
-/* A count of items that take at least so many bytes each. */
+/* Reads a count of items that each take at least `bytes_least` bytes. */
 static bool read_count(struct reader *reader, size_t bytes_least, uint32_t limit,
                        uint32_t *ret_count)
 {
@@ -233,7 +233,7 @@ static bool read_reaction(struct reader *reader, struct ledger_reaction *reactio
     if (to == NULL || length == 0 || length > EMOJI_BYTES_MAX)
         return false;
     const uint8_t *text = take_bytes(reader, length);
-    /* The text is a C string to whoever prints it. */
+    /* The text is later printed as a C string. */
     if (text == NULL || memchr(text, 0, length) != NULL)
         return false;
     memcpy(reaction->to.bytes, to, sizeof reaction->to.bytes);
@@ -325,14 +325,14 @@ static bool read_ledger(struct ledger_walk *walk)
         return false;
     if (settled == 0 && (seen->settled_through != 0 || seen->settled_digest != 0))
         return false;
-    /* The other version is there only for what it has. */
+    /* LEDGER_RETURNS is canonical only if there are returns. */
     return read_hunts(walk, hunts) && reader_done(reader) &&
            walk->has_returns == (seen->returns > 0);
 }
 
 enum status ledger_check(struct ledger_outline *ret_outline, const void *data, size_t size)
 {
-    /* So that no sum of counts passes 32 bits. */
+    /* Keeps every sum of counts within 32 bits. */
     if (size > UINT32_MAX)
         return STATUS_INVALID;
     struct ledger_walk walk = {.hunts = NULL};
@@ -375,12 +375,12 @@ enum status ledger_decode(struct ledger **ret_ledger, const void *data, size_t s
     struct ledger_walk walk = {.hunts = (void *)(ledger + 1)};
     walk.claims = (void *)(walk.hunts + outline.hunts);
     walk.treasures = (void *)(walk.claims + outline.claims);
-    /* Behind the reactions, which are as aligned as they are. */
+    /* The returns go last; the reactions keep them aligned. */
     walk.reactions = (void *)(walk.treasures + outline.treasures);
     walk.returns = (void *)(walk.reactions + outline.reactions);
     reader_init(&walk.reader, data, size);
     const bool again = read_ledger(&walk);
-    CHECK(again); /* the same bytes by the same rules */
+    CHECK(again); /* validated above */
     *ledger = (struct ledger){
         .settled_any = outline.settled_any,
         .settled_through = outline.settled_through,

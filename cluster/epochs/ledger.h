@@ -1,30 +1,29 @@
-/* cluster/epochs/ledger.h -- What one range leaves to be settled of one epoch: who may win a
- * limited treasure, and which reactions are on their way.
+/* cluster/epochs/ledger.h -- Ledger: one range's unsettled work for one epoch, namely the candidate
+ * claims for limited treasures and the undelivered reactions.
  *
- * A ledger is part of the range's summary and follows from its log alone. Of each limited treasure
- * it names the first claims in log order, at most as many as were left when the epoch closed, and
- * from rules 3 on (values/record.h) as it supplies: later ones of this range cannot win. Reactions
- * are added up, and so are awards that were voided by hand.
+ * A ledger is part of the range's summary and depends only on the range's log. For each limited
+ * treasure it lists the first claims in log order; later claims of this range cannot win. The list
+ * is capped at the supply remaining when the epoch closed, or from rules 3 on (values/record.h) at
+ * the full supply. Reactions and voided awards are aggregated into counts.
  *
- * Canonical layout (little-endian; varints are LEB128 in their shortest form):
+ * Canonical layout (little-endian; varints are shortest-form LEB128; lists are sorted ascending):
  *
- *    0  u8   version: LEDGER_VERSION; LEDGER_RETURNS where awards were voided, from rules 3 on
- *    1  u8   1: something was settled before, else 0
+ *    0  u8   version: LEDGER_VERSION, or LEDGER_RETURNS if awards were voided (from rules 3 on)
+ *    1  u8   1 if an earlier epoch was settled, else 0
  *    2  u16  hunts
- *    4  u64  settled_through (0 where nothing was)
- *   12  u64  settled_digest (0 where nothing was)
- *   20       for each hunt, by rising number (below HUNTS_MAX):
+ *    4  u64  settled_through (0 if none was settled)
+ *   12  u64  settled_digest (0 if none was settled)
+ *   20       for each hunt, by number (below HUNTS_MAX):
  *              u16 number, u32 version
- *              varint treasures, each by rising number (below TREASURE_NUMBERS_MAX): u16 number,
- *                u32 supply (1 to SUPPLY_MAX), varint claims (1 to supply), each by rising hlc: 16
- *                bytes player, u32 seq (at least 1), u64 hlc, u64 log index (never falling), u32
- *                uncertainty in microseconds
- *              varint reactions, each by rising (player, emoji): 16 bytes player, u8 length, emoji
- *                (without zeros), varint count (1 to UINT32_MAX)
- *              LEDGER_RETURNS: varint treasures whose awards were voided, each by rising number:
- *                u16 number, varint how many (1 to UINT32_MAX)
- *            a hunt with none of them is left out
- */
+ *              varint treasures, each by number (below TREASURE_NUMBERS_MAX): u16 number,
+ *                u32 supply (1 to SUPPLY_MAX), varint claims (1 to supply), each by hlc:
+ *                16 bytes player, u32 seq (at least 1), u64 hlc, u64 log index (non-decreasing),
+ *                u32 uncertainty in microseconds
+ *              varint reactions, each by (player, emoji): 16 bytes player, u8 length, emoji
+ *                (no NUL bytes), varint count (1 to UINT32_MAX)
+ *              LEDGER_RETURNS only: varint treasures with voided awards, each by number:
+ *                u16 number, varint count (1 to UINT32_MAX)
+ *            a hunt whose lists are all empty is omitted */
 #ifndef CAIRN_CLUSTER_EPOCHS_LEDGER_H
 #define CAIRN_CLUSTER_EPOCHS_LEDGER_H
 
@@ -46,7 +45,7 @@
 struct ledger_claim {
     struct player_id player;
     uint32_t seq;
-    uint32_t uncertainty_us; /* of the clock that stamped it */
+    uint32_t uncertainty_us; /* of the stamping clock */
     uint64_t hlc;
     uint64_t log_index;
 };
@@ -64,7 +63,7 @@ struct ledger_reaction {
     uint32_t count;
 };
 
-/* Awards of this range that were voided in this epoch: so many more may win in later ones. */
+/* Awards that this range voided in this epoch. They can be won again in later epochs. */
 struct ledger_return {
     uint16_t number;
     uint32_t count;
@@ -72,7 +71,7 @@ struct ledger_return {
 
 struct ledger_hunt {
     uint16_t hunt;
-    uint32_t version; /* that judged in this epoch */
+    uint32_t version; /* active in this epoch */
     uint32_t treasure_count, reaction_count, return_count;
     const struct ledger_treasure *treasures;
     const struct ledger_reaction *reactions;
@@ -81,40 +80,40 @@ struct ledger_hunt {
 
 struct ledger {
     bool settled_any;
-    uint64_t settled_through; /* this range has settled all epochs up to it */
-    uint64_t settled_digest;  /* chained over the awards of the cluster up to it */
+    uint64_t settled_through; /* last epoch that this range has settled */
+    uint64_t settled_digest;  /* hash chain of the cluster's awards up to that epoch */
     uint32_t hunt_count;
     const struct ledger_hunt *hunts;
 };
 
-/* The order of reactions within a hunt: by receiver, then by the emoji's bytes, of which a shorter
- * one stands before those that it begins. Below, equal to or above zero. */
+/* Orders a hunt's reactions by recipient, then lexicographically by the emoji's bytes. The result
+ * is as for memcmp(). */
 int ledger_reaction_compare(const struct ledger_reaction *a, const struct ledger_reaction *b);
 
-/* Neither claims nor reactions nor returns. */
+/* Returns true if there are no claims, reactions or returns. */
 bool ledger_empty(const struct ledger *ledger);
 
-/* The canonical form. The lists must be in order. */
+/* Size and encoding of the canonical form. The lists must be sorted. */
 size_t ledger_bytes(const struct ledger *ledger);
 void ledger_encode(const struct ledger *ledger, struct writer *writer);
 
-/* What can be said of a ledger without taking memory for it. */
+/* The header and counts of a ledger, available without allocating. */
 struct ledger_outline {
     bool settled_any;
     uint64_t settled_through, settled_digest;
     uint32_t hunts, treasures, claims, reactions, returns;
 };
 
-/* Whether bytes from anywhere are a ledger: STATUS_INVALID where they are not canonical, or against
- * any rule of the layout. */
+/* Validates untrusted bytes. Returns STATUS_INVALID if they are not canonical or break a rule of
+ * the layout. */
 MUST_USE enum status ledger_check(struct ledger_outline *ret_outline, const void *data,
                                   size_t size);
 
-/* Bytes of the block that ledger_decode makes. */
+/* Returns the size of the block that ledger_decode() allocates. */
 size_t ledger_memory(const struct ledger_outline *outline);
 
-/* Reads bytes from anywhere into one heap block, freed with free(). STATUS_INVALID: as with
- * ledger_check, which comes before memory is taken; STATUS_NO_MEMORY. */
+/* Decodes untrusted bytes into one heap block; release it with free(). Returns STATUS_INVALID as
+ * ledger_check() does, before allocating, or STATUS_NO_MEMORY. */
 MUST_USE enum status ledger_decode(struct ledger **ret_ledger, const void *data, size_t size);
 
 #endif

@@ -6,27 +6,27 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-/* Ranges settle an epoch or a few apart, so digests are compared over this many. */
+/* Number of epochs for which digests are compared, since ranges settle a few epochs apart. */
 #define VOICES_KEPT 64
 
-/* Epochs that are known: the ledger is the first one's, the others are empty. */
+/* Consecutive known epochs. Only the first can have a ledger; the others are empty. */
 struct ledgers_run {
     struct ledgers_run *previous, *next;
     uint64_t from, through;
-    struct ledger *ledger; /* NULL: the first one is empty too */
+    struct ledger *ledger; /* NULL: the first epoch is empty too */
     uint64_t digest;       /* of the ledger's canonical bytes */
-    size_t bytes;          /* of the budget */
+    size_t bytes;          /* charged to the budget */
 };
 
-/* What is known of one range: runs that rise and do not overlap. One that has no ledger never
- * follows another without a gap: it is part of it. */
+/* One range's runs, ascending and disjoint. A run without a ledger is always coalesced with an
+ * adjacent predecessor. */
 struct ledgers_shelf {
     struct ledgers_run *first, *last;
-    bool any, settled_any; /* as the newest summary says */
+    bool any, settled_any; /* from the newest summary */
     uint64_t newest, settled_through;
 };
 
-/* A range said what it came to, having settled through this epoch. */
+/* The digest that a range reported after settling through `epoch`. */
 struct voice {
     uint64_t epoch, digest;
     uint32_t range;
@@ -34,11 +34,11 @@ struct voice {
 
 struct ledgers {
     uint32_t ranges;
-    uint64_t floor; /* nothing before it is kept */
+    uint64_t floor; /* oldest epoch kept */
     size_t budget, bytes;
-    struct voice voices[VOICES_KEPT]; /* by rising epoch */
+    struct voice voices[VOICES_KEPT]; /* sorted by epoch */
     uint32_t voice_count;
-    struct ledgers_settled differing; /* only what is said of two that differ */
+    struct ledgers_settled differing; /* only the mismatch fields are set */
     struct ledgers_shelf shelves[];
 };
 
@@ -90,8 +90,8 @@ void ledgers_free(struct ledgers *ledgers)
     free(ledgers);
 }
 
-/* The last run that begins at the epoch or before; NULL: none does. What comes in is nearly always
- * the newest. */
+/* Returns the last run that starts at or before the epoch, or NULL. Searches backwards because new
+ * summaries are nearly always the newest. */
 static struct ledgers_run *shelf_at(const struct ledgers_shelf *shelf, uint64_t epoch)
 {
     struct ledgers_run *run = shelf->last;
@@ -100,10 +100,10 @@ static struct ledgers_run *shelf_at(const struct ledgers_shelf *shelf, uint64_t 
     return run;
 }
 
-/* What a summary adds: the part of its run that is not dropped. */
+/* The part of a summary's run that has not been dropped. */
 struct addition {
     uint64_t from, through;
-    bool ledger; /* of `from`; else all is empty */
+    bool ledger; /* `from` has a ledger; otherwise all epochs are empty */
     uint64_t digest;
     size_t bytes;
 };
@@ -123,8 +123,7 @@ static struct addition addition_of(const struct ledgers *ledgers, const struct s
     return addition;
 }
 
-/* Whether a run that begins at the addition's beginning or before says all of it, in the same way.
- */
+/* Returns true if `run`, which starts no later than the addition, covers it and agrees with it. */
 static bool run_says(const struct ledgers_run *run, const struct addition *addition)
 {
     if (run->through < addition->through)
@@ -134,7 +133,7 @@ static bool run_says(const struct ledgers_run *run, const struct addition *addit
     return addition->ledger && run->digest == addition->digest;
 }
 
-/* The shelf whose last run begins latest; NULL: none begins after the epoch. */
+/* Returns the shelf whose last run starts latest, or NULL if none starts after the epoch. */
 static struct ledgers_shelf *newest_after(struct ledgers *ledgers, uint64_t epoch)
 {
     struct ledgers_shelf *newest = NULL;
@@ -148,8 +147,8 @@ static struct ledgers_shelf *newest_after(struct ledgers *ledgers, uint64_t epoc
     return newest;
 }
 
-/* Makes room by giving up the newest runs that begin after the epoch; all or nothing. The oldest
- * epoch is accepted even above the budget. */
+/* Frees space by evicting the newest runs that start after the epoch; evicts nothing if that would
+ * not suffice. The oldest epoch is accepted even above the budget. */
 static bool ensure_capacity(struct ledgers *ledgers, size_t bytes, uint64_t epoch)
 {
     if (ledgers->bytes + bytes <= ledgers->budget)
@@ -169,7 +168,7 @@ static bool ensure_capacity(struct ledgers *ledgers, size_t bytes, uint64_t epoc
     return true;
 }
 
-/* A run without a ledger that follows `run` without a gap becomes part of it. */
+/* Coalesces `run` with its successor if that is adjacent and has no ledger. */
 static void join_next(struct ledgers *ledgers, struct ledgers_shelf *shelf, struct ledgers_run *run)
 {
     struct ledgers_run *next = run->next;
@@ -206,8 +205,7 @@ static enum status shelf_insert(struct ledgers *ledgers, const struct summary *s
     return STATUS_OK;
 }
 
-/* Takes epochs that are not known in. What has no ledger and follows a run without a gap becomes
- * part of it. */
+/* Adds unknown epochs. If they have no ledger, they extend an adjacent preceding run. */
 static enum status shelf_put(struct ledgers *ledgers, const struct summary *summary,
                              const struct addition *addition)
 {
@@ -236,7 +234,7 @@ static enum status shelf_add(struct ledgers *ledgers, const struct summary *summ
     return shelf_put(ledgers, summary, &addition);
 }
 
-/* Where what is known from this epoch on begins; UINT64_MAX: nothing is. */
+/* Returns the start of the first run that reaches the epoch or later, or UINT64_MAX. */
 static uint64_t known_from(const struct ledgers_shelf *shelf, uint64_t epoch)
 {
     const struct ledgers_run *run = shelf->first;
@@ -245,7 +243,7 @@ static uint64_t known_from(const struct ledgers_shelf *shelf, uint64_t epoch)
     return run != NULL ? run->from : UINT64_MAX;
 }
 
-/* Whether what is known of these epochs, of which the first may have this ledger, says the same. */
+/* Returns true if the stored runs agree with the addition wherever they overlap. */
 static bool shelf_agrees(const struct ledgers_shelf *shelf, const struct addition *addition)
 {
     for (const struct ledgers_run *run = shelf->first; run != NULL; run = run->next) {
@@ -338,13 +336,13 @@ enum status ledgers_add(struct ledgers *ledgers, const struct summary *summary)
         return STATUS_INVALID;
     const enum status status =
         summary->through < ledgers->floor ? STATUS_OK : shelf_add(ledgers, summary);
-    /* What it says of settling counts even where the ledger finds no room. */
+    /* Settlement progress is recorded even if the ledger does not fit. */
     if (status == STATUS_OK || status == STATUS_FULL)
         hear(ledgers, summary);
     return status;
 }
 
-/* Upwards, from the oldest: settling asks for those. */
+/* Searches from the oldest run, because settlement asks for old epochs. */
 static const struct ledgers_run *shelf_covering(const struct ledgers_shelf *shelf, uint64_t epoch)
 {
     const struct ledgers_run *run = shelf->first;
@@ -386,7 +384,7 @@ static int order_of_ledgers(const void *left, const void *right)
     return (a->range > b->range) - (a->range < b->range);
 }
 
-/* Counts the ledgers of the epochs; fills the list in where there is one. */
+/* Counts the ledgers of the epochs, and fills `list` unless it is NULL. */
 static uint32_t list_ledgers(const struct ledgers *ledgers, uint64_t from, uint64_t through,
                              struct settle_ledger *list)
 {
@@ -412,7 +410,7 @@ enum status ledgers_gather(const struct ledgers *ledgers, uint64_t from, uint64_
 {
     CHECK(from <= through);
     const uint32_t count = list_ledgers(ledgers, from, through, NULL);
-    /* One more than needed, as malloc(0) may answer NULL. */
+    /* One extra element, because malloc(0) may return NULL. */
     struct settle_ledger *list = malloc((count + (size_t)1) * sizeof *list);
     if (list == NULL)
         return STATUS_NO_MEMORY;
@@ -424,7 +422,7 @@ enum status ledgers_gather(const struct ledgers *ledgers, uint64_t from, uint64_
     return STATUS_OK;
 }
 
-/* The part of the run from the epoch on, which is empty. */
+/* Trims the run to start at `epoch`. The remainder has no ledger. */
 static void run_cut(struct ledgers *ledgers, struct ledgers_run *run, uint64_t epoch)
 {
     CHECK(run->from < epoch);

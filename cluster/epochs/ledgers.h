@@ -1,18 +1,18 @@
-/* cluster/epochs/ledgers.h -- One node's collection of the ranges' ledgers that are not settled
- * everywhere yet.
+/* cluster/epochs/ledgers.h -- Ledger collection: a node's copy of the ledgers that not every range
+ * has settled yet.
  *
- * Ledgers come with the summaries, in any order, again and again, or late. Of each range the
- * collection knows runs of epochs; an epoch that a run covers without a ledger is known to be
- * empty, so a run costs the same however long it is. What is missing is found with ledgers_unknown,
- * and pulled.
+ * Ledgers arrive with summaries, which may be reordered, duplicated or delayed. For each range the
+ * collection stores runs of epochs. An epoch that a run covers without a ledger is known to be
+ * empty, so a run's cost is independent of its length. The caller finds gaps with ledgers_unknown()
+ * and pulls them.
  *
- * The memory is bounded. Where a summary finds no room, the newest runs that lie after it make
- * some: settling goes upwards, so the oldest that is missing must always get in, and what was given
- * up for it can be pulled again. Settling an epoch takes all of its ledgers at once, so those of
- * the oldest epoch are accepted even when they exceed the budget by themselves.
+ * Memory is bounded. If a summary does not fit, the newest runs after it are evicted: epochs settle
+ * in order, so the oldest missing one must always fit, and evicted runs can be pulled again.
+ * Settling an epoch needs all its ledgers at once, so those of the oldest epoch are accepted even
+ * if they alone exceed the budget.
  *
- * Every summary handed in must be of an epoch that can be over by now, as with merge_add. One
- * thread. */
+ * As with merge_add(), the caller must not add a summary of an epoch that cannot have ended yet.
+ * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_EPOCHS_LEDGERS_H
 #define CAIRN_CLUSTER_EPOCHS_LEDGERS_H
 
@@ -27,58 +27,57 @@
 
 struct ledgers;
 
-/* Epochs before `first_epoch` are not expected from anybody. `budget_bytes` bounds what is held in
- * runs and their ledgers. NULL: no memory. */
+/* Epochs before `first_epoch` are not expected. `budget_bytes` limits the memory for runs and their
+ * ledgers. Returns NULL if out of memory. */
 struct ledgers *ledgers_new(uint32_t ranges, uint64_t first_epoch, size_t budget_bytes);
 void ledgers_free(struct ledgers *ledgers);
 
-/* Takes what the summary says into the collection; keeps no reference. A duplicate, and what was
- * dropped already, are STATUS_OK and change nothing. STATUS_INVALID: of a range that does not
- * exist. STATUS_CONFLICT: for one of its epochs another ledger, or another run, is known; the first
- * one stays. Replicas have diverged: stop settling and raise the alarm, naming the range.
- * STATUS_FULL: no room, even without all that is newer; nothing changed but what is known of
- * settling. STATUS_NO_MEMORY. */
+/* Copies the summary's ledger into the collection. Duplicates and dropped epochs are ignored, with
+ * STATUS_OK. Errors:
+ * - STATUS_INVALID: the range does not exist.
+ * - STATUS_CONFLICT: a different ledger or run is stored for one of the epochs, and is kept.
+ *   Replicas have diverged: stop settling and raise an alarm that names the range.
+ * - STATUS_FULL: it would not fit even after evicting all newer runs. Only its settlement progress
+ *   is recorded.
+ * - STATUS_NO_MEMORY. */
 MUST_USE enum status ledgers_add(struct ledgers *ledgers, const struct summary *summary);
 
-/* The same for a summary whose boards are gone (ranges/range_kept.h): runs without ledgers were
- * made one, so it may begin and end elsewhere than what is known. What is known must say the same,
- * and only the rest is taken. */
+/* Like ledgers_add(), for a summary whose boards were discarded (ranges/range_kept.h). Its empty
+ * runs were coalesced, so its bounds may differ from the stored ones. The overlap must agree, and
+ * only the rest is added. */
 MUST_USE enum status ledgers_fill(struct ledgers *ledgers, const struct summary *summary);
 
-/* The first epoch from `from` up that is not known of the range. Epochs that were dropped are not
- * known. */
+/* Returns the range's first unknown epoch at or after `from`. Dropped epochs are unknown. */
 uint64_t ledgers_unknown(const struct ledgers *ledgers, uint32_t range, uint64_t from);
 
-/* The newest epoch such that of every range all epochs from `from` to it are known. False: there is
- * none. */
+/* Finds the newest epoch such that all epochs from `from` through it are known for every range.
+ * Returns false if there is none. */
 bool ledgers_have_all(const struct ledgers *ledgers, uint64_t from, uint64_t *ret_through);
 
-/* The ledgers of the epochs from..through that are not empty, in the order that settle_compute
- * takes. The list is a heap block, freed with free(); what it points to stays until the next
- * ledgers_add or ledgers_drop_before. STATUS_NO_MEMORY. */
+/* Lists the non-empty ledgers of epochs from..through, in the order that settle_compute() expects.
+ * Release the list with free(); the ledgers stay valid until the next ledgers_add() or
+ * ledgers_drop_before(). Can return STATUS_NO_MEMORY. */
 MUST_USE enum status ledgers_gather(const struct ledgers *ledgers, uint64_t from, uint64_t through,
                                     struct settle_ledger **ret_list, uint32_t *ret_count);
 
-/* Forgets all epochs before this one, for good. An epoch that is no later than in an earlier call
- * changes nothing. */
+/* Permanently drops all epochs before `epoch`. Does nothing if they are already dropped. */
 void ledgers_drop_before(struct ledgers *ledgers, uint64_t epoch);
 
-/* The first epoch that has not been dropped. */
+/* Returns the first epoch that has not been dropped. */
 uint64_t ledgers_oldest(const struct ledgers *ledgers);
 
-/* How far the ranges have settled, as their newest summaries say. */
+/* Settlement progress of the ranges, according to their newest summaries. */
 struct ledgers_settled {
-    uint64_t next; /* all have settled every epoch before this one; 0: one has settled none, or has
-                    * said nothing yet */
-    /* Two ranges have settled through the same epoch with different digests, once or more: the
-     * first such two. One of them is wrong, which cannot be told from digests alone. */
+    uint64_t next; /* first epoch not settled by all; 0: some range has settled or reported none */
+    /* Two ranges reported different digests for the same settled epoch. The fields below describe
+     * the first such pair. Digests alone do not show which range is wrong. */
     bool differs;
-    uint32_t range, other; /* that said so later, earlier */
+    uint32_t range, other; /* the later and the earlier to report */
     uint64_t epoch;        /* that both have settled through */
 };
 void ledgers_settled(const struct ledgers *ledgers, struct ledgers_settled *ret_settled);
 
-/* Bytes held of the budget, for the metrics. */
+/* Returns the bytes charged to the budget, for metrics. */
 size_t ledgers_bytes(const struct ledgers *ledgers);
 
 #endif

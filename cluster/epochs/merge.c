@@ -5,12 +5,12 @@
 
 #include "cluster/base/check.h"
 
-/* What is kept of one range. Epochs below `open_from` were dropped or never expected: what comes of
- * them comes too late. */
+/* One range's summaries. Epochs below `open_from` were dropped or never expected, and their
+ * summaries are ignored. */
 struct merge_shelf {
     uint64_t open_from;
     uint32_t count;
-    struct summary *summaries[BOARDS_KEPT]; /* by rising epoch; no two overlap */
+    struct summary *summaries[BOARDS_KEPT]; /* sorted by epoch, disjoint */
 };
 
 struct merge {
@@ -18,9 +18,9 @@ struct merge {
     bool any_complete;
     uint64_t complete; /* the newest complete epoch */
     uint32_t board_count;
-    struct global_board *boards[BOARDS_KEPT]; /* complete ones; the one made first goes first */
-    struct global_board *partial;             /* the one made last; NULL: none */
-    struct summary **gathered;                /* by range, while a board is made */
+    struct global_board *boards[BOARDS_KEPT]; /* complete boards, evicted in FIFO order */
+    struct global_board *partial;             /* most recently built, or NULL */
+    struct summary **gathered;                /* scratch space, indexed by range */
     struct merge_shelf shelves[];
 };
 
@@ -58,7 +58,7 @@ void merge_free(struct merge *merge)
     free(merge);
 }
 
-/* The place of the first summary that ends at the epoch or later; the shelf's count: none does. */
+/* Returns the index of the first summary that ends at or after the epoch, or shelf->count. */
 static uint32_t shelf_find(const struct merge_shelf *shelf, uint64_t epoch)
 {
     uint32_t at = shelf->count;
@@ -85,7 +85,7 @@ static bool same_content(const struct summary *a, const struct summary *b)
     return a->size == b->size && memcmp(a->bytes, b->bytes, a->size) == 0;
 }
 
-/* With no room left the oldest goes, which may be the new one itself. */
+/* If the shelf is full, evicts the oldest summary, which may be the new one. */
 static void shelf_insert(struct merge_shelf *shelf, uint32_t at, struct summary *summary)
 {
     CHECK(at <= shelf->count);
@@ -106,7 +106,7 @@ static void shelf_insert(struct merge_shelf *shelf, uint32_t at, struct summary 
     shelf->count++;
 }
 
-/* Lowers *epoch to the newest one, not above it, that the shelf covers. False: there is none. */
+/* Lowers *epoch to the newest covered epoch not above it. Returns false if there is none. */
 static bool shelf_lower(const struct merge_shelf *shelf, uint64_t *epoch)
 {
     const uint32_t at = shelf_find(shelf, *epoch);
@@ -118,8 +118,7 @@ static bool shelf_lower(const struct merge_shelf *shelf, uint64_t *epoch)
     return true;
 }
 
-/* The newest epoch that all ranges cover. Each round lowers the candidate until one round finds
- * nothing to lower. */
+/* Finds the newest epoch that all ranges cover, by lowering a candidate to a fixed point. */
 static bool find_complete(const struct merge *merge, uint64_t *ret_epoch)
 {
     uint64_t epoch = UINT64_MAX, before;
@@ -166,7 +165,7 @@ static bool acceptable(const struct merge *merge, const struct summary *summary)
 {
     if (summary->range >= merge->ranges)
         return false;
-    /* So that the sums over all ranges fit the board's 32 bits. */
+    /* Sums over all ranges must fit the board's 32-bit counters. */
     for (uint32_t i = 0; i < summary->hunt_count; i++) {
         if (summary->hunts[i].players > UINT32_MAX / merge->ranges)
             return false;
@@ -223,8 +222,8 @@ uint32_t merge_missing(const struct merge *merge, uint64_t epoch, uint32_t missi
     return count;
 }
 
-/* Summaries that cover the epoch, by range. False where one is gone for good: what could be made of
- * the others would call a range missing that once was in. */
+/* Collects each range's summary of the epoch. Returns false if one was evicted: a board built from
+ * the rest would report a range as missing that was once included. */
 static bool gather(struct merge *merge, uint64_t epoch, uint32_t *ret_count)
 {
     *ret_count = 0;
@@ -259,7 +258,7 @@ static void keep_board(struct merge *merge, struct global_board *board)
     merge->boards[merge->board_count++] = global_board_hold(board);
 }
 
-/* The run of epochs that all of the gathered summaries cover. */
+/* Sets the input's epochs to those that all gathered summaries cover. */
 static void narrow_run(const struct merge *merge, struct global_input *input)
 {
     input->from = 0;
@@ -271,7 +270,7 @@ static void narrow_run(const struct merge *merge, struct global_input *input)
     }
 }
 
-/* The partial board that was made last, while no further range has come in. */
+/* The cached partial board is valid until another range's summary arrives. */
 static bool partial_fits(const struct merge *merge, const struct global_input *input,
                          uint32_t ranges_in)
 {

@@ -1,18 +1,17 @@
-/* cluster/epochs/merge.h -- Collects the ranges' summaries on one node and makes the global boards
- * of them.
+/* cluster/epochs/merge.h -- Summary merge: collects the ranges' summaries on a node and builds the
+ * global boards.
  *
- * Summaries come in any order, again and again, or late: links lose them and peers repeat them. Of
- * each range the newest BOARDS_KEPT are kept. An epoch is complete when every range has a summary
- * that covers it; what is missing has a name and is pulled. Boards are cumulative, so an epoch is
- * complete even where an older one never will be: a range that was silent for an hour holds up the
- * boards of that hour, not the ones after it.
+ * Summaries may be lost, reordered, duplicated or delayed. The newest BOARDS_KEPT of each range are
+ * kept. An epoch is complete when every range has a summary that covers it; the caller pulls the
+ * missing ones. Boards are cumulative, so an epoch can be complete even if an older one never will
+ * be: a range that was unreachable for an hour blocks only that hour's boards.
  *
- * Every summary handed in must be of an epoch that can be over by now (the caller compares with his
- * clock): a peer that runs ahead would push out the summaries that are needed.
+ * The caller must check against its clock that a summary's epoch can have ended. Otherwise a peer
+ * whose clock is ahead would evict summaries that are still needed.
  *
- * Boards are made when first asked for, and the newest BOARDS_KEPT are kept; ask for one as soon as
- * it is complete, before its summaries are pushed out. A run of epochs that the same summaries
- * cover has one board. One thread; the boards themselves are for any. */
+ * Boards are built on first use, and the newest BOARDS_KEPT are cached. Request a board as soon as
+ * it is complete, before its summaries are evicted. Epochs covered by the same summaries share one
+ * board. Not thread-safe, but any thread may read the boards. */
 #ifndef CAIRN_CLUSTER_EPOCHS_MERGE_H
 #define CAIRN_CLUSTER_EPOCHS_MERGE_H
 
@@ -26,42 +25,42 @@
 
 struct merge;
 
-/* Epochs before `first_epoch` are not expected from anybody. NULL: no memory. */
+/* Epochs before `first_epoch` are not expected. Returns NULL if out of memory. */
 struct merge *merge_new(uint32_t ranges, uint64_t first_epoch);
 void merge_free(struct merge *merge);
 
-/* Takes its own reference where it keeps the summary. A duplicate, and one that is older than what
- * is kept, are STATUS_OK and change nothing. STATUS_INVALID: of a range that does not exist, or
- * with more players than all ranges together may have. STATUS_CONFLICT: another one is kept for one
- * of its epochs, with other content or another run; the first one stays. Replicas have diverged:
- * raise the alarm, naming the range. */
+/* Adds a summary, taking a reference if it is kept. Duplicates and summaries that are too old are
+ * ignored, with STATUS_OK. Errors:
+ * - STATUS_INVALID: the range does not exist, or has more than its share of the player limit.
+ * - STATUS_CONFLICT: a summary with different content or bounds is stored for one of the epochs,
+ *   and is kept. Replicas have diverged: raise an alarm that names the range. */
 MUST_USE enum status merge_add(struct merge *merge, struct summary *summary);
 
-/* The newest complete epoch; it never falls. False: there is none yet. */
+/* Gets the newest complete epoch, which never decreases. Returns false if there is none yet. */
 bool merge_complete(const struct merge *merge, uint64_t *ret_epoch);
 
-/* The newest epoch that any range has closed. False: there is none yet. */
+/* Gets the newest epoch that any range has closed. Returns false if there is none yet. */
 bool merge_newest(const struct merge *merge, uint64_t *ret_epoch);
 
-/* Fills in the ranges whose summary of this epoch is not here and may still come, upwards; returns
- * how many. None for epochs before the first one, or that were dropped. */
+/* Lists, in ascending order, the ranges whose summary of the epoch is still expected, and returns
+ * their count. None is expected for dropped epochs or those before the first. */
 uint32_t merge_missing(const struct merge *merge, uint64_t epoch, uint32_t missing[RANGES_MAX]);
 
-/* The range's summary that covers the epoch, to answer a pull; NULL: it is not here. No reference
- * is taken: it may go with the next merge_add. */
+/* Returns the range's summary that covers the epoch, or NULL. Used to answer pulls. No reference is
+ * taken, so the next merge_add() may free it. */
 struct summary *merge_summary(const struct merge *merge, uint64_t epoch, uint32_t range);
 
-/* The board of an epoch, complete or partial, with a reference for the caller. A complete one is
- * the same object every time while it is kept.
- * STATUS_NOT_FOUND: nothing of this epoch is here, or no longer, or the epoch is not among the
- * newest BOARDS_KEPT complete ones or above them. STATUS_CORRUPT: ranges say of one hunt that its
- * ties are broken in different ways. Versions become active in the same epoch everywhere, so a
- * range has diverged: raise the alarm; which one it is cannot be told from here. STATUS_NO_MEMORY.
- */
+/* Gets an epoch's board, complete or partial, with a reference for the caller. A complete board is
+ * the same object for as long as it is cached. Errors:
+ * - STATUS_NOT_FOUND: the epoch's summaries have not arrived or were evicted, or the epoch is older
+ *   than the newest BOARDS_KEPT complete ones.
+ * - STATUS_CORRUPT: ranges disagree on a hunt's tie rule. Versions become active in the same epoch
+ *   everywhere, so an unknown range has diverged: raise an alarm.
+ * - STATUS_NO_MEMORY. */
 MUST_USE enum status merge_board(struct merge *merge, uint64_t epoch,
                                  struct global_board **ret_board);
 
-/* Bytes held in summaries and boards, for the metrics. */
+/* Returns the bytes held in summaries and boards, for metrics. */
 uint64_t merge_bytes(const struct merge *merge);
 
 #endif

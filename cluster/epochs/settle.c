@@ -6,7 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-/* A claim that may win; once it has, with its place. */
+/* A claim that may win. `place` is set once it has. */
 struct settle_candidate {
     uint64_t epoch;
     const struct ledger_claim *claim;
@@ -14,14 +14,14 @@ struct settle_candidate {
     uint16_t hunt, treasure;
 };
 
-/* The reactions of one kind in one ledger; once added up, of all. */
+/* A count of identical reactions: first per ledger, then summed over all. */
 struct tally {
     const struct ledger_reaction *reaction;
     uint32_t count;
     uint16_t hunt;
 };
 
-/* Awards of a treasure that were voided, in one ledger. */
+/* The voided awards of one treasure in one ledger. */
 struct back {
     uint64_t epoch;
     uint32_t key, count;
@@ -45,8 +45,7 @@ static uint32_t treasure_key(const struct settle_candidate *candidate)
     return (uint32_t)candidate->hunt << 16 | candidate->treasure;
 }
 
-/* Each treasure's candidates in the order in which it is given away: by epochs, then as published.
- */
+/* Orders each treasure's candidates for awarding: by epoch, then in the published order. */
 static int order_of_giving(const void *left, const void *right)
 {
     const struct settle_candidate *a = left, *b = right;
@@ -67,7 +66,7 @@ static int order_of_backs(const void *left, const void *right)
     return order != 0 ? order : order_u64(a->epoch, b->epoch);
 }
 
-/* The order of the award list that the digest goes over. */
+/* Orders awards for settled_digest. */
 static int order_of_awards(const void *left, const void *right)
 {
     const struct settle_candidate *a = left, *b = right;
@@ -83,7 +82,7 @@ static int compare_tallies(const struct tally *a, const struct tally *b)
     return hunts != 0 ? hunts : ledger_reaction_compare(a->reaction, b->reaction);
 }
 
-/* Equal ones are added up, so their order makes no difference. */
+/* Equal tallies are summed, so the sort need not be stable. */
 static int order_of_tallies(const void *left, const void *right)
 {
     return compare_tallies(left, right);
@@ -92,7 +91,7 @@ static int order_of_tallies(const void *left, const void *right)
 /* The ledgers of one epoch must agree on the version of each hunt. */
 static bool versions_agree(const struct settle_input *input)
 {
-    uint64_t known_epoch_next[HUNTS_MAX] = {0}; /* the epoch of the version, plus 1 */
+    uint64_t known_epoch_next[HUNTS_MAX] = {0}; /* the version's epoch + 1 */
     uint32_t versions[HUNTS_MAX] = {0};
     for (uint32_t i = 0; i < input->ledger_count; i++) {
         const struct settle_ledger *from = &input->ledgers[i];
@@ -145,7 +144,7 @@ static enum status scratch_init(struct scratch *scratch, const struct settle_inp
     *scratch = (struct scratch){.candidates = NULL};
     if (candidates + backs > UINT32_MAX || tallies > UINT32_MAX)
         return STATUS_NO_MEMORY;
-    /* One more than needed, as malloc(0) may answer NULL. */
+    /* One extra element, because malloc(0) may return NULL. */
     scratch->candidates = malloc((size_t)(candidates + 1) * sizeof(struct settle_candidate));
     scratch->tallies = malloc((size_t)(tallies + 1) * sizeof(struct tally));
     scratch->backs = malloc((size_t)(backs + 1) * sizeof(struct back));
@@ -220,7 +219,8 @@ static void gather_returns(struct scratch *scratch, const struct settle_input *i
         qsort(scratch->backs, scratch->back_count, sizeof scratch->backs[0], order_of_backs);
 }
 
-/* The awards before the run; treasures are asked for upwards, so *at only moves on. */
+/* Returns a treasure's totals before the run. Keys must be ascending across calls; *at is the
+ * cursor. */
 static struct engine_awarded awarded_before(const struct settle_input *input, uint32_t key,
                                             uint32_t *at)
 {
@@ -235,7 +235,8 @@ static struct engine_awarded awarded_before(const struct settle_input *input, ui
     return (struct engine_awarded){.hunt = (uint16_t)(key >> 16), .treasure = (uint16_t)key};
 }
 
-/* What was returned of the treasure in epochs before this one; asked for upwards, too. */
+/* Returns the treasure's returns before `epoch` that the cursor *at has not passed yet. Arguments
+ * must be ascending across calls. */
 static uint32_t returned_before(const struct scratch *scratch, uint32_t key, uint64_t epoch,
                                 uint32_t *at)
 {
@@ -249,7 +250,8 @@ static uint32_t returned_before(const struct scratch *scratch, uint32_t key, uin
     return returned;
 }
 
-/* Leaves the winners in the scratch, by (hunt, treasure, place). False: supplies disagree. */
+/* Reduces the candidates to the winners, sorted by (hunt, treasure, place). Returns false if
+ * supplies disagree. */
 static bool give_away(struct scratch *scratch, const struct settle_input *input)
 {
     struct settle_candidate *list = scratch->candidates;
@@ -276,8 +278,8 @@ static bool give_away(struct scratch *scratch, const struct settle_input *input)
     return true;
 }
 
-/* What all ranges are to know of each treasure that was won from, or to which something was
- * returned. The winners stand by (hunt, treasure, place). */
+/* Computes the new totals of each treasure with awards or returns. The winners must be sorted by
+ * (hunt, treasure, place). */
 static void list_totals(struct scratch *scratch, const struct settle_input *input)
 {
     const struct settle_candidate *won = scratch->candidates;
@@ -293,7 +295,7 @@ static void list_totals(struct scratch *scratch, const struct settle_input *inpu
             total.awarded = won->place;
         for (; back < back_end && back->key == key; back++)
             total.returned += back->count;
-        /* What was never awarded cannot be returned, whatever a ledger says. */
+        /* Ignore returns of a treasure that was never awarded. */
         if (total.awarded > 0)
             scratch->totals[scratch->total_count++] = total;
     }
@@ -316,7 +318,7 @@ static void add_up(struct scratch *scratch)
     scratch->tally_count = kept;
 }
 
-/* What is hashed is written out byte by byte, so that it is the same on every machine. */
+/* The hashed values are serialised so that the digest is portable. */
 static uint64_t digest_inputs(const struct settle_input *input)
 {
     uint8_t bytes[32];
@@ -358,7 +360,7 @@ static uint64_t chain_award(uint64_t digest, const struct settle_candidate *winn
     return hash_chain(digest, bytes, writer.used);
 }
 
-/* Brings the winners into the order of the award list. */
+/* Sorts the winners into digest order as a side effect. */
 static uint64_t digest_awards(struct scratch *scratch, uint64_t digest)
 {
     struct settle_candidate *list = scratch->candidates;

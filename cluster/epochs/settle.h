@@ -1,15 +1,15 @@
-/* cluster/epochs/settle.h -- Who has won: the same answer on every node, from the ledgers of all
- * ranges.
+/* cluster/epochs/settle.h -- Settlement: computes the winners from the ledgers of all ranges,
+ * identically on every node.
  *
- * Epochs are settled in order and only when complete. Of each limited treasure the candidates of an
- * epoch, over all ranges, stand in the published order (hlc, range, log index); the first
- * left = max(0, supply in that epoch - awarded + returned) win, with the places awarded + 1 up.
- * Whoever is not among them has lost. Returned are awards that were voided in earlier epochs: both
- * counts only grow, so no place is given twice. Pure: no range's state is touched here.
+ * Epochs are settled in order, and only when complete. For each limited treasure, an epoch's
+ * candidates from all ranges are sorted in the published order (hlc, range, log index). The first
+ * max(0, supply in that epoch - awarded + returned) win, taking the places from awarded + 1 on; the
+ * others lose. `returned` counts the awards voided in earlier epochs. Both counts only grow, so no
+ * place is assigned twice. The computation is pure and touches no range's state.
  *
- * settled_digest is a hash chain over the award list of the whole cluster, by (epoch, hunt,
- * treasure, place), so two ranges that settled differently show it. It does not depend on how the
- * epochs were cut into runs. */
+ * settled_digest is a hash chain over all the cluster's awards, ordered by (epoch, hunt, treasure,
+ * place). It reveals ranges that settled differently, and does not depend on how the epochs were
+ * split into runs. */
 #ifndef CAIRN_CLUSTER_EPOCHS_SETTLE_H
 #define CAIRN_CLUSTER_EPOCHS_SETTLE_H
 
@@ -21,7 +21,7 @@
 #include "cluster/epochs/ledger.h"
 #include "cluster/hunt/engine.h"
 
-/* What a range leaves of an epoch. */
+/* One range's ledger for one epoch. */
 struct settle_ledger {
     uint64_t epoch;
     uint32_t range;
@@ -32,7 +32,7 @@ struct settle_ledger {
 struct settle_winner {
     uint16_t hunt, treasure;
     uint32_t range;
-    uint32_t place; /* from 1, in the whole cluster */
+    uint32_t place; /* 1-based, cluster-wide */
     uint64_t epoch; /* of the claim */
     struct ledger_claim claim;
 };
@@ -43,64 +43,61 @@ struct settle_reaction {
 };
 
 struct settle_input {
-    uint64_t from, through; /* epochs, both included */
+    uint64_t from, through; /* epochs, inclusive */
     uint32_t ranges;
-    /* By rising (epoch, range), all of the run and of these ranges. What is not named is empty, and
-     * an empty one makes no difference. */
+    /* Sorted by (epoch, range), and within the bounds above. Omitted ledgers are empty; empty
+     * ledgers have no effect. */
     const struct settle_ledger *ledgers;
     uint32_t ledger_count;
-    /* Before `from`, by rising (hunt, treasure); what is not named has 0. */
+    /* Totals before `from`, sorted by (hunt, treasure). Omitted treasures have 0. */
     const struct engine_awarded *awarded;
     uint32_t awarded_count;
-    uint64_t settled_digest; /* before `from`; 0 where nothing was settled */
-    /* Whose returns count, as `ledgers`; NULL: those of `ledgers`. */
+    uint64_t settled_digest; /* before `from`; 0 if nothing was settled */
+    /* The ledgers whose returns count, sorted like `ledgers`. NULL: use `ledgers`. */
     const struct settle_ledger *returning;
     uint32_t returning_count;
 };
 
-/* One block of memory, freed with settlement_free. */
+/* A single allocation; release it with settlement_free(). */
 struct settlement {
     uint64_t from, through;
     uint32_t ranges;
-    uint64_t inputs_digest;  /* over the run, what was settled before and the ledgers, in order */
+    uint64_t inputs_digest;  /* covers the run, the previous digest and the ledgers in order */
     uint64_t settled_digest; /* after `through` */
     uint32_t awarded_count;
-    struct engine_awarded *awarded; /* of the treasures that were won from, or to which something
-                                     * was returned, by rising number */
+    struct engine_awarded *awarded; /* treasures with new awards or returns, sorted by number */
     uint32_t winner_count;
-    struct settle_winner *winners; /* by rising (hunt, treasure, place): of each by epochs, too */
+    struct settle_winner *winners; /* sorted by (hunt, treasure, place); places follow epochs */
     uint32_t reaction_count;
-    struct settle_reaction *reactions; /* added up, by rising (hunt, player, emoji); the sums stop
-                                        * at UINT32_MAX */
-    uint32_t *reaction_ranges;         /* of the receivers */
+    struct settle_reaction *reactions; /* sorted by (hunt, player, emoji); saturating sums */
+    uint32_t *reaction_ranges;         /* each recipient's range */
 };
 
-/* STATUS_CORRUPT: ledgers of one epoch name different supplies or versions, which replicas of one
- * cluster cannot; STATUS_NO_MEMORY. */
+/* Returns STATUS_CORRUPT if ledgers of one epoch disagree on a supply or a version, which cannot
+ * happen within one cluster, or STATUS_NO_MEMORY. */
 MUST_USE enum status settle_compute(const struct settle_input *input,
                                     struct settlement **ret_settlement);
 void settlement_free(struct settlement *settlement);
 
-/* What one range's log carries of a settlement, in parts of at most SETTLE_PART_BYTES_MAX. The
- * lists of all parts, one after the other, are the whole lists, each item once:
+/* Log format of a range's share of a settlement, split into parts of at most SETTLE_PART_BYTES_MAX.
+ * Concatenating the parts' lists gives the full lists, without duplicates:
  *
- *    0  u8   version: SETTLE_VERSION; SETTLE_RETURNS where `returned` is told, from rules 3 on;
- *             7 bytes zero
+ *    0  u8   version: SETTLE_VERSION, or SETTLE_RETURNS if `returned` is included (from rules 3
+ *            on); 7 zero bytes
  *    8  u64  from
  *   16  u64  through
  *   24  u32  part, from 1
- *   28  u32  parts; of several, none is empty
+ *   28  u32  parts; if there are several, none is empty
  *   32  u64  inputs_digest
  *   40  u64  settled_digest
- *   48  u64  all_settled_through + 1; 0: not even the first epoch has been settled by all ranges
+ *   48  u64  all_settled_through + 1; 0: no epoch has been settled by all ranges
  *   56  u32  awarded, u32 winners, u32 reactions (those for players of this range), u32 zero
  *   72       awarded, by rising (hunt, treasure): u16 hunt, u16 treasure, u32 awarded; with
  *              SETTLE_RETURNS u32 returned
  *            winners of this range, by rising (hunt, treasure, place): u16 hunt, u16 treasure, u32
  *              place, 16 bytes player, u32 seq, u32 uncertainty
  *            reactions, by rising (hunt, player, emoji): u16 hunt, 16 bytes player, u8 length,
- *              emoji, u32 count
- */
+ *              emoji, u32 count */
 #define SETTLE_VERSION        1
 #define SETTLE_RETURNS        2
 #define SETTLE_PART_BYTES_MAX ((size_t)256 << 10)
@@ -110,7 +107,7 @@ struct settle_part {
     uint64_t from, through;
     uint32_t part, parts;
     uint64_t inputs_digest, settled_digest;
-    uint64_t all_settled_next; /* all ranges have settled every epoch before this one */
+    uint64_t all_settled_next; /* first epoch not settled by all ranges */
     uint32_t awarded_count, winner_count, reaction_count;
     struct engine_awarded *awarded;
     struct engine_winner *winners;
@@ -124,18 +121,18 @@ struct settle_share {
     uint64_t all_settled_next;
 };
 
-/* How many parts it is logged in, at least 1. */
+/* Returns the number of parts, at least 1. */
 uint32_t settle_parts(const struct settle_share *share);
 
-/* Puts part `part`, from 1 to settle_parts(share); a writer with room for SETTLE_PART_BYTES_MAX
- * never overflows. The same share gives the same bytes. */
+/* Encodes part `part`, from 1 to settle_parts(share). Writes at most SETTLE_PART_BYTES_MAX bytes.
+ * Deterministic. */
 void settle_encode_part(const struct settle_share *share, uint32_t part, struct writer *writer);
 
-/* Puts a part that was read, as settle_encode_part put it; the same bound holds. */
+/* Re-encodes a decoded part, with the same format and bound as settle_encode_part(). */
 void settle_put_part(const struct settle_part *part, struct writer *writer);
 
-/* One heap block, freed with free(). STATUS_INVALID: against any rule of the layout that one part
- * can show; STATUS_NO_MEMORY. */
+/* Decodes into one heap block; release it with free(). Returns STATUS_INVALID if the part breaks a
+ * rule of the layout, or STATUS_NO_MEMORY. */
 MUST_USE enum status settle_decode_part(struct settle_part **ret_part, const void *data,
                                         size_t size);
 

@@ -1,4 +1,4 @@
-/* A range's share of a settlement as its log carries it. */
+/* Log encoding of a range's share of a settlement. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,17 +12,17 @@
 #define REACTION_BYTES       (2 + 16 + 1 + 4)
 #define REACTION_BYTES_LEAST (REACTION_BYTES + 1)
 
-/* Which stretch of a settlement's list one part carries. Not all of the stretch is this range's. */
+/* The slice of a settlement's list that one part covers. It can include other ranges' items. */
 struct settle_part_stretch {
     uint32_t from, to;
-    uint32_t count; /* of this range */
+    uint32_t count; /* items of this range */
 };
 
-/* Fills part after part with the items in their order, and remembers what went into one of them. */
+/* Packs the items into parts in order, and records the contents of part `wanted`. */
 struct packer {
     uint32_t wanted;
-    uint32_t part; /* that is being filled */
-    size_t used;   /* bytes of it */
+    uint32_t part; /* being filled */
+    size_t used;   /* bytes in that part */
     struct settle_part_stretch awarded, winners, reactions;
 };
 
@@ -206,7 +206,7 @@ static bool read_header(struct reader *reader, struct settle_part *part)
     if (part->from > part->through || part->through == UINT64_MAX || part->part == 0 ||
         part->part > part->parts)
         return false;
-    /* Sums of 64 bits: three counts of 32 bits cannot overflow them. */
+    /* 64-bit sums of three 32-bit counts cannot overflow. */
     const uint64_t items =
         (uint64_t)part->awarded_count + part->winner_count + part->reaction_count;
     const uint64_t least = (uint64_t)part->awarded_count * AWARDED_BYTES +
@@ -259,7 +259,7 @@ static bool read_awarded(struct reader *reader, struct settle_part *part)
 
 static bool read_winners(struct reader *reader, struct settle_part *part)
 {
-    uint64_t last = 0; /* no place is 0, so the first one is above it */
+    uint64_t last = 0; /* places start at 1, so every key is above 0 */
     for (uint32_t i = 0; i < part->winner_count; i++) {
         struct engine_winner *winner = &part->winners[i];
         winner->hunt = take_u16(reader);

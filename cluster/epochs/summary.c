@@ -7,7 +7,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/hunt/engine.h"
 
-/* The most bytes that the parts take; used to size the buffer before encoding. */
+/* Bounds on encoded sizes, used to size the buffer before encoding. */
 #define VARINT32_BYTES_MAX 5
 #define HUNT_BYTES_MAX     (2 + 1 + 3 * VARINT32_BYTES_MAX)
 #define ENTRY_BYTES_LEAST  (1 + 8 + 16)
@@ -17,7 +17,7 @@
 
 _Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "a score must fit a varint of five bytes");
 
-/* What is not there, and what says nothing, has the same form: none. */
+/* A missing ledger and an empty one with nothing settled are both encoded as zero bytes. */
 static size_t size_of_ledger(const struct ledger *ledger)
 {
     const bool silent = ledger == NULL || (ledger_empty(ledger) && !ledger->settled_any);
@@ -68,7 +68,7 @@ static void put_name(struct writer *writer, const struct engine *engine, uint32_
     put_bytes(writer, name.text, bytes);
 }
 
-/* `engine` NULL: without names. */
+/* Omits names if `engine` is NULL. */
 static void put_entries(struct writer *writer, struct board *board, const struct engine *engine,
                         struct summary_hunt *hunt)
 {
@@ -122,17 +122,17 @@ static void put_hunt(struct writer *writer, const struct summary_source *source,
     put_buckets(writer, source->board, hunt);
 }
 
-/* What is being read of one hunt: the top list, by which the histogram is judged. */
+/* The top list of the hunt being decoded, for cross-checking the histogram. */
 struct top {
     uint32_t count;
     int64_t scores[BOARD_TOP];
     const uint8_t *players[BOARD_TOP];
-    uint16_t places[4096]; /* position + 1 by the player's hash; 0: free */
+    uint16_t places[4096]; /* hash table by player: index + 1; 0: free */
 };
 
 _Static_assert(4096 >= 2 * BOARD_TOP, "the map of players must stay half empty");
 
-/* False: he is listed already. */
+/* Returns false if the player is already listed. */
 static bool top_enter(struct top *top, const struct board_entry *entry, const uint8_t *player)
 {
     uint64_t place = hash_player(&entry->player) % 4096;
@@ -208,7 +208,7 @@ static bool take_bucket(struct reader *reader, int64_t *score, uint32_t *ret_pla
     return *score <= BOARD_SCORE_MAX;
 }
 
-/* The places above + 1 to above + players, as far as the list goes, must have this score. */
+/* Checks that the listed positions above + 1 to above + players have this score. */
 static bool top_agrees(const struct top *top, int64_t score, uint32_t above, uint32_t players)
 {
     for (uint32_t i = above; i < top->count && i - above < players; i++) {
@@ -218,8 +218,8 @@ static bool top_agrees(const struct top *top, int64_t score, uint32_t above, uin
     return true;
 }
 
-/* Going up, `above` falls from all players to none, so the buckets cover every place of the list
- * once, and a list that agrees with each of them is the histogram's upper end. */
+/* As the scores rise, `above` falls from all players to 0, so the buckets cover each list position
+ * once. A list that agrees with every bucket is therefore the top of the histogram. */
 static bool read_buckets(struct reader *reader, struct summary_hunt *hunt, const struct top *top)
 {
     const uint64_t count = take_varint(reader);
@@ -280,7 +280,7 @@ static bool read_ledger(struct reader *reader, struct summary *summary)
             return false;
         if (outline.hunts == 0 && !outline.settled_any)
             return false;
-        /* An epoch is settled after it was closed, and those of the run are just being closed. */
+        /* An epoch is settled only after it is closed, and this summary closes the run's epochs. */
         if (outline.settled_any && outline.settled_through >= summary->from)
             return false;
     }
@@ -329,7 +329,7 @@ enum status summary_decode(struct summary **ret_summary, const void *data, size_
     return STATUS_OK;
 }
 
-/* What stands before the hunts is read back; where these lie was noted as they were written. */
+/* Reads back the header and ledger. The hunts' offsets were recorded during encoding. */
 static void fill_summary(struct summary *summary, const struct writer *writer)
 {
     struct reader reader;
@@ -356,9 +356,9 @@ static void write_all(struct writer *writer, const struct summary_input *input,
     fill_summary(summary, writer);
 }
 
-/* How long it becomes is known when it is written, and the room for the longest numbers is several
- * times that: it is written where the memory is warm, and kept in a block that fits, which is one
- * that an older summary has left. */
+/* The size is known only after encoding, and the worst case is several times larger. So encode into
+ * cache-warm scratch memory, then copy into an exact-size block, for which the allocator can reuse
+ * an older summary's. */
 struct summary *summary_build(const struct summary_input *input)
 {
     CHECK(input->range < RANGES_MAX);
@@ -452,7 +452,7 @@ bool summary_next_bucket(struct summary_cursor *cursor, struct board_bucket *ret
     cursor->left--;
     uint32_t players = 0;
     const bool taken = take_bucket(&cursor->reader, &cursor->score, &players);
-    CHECK(taken); /* all was checked when the summary was made */
+    CHECK(taken); /* validated when the summary was created */
     *ret_bucket = (struct board_bucket){.score = cursor->score, .players = players};
     return true;
 }

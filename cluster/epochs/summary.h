@@ -1,36 +1,35 @@
-/* cluster/epochs/summary.h -- What one range says of a run of closed epochs: its boards, and what
- * is left to be settled.
+/* cluster/epochs/summary.h -- Epoch summary: one range's boards and ledger for a run of closed
+ * epochs.
  *
- * A summary follows from the range's log alone, so every replica makes the same bytes. One close
- * covers a run of epochs that the same versions of the hunts judge, in which nothing happened but
- * at its beginning; so does its summary. The boards are cumulative: a summary replaces the older
- * ones of its range. The ledger is the first epoch's alone: those of the other epochs of the run
- * are empty, with the same settled_ values.
+ * A summary depends only on the range's log, so every replica produces the same bytes. One close,
+ * and so one summary, covers a run of epochs with the same active hunt versions and no activity
+ * after the first epoch. Boards are cumulative, so a summary supersedes its range's older ones. The
+ * ledger belongs to the first epoch; those of the other epochs are empty and have the same settled_
+ * values.
  *
- * How ties are broken is said here, by the version that was active in the range, and not left to
- * whoever merges: a node may hear of a version later than of epochs that were closed under it. A
- * version becomes active in the same epoch everywhere and no run crosses that epoch, so the
- * summaries of all ranges say the same of each epoch, wherever their runs end.
+ * The summary carries each hunt's tie rule, because the merging node may learn of a version only
+ * after epochs were closed under it. A version becomes active in the same epoch everywhere and no
+ * run crosses that epoch, so all ranges agree on each epoch's rule wherever their runs end.
  *
- * The canonical layout (little-endian; varints are LEB128 in their shortest form):
+ * Canonical layout (little-endian; varints are shortest-form LEB128):
  *
- *    0  u16  version: SUMMARY_VERSION, or SUMMARY_NAMED where players of the range have names
+ *    0  u16  version: SUMMARY_VERSION, or SUMMARY_NAMED if players of the range have names
  *    2  u16  hunts
  *    4  u32  range
  *    8  u64  first epoch of the run
  *   16  u64  last epoch of the run
  *   24  u64  the range's last HLC when it closed
- *   32  u32  bytes of the ledger; 0: an empty one with nothing settled, which has no other form
+ *   32  u32  ledger size; 0 is the only encoding of an empty ledger with nothing settled
  *   36       the ledger (ledger.h); its settled_through is below the first epoch
  *            for each hunt, by rising number:
  *              u16 number, u8 ties (0 while no version is active), varint players
- *              varint entries, each: varint score, u64 hlc, 16 bytes player, and of SUMMARY_NAMED
- *                u8 length and text of his name; the best min(players that have scored, BOARD_TOP)
- *                in the order of board_entry_compare
- *              varint buckets, each: varint gap (score - the last one's - 1; the first: the score),
+ *              varint entries, each: varint score, u64 hlc, 16 bytes player, and for
+ *                SUMMARY_NAMED u8 length and the name; the best min(players that have scored,
+ *                BOARD_TOP), ordered by board_entry_compare
+ *              varint buckets, each: varint gap (score - previous score - 1; first: the score),
  *                varint players, above 0
  *
- * A summary is immutable. References are counted atomically, so any thread may hold one. */
+ * A summary is immutable and its reference count is atomic, so any thread may hold one. */
 #ifndef CAIRN_CLUSTER_EPOCHS_SUMMARY_H
 #define CAIRN_CLUSTER_EPOCHS_SUMMARY_H
 
@@ -48,31 +47,31 @@
 #include "cluster/hunt/definition.h"
 
 #define SUMMARY_VERSION      1
-#define SUMMARY_NAMED        2 /* only from level 3 on does anybody have a name */
+#define SUMMARY_NAMED        2 /* names require LEVEL_PLAYER_COMMANDS */
 #define SUMMARY_HEADER_BYTES 36
 
-/* Where a hunt's part lies. */
+/* Location of one hunt's section. */
 struct summary_hunt {
     uint16_t hunt;
     enum ties ties;
     uint32_t players, entries, buckets;
-    size_t entries_at, buckets_at; /* offsets in the bytes */
+    size_t entries_at, buckets_at; /* offsets into `bytes` */
 };
 
 struct summary {
     atomic_uint references;
     uint32_t range;
-    uint64_t from, through; /* epochs, both included */
+    uint64_t from, through; /* epochs, inclusive */
     uint64_t last_hlc;
     bool named;
-    bool settled_any; /* these three as in the ledger */
+    bool settled_any; /* these three are copied from the ledger */
     uint64_t settled_through, settled_digest;
-    uint32_t ledger_bytes; /* of the canonical form, at SUMMARY_HEADER_BYTES */
-    uint32_t ledger_hunts; /* 0: neither claims nor reactions */
-    size_t ledger_memory;  /* bytes of what summary_ledger makes */
+    uint32_t ledger_bytes; /* encoded size; starts at SUMMARY_HEADER_BYTES */
+    uint32_t ledger_hunts; /* 0: no claims or reactions */
+    size_t ledger_memory;  /* bytes that summary_ledger() allocates */
     uint32_t hunt_count;
-    struct summary_hunt hunts[HUNTS_MAX]; /* by rising number */
-    uint64_t digest;                      /* hash_bytes of the bytes */
+    struct summary_hunt hunts[HUNTS_MAX]; /* sorted by number */
+    uint64_t digest;                      /* hash_bytes() of `bytes` */
     size_t size;
     uint8_t *bytes; /* the canonical encoding */
 };
@@ -87,42 +86,42 @@ struct summary_input {
     uint32_t range;         /* below RANGES_MAX */
     uint64_t from, through; /* epochs; through below UINT64_MAX */
     uint64_t last_hlc;
-    const struct summary_source *sources; /* by rising hunt; all of this range */
+    const struct summary_source *sources; /* all of the range's hunts, sorted */
     uint32_t count;                       /* of sources, at most HUNTS_MAX */
-    const struct ledger *ledger;          /* of `from`; NULL: an empty one with nothing settled */
-    const struct engine *engine;          /* the players' names; NULL: nobody has one */
-    struct arena *capacity;               /* where it is written at first; NULL: the heap */
+    const struct ledger *ledger;          /* of `from`; NULL: empty, nothing settled */
+    const struct engine *engine;          /* source of player names; NULL: none */
+    struct arena *capacity;               /* for the scratch buffer; NULL: the heap */
 };
 
-/* A summary with one reference, the caller's. The boards' top lists are sorted in place; nothing
- * else about them changes. NULL: no memory. */
+/* Builds a summary with one reference, owned by the caller. Sorts the boards' top lists in place
+ * and otherwise leaves them unchanged. Returns NULL if out of memory. */
 struct summary *summary_build(const struct summary_input *input);
 
-/* Reads bytes from anywhere into a new summary with its own copy of them and one reference.
- * STATUS_INVALID: not what summary_build makes (every rule of the layout is checked, and that the
- * top list is the histogram's upper end); STATUS_NO_MEMORY. Takes no memory before all is checked.
- */
+/* Decodes a copy of untrusted bytes into a summary with one reference. Before allocating, checks
+ * every rule of the layout and that the top list matches the top of the histogram. Returns
+ * STATUS_INVALID or STATUS_NO_MEMORY. */
 MUST_USE enum status summary_decode(struct summary **ret_summary, const void *data, size_t size);
 
 struct summary *summary_hold(struct summary *summary);
 void summary_release(struct summary *summary);
 
-/* The ledger of the run's first epoch in one heap block, freed with free(). STATUS_NO_MEMORY. */
+/* Decodes the first epoch's ledger into one heap block; release it with free(). Can return
+ * STATUS_NO_MEMORY. */
 MUST_USE enum status summary_ledger(const struct summary *summary, struct ledger **ret_ledger);
 
-/* The hunt's part; NULL: there is none. */
+/* Returns the hunt's section, or NULL. */
 const struct summary_hunt *summary_hunt(const struct summary *summary, uint16_t hunt);
 
-/* Walks one hunt's buckets (scores upwards) or its entries (best first). The summary must be held
- * meanwhile, and as long as a name is read. False: there is no further one. */
+/* Iterator over a hunt's buckets (ascending score) or entries (best first). Hold the summary while
+ * using the cursor or its `name`. The summary_next_ functions return false at the end. */
 struct summary_cursor {
     struct reader reader;
     uint32_t range;
     uint32_t left;
-    int64_t score; /* of the last bucket */
+    int64_t score; /* of the previous bucket */
     bool named;
-    uint8_t name_bytes; /* of the last entry's player; 0: he has no name */
-    const char *name;   /* without a zero behind it */
+    uint8_t name_bytes; /* length of the last entry's name; 0: none */
+    const char *name;   /* not NUL-terminated */
 };
 void summary_buckets(struct summary_cursor *cursor, const struct summary *summary,
                      const struct summary_hunt *hunt);

@@ -6,7 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
-/* Life. */
+/* Lifecycle. */
 
 static bool take_memory(struct members *members)
 {
@@ -72,7 +72,7 @@ static uint64_t earlier(uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
-/* What was missed while we did not run speaks against nobody. */
+/* Detects a local pause, so that replies missed during it count against nobody. */
 static void wake(struct members *members, const struct now *now)
 {
     CHECK(now->monotonic_us >= members->last_us);
@@ -89,7 +89,7 @@ static void wake(struct members *members, const struct now *now)
     suspect_health(members, 1);
 }
 
-/* Probes start at a moment of a node's own, so that not all of a cluster's fall together. */
+/* Randomises the probe phase so that the nodes do not all probe at once. */
 static void first_times(struct members *members, uint64_t now_us)
 {
     members->next_probe_us = now_us + rng_below(&members->rng, MEMBERS_PERIOD_US);
@@ -125,7 +125,7 @@ uint64_t members_next_us(const struct members *members)
     return members->troubled > 0 ? earlier(next_us, members->next_touch_us) : next_us;
 }
 
-/* An earlier boot of the node is gone, whatever is still on its way from it. */
+/* Messages still in flight from a node's earlier boot are stale. */
 static bool is_stale(const struct members *members, struct members_sender sender)
 {
     const uint32_t place = roster_place(members, sender.id);
@@ -156,7 +156,7 @@ static void answer(struct members *members, const struct now *now, uint64_t from
     case GOSSIP_VIEW:
         sync_view(members, from, message, output);
         break;
-    default: /* a kind of a later version */
+    default: /* from a newer version */
         break;
     }
 }
@@ -180,7 +180,7 @@ static void take_refusal(struct members *members, uint32_t place, struct members
     struct entry *entry = &members->entries[place];
     const bool first = entry->answered;
     entry->answered = false;
-    /* What it has refuted once is no news: something between us and it refuses, not the member. */
+    /* The member has already refuted a refusal, so something in between is refusing. */
     if (!first && entry->own_evidence == 0)
         return;
     suspect_accuse(members, place, true, output);
@@ -204,7 +204,7 @@ void members_link(struct members *members, const struct now *now, uint64_t id,
     news_flush(members, output);
 }
 
-/* What we are told by our own node. */
+/* Input from the local node. */
 
 static enum status list_one(struct members *members, const struct members_listed *listed)
 {
@@ -220,7 +220,7 @@ static enum status list_one(struct members *members, const struct members_listed
     return STATUS_OK;
 }
 
-/* Who was known from an earlier list only. */
+/* Drops the members that were known only from an earlier list. */
 static void drop_unknown(struct members *members)
 {
     for (uint32_t i = members->count - 1; i > SELF; i--) {

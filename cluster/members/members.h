@@ -1,25 +1,26 @@
-/* cluster/members/members.h -- Who is in the cluster, who is alive, and where.
+/* cluster/members/members.h -- Membership: the gossip failure detector that tracks which nodes are
+ * alive, and their addresses.
  *
- * SWIM (Das, Gupta, Motivala, 2002) with the local health of Lifeguard (Dadgar, Phillips, Currey,
- * 2017), and what others learned the hard way. Gossip carries liveness, addresses, load and hints
- * of who leads; it never changes who owns what: that is the system group's log.
+ * This is SWIM (Das, Gupta, Motivala, 2002) with Lifeguard's local health (Dadgar, Phillips,
+ * Currey, 2017). Gossip carries liveness, addresses, load and leader hints. It never changes
+ * ownership; only the system group's log does.
  *
- * Probing. Every 200 ms a node pings one member, in a random order that takes each once a round.
- * Without an ack after 80 ms it asks three others to ping it; without any ack by the end of the
- * period it suspects it. Helpers that have no ack either say so (nack), which tells a node that
- * hears nothing at all that it is itself the one in trouble: its local health falls, and it grants
- * others up to nine times as long before it suspects them.
+ * Probing. Every 200 ms a node pings one member, in shuffled round-robin order. Without an ack
+ * after 80 ms it asks three helpers to probe indirectly; without any ack by the end of the period
+ * it suspects the member. Helpers that get no ack send a nack. A node that receives neither
+ * concludes that the fault is its own: its local health worsens, and it waits up to nine times as
+ * long before suspecting others.
  *
- * Suspicion. A suspect is still routable. It has from 1 s (small clusters) to some seconds to
- * refute it, by raising its incarnation; how long depends on how many observers have found out by
- * themselves, each of which is named in the rumour: a single one has to wait six times as long. A
- * refused connection is a strong suspicion: a second observer's evidence of any kind (with two
- * nodes: one's own second) leaves the accused only a tenth of a second to object, so a kill -9 is
- * known everywhere in a fraction of a second. Refusals are believed again only after an answer.
+ * Suspicion. A suspect remains routable, and can refute the suspicion by raising its incarnation.
+ * The timeout ranges from 1 s (small clusters) to several seconds, depending on the number of
+ * independent observers, which the rumour names; with a single observer it is six times the
+ * minimum. A refused connection is strong evidence: with any evidence from a second observer (or,
+ * with two nodes, a second observation) the timeout drops to 100 ms, so a kill -9 is known
+ * everywhere in under a second. Further refusals count only after the member has answered again.
  *
- * Life grows. What is known of a node is (boot, incarnation, liveness), and the larger one wins
- * whatever evidence brings it, also where the member is taken for dead; so everybody who hears the
- * same rumours knows the same, in any order. Only a node itself starts boots and incarnations.
+ * Convergence. A member's `life` is (boot, incarnation, liveness). The larger value always wins,
+ * even over a failed state, so nodes that receive the same rumours in any order agree. Only the
+ * member itself raises its boot or incarnation.
  *
  *                        a larger incarnation or boot (from itself)
  *      UNHEARD ---> ALIVE <------------------.-----------------.
@@ -27,22 +28,22 @@
  *         |           v        no refutation |                 |
  *         '------> SUSPECT ------------> FAILED ------------> LEFT (from itself)
  *
- * Rumours. News (of liveness and addresses) leave within 20 ms to four members at a time, some more
- * times the larger the cluster is, and ride on pings and acks; hints ride only. Every ping and ack
- * carries a digest of the sender's view (id, boot, incarnation, and whether alive, failed or left;
- * not suspicion or hints). Where digests differ, the views are compared part by part (PULL), and
- * what differs is exchanged both ways (VIEW): a rumour that was missed is repaired at the next
- * ping.
+ * Dissemination. Liveness and address updates ("news") are sent within 20 ms to four members at a
+ * time, are retransmitted more often in larger clusters, and are piggybacked on pings and acks.
+ * Hints are only piggybacked. Every ping and ack carries a digest of the sender's view (id, boot,
+ * incarnation, and alive, failed or left; not suspicion or hints). If digests differ, anti-entropy
+ * compares the views by bucket (PULL) and exchanges the differences both ways (VIEW), so the next
+ * ping repairs a missed rumour.
  *
- * Healing. Members that are suspect, failed or not heard of yet are pinged as well, three a period,
- * for ever, and links to those on the system group's list are dialled for ever: a partition of any
- * length heals without an operator.
+ * Partitions. Suspect, failed and unheard members are also pinged indefinitely, three per period,
+ * and members listed by the system group are redialled indefinitely. A partition of any length
+ * therefore heals without an operator.
  *
- * Our own pauses. A node whose own tick comes late takes back its open probe and adds the gap to
- * all suspicions: it does not convict others for what it missed itself.
+ * Local pauses. If its own tick is late, a node cancels its outstanding probe and extends all
+ * suspicion timeouts by the gap, so that it does not blame others for its own pause.
  *
- * Time and chance are arguments; all memory is taken by members_new. One thread. Nothing that a
- * peer says can make it abort. */
+ * Time and the random seed are arguments, and members_new() allocates all memory. Not thread-safe.
+ * No peer message can cause an abort. */
 #ifndef CAIRN_CLUSTER_MEMBERS_MEMBERS_H
 #define CAIRN_CLUSTER_MEMBERS_MEMBERS_H
 
@@ -57,9 +58,9 @@
 
 #define MEMBERS_PERIOD_US UINT64_C(200000)
 
-/* members_tick is due so often while there is news or doubt, else when members_next_us says, and
- * every MEMBERS_QUIET_US at least. One that comes MEMBERS_LATE_US later was held up by a pause of
- * ours. */
+/* members_tick() is due every MEMBERS_TICK_US while there are updates or suspicions, otherwise at
+ * members_next_us(), and at least every MEMBERS_QUIET_US. A tick that is MEMBERS_LATE_US late
+ * indicates a local pause. */
 #define MEMBERS_TICK_US  UINT64_C(20000)
 #define MEMBERS_QUIET_US UINT64_C(50000)
 #define MEMBERS_LATE_US  UINT64_C(80000)
@@ -67,15 +68,15 @@
 struct members;
 
 struct members_config {
-    uint64_t id;   /* random, kept in the data directory; above 0 */
-    uint64_t boot; /* above 0, and above that of every earlier start */
+    uint64_t id;   /* random, stored in the data directory; above 0 */
+    uint64_t boot; /* above 0, and higher on every start */
     struct member_details details;
     uint32_t members_max; /* from 1 to MEMBERS_MAX */
     uint64_t seed;
 };
 
-/* What a call wants done. The caller's storage; each call fills it anew, and what it points to
- * stays until the next call. */
+/* Limits of struct members_output. The caller provides it and each call overwrites it; its pointers
+ * stay valid until the next call. */
 #define MEMBERS_SENDS_MAX   96
 #define MEMBERS_RUMOURS_MAX (MEMBERS_MAX + 512)
 
@@ -84,7 +85,7 @@ struct members_send {
     struct gossip message;
 };
 
-/* A member's liveness is another one; its incarnation may be too. */
+/* A change of a member's liveness, and possibly of its incarnation. */
 struct members_change {
     uint64_t id;
     struct life before, after;
@@ -94,20 +95,20 @@ struct members_output {
     uint32_t send_count, change_count, rumour_count;
     struct members_send sends[MEMBERS_SENDS_MAX];
     struct members_change changes[MEMBERS_MAX];
-    struct rumour rumours[MEMBERS_RUMOURS_MAX]; /* what the messages point to */
+    struct rumour rumours[MEMBERS_RUMOURS_MAX]; /* storage for the messages' rumours */
 };
 
-/* NULL: no memory. */
+/* Returns NULL if out of memory. */
 struct members *members_new(const struct members_config *config);
 void members_free(struct members *members);
 
 void members_tick(struct members *members, const struct now *now, struct members_output *output);
 
-/* When a tick has something to do, as things stand after the last event. */
+/* Returns when the next tick is needed, as of the last event. */
 uint64_t members_next_us(const struct members *members);
 
-/* A message came from a node, which the envelope names. Anything may be in it; what is out of range
- * counts as not said. */
+/* The sender of a message, from its envelope. The message itself is untrusted: out-of-range values
+ * are ignored. */
 struct members_sender {
     uint64_t id, boot;
 };
@@ -115,32 +116,33 @@ void members_receive(struct members *members, const struct now *now, struct memb
                      const struct gossip *message, struct members_output *output);
 
 enum members_link {
-    MEMBERS_LINK_UP,      /* connected, again or for the first time */
-    MEMBERS_LINK_DOWN,    /* the connection is lost */
-    MEMBERS_LINK_REFUSED, /* a connection was refused: nobody listens there */
+    MEMBERS_LINK_UP,      /* connected or reconnected */
+    MEMBERS_LINK_DOWN,    /* connection lost */
+    MEMBERS_LINK_REFUSED, /* connection refused: nothing is listening */
 };
 void members_link(struct members *members, const struct now *now, uint64_t id,
                   enum members_link link, struct members_output *output);
 
-/* The members of the system group, all of them: they are dialled and pinged for ever. Replaces the
- * earlier list; ourselves in it are passed over. STATUS_FULL: not all had room. */
+/* A member according to the system group. members_list() replaces the full list of them; they are
+ * dialled and pinged indefinitely. It skips this node, and returns STATUS_FULL if some did not
+ * fit. */
 struct members_listed {
     uint64_t id;
-    struct member_details details; /* until the member says better */
+    struct member_details details; /* used until the member gossips its own */
 };
 MUST_USE enum status members_list(struct members *members, const struct now *now,
                                   const struct members_listed *list, uint32_t count,
                                   struct members_output *output);
 
-/* What we say of our work; `version` is ours to fill in. Says nothing new if nothing is. */
+/* Sets this node's hints and assigns their `version`. Unchanged hints are not gossiped again. */
 void members_set_hints(struct members *members, const struct member_hints *hints);
 
-/* We stop, on purpose. Tick on for a few more periods, so that it gets around. */
+/* Announces a graceful shutdown. Keep ticking for a few periods so that it spreads. */
 void members_leave(struct members *members);
 
-/* Reading. */
+/* Queries. */
 
-/* A member as we know it; pointers stay valid until the next call that changes anything. */
+/* The local view of a member. Pointers stay valid until the next mutating call. */
 struct members_view {
     uint64_t id;
     struct life life;
@@ -148,32 +150,35 @@ struct members_view {
     bool listed;   /* in the system group */
     const struct member_details *details;
     const struct member_hints *hints;
-    bool measured; /* the clock was, of this boot */
+    bool measured; /* its clock was measured during this boot */
     int64_t clock_offset_us;
-    uint64_t clock_error_us; /* when it was measured */
+    uint64_t clock_error_us; /* at the time of measurement */
     uint64_t measured_us;    /* monotonic */
 };
 
-/* Ourselves are at place 0. The order of the others means nothing. */
+/* This node is at index 0. The order of the others is arbitrary. */
 uint32_t members_count(const struct members *members);
 struct members_view members_at(const struct members *members, uint32_t place);
 bool members_find(const struct members *members, uint64_t id, struct members_view *ret_view);
 
-/* Equal where views are: of id, boot, incarnation, and alive (or suspect), failed or left. */
+/* Returns the view's digest. It covers id, boot, incarnation, and alive (or suspect), failed or
+ * left. */
 uint64_t members_digest(const struct members *members);
 
-/* Members alive or suspect, ourselves included. */
+/* Counts the alive and suspect members, including this node. */
 uint32_t members_live(const struct members *members);
 
-/* Clocks of live members, with what has been added to their errors since they were measured; those
- * measured too long ago are left out. `list` has room for MEMBERS_MAX. */
+/* Lists the clock offsets of live members and returns their count. Errors include the possible
+ * drift since the measurement; old measurements are omitted. */
 uint32_t members_clocks(const struct members *members, const struct now *now,
                         struct skew_sample list[MEMBERS_MAX]);
 
-/* 0: well; up to 8: we hear less than we should, and are slow to suspect others. */
+/* Returns the local health score, from 0 (healthy) to 8 (missing replies, and slowest to suspect
+ * others). */
 uint32_t members_health(const struct members *members);
 
-/* Another process runs under our id with a later boot: this one should stop. */
+/* Returns true if another process runs with this id and a later boot. This process should then
+ * stop. */
 bool members_usurped(const struct members *members);
 
 #endif

@@ -1,4 +1,4 @@
-/* cluster/members/members_internal.h -- What the parts of members share. */
+/* cluster/members/members_internal.h -- Declarations shared by the membership module's files. */
 #ifndef CAIRN_CLUSTER_MEMBERS_MEMBERS_INTERNAL_H
 #define CAIRN_CLUSTER_MEMBERS_MEMBERS_INTERNAL_H
 
@@ -8,58 +8,57 @@
 #include "cluster/base/rng.h"
 #include "cluster/members/members.h"
 
-/* A ping without an ack makes us ask others after the first of these; its number is forgotten after
- * so many more pings. */
+/* Timeout of a direct ping before indirect probing starts; number of recent pings remembered. */
 #define DIRECT_US UINT64_C(80000)
 #define PINGS_MAX 64
 
-/* Others who are asked to ping a member, and independent observers who make suspicion short. */
+/* Number of indirect probes, and of confirmations that shorten a suspicion to its minimum. */
 #define HELPERS 3
 
 #define HEALTH_MAX 8
 
-/* Suspects, failed and unheard members that are pinged in each period besides the probe. */
+/* Suspect, failed and unheard members pinged per period, in addition to the probe. */
 #define TOUCHES 3
 
-/* News leave so soon, to so many at a time; so many rumours ride on one message. */
+/* Gossip interval, recipients per interval, and updates per message. */
 #define FLUSH_US         UINT64_C(20000)
 #define FANOUT           4
 #define MESSAGE_NEWS_MAX 12
 
-/* Oneself, in the order of entries. */
+/* Index of this node in `entries`. */
 #define SELF 0
 
-/* A member. What is read at every turn; details and hints lie apart. */
+/* A member's frequently read state. Details and hints are in separate arrays. */
 struct entry {
     uint64_t id;
     struct life life;
-    uint64_t hash;     /* what it adds to the digest; 0 while unheard */
-    uint64_t since_us; /* of this liveness */
+    uint64_t hash;     /* contribution to the digest; 0 while unheard */
+    uint64_t since_us; /* when the liveness last changed */
 
-    uint64_t convict_us; /* SUSPECT: when it fails unless it objects */
+    uint64_t convict_us; /* SUSPECT: deadline for a refutation */
     struct accusation accusations[OBSERVERS_MAX];
     uint8_t accusation_count;
-    uint8_t own_evidence; /* refusals and failed probes of ours, about this life */
+    uint8_t own_evidence; /* our refused connections and failed probes, for this life */
 
     uint8_t bucket;     /* of the digest */
-    uint8_t news_left;  /* how many more times its life is told */
-    uint8_t hints_left; /* ... and its hints */
-    bool pending;       /* in the list of what is to be told */
+    uint8_t news_left;  /* remaining transmissions of its life */
+    uint8_t hints_left; /* remaining transmissions of its hints */
+    bool pending;       /* in members.pending */
     bool listed;
-    bool answered; /* since the last refused connection; else refusals prove nothing new */
+    bool answered; /* since the last refused connection; if not, a refusal is no new evidence */
 
     bool measured;
     int64_t clock_offset_us;
     uint64_t clock_error_us, measured_us;
 
-    uint32_t echo; /* the pull during which a view told us just what we know */
+    uint32_t echo; /* last pull in which a peer's view matched this entry */
 };
 
 enum ping_purpose {
     PING_NONE = 0,
-    PING_PROBE, /* the one that is judged */
-    PING_TOUCH, /* to tell and to hear; nothing follows from silence */
-    PING_RELAY, /* for another node */
+    PING_PROBE, /* the failure detector's probe */
+    PING_TOUCH, /* only exchanges state; a timeout has no effect */
+    PING_RELAY, /* indirect probe for another node */
 };
 
 struct ping {
@@ -69,12 +68,12 @@ struct ping {
     uint64_t sent_us, sent_physical_us;
     uint64_t requester; /* RELAY */
     uint32_t requester_probe;
-    uint64_t nack_us; /* RELAY: when the requester hears that we wait too; 0: it has */
+    uint64_t nack_us; /* RELAY: when to send a nack; 0: sent */
 };
 
 struct probe {
     bool active;
-    bool indirect; /* others have been asked */
+    bool indirect; /* helpers have been asked */
     uint32_t number;
     uint64_t target;
     uint64_t indirect_us, end_us;
@@ -83,17 +82,17 @@ struct probe {
 
 struct members {
     uint32_t members_max, count;
-    struct entry *entries; /* ourselves first; the others in any order */
+    struct entry *entries; /* this node first, then the others in any order */
     struct member_details *details;
     struct member_hints *hints;
-    uint16_t *by_id; /* places by rising id */
-    uint16_t *ring;  /* places but SELF, in the order of probing */
+    uint16_t *by_id; /* indexes sorted by id */
+    uint16_t *ring;  /* indexes except SELF, in probe order */
     uint16_t *pending;
     uint32_t ring_at, touch_at, pending_count;
 
     uint32_t live, suspects, troubled; /* alive or suspect; suspect; suspect, failed or unheard */
     uint64_t buckets[GOSSIP_BUCKETS];
-    uint64_t changed_us; /* when the digest was another one last */
+    uint64_t changed_us; /* when the digest last changed */
 
     struct rng rng;
     uint64_t last_us; /* of the last event */
@@ -101,74 +100,74 @@ struct members {
     bool usurped, leaving;
 
     uint32_t ping_number;
-    struct ping pings[PINGS_MAX]; /* by number */
-    uint32_t relays;              /* pings with a nack to come */
+    struct ping pings[PINGS_MAX]; /* indexed by number */
+    uint32_t relays;              /* relayed pings whose nack is not yet sent */
     struct probe probe;
     uint64_t next_probe_us, next_touch_us, next_flush_us;
-    uint64_t look_at; /* probe this one next; 0: whose turn it is */
+    uint64_t look_at; /* member to probe next; 0: follow `ring` */
 
     uint64_t pulled_us;
     uint32_t pull_number;
 };
 
-/* members_roster.c: who is there. */
+/* members_roster.c: the member table. */
 
 #define PLACE_NONE UINT32_MAX
 
 uint32_t roster_place(const struct members *members, uint64_t id); /* PLACE_NONE: unknown */
 
-/* Makes room, if it can, at the cost of a failed or left member that is not listed. PLACE_NONE:
- * there is none. */
+/* Adds a member. If the table is full, evicts an unlisted member that has failed or left, or
+ * returns PLACE_NONE if there is none. */
 uint32_t roster_add(struct members *members, uint64_t id, const struct member_details *details);
 void roster_drop(struct members *members, uint32_t place);
 
-/* The only way in which a life changes: it grows, and everything that depends on it follows.
- * `output` takes the change of liveness; NULL for ourselves, who know. */
+/* Advances a member's life and updates all derived state; nothing else may change a life. A
+ * liveness change is reported in `output`, which is NULL for this node. */
 void roster_live(struct members *members, uint32_t place, const struct life *after,
                  struct members_output *output);
 
 bool life_routable(const struct life *life);
 
-/* Up to `wanted` routable members in random order, but neither ourselves nor `without`. */
+/* Picks up to `wanted` routable members at random, excluding this node and `without`. */
 uint32_t roster_pick(struct members *members, uint32_t wanted, uint64_t without, uint64_t *ids);
 
-/* The next member to probe; 0: there is none. */
+/* Returns the next member to probe, or 0. */
 uint64_t roster_next(struct members *members);
 
-/* members_news.c: telling. */
+/* members_news.c: dissemination. */
 
 struct members_bundle {
     const struct rumour *rumours;
     uint32_t count;
 };
 
-/* This member's life, or its hints, are to be told from now on. */
+/* Queues the member's life for dissemination. */
 void news_arm(struct members *members, uint32_t place);
-/* What came in bulk, others learn in bulk too, when their digests differ from ours: one round of
- * news is enough to spread it where it is new. */
+/* Limits an update that arrived in bulk to one gossip round. Other nodes also learn it in bulk when
+ * their digests differ. */
 void news_arm_few(struct members *members, uint32_t place);
 void news_arm_hints(struct members *members, uint32_t place);
 
-/* What should ride on a message to this node. */
+/* Returns the rumours to piggyback on a message to this node. */
 struct members_bundle news_for(struct members *members, uint64_t to, struct members_output *output);
 
-/* Everything we know of one member; false: no room. */
+/* Appends the member's full state as a rumour. Returns false if the output is full. */
 bool news_record(const struct members *members, uint32_t place, struct members_output *output);
 
-/* Something waits that is told by itself; hints ride along with pings. */
+/* Returns true if an update needs its own message. Hints do not; they wait for pings. */
 bool news_wait(const struct members *members);
-/* Sends what waits, if it is time. */
+/* Sends the queued updates if the gossip interval has elapsed. */
 void news_flush(struct members *members, struct members_output *output);
 
-/* Adds a message. The output has room for all that one call can send. */
+/* Appends a message. The output is sized for the most that one call can send. */
 void news_send(struct members_output *output, uint64_t to, const struct gossip *message);
 
-/* members_probe.c: asking. */
+/* members_probe.c: probing. */
 
 void probe_tick(struct members *members, const struct now *now, struct members_output *output);
 void probe_touch(struct members *members, const struct now *now, uint64_t id,
                  struct members_output *output);
-/* Has others ping this member, whose connections are refused. */
+/* Asks helpers to probe a member that refuses our connections. */
 void probe_confirm(struct members *members, uint64_t id, struct members_output *output);
 void probe_ping(struct members *members, const struct now *now, uint64_t from,
                 const struct gossip *message, struct members_output *output);
@@ -178,29 +177,29 @@ void probe_request(struct members *members, const struct now *now, uint64_t from
                    const struct gossip *message, struct members_output *output);
 void probe_nack(struct members *members, const struct gossip *message);
 
-/* members_suspect.c: judging. */
+/* members_suspect.c: suspicion. */
 
-/* Evidence of our own against a member. */
+/* Records local evidence against a member. */
 void suspect_accuse(struct members *members, uint32_t place, bool refused,
                     struct members_output *output);
-/* Evidence of others about the life that we know of, or have just learned of. */
+/* Records other observers' evidence about the member's current life. */
 void suspect_hear(struct members *members, uint32_t place, const struct rumour *rumour);
 void suspect_expire(struct members *members, struct members_output *output);
-/* We were not there for so long. */
+/* Extends all suspicion timeouts after a local pause. */
 void suspect_delay(struct members *members, uint64_t gap_us);
 void suspect_health(struct members *members, int change);
 
-/* members_merge.c: believing. */
+/* members_merge.c: merging of received rumours. */
 
 enum merge_from {
     MERGE_NEWS,
-    MERGE_VIEW, /* the message is a view */
-    MERGE_BULK, /* ... of many */
+    MERGE_VIEW, /* from a VIEW message */
+    MERGE_BULK, /* from a large VIEW message */
 };
 void merge_rumour(struct members *members, const struct rumour *rumour, enum merge_from from,
                   struct members_output *output);
 
-/* members_sync.c: comparing. */
+/* members_sync.c: anti-entropy. */
 
 void sync_compare(struct members *members, uint64_t with, uint64_t digest,
                   struct members_output *output);

@@ -1,11 +1,11 @@
-/* cluster/members/members_merge.c -- What is believed of what is said. */
+/* cluster/members/members_merge.c -- Merging of received rumours into the local view. */
 #include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
-/* We are alive in an incarnation above this one, or have left in it. */
+/* Announces this node as alive, or as left, in the incarnation after this one. */
 static void raise_incarnation(struct members *members, uint64_t incarnation)
 {
-    /* Only a liar comes so far; a new boot is the way out. */
+    /* Only a forged rumour reaches this limit. A restart recovers. */
     if (incarnation >= INCARNATION_MAX)
         return;
     const struct life life = {
@@ -29,7 +29,7 @@ static void refute(struct members *members, const struct life *said)
     raise_incarnation(members, said->incarnation);
 }
 
-/* Of the same boot, the larger version is the later one. */
+/* Within one boot, the higher version wins. */
 static void take_hints(struct members *members, uint32_t place, const struct rumour *rumour)
 {
     if (rumour->hints == NULL || place == SELF ||
@@ -54,7 +54,7 @@ static void take_life(struct members *members, uint32_t place, const struct rumo
         suspect_hear(members, place, rumour);
 }
 
-/* Numbers and words that no node of ours sends count as not said. */
+/* Rejects values that no correct node sends. */
 static bool is_sound(const struct rumour *rumour)
 {
     if (rumour->id == 0 || rumour->life.boot == 0 || rumour->life.incarnation > INCARNATION_MAX ||

@@ -1,9 +1,10 @@
-/* cluster/members/members_news.c -- What is told to whom, and how often. */
+/* cluster/members/members_news.c -- Dissemination: selects the updates to gossip, their recipients
+ * and their retransmissions. */
 #include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
-/* Of each rumour so many copies leave a node: enough that everybody has it with certainty for all
- * purposes (each copy reaches a random member), and the digest finds who has not. */
+/* Returns how often a rumour is transmitted. Each copy goes to a random member, so it reaches all
+ * with high probability; anti-entropy covers the rest. */
 static uint8_t copies(const struct members *members)
 {
     uint8_t bits = 0;
@@ -86,7 +87,7 @@ bool news_record(const struct members *members, uint32_t place, struct members_o
     return true;
 }
 
-/* Liveness before hints, the least told first. */
+/* Liveness comes before hints; within each, the least transmitted comes first. */
 static uint32_t urgency(const struct entry *entry)
 {
     return entry->news_left > 0 ? UINT32_C(256) + entry->news_left : entry->hints_left;
@@ -132,7 +133,8 @@ static void drop_told(struct members *members)
     members->pending_count = kept;
 }
 
-/* Writes the picked ones down; they are told `times`. `without` stands there already. */
+/* Appends the picked rumours and counts `times` transmissions of each. The life of `without` is
+ * already in the message. */
 static void add_picks(struct members *members, const struct picks *picks, uint32_t times,
                       uint32_t without, struct members_output *output)
 {
@@ -155,14 +157,13 @@ static void add_picks(struct members *members, const struct picks *picks, uint32
 struct members_bundle news_for(struct members *members, uint64_t to, struct members_output *output)
 {
     const uint32_t first = output->rumour_count;
-    /* The accused hears it with every message, so that it can refute it. */
+    /* Every message to an accused member carries the accusation, so that it can refute it. */
     const uint32_t place = roster_place(members, to);
     uint32_t without = PLACE_NONE;
     if (place != PLACE_NONE && members->entries[place].life.liveness > LIVENESS_ALIVE &&
         add_life(members, place, output))
         without = place;
-    /* Everybody whom we talk to learns our newest hints, so that a lost one does no lasting harm.
-     */
+    /* Every message carries our newest hints, so losing one does no lasting harm. */
     if (members->hints[SELF].version > 0)
         (void)add_hints(members, SELF, output);
     struct picks picks;
@@ -183,7 +184,7 @@ void news_send(struct members_output *output, uint64_t to, const struct gossip *
     output->sends[output->send_count++] = (struct members_send){.to = to, .message = *message};
 }
 
-/* Random members, and those of whom the worst is said for the first time. */
+/* Chooses random members, plus those whose suspicion or failure is gossiped for the first time. */
 static uint32_t choose(struct members *members, const struct picks *picks,
                        uint64_t targets[FANOUT + MESSAGE_NEWS_MAX])
 {

@@ -1,12 +1,12 @@
-/* cluster/members/members_probe.c -- Pings, acks, and those that others ask for. */
+/* cluster/members/members_probe.c -- Direct and indirect probes: pings, acks and nacks. */
 #include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
-/* A helper that waits says so while the requester still does. */
+/* A helper's delay before a nack; short enough that the requester is still waiting. */
 #define NACK_US UINT64_C(70000)
 
-/* A measured offset of two clocks grows uncertain by 2 %, the most that both may be slewed at, and
- * a better or fresher measurement takes its place. */
+/* The error of a measured clock offset grows by 2% of its age, the maximum combined slew rate. A
+ * more accurate or fresher measurement replaces it. */
 #define DRIFT_PARTS  50
 #define CLOCK_AGE_US UINT64_C(30000000)
 
@@ -15,7 +15,7 @@ static struct ping *ping_slot(struct members *members, uint32_t number)
     return &members->pings[number % PINGS_MAX];
 }
 
-/* NULL: that is no ping of ours, or one long past. */
+/* Returns NULL for an unknown or long-expired ping. */
 static struct ping *find_ping(struct members *members, uint32_t number, uint64_t target)
 {
     struct ping *ping = ping_slot(members, number);
@@ -60,7 +60,8 @@ void probe_touch(struct members *members, const struct now *now, uint64_t id,
     send_ping(members, new_ping(members, now, PING_TOUCH, id), output);
 }
 
-/* Those who may be back: they hear what is said of them, and what has changed. */
+/* Pings members that may have recovered, so that they learn their reported state and any
+ * updates. */
 static void touch_troubled(struct members *members, const struct now *now,
                            struct members_output *output)
 {
@@ -102,8 +103,8 @@ static uint32_t ask_helpers(struct members *members, uint64_t target, uint32_t n
 
 void probe_confirm(struct members *members, uint64_t id, struct members_output *output)
 {
-    /* A number that no ping of ours has now: the answers are not waited for. It is the helpers' own
-     * refusals that count. */
+    /* The number matches no ping, so replies are ignored. The aim is that the helpers see the
+     * refusal themselves. */
     (void)ask_helpers(members, id, ++members->ping_number, output);
 }
 
@@ -135,7 +136,7 @@ static void start(struct members *members, const struct now *now, struct members
     send_ping(members, ping, output);
 }
 
-/* No ack came. Helpers that said nothing either speak against us, not against him. */
+/* Handles a probe timeout. Each helper that sent no nack worsens our local health. */
 static void give_up(struct members *members, struct members_output *output)
 {
     struct probe *probe = &members->probe;
@@ -153,7 +154,7 @@ static void answered(struct members *members)
     suspect_health(members, -1);
 }
 
-/* Requesters hear that we wait for the same ack as they do. */
+/* Tells requesters that their indirect probe has had no ack yet. */
 static void send_nacks(struct members *members, const struct now *now,
                        struct members_output *output)
 {
@@ -184,7 +185,7 @@ void probe_tick(struct members *members, const struct now *now, struct members_o
     touch_troubled(members, now, output);
 }
 
-/* What comes in. */
+/* Incoming messages. */
 
 void probe_ping(struct members *members, const struct now *now, uint64_t from,
                 const struct gossip *message, struct members_output *output)
@@ -202,7 +203,7 @@ void probe_ping(struct members *members, const struct now *now, uint64_t from,
     sync_compare(members, from, message->digest, output);
 }
 
-/* Their clock stood at `theirs_us` at some moment between ping and ack. */
+/* Estimates a peer's clock offset. It read `theirs_us` at some time between ping and ack. */
 static void measure(struct entry *entry, const struct now *now, const struct ping *ping,
                     uint64_t theirs_us)
 {

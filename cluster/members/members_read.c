@@ -1,4 +1,4 @@
-/* cluster/members/members_read.c -- The view, for reading. */
+/* cluster/members/members_read.c -- Read-only accessors of the membership view. */
 #include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 

@@ -1,4 +1,5 @@
-/* cluster/members/members_roster.c -- The members, their lives, and the digest of the view. */
+/* cluster/members/members_roster.c -- The member table, liveness transitions and the view
+ * digest. */
 #include <string.h>
 
 #include "cluster/base/bytes.h"
@@ -17,9 +18,9 @@ static bool life_troubled(const struct life *life)
            life->liveness == LIVENESS_UNHEARD;
 }
 
-/* Looking up: places are kept in the order of the ids. */
+/* Lookup, by binary search in `by_id`. */
 
-/* How many ids are below this one. */
+/* Counts the ids below this one. */
 static uint32_t rank_of(const struct members *members, uint64_t id)
 {
     uint32_t low = 0, high = members->count;
@@ -42,7 +43,7 @@ uint32_t roster_place(const struct members *members, uint64_t id)
     return members->entries[place].id == id ? place : PLACE_NONE;
 }
 
-/* Suspicion is left out: it comes and goes, and repairs itself. */
+/* Suspicion is excluded because it is transient and resolves itself. */
 static uint64_t life_hash(uint64_t id, const struct life *life)
 {
     if (life->liveness == LIVENESS_UNHEARD)
@@ -65,9 +66,9 @@ static void count_life(struct members *members, const struct life *life, uint32_
     members->troubled += life_troubled(life) ? step : 0;
 }
 
-/* Coming and going. */
+/* Insertion and removal. */
 
-/* The longest dead member that nobody needs. */
+/* Finds the unlisted member that has been dead longest. */
 static uint32_t find_spare(const struct members *members)
 {
     uint32_t spare = PLACE_NONE;
@@ -96,7 +97,7 @@ static void enter(struct members *members, uint32_t place)
             (members->count - rank) * sizeof members->by_id[0]);
     members->by_id[rank] = (uint16_t)place;
     if (place != SELF) {
-        /* Anywhere in the order of probing, so that a new member has not to wait for a round. */
+        /* Insert at a random position, so that a new member need not wait a full probe round. */
         const uint32_t ring_count = members->count - 1;
         members->ring[ring_count] = (uint16_t)place;
         swap_places(members->ring, rng_below(&members->rng, ring_count + 1), ring_count);
@@ -128,7 +129,7 @@ uint32_t roster_add(struct members *members, uint64_t id, const struct member_de
     return place;
 }
 
-/* Takes `place` out of a list of places, and calls the last member by its new place. */
+/* Removes `place` from a list of indexes, and renumbers `last` to `place`. */
 static uint32_t forget(uint16_t *places, uint32_t count, uint32_t place, uint32_t last)
 {
     uint32_t kept = 0;
@@ -159,9 +160,9 @@ void roster_drop(struct members *members, uint32_t place)
     members->count--;
 }
 
-/* Living. */
+/* Liveness transitions. */
 
-/* What may follow about one and the same incarnation; a larger one may bring anything. */
+/* Transitions allowed within one incarnation. A higher incarnation allows any. */
 static const bool moves[LIVENESS_COUNT][LIVENESS_COUNT] = {
     [LIVENESS_ALIVE] =
         {[LIVENESS_SUSPECT] = true, [LIVENESS_FAILED] = true, [LIVENESS_LEFT] = true},
@@ -176,7 +177,7 @@ static void check_move(const struct life *before, const struct life *after)
     CHECK(!life_same(before, after) || moves[before->liveness][after->liveness]);
 }
 
-/* What was known of an earlier boot says nothing of this one. */
+/* Discards the state that belongs to an earlier boot. */
 static void forget_boot(struct members *members, uint32_t place)
 {
     struct entry *entry = &members->entries[place];
@@ -220,7 +221,7 @@ void roster_live(struct members *members, uint32_t place, const struct life *aft
         tell(output, entry->id, &before, after);
 }
 
-/* Whose turn it is. */
+/* Target selection. */
 
 uint32_t roster_pick(struct members *members, uint32_t wanted, uint64_t without, uint64_t *ids)
 {

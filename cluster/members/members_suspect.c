@@ -1,20 +1,18 @@
-/* cluster/members/members_suspect.c -- From evidence to a verdict.
+/* cluster/members/members_suspect.c -- Suspicion timeouts.
  *
- * How long a suspect has to object (Lifeguard, section IV.B): the first observer's suspicion gives
- * the longest time, each further one who found out by himself shortens it, up to HELPERS of them or
- * as many as there can be:
+ * As in Lifeguard, section IV.B, the first observer's suspicion starts the longest timeout. Each
+ * further independent observer shortens it, up to HELPERS or as many as the cluster has:
  *
- *      longest - (longest - shortest) * log(further + 1) / log(expected + 1)
- */
+ *      longest - (longest - shortest) * log(further + 1) / log(expected + 1) */
 #include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
-/* The shortest suspicion; it takes longer to refute where news take more steps to get around. */
+/* The minimum timeout. It is scaled up in larger clusters, where gossip takes more hops. */
 #define SHORTEST_US   UINT64_C(1000000)
 #define LONGEST_TIMES 6
 
-/* Two pieces of evidence, one of them a refused connection: the accused has so long to object. It
- * is what the accusation needs to get to him, and his answer to come back. */
+/* The timeout after two observations that include a refused connection. It allows for the
+ * accusation to reach the member and for the refutation to return. */
 #define OBJECTION_US UINT64_C(100000)
 
 /* 1000 * log(further + 1) / log(expected + 1), by expected (from 1) and further. */
@@ -32,7 +30,7 @@ static uint64_t shortest_us(const struct members *members)
     return SHORTEST_US * digits;
 }
 
-/* Members that could observe him, besides us. */
+/* Counts the possible observers of a suspect, excluding this node. */
 static uint32_t others(const struct members *members)
 {
     return members->live > 2 ? members->live - 2 : 0;
@@ -59,7 +57,7 @@ static bool is_refused(const struct entry *entry)
     return false;
 }
 
-/* After new evidence. */
+/* Recomputes the deadline after new evidence. */
 static void set_deadline(const struct members *members, struct entry *entry)
 {
     CHECK(entry->life.liveness == LIVENESS_SUSPECT);
@@ -72,7 +70,7 @@ static void set_deadline(const struct members *members, struct entry *entry)
         entry->convict_us = due_us;
 }
 
-/* False: it is known already, or there is no room for what adds nothing. */
+/* Returns false if the accusation is known, or if the list is full and it adds nothing. */
 static bool add_accusation(struct entry *entry, const struct accusation *accusation)
 {
     for (uint32_t i = 0; i < entry->accusation_count; i++) {

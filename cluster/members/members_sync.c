@@ -1,24 +1,24 @@
-/* cluster/members/members_sync.c -- Where views differ, and what is done about it.
+/* cluster/members/members_sync.c -- Anti-entropy: push-pull repair of views that differ.
  *
- *      A                             B
- *      | <--- ping, digest of B ---- |    the digests differ
- *      | ---- pull, digests of A's 64 parts ---> |
- *      | <--- view: B's members in the parts that differ; bits of those parts ----
- *      | ---- view: A's members in them, but for what B has just told -----------> |
+ *      A                                              B
+ *      | <--- ping: B's digest ---------------------- |  the digests differ
+ *      | ---- pull: digests of A's 64 buckets ------> |
+ *      | <--- view: B's members in differing buckets  |  with a bitmap of those buckets
+ *      | ---- view: A's members in those buckets ---> |  except those that B just sent
  *
- * A part is what a hash of the ids makes of them: in a view of a thousand one missing member costs
- * sixteen records, not a thousand. */
+ * Members are assigned to buckets by a hash of their id, so in a view of 1,000 members one missing
+ * member costs about 16 records. */
 #include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
-/* Where many members are, digests differ while news are on their way; nobody asks before our view
- * has been at rest for a while, unless it never is. */
+/* In a large cluster, digests differ while updates are spreading. So a node pulls only after its
+ * view has been stable for REST_US, or RESTLESS_US after its last pull. */
 #define FEW_MEMBERS 16
 #define REST_US     UINT64_C(500000)
 #define RESTLESS_US UINT64_C(2000000)
 #define PULL_US     UINT64_C(100000)
 
-/* Where all parts differ, nothing is left out of the answer. */
+/* If all buckets differ, the reply omits nothing. */
 #define ALL_BUCKETS UINT64_MAX
 
 static bool is_time(const struct members *members)
@@ -41,7 +41,7 @@ void sync_compare(struct members *members, uint64_t with, uint64_t digest,
     news_send(output, with, &message);
 }
 
-/* Our members in these parts, in as many messages as they need. */
+/* Sends the members of these buckets, in as many messages as needed. */
 static void send_view(const struct members *members, uint64_t to, struct gossip view,
                       uint64_t parts, struct members_output *output)
 {
@@ -62,7 +62,7 @@ static void send_view(const struct members *members, uint64_t to, struct gossip 
         news_send(output, to, &view);
         first = output->rumour_count;
     }
-    /* The last one asks, when all has been told. */
+    /* Only the last message requests the peer's members. */
     view.wanted = wanted;
     view.rumours = &output->rumours[first];
     view.rumour_count = output->rumour_count - first;

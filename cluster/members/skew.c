@@ -8,18 +8,18 @@ static bool is_beyond(const struct skew_sample *sample, int64_t bound_us, int si
     return sign > 0 ? sample->offset_us > bound_us : sample->offset_us < -bound_us;
 }
 
-/* Beyond, and no error of measurement explains it. */
+/* Returns true if the sample exceeds the bound by more than its error. */
 static bool is_certain(const struct skew_sample *sample, int64_t bound_us, int sign)
 {
     if (!is_beyond(sample, bound_us, sign))
         return false;
-    /* No sum overflows: the bound takes from what is beyond it. */
+    /* Cannot overflow: the offset is beyond the bound. */
     const uint64_t excess = sign > 0 ? (uint64_t)(sample->offset_us - bound_us)
                                      : (uint64_t)(-(sample->offset_us + bound_us));
     return excess > sample->error_us;
 }
 
-/* So many of the live members, or of a sample that is large enough to stand for them. */
+/* Returns true for a majority of the live members, or of a representative sample. */
 static bool is_majority(const struct skew_view *view, uint32_t members)
 {
     if (members > view->live / 2)
@@ -35,7 +35,7 @@ static bool majority_out(const struct skew_view *view, int sign)
     return is_majority(view, out);
 }
 
-/* Most members are measured, and no majority is to the side of `sign`. */
+/* Returns true if most members are measured and no majority is off in the direction of `sign`. */
 static bool is_quiet(const struct skew_view *view, int sign)
 {
     uint32_t out = 0;
@@ -46,7 +46,7 @@ static bool is_quiet(const struct skew_view *view, int sign)
 
 static enum skew_verdict come_back(struct skew *skew, uint64_t now_us, const struct skew_view *view)
 {
-    /* Where we are ahead, the others are behind us. */
+    /* If we are ahead, the others' offsets are negative. */
     if (!is_quiet(view, skew->verdict == SKEW_AHEAD ? -1 : 1)) {
         skew->quiet = false;
         return skew->verdict;
@@ -85,8 +85,8 @@ uint32_t skew_apart(const struct skew_view *view)
     return apart;
 }
 
-/* The sample with `rank` smaller ones, ties by place. Quadratic, for what is asked once a second,
- * and it leaves the samples in their order. */
+/* Returns the sample of this rank, with ties broken by index. Quadratic, but it runs once a second
+ * and does not reorder the samples. */
 static const struct skew_sample *sample_at(const struct skew_view *view, uint32_t rank)
 {
     for (uint32_t i = 0; i < view->count; i++) {

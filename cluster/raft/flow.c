@@ -9,7 +9,7 @@ static bool has_expired(uint64_t sent_ms, uint64_t now_ms)
     return now_ms >= sent_ms + FLOW_EXPIRY_MS;
 }
 
-/* flow->count: the node has no entry. */
+/* Returns flow->count if the node has no entry. */
 static uint32_t find(const struct flow *flow, uint64_t node)
 {
     uint32_t at = 0;
@@ -37,7 +37,7 @@ uint32_t flow_capacity(const struct flow *flow, uint64_t node, uint64_t now_ms)
     return peer->window_bytes - (uint32_t)bytes;
 }
 
-/* The node's entry, a new one, or the least recently used one. */
+/* Returns the node's entry, a new one, or the least recently used one. */
 static struct flow_peer *choose(struct flow *flow, uint64_t node)
 {
     uint32_t at = find(flow, node);

@@ -46,16 +46,16 @@ struct flow {
     } peers[NODES_MAX];
 };
 
-/* Bytes that may be sent to the node now; 0: none. A batch may exceed them by its last entry. */
+/* Returns the bytes that may be sent to the node now. A batch may exceed that by its last entry. */
 uint32_t flow_capacity(const struct flow *flow, uint64_t node, uint64_t now_ms);
 
 /* Requires flow_capacity() > 0 at batch->sent_ms. */
 void flow_sent(struct flow *flow, uint64_t node, const struct flow_batch *batch);
 
-/* The node has the group's log on disk through this index. */
+/* Records that the node has persisted the group's log through this index. */
 void flow_acked(struct flow *flow, uint64_t node, uint32_t group, uint64_t index, uint64_t now_ms);
 
-/* The group's batches to the node were lost or rejected. */
+/* Records that the group's batches to the node were lost or rejected. */
 void flow_lost(struct flow *flow, uint64_t node, uint32_t group);
 
 #endif

@@ -22,7 +22,7 @@ uint64_t group_replica(const struct group *group)
     return group->config.replica;
 }
 
-/* Nothing of the log is left, in memory and, with this turn's write, on disk. */
+/* Discards the whole log: in memory at once, and on disk with this turn's write. */
 static void forget_log(struct group *group, const struct group_turn *turn)
 {
     if (group->terms.last_index > group->terms.base) {
@@ -62,9 +62,9 @@ static void begin_behind(struct group *group, const struct group_turn *turn,
     tail_restart(&group->tail, base->index + 1);
 }
 
-/* libraft's own way (InstallSnapshot, then RAFT_PERSISTED_SNAPSHOT) wants to hear of the snapshot
- * before it is there, and takes no entries and no office meanwhile. A start from it comes to the
- * same, whoever leads by now; term and vote stay. */
+/* libraft's own protocol (InstallSnapshot, then RAFT_PERSISTED_SNAPSHOT) must be notified before
+ * the snapshot is stored, and neither accepts entries nor leads in the meantime. Restarting libraft
+ * from the snapshot is equivalent, whoever leads by then. Term and vote are preserved. */
 void group_adopt(struct group *group, const struct group_turn *turn, const struct group_base *base)
 {
     CHECK(group_lacks(group, base));

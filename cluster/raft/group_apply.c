@@ -3,7 +3,7 @@
 #include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
-/* What a replica that has no others keeps of applied entries: nobody is sent them. */
+/* Limit of applied entries cached by a sole replica, which has nobody to send them to. */
 #define SOLE_TAIL_BYTES (UINT64_C(64) << 10)
 
 static bool entry_to_apply(const struct group *group, uint64_t index, struct log_entry *ret_entry)
@@ -19,7 +19,7 @@ static bool entry_to_apply(const struct group *group, uint64_t index, struct log
     return true;
 }
 
-/* A snapshot says who replicates the group. Every CHANGE was looked at when it came. */
+/* Tracks the applied configuration, for snapshots. Every CHANGE was validated on arrival. */
 static void note_replicas(struct group *group, const struct log_entry *entry)
 {
     struct replica_set set;
@@ -29,7 +29,7 @@ static void note_replicas(struct group *group, const struct log_entry *entry)
     group->replicas_applied_index = group->applied;
 }
 
-/* Barriers and changes mean nothing to the state machine. */
+/* Barriers and configuration changes are not passed to the state machine. */
 void apply_skip_internal(struct group *group)
 {
     struct log_entry entry;
@@ -61,7 +61,7 @@ bool group_next_committed(struct group *group, const struct group_turn *turn, ui
         *ret_index = group->applied;
         *ret_entry = entry;
     }
-    /* What leaves the tail now stays in memory until the next turn. */
+    /* Evicted entries stay in memory until the next turn, so *ret_entry remains valid. */
     apply_skip_internal(group);
     apply_evict(group);
     lag_watch_own(group);
@@ -71,8 +71,8 @@ bool group_next_committed(struct group *group, const struct group_turn *turn, ui
 
 void apply_evict(struct group *group)
 {
-    /* What the others may still need soon stays with the leader; what waits to be applied stays
-     * where it can, but the bound comes first. Only what is on disk leaves. */
+    /* Only durable entries are evicted. A leader also keeps uncommitted ones, which followers may
+     * need soon. Unapplied entries are kept up to twice the limit. */
     uint64_t through = group->durable_index;
     if (group->role == GROUP_LEADER && group->commit < through)
         through = group->commit;
@@ -126,7 +126,7 @@ void apply_read_log(struct group *group, const struct group_turn *turn)
     effect->read_log.bytes_max = bytes_max;
 }
 
-/* Keeps what is to be applied next. */
+/* Copies the entries that are to be applied next. */
 static void keep(struct group *group, const struct log_part *given)
 {
     const uint64_t next = group->applied + 1;
@@ -154,7 +154,8 @@ static void keep(struct group *group, const struct log_part *given)
     group->kept = (struct log_part){.first = next, .count = count, .entries = entries};
 }
 
-/* What was asked for is on disk and not truncated, so it must be there and be what was written. */
+/* The requested entries are durable and were not truncated, so the result must match what was
+ * written. */
 static bool readable(const struct group *group, const struct log_part *given)
 {
     if (given->count == 0 || given->first != group->read_first ||
@@ -190,7 +191,7 @@ void group_log_read(struct group *group, const struct group_turn *turn, uint64_t
     group->given = (struct log_part){.first = first, .count = count, .entries = entries};
     if (!readable(group, &group->given)) {
         group->given = (struct log_part){0};
-        group_break(group, turn, "the log does not hold what was written");
+        group_break(group, turn, "the entries read from the log differ from those written");
         return;
     }
     keep(group, &group->given);

@@ -1,8 +1,8 @@
-/* cluster/raft/group_base.h -- Where a group's log begins when what is before is in a snapshot:
- * the last entry that the snapshot contains, and who replicated the group by then.
+/* cluster/raft/group_base.h -- Snapshot metadata: the last entry that a snapshot includes, and the
+ * group's configuration at that point.
  *
- * Layout (little-endian): u64 index, u64 term, u64 index of the CHANGE that made the replicas, u32
- * bytes of its payload, the payload (replica_set.h). */
+ * Layout (little-endian): u64 index, u64 term, u64 index of the configuration's CHANGE, u32 size of
+ * its payload, the payload (replica_set.h). */
 #ifndef CAIRN_CLUSTER_RAFT_GROUP_BASE_H
 #define CAIRN_CLUSTER_RAFT_GROUP_BASE_H
 
@@ -22,7 +22,7 @@ struct group_base {
 
 void group_base_put(const struct group_base *base, struct writer *writer);
 
-/* False: malformed, or no base that a group can have. */
+/* Returns false if the input is malformed or out of range. */
 bool group_base_take(struct group_base *base, struct reader *reader);
 
 #endif

@@ -1,7 +1,7 @@
 #include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
-/* A few entries more are not worth a write of their own. */
+/* Minimum number of entries that justifies a separate compaction write. */
 #define WORTH_ENTRIES 256
 
 uint64_t compact_everywhere(const struct group *group)
@@ -20,8 +20,8 @@ uint64_t compact_everywhere(const struct group *group)
     return everywhere;
 }
 
-/* The last entry that may go. Keep the newest entry that every replica has: the AppendEntries that
- * follows it must name its term. No replica is waited for longer than one snapshot. */
+/* Returns the last entry that may be compacted. Keeps the newest entry that every replica has,
+ * because the next AppendEntries needs its term. Waits for a replica for at most one snapshot. */
 static uint64_t last_to_go(const struct group *group, uint64_t index)
 {
     const bool alone = group->replicas.count == 1;
@@ -33,7 +33,7 @@ static uint64_t last_to_go(const struct group *group, uint64_t index)
     return through > group->terms.base ? through : group->terms.base;
 }
 
-/* The reference to the snapshot, and the log through an entry gone, in one write. */
+/* Records the snapshot and compacts the log through `through`, in one write. */
 static void cut_log(struct group *group, const struct group_turn *turn, uint64_t through)
 {
     const struct group_base *base = &group->base;
@@ -48,7 +48,7 @@ static void cut_log(struct group *group, const struct group_turn *turn, uint64_t
     libraft_compact(group, turn, through);
     if (through > group->terms.base)
         terms_drop(&group->terms, through, through == base->index ? base->term : 0);
-    /* What was asked for may not be there any more. */
+    /* The outstanding read may refer to compacted entries. */
     if (group->reading && group->read_first <= through)
         group->read_overtaken = true;
 }
@@ -87,7 +87,7 @@ void compact_strand(struct group *group, uint64_t replica)
     for (uint32_t i = 0; i < REPLICA_SET_MAX; i++) {
         if (group->stranded[i] == replica)
             return;
-        /* Who is no replica any more needs nothing. */
+        /* Reuse the slot of a replica that was removed. */
         if (group->stranded[i] == 0 ||
             replica_set_find(&group->replicas, group->stranded[i]) == NULL)
             free_place = i;

@@ -22,7 +22,7 @@ static uint64_t smaller(uint64_t a, uint64_t b)
 
 static void truncate(struct group *group, const struct group_turn *turn, uint64_t from)
 {
-    /* libraft refuses to replace what is committed. */
+    /* libraft never replaces committed entries. */
     CHECK(from > group->commit);
     struct effect *effect = effects_add(turn->effects, EFFECT_TRUNCATE);
     effect->group = group->config.group;
@@ -84,7 +84,7 @@ void durable_write_entries(struct group *group, const struct group_turn *turn, u
     note_write(group, turn->ticket, group->terms.last_index);
 }
 
-/* What the writes up to this ticket have made durable. */
+/* Advances durable_index over the writes through this ticket. */
 static void collect(struct group *group, uint64_t ticket)
 {
     uint32_t done = 0;
@@ -113,8 +113,8 @@ void group_persisted(struct group *group, const struct group_turn *turn, uint64_
 
 void durable_report(struct group *group, const struct group_turn *turn)
 {
-    /* A candidate has nothing on its way to disk and answers RAFT_SHUTDOWN if told otherwise; it is
-     * leader or follower soon. */
+    /* libraft assumes that a candidate has no pending writes, and would return RAFT_SHUTDOWN. The
+     * report waits until we are leader or follower. */
     if (group->role == GROUP_CANDIDATE || group->durable_index <= libraft_stored(group))
         return;
     libraft_persisted(group, turn, group->durable_index);

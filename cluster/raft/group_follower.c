@@ -1,7 +1,7 @@
-/* A leader's record of each follower, and how far a replica is behind. */
+/* The leader's per-follower progress, and replication lag. */
 #include "cluster/raft/group_internal.h"
 
-/* REPLICA_SET_MAX: there is none. */
+/* Returns REPLICA_SET_MAX if the replica has no record. */
 static uint32_t place_of(const struct group *group, uint64_t replica)
 {
     uint32_t at = 0;
@@ -10,7 +10,7 @@ static uint32_t place_of(const struct group *group, uint64_t replica)
     return at;
 }
 
-/* To lose a record is as harmless as to lose messages. */
+/* May evict another record, which is as harmless as losing messages. */
 struct follower *follower_of(struct group *group, uint64_t replica)
 {
     uint32_t at = place_of(group, replica);
@@ -45,7 +45,7 @@ uint64_t group_heard_ms(const struct group *group, uint64_t replica)
 
 /* --- Lag -------------------------------------------------------------------------------------- */
 
-/* The replica has come to `reached`, and its leader to `goal`. */
+/* The replica is at index `reached`, and its leader at `goal`. */
 static void lag_update(struct lag *lag, uint64_t reached, uint64_t goal, uint64_t now_ms)
 {
     const uint64_t waited_ms = now_ms - lag->target_ms;
@@ -81,8 +81,8 @@ bool group_lags(const struct group *group, uint64_t replica)
 
 void lag_heard_leader(struct group *group, const struct group_message *append)
 {
-    /* A leader that has restarted does not know the commit index yet, but begins with the end of
-     * its log. */
+    /* A restarted leader does not know the commit index yet, but starts sending from the end of its
+     * log. */
     const uint64_t index = append->append.commit > append->append.previous_index
                                ? append->append.commit
                                : append->append.previous_index;

@@ -39,7 +39,7 @@ bool group_enter(struct group *group, const struct group_turn *turn)
     CHECK(effects_capacity(turn->effects, GROUP_EFFECTS_MAX));
     CHECK(turn->ticket > 0);
     CHECK(turn->ticket >= group->turn_ticket);
-    /* Another ticket is another turn: nobody looks at the last one's effects any more. */
+    /* A new ticket means a new turn, so the previous turn's effects are no longer referenced. */
     if (turn->ticket > group->turn_ticket) {
         group->turn_ticket = turn->ticket;
         tail_release(&group->tail);
@@ -88,8 +88,8 @@ static int order_by_number(const void *a, const void *b)
     return (left->number > right->number) - (left->number < right->number);
 }
 
-/* The first entries of a log, which libraft takes to be on disk already. Nothing leaves before they
- * are. */
+/* Writes the initial entries. libraft assumes that they are already durable, so no message is sent
+ * until they are. */
 static void write_founding(struct group *group, const struct group_turn *turn,
                            const struct log_entry *entries, uint32_t count)
 {
@@ -107,7 +107,7 @@ static void write_founding(struct group *group, const struct group_turn *turn,
     }
 }
 
-/* `founding`: the entries that the log begins with; NULL after a restart. */
+/* `founding` holds the initial entries, or is NULL after a restart. */
 static void start(struct group *group, const struct group_turn *turn, struct hard_state hard_state,
                   const struct log_entry *founding, uint32_t founding_count)
 {
@@ -156,7 +156,7 @@ void group_found(struct group *group, const struct group_turn *turn, const struc
         entries[1] = *command;
     for (uint32_t i = 0; i < written; i++)
         CHECK(group_restore(group, &entries[i]) == STATUS_OK);
-    terms_truncate(&group->terms, 1); /* not on disk: they are written like any other */
+    terms_truncate(&group->terms, 1); /* not on disk yet; start() writes them */
     start(group, turn, (struct hard_state){.term = 1}, entries, written);
 }
 
@@ -241,7 +241,7 @@ enum status group_start(struct group *group, const struct group_turn *turn,
         return STATUS_CORRUPT;
     if (group->base.index > 0 && !group_has(group, group->base.index, group->base.term))
         return STATUS_CORRUPT;
-    /* The base itself may be all that is known of the last term. */
+    /* The base may be the only record of the last term. */
     if (hard_state->term < group->base.term)
         return STATUS_CORRUPT;
     start(group, turn, *hard_state, NULL, 0);
@@ -264,8 +264,7 @@ void group_set_passive(struct group *group, bool passive)
     group->passive = passive;
 }
 
-/* How many voters stand between the leader and us, in the order of the configuration, which goes on
- * with the first behind the last. */
+/* Counts the voters between the leader and us in configuration order, wrapping around. */
 static uint32_t voters_before_us(const struct group *group)
 {
     const struct replica_set *set = &group->replicas;
@@ -290,8 +289,8 @@ void group_node_gone(struct group *group, uint64_t now_ms, uint64_t node)
     libraft_end_follower(group, now_ms + (uint64_t)voters_before_us(group) * GROUP_HEARTBEAT_MS);
 }
 
-/* libraft's time-out makes a follower a candidate, and a candidate ask again; it does nothing else
- * for either. */
+/* On a follower or candidate, libraft's timeout only starts an election, so it is safe to
+ * withhold. */
 static bool is_passive(const struct group *group)
 {
     return group->passive && group->role != GROUP_LEADER;
@@ -308,7 +307,7 @@ static uint64_t deadline(const struct group *group)
         return UINT64_MAX;
     const uint64_t due_ms = libraft_deadline(group);
     const uint64_t beat_ms = on_grid(due_ms - GROUP_QUIET_MS, GROUP_HEARTBEAT_MS);
-    /* A beat may leave something to do that is due a little later. */
+    /* A heartbeat can leave work that is due slightly later. */
     if (group->role == GROUP_LEADER && beat_ms > group->beaten_ms)
         return beat_ms;
     return on_grid(due_ms, GROUP_GRID_MS);
@@ -325,7 +324,7 @@ void group_tick(struct group *group, const struct group_turn *turn)
 {
     if (!group_enter(group, turn))
         return;
-    /* Earlier than asked for, libraft would take its followers for unreachable. */
+    /* An early timeout would make libraft consider its followers unreachable. */
     if (group->now_ms >= deadline(group)) {
         group->beaten_ms = group->now_ms;
         libraft_timeout(group, turn);
@@ -387,7 +386,7 @@ static uint64_t known_leader(const struct group *group)
         return 0;
     if (group->role == GROUP_LEADER)
         return group->config.replica;
-    /* A learner never gives its leader up by itself. */
+    /* A learner has no election timeout that would make it forget its leader. */
     if (group->now_ms - group->leader_heard_ms > GROUP_CONTACT_MS)
         return 0;
     return group->leader_term == libraft_term(group) ? group->leader : 0;

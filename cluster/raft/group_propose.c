@@ -45,8 +45,9 @@ enum status group_propose(struct group *group, const struct group_turn *turn, ui
     return status;
 }
 
-/* Without an entry of its own term a leader does not know that no other CHANGE is on its way to be
- * committed; libraft makes such an entry only where something uncommitted was left over. */
+/* Proposes a no-op. Until it commits an entry of its own term, a leader cannot rule out that
+ * another CHANGE may still commit. libraft adds such an entry only if it inherits uncommitted
+ * ones. */
 static enum status barrier(struct group *group, const struct group_turn *turn)
 {
     if (terms_last(&group->terms) == libraft_term(group))
@@ -59,8 +60,8 @@ static enum status barrier(struct group *group, const struct group_turn *turn)
     return status == STATUS_OK ? STATUS_CONFLICT : status;
 }
 
-/* A voter that lacks what is committed would be one that cannot help (section 4.2.1); it would not
- * even know that it is in the group, and refuse its vote. */
+/* A voter that lacks committed entries cannot contribute to a quorum (Ongaro, 2014, section 4.2.1).
+ * It might not even know that it is in the group, and would refuse to vote. */
 static bool new_voters_are_up_to_date(const struct group *group, const struct replica_set *next)
 {
     for (uint32_t i = 0; i < next->count; i++) {
@@ -89,7 +90,7 @@ enum status group_change(struct group *group, const struct group_turn *turn,
         return status;
     if (terms_of(&group->terms, group->commit) != libraft_term(group))
         return barrier(group, turn);
-    /* What was applied last says which numbers were in before. */
+    /* The last change must be applied, since it records which replica numbers were used. */
     if (!new_voters_are_up_to_date(group, &next) ||
         group->replicas_applied_index < libraft_last_change(group))
         return STATUS_CONFLICT;
@@ -116,8 +117,8 @@ enum status group_transfer(struct group *group, const struct group_turn *turn, u
     const struct replica *target = replica_set_find(&group->replicas, replica);
     if (target == NULL || target->role != REPLICA_VOTER || replica == group->config.replica)
         return STATUS_INVALID;
-    /* libraft's follower only takes over with a log as long as the leader's. What is left in it
-     * from an earlier term goes when an entry of this one comes. */
+    /* A libraft follower takes over only if its log is as long as the leader's. An entry of this
+     * term removes any leftover entries of an earlier one. */
     if (terms_last(&group->terms) != libraft_term(group))
         return barrier(group, turn);
     const enum status status = libraft_transfer(group, turn, replica);

@@ -3,10 +3,10 @@
 #include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
-/* libraft's 32 would leave a link idle while small entries are on their way. */
+/* libraft's default of 32 would leave the link idle when entries are small. */
 #define INFLIGHT_MAX GROUP_APPEND_ENTRIES_MAX
 
-/* What libraft's own messages carry (its message.h): results below 2 lack fields that we fill. */
+/* libraft's message versions (its message.h). Results below version 2 lack fields that we set. */
 #define VOTE_VERSION   2
 #define RESULT_VERSION 2
 
@@ -21,7 +21,7 @@ void libraft_open(struct group *group)
     char address[REPLICA_ADDRESS_BYTES];
     replica_address_format(address, group->config.replica, 0);
     CHECK(raft_init(&group->raft, NULL, NULL, group->config.replica, address) == 0);
-    /* It formats every trace line even when nobody reads it. */
+    /* libraft formats every trace line even if nothing reads it. */
     group->raft.tracer = NULL;
     raft_seed(&group->raft, group->config.seed);
     raft_set_election_timeout(&group->raft, GROUP_ELECTION_MS);
@@ -58,8 +58,8 @@ static enum group_role role_of(struct raft *raft)
     }
 }
 
-/* libraft's configuration is the only one; this is a copy in our words. Every CHANGE was decoded by
- * us before libraft saw it, so its addresses are ours. */
+/* Mirrors libraft's configuration, which is authoritative. We validated every CHANGE before libraft
+ * saw it, so the addresses parse. */
 static void copy_configuration(struct group *group)
 {
     const struct raft_configuration *from = &group->raft.configuration;
@@ -77,8 +77,7 @@ static void copy_configuration(struct group *group)
     }
 }
 
-/* --- Messages between libraft's form and ours ----------------------------------------------------
- */
+/* --- Messages between libraft's form and ours ------------------------------------------------- */
 
 static void translate_vote_result(const struct group *group,
                                   const struct raft_request_vote_result *result,
@@ -88,7 +87,7 @@ static void translate_vote_result(const struct group *group,
     message->term = result->term;
     message->vote_result.granted = result->vote_granted;
     message->vote_result.pre_vote = result->pre_vote;
-    /* A refused pre-vote echoes the candidate's term. With a newer one it learns better. */
+    /* libraft echoes the candidate's term in a pre-vote rejection. Send ours if it is newer. */
     if (result->pre_vote && !result->vote_granted && libraft_term(group) > result->term)
         message->term = libraft_term(group);
 }
@@ -186,8 +185,7 @@ static void translate_back(const struct group_message *message, struct raft_mess
     UNREACHABLE();
 }
 
-/* --- One step ------------------------------------------------------------------------------------
- */
+/* --- One step --------------------------------------------------------------------------------- */
 
 static void absorb_messages(struct group *group, const struct raft_update *update)
 {
@@ -195,7 +193,7 @@ static void absorb_messages(struct group *group, const struct raft_update *updat
         const struct raft_message *raft = &update->messages.batch[i];
         uint64_t number, node;
         struct group_message message;
-        /* What it needs is gone, and is not sent from here. */
+        /* The follower needs compacted entries. The caller sends the snapshot. */
         if (raft->type == RAFT_INSTALL_SNAPSHOT)
             compact_strand(group, raft->server_id);
         if (replica_address_parse(raft->server_address, strlen(raft->server_address), &number,
@@ -208,7 +206,7 @@ static void absorb_messages(struct group *group, const struct raft_update *updat
 static bool changes_configuration(const struct group *group, const struct raft_update *update)
 {
     if (update->entries.index <= group->terms.last_index)
-        return true; /* what is truncated may have been a CHANGE */
+        return true; /* the truncation may remove a CHANGE */
     for (unsigned i = 0; i < update->entries.n; i++) {
         if (update->entries.batch[i].type == RAFT_CHANGE)
             return true;
@@ -216,8 +214,8 @@ static bool changes_configuration(const struct group *group, const struct raft_u
     return false;
 }
 
-/* What libraft wants done, in the order in which it must become durable: term and vote, entries;
- * messages last, for they wait for both. */
+/* Processes libraft's update in durability order: term and vote, then entries, then messages, which
+ * wait for both. */
 static void absorb(struct group *group, const struct group_turn *turn,
                    const struct raft_update *update)
 {
@@ -250,13 +248,13 @@ static void absorb(struct group *group, const struct group_turn *turn,
     group->commit = commit;
 }
 
-/* Returns libraft's code. Whatever is not one of its three polite refusals leaves it in a state
- * that nobody defined. */
+/* Returns libraft's result code. Any error other than the three ordinary rejections leaves libraft
+ * in an undefined state. */
 static int step(struct group *group, const struct group_turn *turn, struct raft_event *event)
 {
     struct raft_update update = {0};
     event->time = group->now_ms;
-    event->capacity = UINT16_MAX; /* room on disk is the store's business */
+    event->capacity = UINT16_MAX; /* the store manages disk space */
     const int code = raft_step(&group->raft, event, &update);
     if (code == 0)
         absorb(group, turn, &update);
@@ -265,7 +263,7 @@ static int step(struct group *group, const struct group_turn *turn, struct raft_
     return code;
 }
 
-/* A step, and the confirmation of a CHANGE that it has committed. */
+/* Steps libraft, then confirms a CHANGE that the step has committed. */
 static int step_and_confirm(struct group *group, const struct group_turn *turn,
                             struct raft_event *event)
 {
@@ -276,7 +274,7 @@ static int step_and_confirm(struct group *group, const struct group_turn *turn,
     return code;
 }
 
-/* libraft takes it over. */
+/* libraft takes ownership of the result. */
 static void make_configuration(const struct replica_set *set, struct raft_configuration *made)
 {
     raft_configuration_init(made);
@@ -359,7 +357,7 @@ void libraft_confirm_change(struct group *group, const struct group_turn *turn)
         .type = RAFT_CONFIGURATION,
         .configuration.index = libraft_open_change(group),
     };
-    /* libraft takes the copy over and frees it. */
+    /* libraft takes ownership of the copy. */
     struct raft_configuration *copy = &event.configuration.conf;
     raft_configuration_init(copy);
     for (unsigned i = 0; i < group->raft.configuration.n; i++) {
@@ -389,12 +387,14 @@ void libraft_receive(struct group *group, const struct group_turn *turn,
     step_message(group, turn, &raft, message->from, node);
 }
 
-/* A candidate asks only those that are voters in its configuration, which may be newer than ours:
- * where it is, a sole voter that died while it made us a voter needs our vote to lead again. Who
- * counts the votes keeps Raft safe, not who gives them (Ongaro, 2014, section 4.1). libraft refuses
- * as a learner. It also refuses for ever while it has a leader, whom only the time-outs of a voter
- * make it give up: those of a learner, or of a passive replica, never do, and those of a voter end
- * long after others have said that it is dead. */
+/* A candidate asks only the voters of its own configuration, which may be newer than ours. For
+ * example, a sole voter that crashed while promoting us needs our vote to lead again. Safety
+ * depends on whose votes are counted, not on who grants them (Ongaro, 2014, section 4.1), but
+ * libraft refuses to vote as a learner.
+ *
+ * libraft also refuses while it has a leader, which it forgets only on an election timeout.
+ * Learners and passive replicas never time out, and a voter does so long after the failure detector
+ * has reported the leader dead. */
 void libraft_vote(struct group *group, const struct group_turn *turn,
                   const struct group_message *message, uint64_t node)
 {
@@ -415,10 +415,10 @@ void libraft_vote(struct group *group, const struct group_turn *turn,
     const int role = own->role;
     own->role = RAFT_VOTER;
     libraft_receive(group, turn, &asked, node);
-    own->role = role; /* a vote changes no configuration */
+    own->role = role; /* a vote never changes the configuration */
 }
 
-/* libraft frees the block, unless it hands it back with the update. */
+/* libraft frees the block unless it returns it in the update. */
 static struct raft_entry *copy_entries(const struct group_turn *turn,
                                        const struct group_message *message)
 {
@@ -459,7 +459,7 @@ void libraft_append(struct group *group, const struct group_turn *turn,
     if (message->append.count > 0) {
         raft.append_entries.entries = copy_entries(turn, message);
         if (raft.append_entries.entries == NULL)
-            return; /* as if it had been lost */
+            return; /* treat the message as lost */
     }
     step_message(group, turn, &raft, message->from, node);
 }

@@ -1,24 +1,24 @@
 #include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
-/* Every message is judged in full before libraft sees it: its assertions are compiled out, and a
- * broken contract corrupts in silence. */
+/* Every message is fully validated before libraft sees it. libraft's assertions are compiled out,
+ * so invalid input would corrupt it silently. */
 
 static bool number_ok(uint64_t number)
 {
     return number < RAFT_NUMBER_LIMIT;
 }
 
-/* An index and the term of its entry: both 0 before the first one. */
+/* Validates an index and its entry's term. Both are 0 before the first entry. */
 static bool place_ok(uint64_t index, uint64_t term, uint64_t message_term)
 {
     return number_ok(index) && term <= message_term && (index == 0) == (term == 0);
 }
 
-/* The node that an answer goes to; 0: the sender may not say this.
+/* Returns the node to reply to, or 0 if this sender may not send this message.
  *
- * Votes and entries are taken from strangers as well, for our configuration may be older than
- * theirs (Ongaro, 2014, section 4.1): a replica that joins has none at all. */
+ * Votes and entries are also accepted from unknown replicas, because our configuration may be older
+ * than theirs (Ongaro, 2014, section 4.1). A joining replica has none at all. */
 static uint64_t sender_node(const struct group *group, const struct group_message *message)
 {
     const struct replica *sender = replica_set_find(&group->replicas, message->from);
@@ -55,7 +55,7 @@ static bool append_ok(const struct group_message *message)
     if (count > GROUP_APPEND_ENTRIES_MAX || !number_ok(previous + count) ||
         (count > 0 && message->append.entries == NULL))
         return false;
-    /* Every log begins with the configuration that founded the group. */
+    /* Every log starts with the group's initial configuration. */
     if (previous == 0 && count > 0 && message->append.entries[0].type != ENTRY_CHANGE)
         return false;
     uint64_t term = message->append.previous_term, bytes = 0;
@@ -106,11 +106,11 @@ static bool message_ok(const struct group *group, const struct group_message *me
     return false;
 }
 
-/* Nothing is wrong with these but that their time is over; libraft would still act on them.
+/* Returns true for a valid but stale message, on which libraft would still act.
  *
- * It reads a vote result as a candidate's whatever it is. A follower cannot reject what it has
- * acknowledged: libraft would set it back to before that, and never send it an entry again. A
- * passive replica does not want to lead any more. */
+ * libraft processes a vote result as a candidate, whatever its role. A rejection of an acknowledged
+ * index would make it rewind that follower and never send it another entry. A passive replica must
+ * not become leader. */
 static bool is_late(const struct group *group, const struct group_message *message)
 {
     const uint64_t term = libraft_term(group);
@@ -130,8 +130,8 @@ static bool is_late(const struct group *group, const struct group_message *messa
     }
 }
 
-/* Tells a leader of an older term that it is over. It must read as a rejection even if that leader
- * leads again, in our term, when it arrives; an index of 0 would be a success. */
+/* Rejects an AppendEntries of an older term. The reply must read as a rejection even if its
+ * recipient leads again, in our term, when it arrives; a rejected index of 0 would mean success. */
 static void answer_old_leader(struct group *group, const struct group_message *append,
                               uint64_t node)
 {
@@ -149,8 +149,7 @@ static void answer_old_leader(struct group *group, const struct group_message *a
     send_hold(group, &answer, node);
 }
 
-/* A new CHANGE that fits to our log says that the one before it, which we know as open, was
- * committed by the leader that made this one. */
+/* A new CHANGE that matches our log proves that its leader had committed the previous one. */
 static void confirm_earlier_change(struct group *group, const struct group_turn *turn,
                                    const struct group_message *part)
 {
@@ -171,7 +170,8 @@ static uint32_t entries_before_change(const struct log_entry *entries, uint32_t 
     return i < count ? i : count;
 }
 
-/* Steps entries [at, ...) up to the next CHANGE. Returns how many; 0: the rest makes no sense. */
+/* Steps libraft with the entries from `at` up to the next CHANGE. Returns their count, or 0 if the
+ * rest should be dropped. */
 static uint32_t step_part(struct group *group, const struct group_turn *turn,
                           const struct group_message *whole, uint32_t at, uint64_t node)
 {
@@ -204,8 +204,8 @@ static uint64_t append_bytes(const struct group_message *message)
     return bytes;
 }
 
-/* Entries behind the base are gone, or their terms are: they were committed, so they are the
- * leader's as well. */
+/* Skips entries at or below the base, which are compacted or whose terms are unknown. They were
+ * committed, so they match the leader's. */
 static void pass_over_base(const struct group *group, struct group_message *append)
 {
     const uint64_t base = group->base.index;
@@ -230,7 +230,7 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
         answer_old_leader(group, message, node);
         return true;
     }
-    /* A term has one leader. */
+    /* A term has at most one leader. */
     if (message->term == term && group->role == GROUP_LEADER)
         return false;
     if (message->term == group->leader_term && message->from != group->leader)
@@ -243,7 +243,8 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
     group->leader_gone = false;
     group->everywhere = message->append.everywhere;
 
-    /* Too much waits for the disk: it counts as lost, the leader's sign of life does not. */
+    /* If too much is waiting for the disk, drop the entries and treat the message as a
+     * heartbeat. */
     struct group_message taken = *message;
     pass_over_base(group, &taken);
     if (!durable_has_capacity(group, append_bytes(&taken), taken.append.count))
@@ -270,7 +271,7 @@ void group_receive(struct group *group, const struct group_turn *turn,
         follower_of(group, message->from)->heard_ms = group->now_ms;
         if (message->term == libraft_term(group) && !is_late(group, message))
             send_answered(group, message, node);
-        /* One that has nothing agrees with whatever follows nothing. */
+        /* An empty replica accepts anything after index 0, which proves nothing. */
         if (message->append_result.rejected == 0 && message->append_result.last_index > 0)
             compact_reach(group, message->from);
     }

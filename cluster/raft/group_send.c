@@ -3,10 +3,10 @@
 #include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
-/* What an entry costs on the link besides its payload, roughly. */
+/* Approximate wire overhead per entry. */
 #define ENTRY_OVERHEAD_BYTES 16
 
-/* Of a follower's slow start; a run begins with as many. */
+/* Slow-start credits per acknowledgement, and at the start of a run. */
 #define CREDITS_PER_ACK 2
 
 uint64_t send_own_node(const struct group *group)
@@ -15,14 +15,14 @@ uint64_t send_own_node(const struct group *group)
     return own != NULL ? own->node : 0;
 }
 
-/* See "What is durable" in group.h. */
+/* See "Durability" in group.h. */
 static bool waits_for_own_disk(const struct group *group, const struct group_message *message)
 {
     return message->type != GROUP_APPEND || replica_set_voters(&group->replicas) == 1 ||
            libraft_open_change(group) > group->durable_index;
 }
 
-/* A follower that does not answer gets heartbeats only: the entries follow when it is back. */
+/* An unresponsive follower gets only heartbeats until it replies again. */
 static bool is_away(const struct group *group, const struct follower *follower)
 {
     const uint64_t last_ms =
@@ -46,12 +46,12 @@ void send_hold(struct group *group, const struct group_message *message, uint64_
     outbox_add(&group->outbox, &held);
 }
 
-/* A leader's or candidate's message says nothing true once its term or role is gone. */
+/* A leader's or candidate's message is obsolete once its term or role has changed. */
 static bool expired(const struct group *group, const struct group_message *message)
 {
     switch (message->type) {
     case GROUP_APPEND:
-        /* What it was to carry may be gone since, because everybody has it. */
+        /* Its entries may have been compacted since, because every replica has them. */
         if (message->append.count > 0 && message->append.previous_index < group->terms.base)
             return true;
         return group->role != GROUP_LEADER || message->term != libraft_term(group);
@@ -82,7 +82,7 @@ static void emit(struct group *group, const struct group_turn *turn,
     effect->send.message = message;
 }
 
-/* From the tail, or from what was just read back. */
+/* Gets an entry from the tail or from the current log read. */
 static bool entry_to_send(const struct group *group, const struct group_turn *turn, uint64_t index,
                           struct log_entry *ret_entry)
 {
@@ -99,8 +99,8 @@ static bool entry_to_send(const struct group *group, const struct group_turn *tu
     return true;
 }
 
-/* As many of the message's next entries as are at hand and fit into one message. The last one may
- * exceed `room`. */
+/* Collects as many of the message's entries as are in memory and fit in one message. The last one
+ * may exceed `capacity`. */
 static uint32_t gather(const struct group *group, const struct group_turn *turn,
                        const struct group_message *message, uint32_t capacity,
                        struct log_entry *list, uint32_t *ret_cost)
@@ -128,7 +128,7 @@ static bool is_running(const struct group *group, const struct follower *followe
     return follower->running && !expired(group, &follower->next.message);
 }
 
-/* The last entry that libraft has asked to send. */
+/* Returns the last index that libraft has asked to send. */
 static uint64_t run_end(const struct follower *follower)
 {
     return follower->next.message.append.previous_index + follower->next.message.append.count;
@@ -141,9 +141,9 @@ static void end_run(struct group *group, struct follower *follower)
     follower->running = false;
 }
 
-/* An AppendEntries that begins within the run extends it, and what it repeats is not sent again:
- * the heartbeat in its place names the last entry sent, so the follower rejects that if it lacks
- * something. Any other one begins a new run. */
+/* An AppendEntries that starts within the run extends it, and repeated entries are not resent. The
+ * heartbeat sent in their place names the last entry sent, so a follower with a gap rejects it. Any
+ * other AppendEntries starts a new run. */
 static struct follower *take_append(struct group *group, const struct held_message *held)
 {
     struct follower *follower = follower_of(group, held->message.to);
@@ -175,7 +175,7 @@ void send_answered(struct group *group, const struct group_message *result, uint
     const uint64_t last = result->append_result.last_index;
     if (rejected > 0) {
         follower->recovering = true;
-        if (rejected <= sent) /* else it is of an earlier run */
+        if (rejected <= sent) /* otherwise it belongs to an earlier run */
             end_run(group, follower);
         return;
     }
@@ -188,7 +188,7 @@ void send_answered(struct group *group, const struct group_message *result, uint
     flow_acked(group->config.flow, node, group->config.group, last, group->now_ms);
     if (!follower->running || last <= sent)
         return;
-    /* An earlier run has brought it more. */
+    /* An earlier run delivered more entries; skip them. */
     next->append.count = run_end(follower) > last ? (uint32_t)(run_end(follower) - last) : 0;
     next->append.previous_index = last;
     next->append.previous_term = terms_of(&group->terms, last);
@@ -196,14 +196,14 @@ void send_answered(struct group *group, const struct group_message *result, uint
         end_run(group, follower);
 }
 
-/* A new leader may not know yet what is committed. */
+/* A new leader may not know the commit index yet. */
 static bool is_backlog(const struct group *group, const struct follower *follower)
 {
     const uint64_t index = follower->next.message.append.previous_index + 1;
     return index <= group->commit || index <= group->elected_index;
 }
 
-/* Bytes of the run that may be sent now. */
+/* Returns the bytes of the run that may be sent now. */
 static uint32_t allowance(const struct group *group, const struct follower *follower)
 {
     if (follower->next.message.append.count == 0 || is_away(group, follower) ||
@@ -214,7 +214,7 @@ static uint32_t allowance(const struct group *group, const struct follower *foll
                : UINT32_MAX;
 }
 
-/* One message with entries of the run. False: they must be read from the log first. */
+/* Sends one batch of the run. Returns false if the entries must first be read from the log. */
 static bool send_batch(struct group *group, const struct group_turn *turn,
                        struct follower *follower, uint32_t capacity)
 {
@@ -242,14 +242,14 @@ static bool send_batch(struct group *group, const struct group_turn *turn,
     return true;
 }
 
-/* One place is kept for READ_LOG. */
+/* One effect is reserved for READ_LOG. */
 static bool has_capacity(const struct group *group, const struct group_turn *turn)
 {
     return group_capacity(group, turn, 2);
 }
 
-/* Sends what the run allows, else the heartbeat that is due. False: no room in this call's
- * effects. */
+/* Sends what flow control allows, or else a heartbeat if one is due. Returns false if this call's
+ * effects are full. */
 static bool send_run(struct group *group, const struct group_turn *turn, struct follower *follower)
 {
     if (!is_running(group, follower)) {
@@ -271,7 +271,8 @@ static bool send_run(struct group *group, const struct group_turn *turn, struct 
     return true;
 }
 
-/* Messages that wait for the disk no longer. False: no room in this call's effects. */
+/* Sends the held messages whose writes are durable. Returns false if this call's effects are
+ * full. */
 static bool send_outbox(struct group *group, const struct group_turn *turn)
 {
     uint32_t i = 0;

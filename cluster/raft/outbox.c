@@ -17,7 +17,7 @@ void outbox_fini(struct outbox *outbox)
     outbox_init(outbox);
 }
 
-/* The oldest AppendEntries, else the oldest message; of one peer, or of all where `to` is 0. */
+/* Picks the oldest AppendEntries, or else the oldest message, to peer `to` (0: any peer). */
 static uint32_t victim(const struct outbox *outbox, uint64_t to)
 {
     uint32_t oldest = outbox->count;

@@ -1,8 +1,8 @@
-/* cluster/raft/outbox.h -- Messages of a group that wait for the disk.
+/* cluster/raft/outbox.h -- Outbox: a group's messages that are held until a write is durable.
  *
- * Bounded for each peer and in all: one too many throws out the oldest AppendEntries, for Raft a
- * loss like any other. An AppendEntries waits without its entries: previous_index and count say
- * which, and they are filled in when it leaves. */
+ * It is bounded per peer and in total. On overflow the oldest AppendEntries is dropped, which Raft
+ * tolerates like any lost message. An AppendEntries is held without its entries; previous_index and
+ * count identify them, and they are attached when it is sent. */
 #ifndef CAIRN_CLUSTER_RAFT_OUTBOX_H
 #define CAIRN_CLUSTER_RAFT_OUTBOX_H
 
@@ -15,20 +15,20 @@
 
 struct held_message {
     struct group_message message;
-    uint64_t node;         /* where it goes */
-    uint64_t after_ticket; /* leaves when this ticket is durable */
+    uint64_t node;         /* destination */
+    uint64_t after_ticket; /* sent once this ticket is durable */
 };
 
 struct outbox {
     struct held_message *list; /* oldest first */
     uint32_t count, capacity;
-    uint64_t overflowed; /* messages thrown out so far */
+    uint64_t overflowed; /* messages dropped so far */
 };
 
 void outbox_init(struct outbox *outbox);
 void outbox_fini(struct outbox *outbox);
 
-/* Aborts when there is no memory. */
+/* Aborts if out of memory. */
 void outbox_add(struct outbox *outbox, const struct held_message *held);
 void outbox_remove(struct outbox *outbox, uint32_t place);
 void outbox_clear(struct outbox *outbox);

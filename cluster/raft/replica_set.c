@@ -77,7 +77,7 @@ bool replica_set_sole_voter(const struct replica_set *set, uint64_t number)
     return replica != NULL && replica->role == REPLICA_VOTER && replica_set_voters(set) == 1;
 }
 
-/* Copies what stays, with its new role, and counts what differs. */
+/* Copies the remaining replicas with their new roles, and counts the differences. */
 static uint32_t keep_present(const struct replica_set *present, const struct replica_set *wanted,
                              struct replica_set *next)
 {
@@ -90,7 +90,7 @@ static uint32_t keep_present(const struct replica_set *present, const struct rep
             continue;
         }
         if (then->node != now->node || then->role < now->role)
-            differences += 2; /* a replica does not move, and a voter stays one */
+            differences += 2; /* invalid: a change of node, or a demotion */
         else if (then->role != now->role)
             differences++;
         next->list[next->count++] = *then;
@@ -113,7 +113,8 @@ enum status replica_set_change(const struct replica_set *present, const struct r
     if (differences != 1)
         return STATUS_INVALID;
 
-    /* A sole voter needs nobody to elect itself, so a group that had more never becomes one. */
+    /* A sole voter elects itself without asking anyone, so a larger group must never shrink to
+     * one. */
     const uint32_t voters = replica_set_voters(&made);
     if (voters == 0 || (voters == 1 && replica_set_voters(present) > 1))
         return STATUS_INVALID;
@@ -236,7 +237,7 @@ enum status replica_address_parse(const char *text, size_t length, uint64_t *ret
     if (!parse_decimal(text, number_length, &number) ||
         !parse_hex(at + 1, length - number_length - 1, &node))
         return STATUS_INVALID;
-    /* Zeros in front would make two texts of one number. */
+    /* Leading zeros would give one number two encodings. */
     if (text[0] == '0' || node == 0)
         return STATUS_INVALID;
     *ret_number = number;

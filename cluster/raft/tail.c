@@ -84,7 +84,7 @@ uint64_t tail_bytes_after(const struct tail *tail, uint64_t index)
     return tail_bytes(tail) - (upto - tail->gone_bytes);
 }
 
-/* The entry at one end has left; its neighbour there says whether the block is still in use. */
+/* Releases the block of an entry removed from either end, unless its neighbour shares it. */
 static void bury_unless_shared(struct tail *tail, void *block, uint32_t neighbour)
 {
     if (tail->count == 0 || slot_at(tail, neighbour)->block != block)

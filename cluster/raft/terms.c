@@ -79,7 +79,7 @@ uint64_t terms_of(const struct terms *terms, uint64_t index)
         return 0;
     if (index == terms->base)
         return terms->base_term;
-    /* The last run that begins at or before the index. */
+    /* Find the last run that starts at or before the index. */
     uint32_t low = 0, high = terms->count - 1;
     while (low < high) {
         const uint32_t middle = high - (high - low) / 2;

@@ -1,8 +1,7 @@
-/* cluster/raft/terms.h -- The term of every entry of a log: one run for each term.
+/* cluster/raft/terms.h -- Term index: the term of every entry of a log, run-length encoded.
  *
- * Terms never fall along a log and most entries share one, so a log of millions of entries takes a
- * few dozen bytes. Indexes begin at 1; terms are above 0. The log's first entries may be gone: it
- * begins behind `base`. */
+ * Terms never decrease and rarely change, so millions of entries take a few dozen bytes. Indexes
+ * and terms start at 1. After compaction the log starts after `base`. */
 #ifndef CAIRN_CLUSTER_RAFT_TERMS_H
 #define CAIRN_CLUSTER_RAFT_TERMS_H
 
@@ -16,29 +15,29 @@ struct term_run {
 struct terms {
     struct term_run *runs;
     uint32_t count, capacity;
-    uint64_t base, base_term; /* the last entry that is gone; its term, 0 where it is not known */
-    uint64_t last_index;      /* the base where there are no entries */
+    uint64_t base, base_term; /* last compacted entry, and its term (0: unknown) */
+    uint64_t last_index;      /* equals `base` if there are no entries */
 };
 
 void terms_init(struct terms *terms);
 void terms_fini(struct terms *terms);
 
-/* An empty log behind `base`. */
+/* Resets to an empty log that starts after `base`. */
 void terms_begin(struct terms *terms, uint64_t base, uint64_t base_term);
 
-/* The entries up to `base`, which is in the log, are gone. */
+/* Drops the entries through `base`, which must be in the log. */
 void terms_drop(struct terms *terms, uint64_t base, uint64_t base_term);
 
-/* The next entry's term, not below the last one's. Aborts when there is no memory. */
+/* Appends an entry, whose term must not be below the last. Aborts if out of memory. */
 void terms_append(struct terms *terms, uint64_t term);
 
-/* Forgets `from`, above the base, and all after it. */
+/* Drops the entries from `from` on, which must be above the base. */
 void terms_truncate(struct terms *terms, uint64_t from);
 
-/* 0: no such entry. */
+/* Returns 0 if there is no such entry. */
 uint64_t terms_of(const struct terms *terms, uint64_t index);
 
-/* Of the last entry, or the base; 0: there is none, or it is not known. */
+/* Returns the term of the last entry or of the base, or 0 if there is none or it is unknown. */
 uint64_t terms_last(const struct terms *terms);
 
 #endif

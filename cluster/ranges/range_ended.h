@@ -1,8 +1,9 @@
-/* cluster/ranges/range_ended.h -- Hunts that were deleted, until nothing is left of them.
+/* cluster/ranges/range_ended.h -- Deleted hunts, from their final version until their data is
+ * purged.
  *
- * From the epoch of its last version on nobody judges a hunt any more, in any range. What was
- * claimed before that is settled as ever, for all ranges must come to the same winners; when the
- * range has settled all epochs before, it forgets the hunt: its players, finds and boards. */
+ * From the epoch of its final version on, no range judges the hunt's actions. Earlier claims are
+ * settled as usual, because all ranges must compute the same winners. Once the range has settled
+ * all earlier epochs, it purges the hunt's players, finds and boards. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_ENDED_H
 #define CAIRN_CLUSTER_RANGES_RANGE_ENDED_H
 
@@ -13,34 +14,33 @@
 #include "cluster/base/bytes.h"
 #include "cluster/hunt/engine.h"
 
-/* What is left of an engine that was written anew: results of this turn may still name treasures of
- * it, and a snapshot that is being taken reads its lists. */
+/* An engine that a purge has replaced. This turn's results may still point to its treasures, and a
+ * snapshot in progress reads its lists. */
 struct retired {
     struct retired *next;
     struct engine *engine;
-    uint32_t closes; /* of epochs since then */
+    uint32_t closes; /* epoch closes since its replacement */
 };
 
-/* A retired engine is freed after so many closed epochs; no result waits that long. */
+/* A retired engine is freed after this many epoch closes. No result is held that long. */
 #define RANGE_ENDED_CLOSES_MAX 16
 
 struct range_ended {
-    uint64_t from[HUNTS_MAX]; /* epochs; 0: it has not ended */
+    uint64_t from[HUNTS_MAX]; /* epoch of the deletion; 0: not deleted */
     struct retired *retired;
 };
 
 void range_ended_fini(struct range_ended *ended);
 
-/* All epochs before `settled_next` are settled. Forgets what has ended before, and puts another
- * engine in the place of this one. False: no memory. */
+/* Call when all epochs before `settled_next` are settled. Purges the hunts that ended by then,
+ * replacing *engine. Returns false if out of memory. */
 bool range_ended_settled(struct range_ended *ended, uint64_t settled_next, struct engine **engine,
                          bool snapshot_open, uint64_t *ret_gone);
 
-/* An epoch is closed, or a snapshot is finished. */
+/* Call when an epoch closes or a snapshot finishes. */
 void range_ended_closed(struct range_ended *ended, bool snapshot_open);
 
-/* As it stands in snapshots from rules 3 on: u64 a bit for each hunt that has ended, then of those
- * u64 from. */
+/* Snapshot encoding, from rules 3 on: u64 bitmap of the deleted hunts, then u64 `from` for each. */
 #define RANGE_ENDED_BYTES (8 + HUNTS_MAX * 8)
 void range_ended_put(const struct range_ended *ended, struct writer *writer);
 bool range_ended_take(struct range_ended *ended, struct reader *reader);

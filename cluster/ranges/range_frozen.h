@@ -1,9 +1,9 @@
-/* cluster/ranges/range_frozen.h -- What a range has to say of hunts whose boards are frozen.
+/* cluster/ranges/range_frozen.h -- Retained summaries of a range's frozen hunts.
  *
- * Everybody goes on seeing the last board that closed before, for hours maybe, while boards are
- * kept for some minutes. So of each such hunt the summary that covers its last epoch stays in the
- * range's state until a version freezes it at another time, or not at all. It follows from the log
- * alone. */
+ * While a hunt is frozen, possibly for hours, the public sees the last board that closed before,
+ * but boards are normally kept only for minutes. So the summary that covers that epoch stays in the
+ * range's state until a version changes or removes the freeze. This state depends only on the
+ * log. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_FROZEN_H
 #define CAIRN_CLUSTER_RANGES_RANGE_FROZEN_H
 
@@ -16,32 +16,33 @@
 struct range_frozen {
     struct {
         bool frozen;
-        uint64_t last;           /* epoch */
-        struct summary *summary; /* NULL: it is not closed yet, or was not kept any more */
+        uint64_t last;           /* last epoch before the freeze */
+        struct summary *summary; /* NULL: not closed yet, or already discarded */
     } hunts[HUNTS_MAX];
-    uint64_t expected; /* while it is restored: a bit for each hunt whose summary comes */
+    uint64_t expected; /* during a restore: bitmap of hunts whose summary is still to be read */
 };
 
 void range_frozen_fini(struct range_frozen *frozen);
 
-/* A version judges now that freezes the hunt after this epoch, which may have been long ago. */
+/* Call on activating a version that freezes the hunt after epoch `last`, which may be long past. */
 void range_frozen_from(struct range_frozen *frozen, uint16_t hunt, uint64_t last,
                        const struct range_kept *kept);
-/* One that does not. */
+/* Call on activating a version that does not freeze the hunt. */
 void range_frozen_drop(struct range_frozen *frozen, uint16_t hunt);
 
-/* The range has closed a run of epochs. */
+/* Call when the range has closed a run of epochs. */
 void range_frozen_closed(struct range_frozen *frozen, struct summary *summary);
 
-/* NULL: no hunt was frozen after this epoch. */
+/* Returns the retained summary that covers the epoch, or NULL. */
 const struct summary *range_frozen_find(const struct range_frozen *frozen, uint64_t epoch);
 
-/* As it stands in snapshots from rules 3 on: u64 a bit for each hunt that is frozen, u64 for those
- * whose summary is here, then of the former u64 last; the summaries follow by rising hunt. */
+/* Snapshot encoding, from rules 3 on: u64 bitmap of the frozen hunts, u64 bitmap of those with a
+ * summary, then u64 `last` for each frozen hunt. The summaries follow in hunt order. */
 #define RANGE_FROZEN_BYTES (8 + 8 + HUNTS_MAX * 8)
 void range_frozen_put(const struct range_frozen *frozen, struct writer *writer);
 bool range_frozen_take(struct range_frozen *frozen, struct reader *reader);
-/* STATUS_CORRUPT: it is none of these. Takes the reference over where it is OK. */
+/* Takes over the reference on success. Returns STATUS_CORRUPT if the summary is not the expected
+ * one. */
 MUST_USE enum status range_frozen_restore(struct range_frozen *frozen, uint32_t range,
                                           struct summary *summary);
 bool range_frozen_whole(const struct range_frozen *frozen);

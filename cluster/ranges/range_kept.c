@@ -47,7 +47,8 @@ static void remove_at(struct range_kept *kept, uint32_t at)
     memmove(&kept->list[at], &kept->list[at + 1], (kept->count - at) * sizeof(struct summary *));
 }
 
-/* The ledger of `from` for the run up to `through`. NULL: no memory. */
+/* Builds a summary with only the ledger of `from`, extending to the end of `through`. Returns NULL
+ * if out of memory. */
 static struct summary *without_boards(const struct summary *from, const struct summary *through)
 {
     struct ledger *ledger;
@@ -74,7 +75,7 @@ static enum status replace(struct range_kept *kept, uint32_t at, struct summary 
     return STATUS_OK;
 }
 
-/* What is whole and should not be any more is the last of the older ones. */
+/* Strips the boards from the summary that has just left the newest BOARDS_KEPT, or drops it. */
 static enum status age(struct range_kept *kept)
 {
     const uint32_t whole = range_kept_whole(kept);

@@ -1,11 +1,9 @@
-/* cluster/ranges/range_kept.h -- The summaries that belong to a range's state: those that boards of
- * the newest BOARDS_KEPT closes need, and the ledgers of older epochs until all ranges have settled
- * them.
+/* cluster/ranges/range_kept.h -- Summaries retained in a range's state: the newest BOARDS_KEPT in
+ * full, and older ledgers until all ranges have settled them.
  *
- * Of an older summary only the ledger is kept, as a summary without hunts; neighbours whose ledgers
- * are empty become one. So a range that cannot be settled for days, because another one is silent,
- * grows by what was claimed and not by the epochs. What is kept follows from the log alone. One
- * thread. */
+ * An older summary is reduced to its ledger (a summary without hunts), and adjacent ones with empty
+ * ledgers are coalesced. So if another range blocks settlement for days, memory grows with the
+ * claims, not with the epochs. This state depends only on the log. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_KEPT_H
 #define CAIRN_CLUSTER_RANGES_RANGE_KEPT_H
 
@@ -15,26 +13,27 @@
 #include "cluster/epochs/summary.h"
 
 struct range_kept {
-    struct summary **list; /* by rising epoch; the newest BOARDS_KEPT are whole */
+    struct summary **list; /* sorted by epoch; the newest BOARDS_KEPT have boards */
     uint32_t count, capacity;
-    uint64_t all_settled_next; /* every range has settled what is before */
-    size_t unsettled_bytes;    /* memory of the ledgers from that epoch on, once decoded */
+    uint64_t all_settled_next; /* first epoch not settled by all ranges */
+    size_t unsettled_bytes;    /* decoded size of the ledgers from that epoch on */
 };
 
-/* A zeroed one is empty. */
+/* A zeroed struct is empty. */
 void range_kept_fini(struct range_kept *kept);
 
-/* The range has closed a run: takes a reference of its own. STATUS_NO_MEMORY. */
+/* Adds the summary of a newly closed run, taking a reference. Can return STATUS_NO_MEMORY. */
 MUST_USE enum status range_kept_add(struct range_kept *kept, struct summary *summary);
 
-/* All ranges have settled the epochs before `next`; a lower one than before changes nothing. */
+/* Records that all ranges have settled the epochs before `next`. Ignores a lower value than
+ * before. */
 void range_kept_settled(struct range_kept *kept, uint64_t next);
 
-/* Where the whole ones begin. */
+/* Returns the index of the first summary that has boards. */
 uint32_t range_kept_whole(const struct range_kept *kept);
 
-/* One that was written, read in the order in which they were. STATUS_CORRUPT: not of this range, or
- * it does not follow the others; STATUS_NO_MEMORY. Takes the reference over where it is OK. */
+/* Adds the next summary from a snapshot, and takes over the reference on success. Returns
+ * STATUS_CORRUPT if it is another range's or out of order, or STATUS_NO_MEMORY. */
 MUST_USE enum status range_kept_restore(struct range_kept *kept, uint32_t range,
                                         struct summary *summary);
 

@@ -2,7 +2,7 @@
 
 #include "cluster/base/check.h"
 
-/* The engine's lists and how far they have been read. */
+/* The engine's lists, each with a read position. */
 struct range_ledger_lists {
     const struct engine_claim *claims;
     uint32_t claim_count, claim_at;
@@ -36,7 +36,7 @@ static void read_engine(const struct engine *engine, uint64_t epoch, struct aren
     }
 }
 
-/* The claims of one treasure, which stand next to each other. */
+/* Consumes one treasure's claims, which are adjacent. */
 static struct ledger_treasure take_treasure(struct range_ledger_lists *lists, struct arena *arena)
 {
     const struct engine_claim *first = &lists->claims[lists->claim_at];
@@ -100,7 +100,7 @@ static void take_returns(struct range_ledger_lists *lists, struct arena *arena,
     hunt->returns = returns;
 }
 
-/* The lowest hunt that is not read yet; HUNTS_MAX: none is left. */
+/* Returns the lowest unread hunt, or HUNTS_MAX. */
 static uint16_t next_hunt(const struct range_ledger_lists *lists)
 {
     uint16_t hunt = HUNTS_MAX;

@@ -1,5 +1,5 @@
-/* cluster/ranges/range_ledger.h -- What a range leaves to be settled of the epoch that it closes.
- */
+/* cluster/ranges/range_ledger.h -- Construction of a range's ledger for the epoch that it is
+ * closing. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_LEDGER_H
 #define CAIRN_CLUSTER_RANGES_RANGE_LEDGER_H
 
@@ -9,7 +9,7 @@
 #include "cluster/epochs/ledger.h"
 #include "cluster/hunt/engine.h"
 
-/* The ledger of `epoch`, which is still open; its lists live in the arena. */
+/* Builds the ledger of `epoch`, which must still be open. Its lists are allocated in the arena. */
 void range_ledger(const struct engine *engine, uint64_t epoch, struct arena *arena,
                   struct ledger *ret_ledger);
 

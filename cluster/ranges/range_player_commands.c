@@ -13,7 +13,7 @@ static enum status name_player(struct engine *engine, const struct record *recor
     return engine_name_player(engine, record->hunt, &record->player, &name, hlc);
 }
 
-/* The other id lies in the same range, so that whoever looks for it finds him there. */
+/* The replacement id must hash to the same range, so that lookups find the player. */
 static enum status erase_player(struct engine *engine, const struct record *record, uint32_t rules,
                                 uint32_t ranges)
 {

@@ -9,7 +9,7 @@ bool range_recover_version(const struct range_state *state, uint16_t hunt,
                            struct range_version *ret_version)
 {
     CHECK(hunt < HUNTS_MAX);
-    /* Those to come stand in the order in which they were learned. */
+    /* Pending versions are in the order in which they were learned. */
     for (uint32_t i = state->coming_count; i-- > 0;) {
         const struct coming *coming = &state->coming[i];
         if (coming->hunt != hunt || coming->promise != PROMISE_NONE)

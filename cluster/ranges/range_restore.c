@@ -10,10 +10,10 @@
 struct range_restore {
     uint32_t range;
     uint64_t index_secret;
-    struct range_state *state; /* NULL before the head */
+    struct range_state *state; /* NULL until the head is read */
     struct snapshot_head head;
     struct engine_restore engine;
-    uint32_t hunts, judging, coming, parts, summaries; /* that the head names */
+    uint32_t hunts, judging, coming, parts, summaries; /* counts from the head */
     uint32_t hunts_seen, judging_seen;
 };
 
@@ -56,7 +56,8 @@ static void take_state(struct range_state *state, struct reader *reader)
         state->learned[i] = take_u32(reader);
 }
 
-/* Epochs go up from the first, those that are settled are closed, and one can still be opened. */
+/* Checks that no epoch precedes the first, settled epochs are closed, and another epoch can still
+ * open. */
 static bool epochs_fit(const struct range_restore *restore)
 {
     const struct range_state *state = restore->state;
@@ -108,7 +109,7 @@ static enum status restore_hunt(struct range_restore *restore, const struct snap
     return engine_restore_hunt(&restore->engine, &reader);
 }
 
-/* Takes the definition over where it is OK. */
+/* Takes ownership of the definition on success. */
 static enum status restore_judging(struct range_restore *restore, const struct coming *version)
 {
     struct range_state *state = restore->state;
@@ -166,7 +167,7 @@ static enum status restore_definition(struct range_restore *restore,
     return status;
 }
 
-/* A run that is whole has taken effect and is gone. */
+/* A snapshot holds only an incomplete settlement; a complete one would have been applied. */
 static enum status restore_part(struct range_restore *restore, const struct snapshot_item *item)
 {
     struct range_state *state = restore->state;
@@ -209,7 +210,7 @@ static enum status restore_block(struct range_restore *restore, const struct sna
                                 &reader);
 }
 
-/* The summaries end where the open epoch begins; there is none before the first close. */
+/* The summaries must end just before the open epoch. There are none before the first close. */
 static bool is_complete(const struct range_restore *restore)
 {
     const struct range_state *state = restore->state;

@@ -1,9 +1,9 @@
-/* cluster/ranges/range_snapshot_internal.h -- What writing and reading a range's snapshot share.
- * Only for those two files. */
+/* cluster/ranges/range_snapshot_internal.h -- Declarations shared by range_snapshot.c and
+ * range_restore.c. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_SNAPSHOT_INTERNAL_H
 #define CAIRN_CLUSTER_RANGES_RANGE_SNAPSHOT_INTERNAL_H
 
-/* Numbers are stored. */
+/* These values are stored on disk. */
 enum definition_role {
     DEFINITION_JUDGES = 1,
     DEFINITION_COMES = 2,

@@ -11,7 +11,7 @@
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/ranges/range_summary.h"
 
-/* Where the record that is applied stands, and memory until the end of the turn. */
+/* The log position of the record being applied, and the turn's arena. */
 struct range_position {
     uint64_t index, term;
     struct arena *arena;
@@ -52,7 +52,7 @@ struct range_state *range_state_new(const struct settings *settings, uint32_t ra
     state->open_epoch = settings->first_epoch;
     state->settle_next = settings->first_epoch;
     settling_init(&state->settling);
-    /* The last stamp before the first epoch, so that the first action may have its first. */
+    /* Start just before the first epoch, so that an action can take its first stamp. */
     const uint64_t start = epoch_start(settings->first_epoch, settings->epoch_ms);
     state->last_hlc = start > 0 ? start - 1 : 0;
     return state;
@@ -92,7 +92,7 @@ static void drop_coming(struct range_state *state, uint32_t at)
             (state->coming_count - at) * sizeof state->coming[0]);
 }
 
-/* Its last version is one that judges nothing. */
+/* A deleted hunt's final version is a tombstone, and judges nothing. */
 static void end_hunt(struct range_state *state, const struct coming *last)
 {
     engine_end(state->engine, last->hunt);
@@ -104,7 +104,7 @@ static void end_hunt(struct range_state *state, const struct coming *last)
     state->ended.from[last->hunt] = last->active_from;
 }
 
-/* Versions whose epoch has come start judging, in the order in which they were learned. */
+/* Activates the versions whose epoch has opened, in the order in which they were learned. */
 static enum status activate_due(struct range_state *state)
 {
     uint32_t at = 0;
@@ -136,16 +136,16 @@ static enum status activate_due(struct range_state *state)
     return STATUS_OK;
 }
 
-/* Every entry that counts moves the range's clock, whatever it carries. */
+/* Every effective entry advances the range's clock, whatever its stamp. */
 static void move_hlc(struct range_state *state, uint64_t stamp)
 {
     const uint64_t next = hlc_add(state->last_hlc, 1);
     state->last_hlc = stamp > next ? stamp : next;
 }
 
-/* How far a run that begins with the open epoch may go towards `epoch`: no further than the same
- * versions judge, though nothing is judged in it but at its beginning. What its summary says of how
- * ties are broken must hold in each of its epochs, for other ranges end their runs elsewhere. */
+/* Returns the end of the run from the open epoch towards `epoch`. A run stops before a version
+ * becomes active, although only its first epoch has actions: other ranges end their runs elsewhere,
+ * so the summary's tie rule must hold for every epoch that it covers. */
 static uint64_t run_end(const struct range_state *state, uint64_t epoch)
 {
     uint64_t end = epoch;
@@ -191,7 +191,7 @@ static enum status close_through(struct range_state *state, uint64_t epoch, stru
 {
     CHECK(epoch >= state->open_epoch);
     CHECK(applied->summary_count == 0);
-    /* Each run but the last one ends where a version becomes active. */
+    /* Every run but the last ends at a version's activation. */
     const size_t runs_max = state->coming_count + 1;
     applied->summaries = arena_take(arena, runs_max * sizeof(struct summary *));
     enum status status = STATUS_OK;
@@ -214,8 +214,8 @@ uint64_t range_state_stamp(const struct range_state *state, uint64_t stamp, uint
     return base;
 }
 
-/* The actions of a record; 0: they do not decode, or there are more than fit. Before rules 4 no
- * program knew codes. */
+/* Decodes a record's actions and returns their count, or 0 if they are malformed. Codes are invalid
+ * below LEVEL_CODES, where older programs cannot decode them. */
 static uint32_t decode_actions(const struct record *record, uint32_t rules, struct action *actions)
 {
     struct reader reader;
@@ -242,7 +242,7 @@ static void judge_all(struct range_state *state, struct moment moment, const str
                       struct range_applied *applied)
 {
     const uint32_t n = applied->count;
-    moment.paused = state->pauses.paused; /* now that the epochs before are closed */
+    moment.paused = state->pauses.paused; /* read after closing the earlier epochs */
     engine_judge_all(state->engine, actions, n, &moment, applied->results);
     for (uint32_t i = 0; i < n; i++)
         fold_result(state, &applied->results[i]);
@@ -257,8 +257,8 @@ static void void_results(struct range_applied *applied, const struct action *act
             result_refused(&actions[i].player, actions[i].seq, OUTCOME_UNAVAILABLE);
 }
 
-/* When and where n things that a record decides stand in the log. False: nowhere, and the record is
- * void. */
+/* Assigns stamps and a log position to a record's n decisions. Returns false if there are no valid
+ * stamps, in which case the record is ignored. */
 static bool find_moment(const struct range_state *state, const struct range_position *place,
                         const struct record *record, uint32_t n, struct moment *ret_moment)
 {
@@ -272,13 +272,12 @@ static bool find_moment(const struct range_state *state, const struct range_posi
     };
     const uint64_t promise = range_state_promise(state);
     const bool past_promise = promise != PROMISE_NONE && ret_moment->epoch > promise;
-    /* At the end of all stamps there is none left for each of them; only a broken leader goes
-     * there. */
+    /* The stamps are exhausted. Only a faulty leader gets this far. */
     const bool too_late = hlc <= state->last_hlc || hlc > UINT64_MAX - (n - 1);
     return !past_promise && !too_late;
 }
 
-/* Closes what is before the moment's epoch. */
+/* Closes all epochs before the moment's. */
 static enum status open_epoch_of(struct range_state *state, const struct moment *moment,
                                  struct arena *arena, struct range_applied *applied)
 {
@@ -313,7 +312,7 @@ static enum status apply_actions(struct range_state *state, const struct range_p
     return status;
 }
 
-/* It takes one stamp, as an action does, and counts from the board of its epoch on. */
+/* Like an action, a player command takes one stamp and shows on boards from its epoch on. */
 static enum status apply_player_command(struct range_state *state,
                                         const struct range_position *place,
                                         const struct record *record, struct range_applied *applied)
@@ -360,7 +359,7 @@ static enum status apply_close(struct range_state *state, const struct range_pos
 {
     const uint64_t promise = range_state_promise(state);
     const bool opens_too_far = promise != PROMISE_NONE && record->epoch >= promise;
-    /* An epoch beyond the clock's end would leave no epoch to open. */
+    /* Closing the clock's last epoch would leave none to open. */
     const bool too_late = epoch_start(hlc_add(record->epoch, 1), state->epoch_ms) == UINT64_MAX;
     if (record->epoch < state->open_epoch || opens_too_far || too_late) {
         applied->ignored = true;
@@ -372,8 +371,8 @@ static enum status apply_close(struct range_state *state, const struct range_pos
     return status;
 }
 
-/* No epoch after this opens before the version is resolved: the present one, or the next where less
- * than a quarter of the present one remains, so that the answer need not hurry. */
+/* Returns the last epoch that may open before the version is resolved: the current one, or the next
+ * if less than a quarter of the current one remains, to leave time for RESOLVE. */
 static uint64_t promise_at(const struct range_state *state, uint64_t stamp)
 {
     const uint64_t latest = stamp > state->last_hlc ? stamp : state->last_hlc;
@@ -409,7 +408,7 @@ static enum status apply_learn(struct range_state *state, const struct record *r
         return status == STATUS_NO_MEMORY ? status : STATUS_OK;
     }
     state->learned[record->hunt] = record->version;
-    state->ended.from[record->hunt] = 0; /* after a recovery it may be there again */
+    state->ended.from[record->hunt] = 0; /* a recovery can bring the hunt back */
     state->coming[state->coming_count++] = (struct coming){
         .hunt = record->hunt,
         .version = record->version,
@@ -419,7 +418,7 @@ static enum status apply_learn(struct range_state *state, const struct record *r
     return STATUS_OK;
 }
 
-/* The version ends a pause by which its times move; false: no memory. */
+/* Shifts the times of a version that ends a pause. Returns false if out of memory. */
 static bool move_times(struct range_state *state, struct coming *coming)
 {
     const uint64_t start = epoch_start(coming->active_from, state->epoch_ms);
@@ -478,7 +477,7 @@ static enum status settle_whole(struct range_state *state, const struct moment *
         return STATUS_OK;
     }
     state->settle_next = settlement.through + 1;
-    /* Nobody else has settled what is not settled here, whatever a leader wrote. */
+    /* An epoch unsettled here cannot be settled by all ranges, whatever the leader wrote. */
     const uint64_t next = applied->all_settled_next < state->settle_next ? applied->all_settled_next
                                                                          : state->settle_next;
     range_kept_settled(&state->kept, next);
@@ -490,7 +489,7 @@ static enum status settle_whole(struct range_state *state, const struct moment *
     return STATUS_OK;
 }
 
-/* How many claims the part decides: none, unless it is the last of its run. */
+/* Counts the claims that the part decides. Only the last part of a run decides any. */
 static uint32_t decides(const struct range_state *state, const struct settle_part *part)
 {
     if (state->rules < 3 || part->part != part->parts || part->through >= state->open_epoch)
@@ -510,7 +509,7 @@ uint32_t range_state_stamps(const struct range_state *state, const struct record
     return stamps > 0 ? stamps : 1;
 }
 
-/* Takes effect with the last part of a run. Epochs that are still open here cannot be settled. */
+/* A settlement takes effect with its last part. Epochs that are still open cannot be settled. */
 static enum status apply_settle(struct range_state *state, const struct range_position *place,
                                 const struct record *record, struct range_applied *applied)
 {
@@ -578,7 +577,7 @@ static enum status apply_record(struct range_state *state, const struct range_po
     }
 }
 
-/* The others move it themselves, to where they end. */
+/* The other kinds of record advance the clock themselves. */
 static bool moves_clock_here(enum record_kind kind)
 {
     return kind == RECORD_LEARN || kind == RECORD_RESOLVE || kind == RECORD_BARRIER ||
@@ -691,7 +690,7 @@ struct summary *const *range_state_kept(const struct range_state *state, uint32_
     return state->kept.list;
 }
 
-/* Claims of the open epoch are in no ledger yet, and those of closed epochs are in both counts. */
+/* The open epoch's claims are in no ledger yet, and those of closed epochs are in both counts. */
 size_t range_state_backlog_bytes(const struct range_state *state)
 {
     const size_t pending = engine_pending(state->engine) * sizeof(struct ledger_claim);

@@ -1,20 +1,21 @@
-/* cluster/ranges/range_state.h -- The state machine of one range: its hunts, its clock, its epochs.
+/* cluster/ranges/range_state.h -- The replicated state machine of a range: its hunts, clock and
+ * epochs.
  *
- * It is a pure function of its log: apply the same records in the same order and the results, the
- * summaries and the digest are the same on every replica. It decides
- * - the stamp of each action: hlc = base + i, base = max(the record's stamp, last + 1), moved to
- * the start of the later epoch where base and base + n - 1 lie in different ones;
- * - from rules 3 on the same for what is settled and what is done by hand: a record that decides n
- *   things takes n stamps, so each has one of its own;
- * - when an epoch closes: by the first record stamped in a later one, or by CLOSE. Nothing is ever
- *   added to a closed epoch. One close covers a run of epochs that the same versions judge: a
- *   record that goes past the epoch in which a version becomes active closes a run up to it, and
- *   another from there. So runs may differ from range to range, but what they say of how ties are
- *   broken in an epoch does not;
- * - by which rules: the highest version that a record of this log has had (values/record.h);
- * - which version of a hunt judges: LEARN makes one known and promises that no epoch after
- *   `promise` opens before RESOLVE; a record that would open one is void.
- * One thread. */
+ * It is deterministic: the same records in the same order produce the same results, summaries and
+ * digest on every replica. It decides:
+ * - Each action's stamp: hlc = base + i, where base = max(the record's stamp, last + 1). If base
+ *   and base + n - 1 are in different epochs, base moves to the start of the later one.
+ * - From rules 3 on, the stamps of settlement results and manual changes, in the same way: a record
+ *   with n decisions takes n stamps.
+ * - When an epoch closes: on CLOSE, or on the first record stamped in a later epoch. A closed epoch
+ *   never changes. One close covers a run of epochs with the same active versions, so a record that
+ *   passes a version's activation closes one run before it and another from it. Runs may differ
+ *   between ranges, but each epoch's tie rule does not.
+ * - Which rules apply: the highest of any record in this log so far (values/record.h).
+ * - Which version of a hunt is active. LEARN introduces a version and promises that no epoch after
+ *   `promise` opens before RESOLVE; a record that would open one is ignored.
+ *
+ * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_STATE_H
 #define CAIRN_CLUSTER_RANGES_RANGE_STATE_H
 
@@ -35,43 +36,43 @@
 
 struct range_state;
 
-/* The secret is this process's own (engine_config). NULL: no memory. */
+/* `index_secret` is local to this process (engine_config). Returns NULL if out of memory. */
 struct range_state *range_state_new(const struct settings *settings, uint32_t range,
                                     uint64_t index_secret);
 void range_state_free(struct range_state *state);
 
 struct range_applied {
     enum record_kind kind;
-    bool ignored;           /* void: not a record, or past a promise */
-    struct result *results; /* ACTIONS: one each, in the arena; void ones are `unavailable` */
+    bool ignored;           /* had no effect, e.g. malformed or past a promise */
+    struct result *results; /* ACTIONS: one each, in the arena; `unavailable` if ignored */
     uint32_t count;
-    struct player_command_result done; /* what is done to a player */
-    struct summary **summaries; /* of the runs of epochs that this record closed, oldest first; the
-                                 * list is in the arena, the references are the caller's */
+    struct player_command_result done; /* result of a player command */
+    struct summary **summaries; /* runs that this record closed, oldest first; the list is in the
+                                   arena, and the caller owns the references */
     uint32_t summary_count;
-    uint64_t all_settled_next; /* SETTLE, whole: all ranges have settled what is before; else 0 */
-    const struct engine_corrected *corrected; /* BAN, ADJUST, VOID; in the arena; void ones: NULL */
+    uint64_t all_settled_next; /* last part of a SETTLE: first epoch not settled by all; else 0 */
+    const struct engine_corrected *corrected; /* BAN, ADJUST, VOID; in the arena; NULL if ignored */
 };
 
-/* Applies the record at `index`. STATUS_NO_MEMORY: the state must not be used any more. */
+/* Applies the record at `index`. After STATUS_NO_MEMORY the state is unusable. */
 MUST_USE enum status range_state_apply(struct range_state *state, uint64_t index,
                                        const struct log_entry *entry, struct arena *arena,
                                        struct range_applied *ret_applied);
 
-/* For checks: by which rules the next record is judged, unless it raises them. */
+/* Returns the rules for the next record, unless that raises them. For checks. */
 uint32_t range_state_rules(const struct range_state *state);
 
 uint64_t range_state_open_epoch(const struct range_state *state);
 
-/* The first epoch that is not settled in this range. */
+/* Returns the first epoch that this range has not settled. */
 uint64_t range_state_settle_next(const struct range_state *state);
 uint64_t range_state_last_hlc(const struct range_state *state);
 
-/* The last epoch that may open now; PROMISE_NONE: any. */
+/* Returns the last epoch that may open, or PROMISE_NONE for no limit. */
 uint64_t range_state_promise(const struct range_state *state);
 
-/* The version at place `at` (from 0) among those learned and not resolved. False: there are no
- * more. */
+/* A version that is learned but not resolved. range_state_unresolved() gets number `at` (from 0),
+ * or returns false past the end. */
 struct range_learned {
     uint16_t hunt;
     uint32_t version;
@@ -80,36 +81,38 @@ struct range_learned {
 bool range_state_unresolved(const struct range_state *state, uint32_t at,
                             struct range_learned *ret_learned);
 
-/* The newest version of a hunt that was learned; 0: none. */
+/* Returns the hunt's newest learned version, or 0. */
 uint32_t range_state_learned(const struct range_state *state, uint16_t hunt);
 
-/* The id of the hunt that has this number here; NULL: none has, or its deletion is resolved. */
+/* Returns the id of the hunt with this number, or NULL if there is none or its deletion is
+ * resolved. */
 const struct name *range_state_hunt_id(const struct range_state *state, uint16_t hunt);
-/* The number was in use, and no version will judge under it unless a new one is learned. */
+/* Returns true if the number was used, and has no active or pending hunt. */
 bool range_state_hunt_ended(const struct range_state *state, uint16_t hunt);
 
-/* The number of the newest pause of a hunt that this range has taken; 0: none. */
+/* Returns the number of the hunt's newest pause applied by this range, or 0. */
 uint32_t range_state_pause(const struct range_state *state, uint16_t hunt);
-/* A bit for each hunt that is paused here. */
+/* Returns a bitmap of the paused hunts. */
 uint64_t range_state_paused(const struct range_state *state);
 
-/* The summaries that belong to the state (range_kept.h), by rising epoch; from *ret_whole on they
- * have their boards, before that their ledgers only. */
+/* Returns the retained summaries (range_kept.h), sorted by epoch. Those before index *ret_whole
+ * have only ledgers; the rest also have boards. */
 struct summary *const *range_state_kept(const struct range_state *state, uint32_t *ret_count,
                                         uint32_t *ret_whole);
 
-/* The memory that the range's unsettled reactions and limited claims take as ledgers. */
+/* Returns the memory that unsettled reactions and limited claims take as ledgers. */
 size_t range_state_backlog_bytes(const struct range_state *state);
 
-/* All ranges have settled the epochs before this one, as this range's log says. */
+/* Returns the first epoch not settled by all ranges, according to this range's log. */
 uint64_t range_state_all_settled_next(const struct range_state *state);
 
-/* The summary that covers an epoch at whose end a hunt was frozen; NULL: it was not then. */
+/* Returns the summary retained for a hunt that was frozen at the end of this epoch, or NULL. */
 const struct summary *range_state_frozen(const struct range_state *state, uint64_t epoch);
 
 struct engine *range_state_engine(struct range_state *state);
 
-/* Chained over every applied record's outcome: cheap, and equal at equal (range, index). */
+/* Returns a cheap hash chain over the outcomes of all applied records. Replicas at the same index
+ * have the same digest. */
 uint64_t range_state_digest(const struct range_state *state);
 
 #endif

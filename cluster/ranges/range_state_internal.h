@@ -1,11 +1,10 @@
-/* cluster/ranges/range_state_internal.h -- What a range's state consists of. Only for its own
- * files.
+/* cluster/ranges/range_state_internal.h -- Private definition of a range's state.
  *
- *   range_state.c     applying records
- *   range_snapshot.c  the state as a snapshot
- *   range_restore.c   and back
- *   range_backup.c    the state at the end of an epoch
- */
+ *   range_state.c     applies records
+ *   range_snapshot.c  writes snapshots
+ *   range_restore.c   reads snapshots
+ *   range_backup.c    queries for backups
+ *   range_recover.c   changes for recovery */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_STATE_INTERNAL_H
 #define CAIRN_CLUSTER_RANGES_RANGE_STATE_INTERNAL_H
 
@@ -17,15 +16,14 @@
 #include "cluster/ranges/range_state.h"
 #include "cluster/ranges/settling.h"
 
-/* Versions that are known and not yet judging. One of a hunt may be undecided while another waits
- * for its epoch. */
+/* Limit of pending versions. A hunt can have one unresolved and another waiting for its epoch. */
 #define COMING_MAX (2 * HUNTS_MAX)
 
-/* A version on its way: undecided, or waiting for its epoch to open. */
+/* A pending version: unresolved, or waiting for its epoch to open. */
 struct coming {
     uint16_t hunt;
     uint32_t version;
-    uint64_t promise;     /* no epoch after it opens while undecided; PROMISE_NONE once resolved */
+    uint64_t promise;     /* last epoch that may open while unresolved; then PROMISE_NONE */
     uint64_t active_from; /* once resolved */
     struct definition *definition;
 };
@@ -33,12 +31,12 @@ struct coming {
 struct range_state {
     uint32_t range, ranges;
     uint32_t epoch_ms;
-    uint32_t rules; /* the highest version that the log has had */
+    uint32_t rules; /* highest of any record so far */
     uint64_t last_hlc;
     uint64_t open_epoch;
     uint64_t digest;
     struct engine *engine;
-    uint64_t settle_next; /* the first epoch that is not settled here */
+    uint64_t settle_next; /* first epoch that this range has not settled */
     struct settling settling;
     struct range_kept kept;
     struct range_pauses pauses;
@@ -48,13 +46,13 @@ struct range_state {
     struct coming coming[COMING_MAX];
     uint32_t learned[HUNTS_MAX];
     struct definition *judging[HUNTS_MAX];
-    struct graveyard graveyard; /* of definitions; open while a snapshot is being taken */
+    struct graveyard graveyard; /* defers freeing definitions during a snapshot */
 };
 
-/* The stamp of the first of n actions, in a record with this one. */
+/* Returns the stamp of the first of n actions in a record stamped `stamp`. */
 uint64_t range_state_stamp(const struct range_state *state, uint64_t stamp, uint32_t n);
 
-/* How many stamps the record takes: one for each thing that it decides, and at least one. */
+/* Returns the number of stamps that the record takes: one per decision, and at least one. */
 uint32_t range_state_stamps(const struct range_state *state, const struct record *record);
 
 #endif

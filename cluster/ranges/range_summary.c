@@ -3,7 +3,8 @@
 #include "cluster/base/bounds.h"
 #include "cluster/ranges/range_ledger.h"
 
-/* By the version that judges; before the first one there are no ties, as nobody plays. */
+/* Returns the active version's tie rule. Before the first version nobody plays, so any rule will
+ * do. */
 static enum ties ties_now(const struct engine *engine, uint16_t hunt)
 {
     uint32_t version;

@@ -1,4 +1,5 @@
-/* cluster/ranges/range_summary.h -- What a range says of a run of epochs when it closes them. */
+/* cluster/ranges/range_summary.h -- Construction of a range's summary when it closes a run of
+ * epochs. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_SUMMARY_H
 #define CAIRN_CLUSTER_RANGES_RANGE_SUMMARY_H
 
@@ -10,13 +11,13 @@
 
 struct range_run {
     uint32_t range;
-    uint64_t from, through; /* epochs, both included; `from` is still open, with all that is in it,
-                             * and the versions that are active judge each of them */
+    uint64_t from,
+        through; /* inclusive; `from` is still open, and the active versions apply to all */
     uint64_t last_hlc;
 };
 
-/* The summary of all hunts that the range has learned, with one reference, the caller's. The arena
- * is for what is needed meanwhile. NULL: no memory. */
+/* Builds the summary of all the range's hunts, with one reference owned by the caller. The arena is
+ * for scratch space. Returns NULL if out of memory. */
 struct summary *range_summary(struct engine *engine, const struct range_run *run,
                               struct arena *arena);
 

@@ -1,9 +1,9 @@
-/* cluster/ranges/settling.h -- The SETTLE records of one range's log, put together.
+/* cluster/ranges/settling.h -- Reassembly of a settlement from the SETTLE records in a range's log.
  *
- * A settlement is logged in parts and takes effect as a whole with the last one. Part 1 must begin
- * where the range has settled to, and drops an unfinished run; any other part must be the next of
- * that run, in the same term. All else is ignored: two leaders may both log the same settlement,
- * and a leader that lost its term may leave half of one behind. */
+ * A settlement is logged in parts, and takes effect atomically with the last. Part 1 must start at
+ * the range's first unsettled epoch, and discards any unfinished run. Any other part must be the
+ * next of that run, in the same term. Everything else is ignored: two leaders may log the same
+ * settlement, and a deposed leader may leave one incomplete. */
 #ifndef CAIRN_CLUSTER_RANGES_SETTLING_H
 #define CAIRN_CLUSTER_RANGES_SETTLING_H
 
@@ -24,16 +24,16 @@ struct settling {
 void settling_init(struct settling *settling);
 void settling_fini(struct settling *settling);
 
-/* Takes a part over; `next` is the first epoch that the range has not settled. True: the run is
- * whole now (settling_whole); false: more is to come, or the part was ignored, as *ret_ignored
- * says. STATUS_NO_MEMORY aside, which must end the replica. */
+/* Takes ownership of a part, and sets *ret_ignored if it does not fit. `next` is the range's first
+ * unsettled epoch. Check settling_whole() afterwards. STATUS_NO_MEMORY is fatal to the replica. */
 MUST_USE enum status settling_take(struct settling *settling, struct settle_part *part,
                                    uint64_t term, uint64_t next, bool *ret_ignored);
 
-/* All parts are there. */
+/* Returns true if all parts have arrived. */
 bool settling_whole(const struct settling *settling);
 
-/* What a whole run says to the engine; its lists live in the arena. The run is forgotten. */
+/* Converts a complete run into the engine's input, with its lists in the arena, and discards the
+ * run. */
 void settling_finish(struct settling *settling, struct arena *arena,
                      struct engine_settlement *ret_settlement, uint64_t *ret_all_settled_next);
 

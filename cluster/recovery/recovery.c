@@ -11,7 +11,7 @@
 #include "cluster/system/system_recover.h"
 #include "cluster/system/system_snapshot.h"
 
-/* Kept between records. */
+/* Arena memory retained between records. */
 #define ARENA_KEPT ((size_t)1 << 20)
 
 struct recovery *recovery_new(const struct recovery_config *config)
@@ -50,7 +50,7 @@ static uint32_t group_at(uint32_t place)
     return place == RECOVERY_SYSTEM ? GROUP_SYSTEM : place;
 }
 
-/* All groups were founded with the same ones. */
+/* All groups of a cluster must have the same settings. */
 static enum status agree(struct recovery *recovery, const struct settings *settings)
 {
     if (recovery->settings.ranges == 0)
@@ -63,7 +63,7 @@ enum status recovery_stored_settings(struct recovery *recovery, const struct set
     return agree(recovery, settings);
 }
 
-/* It has nothing of an epoch that is left out. */
+/* Returns true if the state contains nothing after `last_epoch`. */
 static bool is_early_enough(const struct recovery *recovery, uint32_t place)
 {
     const uint64_t last = recovery->config.last_epoch;
@@ -146,7 +146,7 @@ static enum status apply_range(struct recovery *recovery, uint32_t range, uint64
     return status;
 }
 
-/* Stamps rise, so behind the first entry of a later epoch there are only such. */
+/* Stamps only increase, so everything after the first entry of a later epoch is skipped too. */
 static enum status apply_until_end(struct recovery *recovery, uint32_t range, uint64_t index,
                                    const struct log_entry *entry)
 {
@@ -166,7 +166,7 @@ enum status recovery_entry(struct recovery *recovery, uint32_t place, uint64_t i
     struct recovered_log *log = &recovery->logs[place];
     if (recovery->reads != RECOVERY_PLACES)
         return STATUS_CORRUPT;
-    /* A snapshot may be newer than the end of the log that it replaces. */
+    /* The log may still contain entries that the snapshot covers. */
     if (index <= log->index)
         return STATUS_OK;
     if (index != log->index + 1 || entry->term < log->term)
@@ -201,7 +201,7 @@ enum status recovery_apply(struct recovery *recovery, uint32_t range, struct rec
     return status;
 }
 
-/* --- What is lost ----------------------------------------------------------------------------- */
+/* --- Lost members ----------------------------------------------------------------------------- */
 
 static bool is_among(uint64_t node, const uint64_t *nodes, uint32_t count)
 {
@@ -221,7 +221,7 @@ static bool is_listed(uint64_t node, const struct member *list, uint32_t count)
     return false;
 }
 
-/* Without the system group the ranges' replicas tell who there was. */
+/* Without the system group, the members are inferred from the ranges' replica sets. */
 static uint32_t lost_replicas(const struct recovery *recovery, const uint64_t *nodes,
                               uint32_t count, struct member lost[NODES_MAX])
 {
@@ -315,7 +315,7 @@ static uint64_t highest_replica(const struct recovery *recovery)
     return highest;
 }
 
-/* The system group's state, and one of every range. */
+/* Creates empty states for the groups that did not survive. */
 static enum status fill_up(struct recovery *recovery)
 {
     if (recovery->settings.ranges == 0)
@@ -337,13 +337,14 @@ static enum status fill_up(struct recovery *recovery)
     return recovery->system != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-/* Behind everything that was seen, as if one more entry made us the only replica. */
+/* Advances index and term past everything seen, as if one more entry had made this node the only
+ * replica. */
 static void go_behind(struct recovery *recovery, const struct recovery_log *above)
 {
     for (uint32_t place = 0; place < RECOVERY_PLACES; place++) {
         struct recovered_log *log = &recovery->logs[place];
         log->index = (above[place].index > log->index ? above[place].index : log->index) + 1;
-        /* libraft takes a snapshot at index 1 for entry 1, and never sends it to a new replica. */
+        /* libraft treats a snapshot at index 1 as entry 1, and never sends it to a new replica. */
         if (log->index == 1)
             log->index++;
         log->term = (above[place].term > log->term ? above[place].term : log->term) + 1;

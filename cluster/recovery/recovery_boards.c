@@ -1,4 +1,4 @@
-/* What is made of a backup must have the boards that the cluster had. */
+/* Used to verify that a restored backup has the same boards as the original cluster. */
 #include "cluster/base/check.h"
 #include "cluster/ranges/range_backup.h"
 #include "cluster/recovery/recovery_parts.h"

@@ -6,7 +6,7 @@ static struct recovery_choice because(enum recovery_verdict verdict, uint32_t at
     return (struct recovery_choice){.verdict = verdict, .at = at};
 }
 
-/* Whether these directories may be put together at all. */
+/* Checks that the directories can be combined. */
 static struct recovery_choice judge(const struct recovery_directory *const *directories,
                                     uint32_t count)
 {
@@ -26,7 +26,7 @@ static struct recovery_choice judge(const struct recovery_directory *const *dire
     return because(RECOVERY_POSSIBLE, 0);
 }
 
-/* As Raft compares logs before it gives a vote. */
+/* Raft's "more up to date" rule for granting votes. */
 static bool is_newer(const struct recovery_log *log, const struct recovery_log *than)
 {
     return log->last_term != than->last_term ? log->last_term > than->last_term

@@ -1,11 +1,12 @@
-/* Limited treasures with too many winners, because a void was lost.
+/* Detection of limited treasures with too many winners because a void was lost.
  *
- * A void is logged in the winner's range only; the other ranges just count the award as returned.
- * If the winner's range survives only in a copy from before the void, the award stands again while
- * its place may have gone to another player. Nothing tells which award it was, so all are reported.
+ * A void is logged only in the winner's range; the others just count the award as returned. If the
+ * winner's range survives only in a replica from before the void, the award is valid again,
+ * although another player may have won in its stead. There is no way to identify the award, so all
+ * are reported.
  *
- * The count of returned awards is lowered to the voids that are left. Otherwise the treasure could
- * be won once more, and again when the organiser repeats the void. */
+ * The returned count is lowered to the number of surviving voids. Otherwise the treasure could be
+ * won once more, and again when the organiser repeats the void. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -13,7 +14,7 @@
 
 #define AWARDS_READ 256
 
-/* The awards of a treasure that stand in a range; `list` may be NULL. Returns their number. */
+/* Lists a range's valid awards of a treasure and returns their count. `list` may be NULL. */
 static uint32_t list_standing(const struct engine *engine, const struct engine_awarded *of,
                               struct engine_award *list)
 {
@@ -53,7 +54,7 @@ static int by_place(const void *left, const void *right)
 static enum status check_treasure(struct recovery *recovery, const struct engine_awarded *of)
 {
     const struct hunt *hunt = system_state_hunt(recovery->system, of->hunt);
-    CHECK(hunt != NULL); /* ranges have dropped all others */
+    CHECK(hunt != NULL); /* the ranges have dropped all unknown hunts */
     const uint32_t standing = list_all_standing(recovery, of, NULL);
     const uint32_t returned = of->awarded > standing ? of->awarded - standing : 0;
     if (of->returned <= returned || hunt->ended_from != 0)
@@ -80,7 +81,7 @@ static enum status check_treasure(struct recovery *recovery, const struct engine
 
 enum status recovery_find_conflicts(struct recovery *recovery)
 {
-    /* All ranges have been told the same counts. */
+    /* All ranges have the same totals by now. */
     const struct engine *engine = range_state_engine(recovery->ranges[0]);
     const uint32_t count = engine_awarded_list(engine, NULL, 0);
     struct engine_awarded *list = calloc((size_t)count + 1, sizeof *list);

@@ -1,22 +1,20 @@
-/* Hunts that one group has deleted and a stale group still has.
+/* Removal of hunts that one group has deleted and a stale group still has.
  *
- * A deletion that any group knows of holds in the new cluster. The log that ordered it may be lost,
- * so it is inferred, for each hunt number, from two facts:
- *
- *   - A version becomes active only after every range has learned it. A group that has passed the
- *     newest active version and has no active version left has therefore deleted the hunt.
- *   - A freed number is reused, and its versions go on counting. A group whose newest version is
- *     from before the newest hunt began has an earlier hunt under that number, perhaps with the
- *     same id. */
+ * A deletion known to any group holds in the new cluster. The log with the DELETE record may be
+ * lost, so deletion is inferred for each hunt number from two facts:
+ * - A version becomes active only after every range has learned it. A group that has passed the
+ *   newest active version and has no active version left has therefore deleted the hunt.
+ * - A freed number is reused, and its version numbers continue. A group whose newest version
+ *   predates the newest hunt has an earlier hunt under that number, possibly with the same id. */
 #include "cluster/ranges/range_recover.h"
 #include "cluster/recovery/recovery_parts.h"
 #include "cluster/system/system_recover.h"
 
 /* One group's view of a hunt number. */
 struct hunt_view {
-    struct range_version active; /* the newest that is or will be active; version 0: none */
-    uint64_t began;              /* of a hunt with an active version: its first epoch; 0: unknown */
-    uint32_t decided;            /* all versions up to this one are active or cancelled here */
+    struct range_version active; /* newest active or scheduled; version 0: none */
+    uint64_t began;              /* first active epoch; 0: unknown */
+    uint32_t decided;            /* all versions through this one are active or cancelled */
 };
 
 static struct hunt_view range_view(const struct range_state *state, uint16_t hunt)
@@ -34,7 +32,8 @@ static struct hunt_view range_view(const struct range_state *state, uint16_t hun
     return view;
 }
 
-/* Level 3 does not note it, but has the first version until the list of versions is full. */
+/* Level 3 does not record the first epoch, but keeps the first version until the version list
+ * fills. */
 static uint64_t system_began(const struct hunt *hunt)
 {
     if (hunt->began_plus_1 != 0)
@@ -60,14 +59,14 @@ static struct hunt_view system_view(const struct hunt *hunt)
     return view;
 }
 
-/* The ranges' views by their number, then the system group's. */
+/* Returns range `at`'s view, or the system group's if `at` is the range count. */
 static struct hunt_view view_at(const struct recovery *recovery, uint32_t at, uint16_t hunt)
 {
     return at < recovery->settings.ranges ? range_view(recovery->ranges[at], hunt)
                                           : system_view(system_state_hunt(recovery->system, hunt));
 }
 
-/* A range that an earlier recovery has taught may name a later beginning than the true one. */
+/* A range that learned the hunt in an earlier recovery may report too late a first epoch. */
 static struct hunt_view newest_view(const struct recovery *recovery, uint16_t hunt)
 {
     struct hunt_view newest = {0};
@@ -106,8 +105,8 @@ static bool has_same_hunt(const struct hunt_view *view, const struct hunt_view *
            name_equal(&own->definition->hunt, &newest->active.definition->hunt);
 }
 
-/* A range without an active version has nothing worth keeping, and may have the treasure names or
- * the players of an earlier hunt. It learns the hunt anew. */
+/* A range without an active version has nothing worth keeping, and may have an earlier hunt's
+ * treasure names or players. It drops the hunt and learns it again. */
 static void judge_number(struct recovery *recovery, uint16_t hunt)
 {
     const struct hunt_view newest = newest_view(recovery, hunt);
@@ -117,7 +116,7 @@ static void judge_number(struct recovery *recovery, uint16_t hunt)
         if (deleted || !has_same_hunt(&view, &newest))
             recovery->dropped[range] |= UINT64_C(1) << hunt;
     }
-    /* Before level 3 nothing was deleted, and no slot can be free. */
+    /* Below LEVEL_HUNT_COMMANDS no hunt can be deleted, and no slot can be free. */
     if (hunt >= system_state_hunts(recovery->system) || system_state_level(recovery->system) < 3)
         return;
     const struct hunt_view system = view_at(recovery, recovery->settings.ranges, hunt);

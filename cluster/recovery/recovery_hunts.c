@@ -1,6 +1,9 @@
-/* The groups' logs do not end at the same moment, so a version of a hunt may be active in one range
- * and unknown in another, or to the system group. What one range has judged by counts: all others
- * learn it. What is undecided everywhere is cancelled: whoever defined it had no answer. */
+/* Reconciliation of hunt versions.
+ *
+ * The groups' logs end at different times, so a version may be active in one range and unknown to
+ * another or to the system group. A version that any range has activated is kept, and all other
+ * groups learn it. One that is undecided everywhere is cancelled, since its upload was never
+ * acknowledged. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -8,10 +11,10 @@
 #include "cluster/recovery/recovery_parts.h"
 #include "cluster/system/system_recover.h"
 
-/* One that judges, and one to come. */
+/* One active version and one scheduled. */
 #define JUDGING_MAX 2
 
-/* --- What the ranges know --------------------------------------------------------------------- */
+/* --- From the ranges to the system group ------------------------------------------------------ */
 
 static void find_version(const struct recovery *recovery, struct system_known *known)
 {
@@ -88,7 +91,7 @@ static void tell_entered(struct recovery *recovery)
     }
 }
 
-/* --- What the ranges are told ----------------------------------------------------------------- */
+/* --- From the system group to the ranges ------------------------------------------------------ */
 
 static enum status resolve(struct recovery *recovery, uint32_t range, uint16_t hunt,
                            const struct hunt_version *version, uint32_t number)
@@ -103,7 +106,7 @@ static enum status resolve(struct recovery *recovery, uint32_t range, uint16_t h
     return recovery_apply(recovery, range, &record);
 }
 
-/* Each RESOLVE takes one off the list. */
+/* Each RESOLVE removes one version from the list. */
 static enum status resolve_learned(struct recovery *recovery, uint32_t range)
 {
     struct range_learned learned;
@@ -138,7 +141,8 @@ static enum status teach(struct recovery *recovery, uint32_t range, const struct
     return resolve(recovery, range, hunt->number, judges ? version : NULL, version->version);
 }
 
-/* The last active versions judge, or will; of the others a range needs the treasures' names. */
+/* Returns the oldest version to activate. Earlier ones are learned only for their treasure
+ * names. */
 static uint32_t first_to_judge(const struct hunt *hunt)
 {
     uint32_t first = UINT32_MAX, count = 0;
@@ -151,7 +155,7 @@ static uint32_t first_to_judge(const struct hunt *hunt)
     return first;
 }
 
-/* What the range has not heard of. */
+/* Applies the versions that the range has missed. */
 static enum status teach_hunt(struct recovery *recovery, uint32_t range, const struct hunt *hunt)
 {
     const uint32_t learned = range_state_learned(recovery->ranges[range], hunt->number);

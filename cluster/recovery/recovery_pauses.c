@@ -1,9 +1,9 @@
-/* The pause state of each hunt, made the same in all groups.
+/* Reconciliation of each hunt's pause state.
  *
- * Pauses are numbered, so the highest number that any group knows is the newest pause. It is over
- * if any group that knows it has ended it. Every group gets exactly that state: a range that kept a
- * higher number would ignore the new cluster's next pause, and one that has missed the version that
- * resumed the hunt would stay paused for ever. */
+ * Pauses are numbered, so the highest number in any group is the newest pause. It is over if any
+ * group that knows it has ended it. Every group gets exactly that state: a range that kept a higher
+ * number would ignore the new cluster's next pause, and one that missed the resuming version would
+ * stay paused for ever. */
 #include "cluster/ranges/range_recover.h"
 #include "cluster/recovery/recovery_parts.h"
 #include "cluster/system/system_recover.h"
@@ -21,7 +21,7 @@ static struct range_pause newest_pause(const struct recovery *recovery, const st
     return newest;
 }
 
-/* A range ends a pause only when it activates the version that does so. */
+/* A range ends a pause only when it activates the resuming version. */
 static bool all_will_resume(const struct recovery *recovery, uint16_t hunt,
                             const struct range_pause *pause)
 {

@@ -1,4 +1,4 @@
-/* All epochs up to the last stamp are closed and settled, from the ledgers that are left. */
+/* Closes and settles all epochs through the last stamp, from the surviving ledgers. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -11,8 +11,8 @@
 
 struct deciding {
     struct recovery *recovery;
-    struct settle_ledger *ledgers; /* all that are left; by rising (epoch, range) */
-    struct ledger **blocks;        /* what they point to */
+    struct settle_ledger *ledgers; /* all surviving, sorted by (epoch, range) */
+    struct ledger **blocks;        /* storage for `ledgers` */
     uint32_t count, capacity;
     struct supplies supplies;
 };
@@ -24,7 +24,7 @@ static uint32_t ranges_of(const struct deciding *deciding)
 
 /* --- Closing ---------------------------------------------------------------------------------- */
 
-/* The first epoch after every stamp, and after every one that is open. */
+/* Returns the first epoch after every stamp and every open epoch. */
 static uint64_t epoch_after_all(const struct recovery *recovery)
 {
     uint64_t epoch = recovery->config.first_epoch;
@@ -47,7 +47,7 @@ static enum status close_all(struct recovery *recovery)
         const enum status status = recovery_apply(recovery, range, &record);
         if (status != STATUS_OK)
             return status;
-        /* Only stamps at the end of all time cannot be closed. */
+        /* Closing fails only if the stamps are at the end of the clock's range. */
         if (range_state_open_epoch(recovery->ranges[range]) != recovery->first_epoch)
             return STATUS_CORRUPT;
     }
@@ -73,10 +73,10 @@ static enum status ensure_capacity(struct deciding *deciding)
     return STATUS_OK;
 }
 
-/* Another hunt may have the number of a deleted one, and must not inherit its claims and voids. */
+/* A new hunt may reuse a deleted one's number, and must not inherit its claims and voids. */
 static void strip_hunts(struct ledger *ledger, uint64_t dropped)
 {
-    struct ledger_hunt *hunts = (struct ledger_hunt *)(uintptr_t)ledger->hunts; /* in our block */
+    struct ledger_hunt *hunts = (struct ledger_hunt *)(uintptr_t)ledger->hunts; /* we own it */
     uint32_t kept = 0;
     for (uint32_t i = 0; i < ledger->hunt_count; i++) {
         if ((dropped >> hunts[i].hunt & 1) == 0)
@@ -136,13 +136,13 @@ static uint64_t settle_next(const struct deciding *deciding, uint32_t range)
     return range_state_settle_next(deciding->recovery->ranges[range]);
 }
 
-/* Which ledgers a settlement is made from. */
+/* Selects the ledgers for a settlement. */
 enum which {
-    UNDECIDED,   /* those that their own range has not settled: who wins is still open */
-    UNDELIVERED, /* those from an epoch on: their reactions have not arrived where that is next */
+    UNDECIDED,   /* not settled by their own range: for the winners */
+    UNDELIVERED, /* from a given epoch on: for reactions not yet delivered to a range */
 };
 
-/* *ret_settlement is NULL where the ledgers contradict each other. */
+/* Sets *ret_settlement to NULL if the ledgers contradict each other. */
 static enum status settle_some(struct deciding *deciding, enum which which, uint64_t from,
                                struct settlement **ret_settlement)
 {
@@ -158,7 +158,7 @@ static enum status settle_some(struct deciding *deciding, enum which which, uint
         .awarded = deciding->supplies.given,
         .awarded_count = deciding->supplies.given_count,
         .settled_digest = deciding->recovery->config.cluster,
-        /* Those of all count, whoever has settled them. */
+        /* Returns count from all ledgers, settled or not. */
         .returning = deciding->supplies.returning,
         .returning_count = deciding->supplies.returning_count,
     };
@@ -176,7 +176,7 @@ static enum status settle_some(struct deciding *deciding, enum which which, uint
     return STATUS_OK;
 }
 
-/* --- Telling the ranges ----------------------------------------------------------------------- */
+/* --- Applying the settlement ------------------------------------------------------------------ */
 
 static struct engine_winner *list_winners(struct arena *arena, const struct settlement *settlement,
                                           uint32_t range, uint32_t *ret_count)
@@ -246,7 +246,7 @@ static enum status tell_range(struct deciding *deciding, uint32_t range,
     return status;
 }
 
-/* Ranges that have settled the same epochs are told the same, and most have. */
+/* Most ranges have settled the same epochs, and share one computation. */
 static enum status tell_all(struct deciding *deciding, const struct settlement *decided)
 {
     struct settlement *delivered = NULL;

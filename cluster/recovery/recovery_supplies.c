@@ -8,11 +8,11 @@
 #define AWARDS_READ 256
 
 struct supply {
-    uint32_t awarded; /* as the range says that has settled most */
-    uint32_t held;    /* winners that are left */
-    uint32_t waiting; /* claims that may have won the others */
-    /* Of the awarded ones, voided: as the same range says, in epochs that not all have settled, and
-     * in those that nobody has. */
+    uint32_t awarded; /* according to the range that has settled furthest */
+    uint32_t held;    /* surviving winners */
+    uint32_t waiting; /* claims that may have won the missing places */
+    /* Voided awards: according to that same range; in epochs that only some ranges have settled; in
+     * epochs that none has. */
     uint32_t returned, returned_lately, returned_last;
 };
 
@@ -36,7 +36,7 @@ static uint64_t settle_next(const struct supplies *supplies, uint32_t range)
     return range_state_settle_next(supplies->recovery->ranges[range]);
 }
 
-/* --- What was decided before ------------------------------------------------------------------ */
+/* --- Existing awards -------------------------------------------------------------------------- */
 
 static enum status count_awarded(struct supplies *supplies, const struct engine *engine)
 {
@@ -56,7 +56,7 @@ static enum status count_awarded(struct supplies *supplies, const struct engine 
     return STATUS_OK;
 }
 
-/* Calls for each winner of a hunt in a range, from the position on, until it returns false. */
+/* Calls `fn` for each of a range's awards in a hunt after the position, until it returns false. */
 static void each_award(const struct engine *engine, uint16_t hunt,
                        struct engine_award_position after,
                        bool (*fn)(void *context, const struct engine_award *award), void *context)
@@ -100,7 +100,7 @@ static enum status look_back(struct supplies *supplies)
     return STATUS_OK;
 }
 
-/* --- Claims that some range has settled, but not their own ------------------------------------ */
+/* --- Claims settled by another range but not by their own ------------------------------------- */
 
 static void count_waiting(struct supplies *supplies, const struct ledger_hunt *hunt)
 {
@@ -123,7 +123,7 @@ static void find_waiting(struct supplies *supplies, const struct settle_ledger *
     }
 }
 
-/* --- Awards that were voided ------------------------------------------------------------------ */
+/* --- Voided awards ---------------------------------------------------------------------------- */
 
 static void count_returns(struct supplies *supplies, const struct settle_ledger *from)
 {
@@ -139,7 +139,7 @@ static void count_returns(struct supplies *supplies, const struct settle_ledger 
     }
 }
 
-/* The ledgers stand by rising epoch. */
+/* The ledgers must be sorted by epoch. */
 static void find_returns(struct supplies *supplies, const struct settle_ledger *ledgers,
                          uint32_t count)
 {
@@ -175,7 +175,7 @@ void supplies_fini(struct supplies *supplies)
     free(supplies->given);
 }
 
-/* --- What there is to give -------------------------------------------------------------------- */
+/* --- Totals ----------------------------------------------------------------------------------- */
 
 static uint32_t given_before(const struct supplies *supplies, const struct supply *supply)
 {
@@ -185,7 +185,7 @@ static uint32_t given_before(const struct supplies *supplies, const struct suppl
     return missing > supply->waiting ? supply->awarded - supply->waiting : supply->held;
 }
 
-/* Before the claims that wait, or in the end. */
+/* Returns the voided count before the undecided claims are settled or, if `final`, after. */
 static uint32_t returned(const struct supply *supply, bool final)
 {
     if (final)
@@ -218,13 +218,13 @@ enum status supplies_list(struct supplies *supplies, bool final)
     return STATUS_OK;
 }
 
-/* --- Giving it -------------------------------------------------------------------------------- */
+/* --- Assigning places ------------------------------------------------------------------------- */
 
-/* Places of one treasure that somebody holds. */
+/* The occupied places of one treasure. */
 struct recovery_supplies_taken {
     uint16_t treasure;
     uint32_t count;
-    bool *places; /* from 1 */
+    bool *places; /* 1-based */
 };
 
 static bool mark_taken(void *context, const struct engine_award *award)
@@ -237,8 +237,8 @@ static bool mark_taken(void *context, const struct engine_award *award)
     return true;
 }
 
-/* Gives the winners of one treasure, which stand in a row, the places that nobody holds. Those of
- * epochs that no range has settled stand behind all others. */
+/* Assigns the free places to one treasure's winners. Winners of epochs that no range has settled
+ * come after all existing places. */
 static enum status give_places(const struct supplies *supplies, struct settle_winner *winners,
                                uint32_t count)
 {

@@ -1,13 +1,14 @@
-/* cluster/recovery/recovery_supplies.h -- Who gets what is left of limited treasures.
+/* cluster/recovery/recovery_supplies.h -- Allocation of the remaining supply of limited treasures
+ * during recovery.
  *
- * A claim is still to be decided where its own range has not settled its epoch. Others may have:
- * then the places that they know to be given away, and that none of them holds, are what such
- * claims have won, in their order. Where more places are missing than claims that can have won
- * them, the winners are lost; theirs stay given, and nobody else gets them. Where a range is lost
- * altogether any missing place may have been its own, so all stay given.
+ * A claim is undecided if its own range has not settled its epoch. Other ranges may have done so.
+ * Places that they count as awarded, but that no range holds, were then won by such claims, in
+ * order. If more places are missing than there are such claims, their winners are lost; those
+ * places stay awarded and are not reassigned. If a whole range is lost, any missing place may have
+ * been its own, so all stay awarded.
  *
- * Awards that were voided let others win in later epochs. Ranges that have settled these know of
- * them; the ledgers, which are kept until all have, say in which epoch it was. */
+ * A voided award can be won again in a later epoch. Ranges that have settled the void know the
+ * count, and the ledgers, which are kept until all have, give its epoch. */
 #ifndef CAIRN_CLUSTER_RECOVERY_RECOVERY_SUPPLIES_H
 #define CAIRN_CLUSTER_RECOVERY_RECOVERY_SUPPLIES_H
 
@@ -19,27 +20,28 @@
 
 struct supplies {
     const struct recovery *recovery;
-    struct supply *list;                   /* by hunt and treasure */
-    uint64_t settled_by_all;               /* every range has settled all epochs before it ... */
-    uint64_t settled_next;                 /* ... and some range those before this one */
-    const struct settle_ledger *returning; /* those from settled_by_all on */
+    struct supply *list;                   /* indexed by hunt and treasure */
+    uint64_t settled_by_all;               /* first epoch not settled by all ranges */
+    uint64_t settled_next;                 /* first epoch not settled by any range */
+    const struct settle_ledger *returning; /* ledgers from settled_by_all on */
     uint32_t returning_count;
-    bool lacks;                   /* a range is lost */
-    struct engine_awarded *given; /* as supplies_list left it */
+    bool lacks;                   /* a whole range is lost */
+    struct engine_awarded *given; /* output of supplies_list() */
     uint32_t given_count;
 };
 
-/* Reads who has won. `ledgers` are all that are left. STATUS_NO_MEMORY; end it in any case. */
+/* Reads the existing awards. `ledgers` are all surviving ledgers. Can return STATUS_NO_MEMORY; call
+ * supplies_fini() in either case. */
 MUST_USE enum status supplies_init(struct supplies *supplies, const struct recovery *recovery,
                                    const struct settle_ledger *ledgers, uint32_t count);
 void supplies_fini(struct supplies *supplies);
 
-/* Fills `given`: what is not to be had any more before the claims that wait are decided, or what
- * all have won in the end. STATUS_NO_MEMORY. */
+/* Fills `given` with the totals before the undecided claims are settled or, if `final`, after. Can
+ * return STATUS_NO_MEMORY. */
 MUST_USE enum status supplies_list(struct supplies *supplies, bool final);
 
-/* The settlement was made with what was given before; its winners get their places.
- * STATUS_NO_MEMORY. */
+/* Assigns places to the winners of a settlement that was computed from the earlier totals. Can
+ * return STATUS_NO_MEMORY. */
 MUST_USE enum status supplies_crown(struct supplies *supplies, struct settlement *settlement);
 
 #endif

@@ -1,27 +1,27 @@
-/* cluster/snapshot/snapshot.h -- A group's state as a run of chunks, and back.
+/* cluster/snapshot/snapshot.h -- Snapshot framing: splits a group's state into chunks, and
+ * reassembles it.
  *
- * A snapshot is a list of items, each of one section, sections in rising order. What an item says
- * is the state machines' business (range_snapshot.h, system_snapshot.h); here items are cut into
- * chunks and put together again. Every chunk names its place and carries a digest over itself and
- * all before it, so one that is missing, damaged, moved or of another snapshot is refused before it
- * is looked into, and the last one says how many there were.
+ * A snapshot is a list of items in ascending section order. The state machines define their
+ * contents (range_snapshot.h, system_snapshot.h). Each chunk has a sequence number and a digest of
+ * itself and all earlier chunks, so a missing, damaged, reordered or foreign chunk is rejected
+ * before it is parsed. The last chunk holds the count.
  *
- * A chunk (little-endian):
+ * Chunk layout (little-endian):
  *
- *    0  u8   version: the rules of the state (values/record.h), by which all items are laid out
+ *    0  u8   version: the state's rules (values/record.h), which determine all items' layouts
  *    1  u8   section
- *    2  u8   1: the item ends with this chunk; 0: the next one goes on with it
+ *    2  u8   1: the item ends in this chunk; 0: it continues in the next
  *    3  u8   zero
- *    4  u32  its number, from 0
- *    8  u64  digest: XXH3 over bytes 0 to 7 and then the payload, each seeded with what is before;
- *            before the first chunk is 0
- *   16       payload, at least a byte
+ *    4  u32  sequence number, from 0
+ *    8  u64  digest: XXH3 of bytes 0 to 7 and then of the payload, each seeded with the previous
+ *            result; the initial seed is 0
+ *   16       payload, at least one byte
  *
- * The last item, of SECTION_END, is the u32 number of chunks before it. An item of a list is one
- * block of the engine's lists and has a chunk of its own; others are cut where a chunk is full.
+ * The last item, in SECTION_END, is the u32 number of preceding chunks. Each block of the engine's
+ * lists is one item in its own chunk; other items are split when a chunk is full.
  *
- * The bytes follow from the state and its index alone: no order of tables, no address, no clock.
- * One thread. */
+ * The bytes depend only on the state and its index, never on hash table order, addresses or clocks.
+ * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_H
 #define CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_H
 
@@ -37,15 +37,15 @@
 
 #define SNAPSHOT_HEADER_BYTES 16
 
-/* Far above what any state has in one piece. */
+/* Far above the size of any real item. */
 #define SNAPSHOT_ITEM_BYTES_MAX ((size_t)1 << 30)
 
 enum snapshot_section {
-    SECTION_HEAD = 1,       /* what the state needs first; one */
+    SECTION_HEAD = 1,       /* exactly one; needed to read the rest */
     SECTION_HUNT = 2,       /* a hunt */
-    SECTION_DEFINITION = 3, /* a version of one */
-    SECTION_PART = 4,       /* of a settlement that is not whole yet */
-    SECTION_SUMMARY = 5,    /* of epochs that are closed */
+    SECTION_DEFINITION = 3, /* a version of a hunt */
+    SECTION_PART = 4,       /* a part of an incomplete settlement */
+    SECTION_SUMMARY = 5,    /* a summary of closed epochs */
     SECTION_LIST = 16,      /* + enum engine_list: a block of the list */
     SECTION_END = 255,
 };
@@ -54,54 +54,54 @@ enum snapshot_section {
 
 struct snapshot_writer;
 
-/* Of a state with these rules. NULL: no memory. */
+/* Creates a writer for a state with these rules. Returns NULL if out of memory. */
 struct snapshot_writer *snapshot_writer_new(uint32_t rules);
 void snapshot_writer_free(struct snapshot_writer *writer);
 
-/* Items, in the order of their sections. `bytes` is a heap block that is taken over in any case,
- * and a definition is written behind it, when its turn comes: it must stay until then. A summary is
- * held. STATUS_NO_MEMORY. */
+/* Add items in section order. `bytes` is a heap block that the writer owns, even on failure. The
+ * optional definition is appended to it lazily, and must stay valid until then. A summary is
+ * retained by reference. Both can return STATUS_NO_MEMORY. */
 MUST_USE enum status snapshot_add(struct snapshot_writer *writer, enum snapshot_section section,
                                   uint8_t *bytes, size_t size, const struct definition *definition);
 MUST_USE enum status snapshot_add_summary(struct snapshot_writer *writer, struct summary *summary);
-/* The lists of an engine that is cut; they come after all else. */
+/* Adds an engine's lists, after engine_cut(). They follow all other items. */
 void snapshot_add_lists(struct snapshot_writer *writer, struct engine *engine);
 
-/* Writes the next chunk into SNAPSHOT_CHUNK_BYTES_MAX bytes; returns how many it has, 0: all are
- * out, or it failed. */
+/* Writes the next chunk into a buffer of SNAPSHOT_CHUNK_BYTES_MAX bytes. Returns its size, or 0 at
+ * the end or on failure. */
 uint32_t snapshot_next(struct snapshot_writer *writer, uint8_t *chunk);
 
-/* There was no memory; nothing of it is of use. */
+/* Returns true if the writer ran out of memory. The snapshot is then unusable. */
 bool snapshot_failed(const struct snapshot_writer *writer);
-bool snapshot_ended(const struct snapshot_writer *writer); /* the last chunk is out */
+bool snapshot_ended(const struct snapshot_writer *writer); /* the last chunk was written */
 
 /* ---- Reading. */
 
 struct snapshot_reader {
     uint32_t chunks; /* so far */
-    uint8_t rules;   /* of all of them */
+    uint8_t rules;   /* the same in all chunks */
     uint64_t digest;
-    uint8_t section; /* of the last one */
-    bool joining;    /* an item goes on */
+    uint8_t section; /* of the last chunk */
+    bool joining;    /* an item continues in the next chunk */
     bool ended;
-    uint8_t *joined; /* what there is of it */
+    uint8_t *joined; /* its bytes so far */
     size_t joined_bytes, joined_capacity;
 };
 
-/* What a chunk completed. */
+/* The item that a chunk completed. */
 struct snapshot_item {
-    bool whole; /* false: the item goes on; nothing else is set */
-    bool ended; /* it was the last one: all chunks were there */
+    bool whole; /* false: the item continues, and nothing else is set */
+    bool ended; /* this was the last item, and no chunk is missing */
     enum snapshot_section section;
     uint32_t rules;
-    const uint8_t *data; /* until the next call */
+    const uint8_t *data; /* valid until the next call */
     size_t size;
 };
 
 void snapshot_reader_init(struct snapshot_reader *reader);
 void snapshot_reader_fini(struct snapshot_reader *reader);
 
-/* The next chunk, from anywhere. STATUS_CORRUPT, STATUS_NO_MEMORY. */
+/* Consumes the next chunk, which is untrusted. Can return STATUS_CORRUPT or STATUS_NO_MEMORY. */
 MUST_USE enum status snapshot_take(struct snapshot_reader *reader, const void *chunk, size_t bytes,
                                    struct snapshot_item *ret_item);
 

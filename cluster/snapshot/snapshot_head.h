@@ -1,6 +1,8 @@
-/* cluster/snapshot/snapshot_head.h -- How every snapshot begins: which group's, of which cluster,
- * at which entry. The settings are in each group's, so that a range can be restored before anything
- * is known of the system group.
+/* cluster/snapshot/snapshot_head.h -- Snapshot head: the group, cluster and log position with which
+ * every snapshot starts.
+ *
+ * Each group's snapshot includes the cluster settings, so that a range can be restored before the
+ * system group.
  *
  * Layout: u8 kind, u32 group, the settings (system_codec.h), the base (group_base.h). */
 #ifndef CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_HEAD_H
@@ -28,7 +30,7 @@ struct snapshot_head {
 #define SNAPSHOT_HEAD_BYTES_MAX (1 + 4 + SETTINGS_BYTES + GROUP_BASE_BYTES_MAX)
 
 void snapshot_head_put(const struct snapshot_head *head, struct writer *writer);
-/* False: malformed. */
+/* Returns false if the input is malformed. */
 bool snapshot_head_take(struct snapshot_head *head, struct reader *reader);
 
 #endif

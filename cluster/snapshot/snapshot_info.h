@@ -1,5 +1,5 @@
-/* cluster/snapshot/snapshot_info.h -- What a snapshot says of the state in it, without restoring
- * it: its first item is enough. Pure; any thread. */
+/* cluster/snapshot/snapshot_info.h -- Snapshot inspection: reads metadata from the first item,
+ * without restoring the state. Thread-safe. */
 #ifndef CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_INFO_H
 #define CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_INFO_H
 
@@ -12,10 +12,10 @@
 struct snapshot_info {
     struct snapshot_head head;
     uint64_t digest;               /* range_state_digest, system_state_digest */
-    uint64_t last_hlc, open_epoch; /* of a range; 0: of the system group */
+    uint64_t last_hlc, open_epoch; /* 0 for the system group */
 };
 
-/* False: it is no first item of a snapshot. */
+/* Returns false if the item is not a valid snapshot head. */
 bool snapshot_info_read(struct snapshot_info *told, const struct snapshot_item *item);
 
 #endif

@@ -29,7 +29,7 @@ static bool section_ok(uint8_t section)
            section == SECTION_END;
 }
 
-/* Whether this is the chunk that comes next, as it was written. */
+/* Returns true if this is the next chunk and it is intact. */
 static bool header_ok(struct snapshot_reader *reader, const uint8_t *chunk, size_t bytes,
                       struct snapshot_item_header *ret_header)
 {
@@ -57,7 +57,7 @@ static bool header_ok(struct snapshot_reader *reader, const uint8_t *chunk, size
     return true;
 }
 
-/* As much memory is taken as has come, twice over at most. */
+/* Allocates at most twice the bytes received. */
 static enum status join(struct snapshot_reader *reader, const uint8_t *payload, size_t bytes)
 {
     const size_t needed = reader->joined_bytes + bytes;

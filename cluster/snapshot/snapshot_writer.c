@@ -13,14 +13,14 @@ struct item {
     enum snapshot_section section;
     uint8_t *bytes;
     size_t size;
-    const struct definition *definition; /* NULL: none, or it is in the bytes by now */
-    struct summary *summary;             /* NULL: the bytes */
+    const struct definition *definition; /* NULL: none, or already appended to `bytes` */
+    struct summary *summary;             /* NULL: use `bytes` */
 };
 
 struct snapshot_writer {
     struct item *items;
     uint32_t count, capacity, next;
-    size_t at; /* in the item that is next */
+    size_t at; /* offset within item `next` */
     struct engine *engine;
     uint32_t rules;
     uint32_t chunks;
@@ -110,8 +110,8 @@ bool snapshot_failed(const struct snapshot_writer *writer)
     return writer->failed;
 }
 
-/* The definition is written when its turn has come: most of the work of a snapshot's small items is
- * theirs. */
+/* Definitions are encoded lazily, because they are most of the work for a snapshot's small
+ * items. */
 static bool write_out(struct item *item)
 {
     if (item->definition == NULL)
@@ -130,7 +130,7 @@ static bool write_out(struct item *item)
     return true;
 }
 
-/* The payload stands in the chunk already. */
+/* Writes the header of a chunk whose payload is already in place. */
 static uint32_t seal(struct snapshot_writer *writer, uint8_t *chunk, unsigned section, bool ends,
                      size_t payload)
 {
@@ -177,7 +177,7 @@ static uint32_t next_of_item(struct snapshot_writer *writer, uint8_t *chunk)
     return seal(writer, chunk, section, ends, payload);
 }
 
-/* The next block of the first list that has one; 0: all lists are out. */
+/* Writes the next block of the first unfinished list. Returns 0 if all lists are written. */
 static uint32_t next_of_lists(struct snapshot_writer *writer, uint8_t *chunk)
 {
     if (engine_cut_failed(writer->engine))

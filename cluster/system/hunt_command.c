@@ -1,15 +1,15 @@
-/* What an organiser does with a whole hunt.
+/* An organiser's commands on a whole hunt.
  *
- * PAUSE begins a pause and counts it; each range's leader logs it in turn (step/hunts/pausing.c).
- * RESUME enters a version, the newest one again, which ends the pause when it judges:
+ * PAUSE starts and numbers a pause, which each range's leader then logs (step/hunts/pausing.c).
+ * RESUME adds a copy of the newest version, which ends the pause on becoming active:
  *
- *   open --PAUSE--> paused --RESUME--> paused, a version is on its way --ACTIVATE--> paused until
- *   its epoch --> open                                                 --CANCEL--> paused
+ *   open --PAUSE--> paused --RESUME--> resuming --ACTIVATE--> paused until its epoch --> open
+ *                                               --CANCEL----> paused
  *
- * A PAUSE that comes before that epoch begins with it: nothing is paused twice.
+ * A PAUSE that arrives before that epoch starts at that epoch, so pauses never overlap.
  *
- * DELETE enters a last version, which judges nothing. When it is decided, the hunt's id is free for
- * another one; its number is when FREE says that no range has anything of it
+ * DELETE adds a final version, a tombstone. Once it is decided, the hunt's id can be reused. Its
+ * number can be reused once FREE records that every range has purged the hunt
  * (ranges/range_ended.h). */
 #include <string.h>
 
@@ -28,7 +28,7 @@ bool hunt_cancelled(const struct hunt *hunt)
            hunt_undecided(hunt) == NULL;
 }
 
-/* Nobody has ended its newest pause. */
+/* Returns true if the newest pause has no scheduled end. */
 static bool lasts(const struct hunt *hunt)
 {
     return hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
@@ -60,7 +60,7 @@ static enum status pause_hunt(const struct system_state *state, struct hunt *hun
     return STATUS_OK;
 }
 
-/* The newest version once more. */
+/* Adds a copy of the newest version that ends the pause. */
 static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
                                const struct record *record)
 {
@@ -75,7 +75,7 @@ static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
     if (!lasts(hunt))
         return STATUS_INVALID;
     struct definition *definition = definition_copy(active->definition);
-    /* A replica that cannot follow the log must stop; after a restart it tries again. */
+    /* A replica that cannot apply the log must stop. It retries after a restart. */
     CHECK(definition != NULL);
     const int64_t since_ms = (int64_t)(hunt->pause.since_us / 1000);
     definition->resumes = hunt->pause.number;
@@ -96,7 +96,7 @@ static enum status tell(struct hunt *hunt, const struct record *record)
     return STATUS_OK;
 }
 
-/* The newest version once more, as the last one. */
+/* Adds a copy of the newest version as the tombstone. */
 static enum status end_hunt(struct system_state *state, struct hunt *hunt)
 {
     const struct hunt_version *active = hunt_newest_active(hunt);
@@ -112,7 +112,7 @@ static enum status end_hunt(struct system_state *state, struct hunt *hunt)
     return STATUS_OK;
 }
 
-/* What people wrote is gone; its id stays until another hunt has the place. */
+/* Discards the organiser's content. The id stays until another hunt reuses the slot. */
 static enum status free_hunt(struct system_state *state, struct hunt *hunt)
 {
     if (hunt->ended_from == 0 || hunt->freed)

@@ -1,10 +1,9 @@
-/* How many people may let themselves into a hunt that has a limit.
+/* Join quotas: the division of a hunt's `join.max` among the ranges.
  *
- * Each range's leader lets in players of its own, and must not ask others for every one. So each
- * range has places of its own: half of all are dealt out when the hunt begins, and who has used up
- * his gets a few more of the rest (step/requests/join_quota.c), at the end one by one. Never are
- * more given than `max`; when it is reached, a range here and there may have one that nobody took.
- */
+ * Each range's leader admits its own players, without coordinating on every join. Half of the limit
+ * is distributed when the hunt starts. A range that exhausts its quota gets a share of the rest
+ * (step/requests/join_quota.c), finally one place at a time. The quotas never exceed `max` in
+ * total, but some ranges may have an unused place when the limit is reached. */
 #include "cluster/base/check.h"
 #include "cluster/system/system_state_internal.h"
 
@@ -16,7 +15,7 @@ static uint64_t count_given(const struct system_state *state, const struct hunt 
     return given;
 }
 
-/* 0: there is no limit. */
+/* Returns 0 if there is no limit. */
 static uint32_t limit_of(const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
@@ -29,7 +28,7 @@ uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hun
     CHECK(range < state->settings.ranges);
     const uint32_t own = hunt->places[range];
     const uint32_t limit = limit_of(hunt);
-    /* Who came in before there was a limit takes places, too. */
+    /* Players who joined before there was a limit count too. */
     const uint64_t taken = count_given(state, hunt) + (entered > own ? entered - own : 0);
     if (taken >= limit)
         return 0;
@@ -44,7 +43,7 @@ uint32_t hunt_quota(const struct system_state *state, const struct hunt *hunt, u
     if (limit == 0)
         return UINT32_MAX;
     const uint64_t given = count_given(state, hunt);
-    /* A later version may allow less. */
+    /* A later version may have lowered the limit. */
     return given <= limit ? hunt->places[range]
                           : (uint32_t)((uint64_t)hunt->places[range] * limit / given);
 }

@@ -168,7 +168,7 @@ static uint32_t load_of(const struct placement *placement, uint64_t node)
     return load;
 }
 
-/* 0: every node has a replica of it. */
+/* Returns 0 if every node already has a replica of the group. */
 static uint64_t choose_node(const struct placement *placement, const uint64_t *nodes,
                             uint32_t node_count, uint32_t place)
 {
@@ -186,7 +186,7 @@ static uint64_t choose_node(const struct placement *placement, const uint64_t *n
     return chosen;
 }
 
-/* Replicas of the group on these nodes. */
+/* Counts the group's replicas on these nodes. */
 static uint32_t count_on(const struct placement *placement, const uint64_t *nodes,
                          uint32_t node_count, uint32_t place)
 {
@@ -197,7 +197,7 @@ static uint32_t count_on(const struct placement *placement, const uint64_t *node
     return count;
 }
 
-/* The system group first: whoever holds it knows everything else without asking. */
+/* The system group goes first, because its replicas have all other metadata locally. */
 bool placement_next(const struct placement *placement, const uint64_t *nodes, uint32_t node_count,
                     uint32_t wanted, struct placement_step *ret_step)
 {

@@ -4,25 +4,25 @@
 
 #include "cluster/base/check.h"
 
-/* A set of nodes: a bit for each place in the list. */
+/* A set of nodes is a bitmap, indexed by position in the node list. */
 _Static_assert(NODES_MAX <= 64, "a set of nodes fits into a word");
 
-/* What the steps look at. */
+/* The planner's derived view of the cluster. */
 struct plan {
     const struct placement *placement;
     const struct plan_nodes *nodes;
-    uint64_t usable;                        /* nodes that keep what they hold, and may get more */
-    uint64_t living;                        /* and those that drain, but are there */
-    uint64_t there;                         /* nodes that are not away */
-    uint64_t returns;                       /* nodes that are, and may come back */
-    uint32_t wanted;                        /* replicas that a group shall have */
-    uint32_t whole;                         /* and would have if all nodes were there */
-    uint32_t zone_most;                     /* of a group's, in one zone */
-    uint64_t zones[NODES_MAX];              /* the nodes in the zone of each */
-    uint32_t load[NODES_MAX];               /* replicas of ranges that are to stay */
-    uint64_t staying[PLACEMENT_GROUPS_MAX]; /* where the group's are that are to stay */
-    uint64_t placed[PLACEMENT_GROUPS_MAX];  /* and all of them */
-    bool may_move;                          /* one more group, for no other reason than order */
+    uint64_t usable;                        /* nodes that are neither absent nor draining */
+    uint64_t living;                        /* nodes that are not absent */
+    uint64_t there;                         /* nodes that are up */
+    uint64_t returns;                       /* nodes that are down but may return */
+    uint32_t wanted;                        /* desired replicas per group */
+    uint32_t whole;                         /* the same if all nodes were usable */
+    uint32_t zone_most;                     /* limit of a group's replicas per zone */
+    uint64_t zones[NODES_MAX];              /* the nodes in each node's zone */
+    uint32_t load[NODES_MAX];               /* staying range replicas per node */
+    uint64_t staying[PLACEMENT_GROUPS_MAX]; /* nodes with a staying replica of the group */
+    uint64_t placed[PLACEMENT_GROUPS_MAX];  /* nodes with any replica of the group */
+    bool may_move;                          /* another group may move just to rebalance */
 };
 
 static uint64_t bit(uint32_t at)
@@ -38,7 +38,7 @@ static uint32_t count(uint64_t set)
     return bits;
 }
 
-/* NODES_MAX: it is not in the list. */
+/* Returns NODES_MAX if the node is not listed. */
 static uint32_t find_node(const struct plan_nodes *nodes, uint64_t id)
 {
     for (uint32_t i = 0; i < nodes->count; i++) {
@@ -48,7 +48,7 @@ static uint32_t find_node(const struct plan_nodes *nodes, uint64_t id)
     return NODES_MAX;
 }
 
-/* --- What there is ---------------------------------------------------------------------------- */
+/* --- Current state ---------------------------------------------------------------------------- */
 
 static void look_at_zones(struct plan *plan)
 {
@@ -97,7 +97,7 @@ uint32_t plan_moving(const struct placement *placement, const struct plan_nodes 
     return moving;
 }
 
-/* False: no node is there. */
+/* Returns false if no node is usable. */
 static bool look(struct plan *plan, const struct placement *placement,
                  const struct plan_nodes *nodes, uint32_t replicas)
 {
@@ -122,11 +122,11 @@ static bool look(struct plan *plan, const struct placement *placement,
     return true;
 }
 
-/* --- Too few, and too many -------------------------------------------------------------------- */
+/* --- Replica counts --------------------------------------------------------------------------- */
 
-/* The node that shall have one more: one whose replica was to leave has the data already; else one
- * of the zone that has fewest of them, the one that holds fewest of all. NODES_MAX: none is left.
- */
+/* Picks the node for a new replica. Prefers one with a leaving replica, which already has the data;
+ * then the zone with the fewest of the group's replicas; then the least loaded node. Returns
+ * NODES_MAX if there is none. */
 static uint32_t choose_node(const struct plan *plan, uint32_t place)
 {
     const uint64_t back = plan->placed[place] & ~plan->staying[place] & plan->usable;
@@ -144,7 +144,7 @@ static uint32_t choose_node(const struct plan *plan, uint32_t place)
     return chosen;
 }
 
-/* The group's replica on a node that drains; 0: there is none. */
+/* Returns the group's replica on a draining node, or 0. */
 static uint64_t find_draining(const struct plan *plan, uint32_t place)
 {
     const struct placed *placed = &plan->placement->groups[place];
@@ -159,11 +159,11 @@ static uint64_t find_draining(const struct plan *plan, uint32_t place)
 
 static bool next_place(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
-    /* Where none of the group's is there, nobody could take another one in: it would stay empty. */
+    /* If all the group's replicas are down, none could add a new one, which would stay empty. */
     if (plan->nodes->unled[place] || count(plan->staying[place] & plan->usable) >= plan->wanted ||
         (plan->placed[place] & plan->there) == 0)
         return false;
-    /* Where one on a node that drains does its work meanwhile, this is a move like others. */
+    /* If a replica on a draining node still serves, this is an ordinary move. */
     const bool moves = count(plan->staying[place] & plan->living) >= plan->wanted;
     const uint32_t node = moves && !plan->may_move ? NODES_MAX : choose_node(plan, place);
     if (node == NODES_MAX)
@@ -177,8 +177,8 @@ static bool next_place(const struct plan *plan, uint32_t place, struct plan_step
     return true;
 }
 
-/* The replica that goes: one on a node that keeps none; else where most are, in its zone and then
- * on its node. */
+/* Picks the replica to remove: one on an unusable node, or else in the fullest zone and then on the
+ * fullest node. */
 static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
 {
     const struct placed *placed = &plan->placement->groups[place];
@@ -200,8 +200,8 @@ static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
     return chosen;
 }
 
-/* One on an absent node goes only when there are as many others as all members could hold: it may
- * be the last copy of something otherwise. */
+/* A replica on an absent node may be the last copy of some data. It is removed only when the group
+ * has as many others as the full membership could hold. */
 static bool next_leave(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
     const uint32_t kept = count(plan->staying[place] & plan->usable);
@@ -213,16 +213,16 @@ static bool next_leave(const struct plan *plan, uint32_t place, struct plan_step
     return true;
 }
 
-/* --- Order ------------------------------------------------------------------------------------ */
+/* --- Rebalancing ------------------------------------------------------------------------------ */
 
-/* Where something is and where it could go, as far as loads are concerned. */
+/* The graph of possible moves between nodes, with their loads. */
 struct ways {
-    uint64_t from;            /* nodes that take part */
-    const uint32_t *load;     /* of each */
-    uint64_t next[NODES_MAX]; /* where one of this node's could go */
+    uint64_t from;            /* participating nodes */
+    const uint32_t *load;     /* per node */
+    uint64_t next[NODES_MAX]; /* possible destinations from each node */
 };
 
-/* The node that has least of those where one of this node's could go; NODES_MAX: there is none. */
+/* Returns the least loaded destination from this node, or NODES_MAX. */
 static uint32_t least_of(const struct ways *ways, uint32_t from)
 {
     uint32_t least = NODES_MAX;
@@ -234,7 +234,8 @@ static uint32_t least_of(const struct ways *ways, uint32_t from)
     return least;
 }
 
-/* The last step of the shortest chain from a node with so many to one that has less by two. */
+/* Finds the last move of the shortest chain from a node with load `most` to one with at least two
+ * fewer, by breadth-first search. */
 static bool find_way_from(const struct ways *ways, uint32_t most, uint32_t *ret_from,
                           uint32_t *ret_to)
 {
@@ -263,8 +264,8 @@ static bool find_way_from(const struct ways *ways, uint32_t most, uint32_t *ret_
     return false;
 }
 
-/* From the nodes with most. Where nothing can go from there, those with less are looked at: their
- * steps open no way for the first ones, so this comes to an end as well. */
+/* Starts from the most loaded nodes, then tries less loaded ones. Moves from those open no path for
+ * the former, so this also terminates. */
 static bool find_way(const struct ways *ways, uint32_t *ret_from, uint32_t *ret_to)
 {
     for (uint32_t below = UINT32_MAX;;) {
@@ -281,7 +282,8 @@ static bool find_way(const struct ways *ways, uint32_t *ret_from, uint32_t *ret_
     }
 }
 
-/* It will have what it should have, where it may stay, and can change. */
+/* Returns true if the group has a leader and exactly the desired staying replicas, all on usable
+ * nodes. */
 static bool is_whole(const struct plan *plan, uint32_t place)
 {
     return !plan->nodes->unled[place] && (plan->staying[place] & ~plan->usable) == 0 &&
@@ -289,13 +291,13 @@ static bool is_whole(const struct plan *plan, uint32_t place)
            placement_staying(plan->placement, place) == plan->wanted;
 }
 
-/* And nothing of it is on its way. */
+/* Like is_whole(), and no replica is leaving. */
 static bool is_at_rest(const struct plan *plan, uint32_t place)
 {
     return is_whole(plan, place) && plan->placement->groups[place].count == plan->wanted;
 }
 
-/* Where the group's replica on this node could be instead. */
+/* Returns the nodes to which the group's replica on `from` could move. */
 static uint64_t other_nodes(const struct plan *plan, uint32_t place, uint32_t from)
 {
     const uint64_t others = plan->staying[place] & ~bit(from);
@@ -349,8 +351,8 @@ static bool leads(const struct plan *plan, uint32_t place, uint32_t node)
     return leader != NULL && leader->node == plan->nodes->list[node].id;
 }
 
-/* One that the node does not lead, where there is such a one: it need not hand over. None: those
- * that could go are on their way already, and the next one waits for them. */
+/* Picks a range to move, preferably one that `from` does not lead, to avoid a leadership transfer.
+ * Returns group_count if all candidates are already moving; the next move then waits for them. */
 static uint32_t choose_range(const struct plan *plan, uint32_t from, uint32_t to)
 {
     uint32_t chosen = plan->placement->group_count;
@@ -400,10 +402,10 @@ static bool is_even(const struct plan *plan)
 
 struct leading {
     uint64_t able;            /* nodes that may lead */
-    uint32_t load[NODES_MAX]; /* ranges that each is to lead */
+    uint32_t load[NODES_MAX]; /* ranges for which each is the preferred leader */
 };
 
-/* NODES_MAX: nobody is to, or one that may not. */
+/* Returns NODES_MAX if there is no preferred leader, or its node may not lead. */
 static uint32_t leader_of(const struct plan *plan, const struct leading *leading, uint32_t place)
 {
     const struct placed_replica *leader = placement_leader(plan->placement, place);
@@ -419,7 +421,7 @@ static void lead(const struct plan *plan, uint32_t place, uint32_t node, struct 
     *ret_step = (struct plan_step){.kind = PLAN_LEAD, .place = place, .what = number};
 }
 
-/* Who would lead the range if each node led a contiguous share. */
+/* Returns true if the node would lead the range if each node led a contiguous share. */
 static bool is_turn(const struct plan *plan, const struct leading *leading, uint32_t place,
                     uint32_t node)
 {
@@ -428,8 +430,8 @@ static bool is_turn(const struct plan *plan, const struct leading *leading, uint
     return (leading->able & bit(node)) != 0 && count(leading->able & (bit(node) - 1)) == turn;
 }
 
-/* Each node a contiguous share of the ranges, where it holds them; else the one that leads fewest.
- */
+/* Prefers the node whose contiguous share includes the range, and otherwise the one that leads
+ * fewest. */
 static uint32_t choose_leader(const struct plan *plan, const struct leading *leading,
                               uint32_t place)
 {
@@ -446,7 +448,8 @@ static uint32_t choose_leader(const struct plan *plan, const struct leading *lea
     return chosen;
 }
 
-/* A range that the one node leads and the other could, if it can be one whose turn that is. */
+/* Picks a range whose leadership can move between these nodes, preferably one in the share of
+ * `to`. */
 static uint32_t choose_led(const struct plan *plan, const struct leading *leading, uint32_t from,
                            uint32_t to)
 {
@@ -494,11 +497,11 @@ static bool next_lead(const struct plan *plan, struct plan_step *ret_step)
     return true;
 }
 
-/* --- All of it -------------------------------------------------------------------------------- */
+/* --- Next step -------------------------------------------------------------------------------- */
 
 typedef bool next_fn(const struct plan *plan, uint32_t place, struct plan_step *ret_step);
 
-/* The system group first: whoever holds it knows everything else. */
+/* The system group goes first, because it holds all other metadata. */
 static bool next_of_any(const struct plan *plan, next_fn *next, struct plan_step *ret_step)
 {
     const uint32_t groups = plan->placement->group_count;
@@ -526,9 +529,9 @@ bool plan_next(const struct placement *placement, const struct plan_nodes *nodes
     return look(&plan, placement, nodes, replicas) && next_step(&plan, ret_step);
 }
 
-/* --- What it waits for ------------------------------------------------------------------------ */
+/* --- Obstacles -------------------------------------------------------------------------------- */
 
-/* The first group of which a replica is to go, and that somebody leads; group_count: none. */
+/* Returns the first group with a leader and a leaving replica, or group_count. */
 static uint32_t find_moving(const struct plan *plan)
 {
     uint32_t place = 0;
@@ -538,7 +541,7 @@ static uint32_t find_moving(const struct plan *plan)
     return place;
 }
 
-/* The first that nobody leads, of which replicas are to go, or are on nodes that keep none. */
+/* Returns the first leaderless group with a replica that is leaving or on an unusable node. */
 static uint32_t find_unled(const struct plan *plan)
 {
     uint32_t place = 0;
@@ -549,7 +552,7 @@ static uint32_t find_unled(const struct plan *plan)
     return place;
 }
 
-/* A node that drains and holds something that is not on its way; NODES_MAX: there is none. */
+/* Returns a draining node that has a staying replica, or NODES_MAX. */
 static uint32_t find_overloaded(const struct plan *plan)
 {
     uint64_t holders = 0;
@@ -561,7 +564,7 @@ static uint32_t find_overloaded(const struct plan *plan)
     return at < plan->nodes->count ? at : NODES_MAX;
 }
 
-/* Something could be done if groups might move now. */
+/* Reports why no group may move, given that a move is wanted. */
 static struct plan_wait look_at_moves(const struct plan *plan)
 {
     if (plan->returns == 0)

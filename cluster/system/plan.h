@@ -1,27 +1,26 @@
-/* cluster/system/plan.h -- What the system group's leader logs next, so that replicas and leaders
- * come to be where they should. Pure, and used from level 3 on; before, placement_next() does.
+/* cluster/system/plan.h -- Rebalancing planner: picks the next placement change for the system
+ * group's leader to propose.
  *
- * The first of these that applies, the system group's own before the ranges':
+ * It is pure, and replaces placement_next() from LEVEL_MOVES on. It applies the first matching
+ * rule, to the system group before the ranges:
  *
- *   1. a group has too few replicas on nodes that keep theirs: another node gets one
- *   2. it has enough of them, and one more on a node that is absent or drains: that one leaves
- *   3. it has too many in one zone, or a node holds two more replicas of ranges than another:
- *      one moves
- *   4. a range has no preferred leader, or a node leads two more ranges than another: another
- *      replica is to lead
+ *   1. A group has too few replicas on usable nodes: add one on another node.
+ *   2. It has enough, plus one on an absent or draining node: remove that one.
+ *   3. It has too many in one zone, or a node has two more range replicas than another: move one.
+ *   4. A range has no preferred leader, or a node leads two more ranges than another: choose
+ *      another preferred leader.
  *
- * Where no node is free, a replica stays, and counts again when its node is back. What only moves
- * is in no hurry: few groups move at a time, and none begins to while a node is away that may
- * return.
+ * If no node is free, a replica stays, and counts again when its node returns. Moves are not
+ * urgent: only a few groups move at a time, and none starts while a node that may return is down.
  *
- * A group that nobody leads cannot change. It is left as it is until it is led again, and holds up
- * no other: neither does it count among those that move, nor does it hide a way between nodes.
+ * A leaderless group cannot change. It is skipped until it has a leader and blocks no other: it
+ * does not count as moving, and does not hide a path between nodes.
  *
- * From the fullest node to one that has room there may be no direct way, since a group is on a node
- * once. Then the shortest chain of moves is looked for, and its last one done first: each makes the
- * loads more even, or the next chain shorter, so it comes to an end (augmenting paths, as in
- * matchings). Nothing is remembered between two calls: whoever leads next goes on from what is
- * logged. */
+ * A node holds at most one replica of a group, so there may be no direct move from the fullest node
+ * to an underloaded one. The planner then finds the shortest chain of moves (an augmenting path, as
+ * in bipartite matching) and makes the last one first. Each move evens the loads or shortens the
+ * next chain, so this terminates. No state is kept between calls, so a new leader continues from
+ * the log. */
 #ifndef CAIRN_CLUSTER_SYSTEM_PLAN_H
 #define CAIRN_CLUSTER_SYSTEM_PLAN_H
 
@@ -31,61 +30,61 @@
 #include "cluster/base/bounds.h"
 #include "cluster/system/placement.h"
 
-/* Groups that move at a time: each copies a state over the network. */
+/* Limit of concurrently moving groups. Each move copies a state over the network. */
 #define PLAN_MOVES_MAX 4
 
-/* The only voter of a group stays where it is: a group never goes back to one (replica_set_change),
- * which it would have to between the old one and the new. */
+/* A sole voter is never moved: that would need a second voter, and a group never shrinks back to
+ * one (replica_set_change). */
 #define MOVED_REPLICAS_MIN 3
 
-/* The members that count; replicas on others are to be replaced. */
+/* The current members. Replicas on other nodes are replaced. */
 struct plan_nodes {
-    bool unled[PLACEMENT_GROUPS_MAX]; /* groups, by place, that have had no leader for long */
+    bool unled[PLACEMENT_GROUPS_MAX]; /* by place: the group has long been leaderless */
     uint32_t count;
     struct plan_node {
         uint64_t id;
-        uint32_t zone; /* those with the same number above 0 are in one; 0: in none but its own */
-        bool away;     /* it is gone */
-        bool absent;   /* for so long that it is to be replaced */
-        bool drains;   /* it is to hold nothing */
-        bool passive;  /* it is to lead nothing */
+        uint32_t zone; /* equal numbers share a zone; 0: a zone of its own */
+        bool away;     /* down */
+        bool absent;   /* down for long enough to be replaced */
+        bool drains;   /* should hold no replicas */
+        bool passive;  /* should lead no groups */
     } list[NODES_MAX];
 };
 
 enum plan_kind {
-    PLAN_PLACE, /* the group gets a replica on a node */
-    PLAN_LEAVE, /* a replica of the group is to go */
-    PLAN_LEAD,  /* a replica of the group is to lead it */
+    PLAN_PLACE, /* add a replica on a node */
+    PLAN_LEAVE, /* mark a replica as leaving */
+    PLAN_LEAD,  /* make a replica the preferred leader */
 };
 
 struct plan_step {
     enum plan_kind kind;
-    uint32_t place;  /* the group's */
+    uint32_t place;  /* of the group */
     uint64_t what;   /* PLACE: the node; else the replica's number */
-    uint64_t leaves; /* PLACE: the replica whose place it takes, which is to go; 0: none */
+    uint64_t leaves; /* PLACE: the replica that it replaces; 0: none */
 };
 
-/* False: all is where it should be, as far as these nodes allow. `replicas`: what each group is
- * wanted to have, MOVED_REPLICAS_MIN or more. */
+/* Returns false if the placement is as good as these nodes allow. `replicas` is the replication
+ * factor, at least MOVED_REPLICAS_MIN. */
 bool plan_next(const struct placement *placement, const struct plan_nodes *nodes, uint32_t replicas,
                struct plan_step *ret_step);
 
-/* Groups of which a replica is to go, and that somebody leads. */
+/* Counts the groups that have a leader and a leaving replica. */
 uint32_t plan_moving(const struct placement *placement, const struct plan_nodes *nodes);
 
-/* Why plan_next() has nothing more to do although not all is where it should be; the first that
- * applies. */
+/* The reason why plan_next() has no step although the placement is not final. The first that
+ * applies is reported. */
 enum plan_obstacle {
-    PLAN_FREE,       /* there is none */
-    PLAN_AWAY,       /* a node is away, and may return */
-    PLAN_BUSY,       /* as many groups move as may at a time, among them this one */
-    PLAN_UNLED,      /* this group should change, and nobody leads it */
-    PLAN_OVERLOADED, /* this node drains, and others have no room for what it holds */
+    PLAN_FREE,       /* no obstacle */
+    PLAN_AWAY,       /* a node is down and may return */
+    PLAN_BUSY,       /* PLAN_MOVES_MAX groups are moving, including this one */
+    PLAN_UNLED,      /* this group should change but has no leader */
+    PLAN_OVERLOADED, /* this node is draining, and no other can take its replicas */
 };
 
 struct plan_wait {
     enum plan_obstacle obstacle;
-    uint64_t node;  /* AWAY, CROWDED */
+    uint64_t node;  /* AWAY, OVERLOADED */
     uint32_t place; /* BUSY, UNLED */
 };
 

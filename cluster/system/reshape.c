@@ -10,8 +10,7 @@ static uint32_t count_voters(const struct reshape *group, bool stays)
     return voters;
 }
 
-/* Whether a majority of the voters is there when this replica, a learner, has become one, or when
- * this voter is out. */
+/* Returns true if a quorum is up to date after promoting this learner or removing this voter. */
 static bool goes_on_after(const struct reshape *group, const struct reshape_replica *changed)
 {
     uint32_t voters = 0, current = 0;
@@ -26,7 +25,7 @@ static bool goes_on_after(const struct reshape *group, const struct reshape_repl
     return 2 * current > voters;
 }
 
-/* Learners that stay and could vote; one of them. */
+/* Counts the staying learners that could vote, and returns one in *ret_one. */
 static uint32_t ready_learners(const struct reshape *group, const struct reshape_replica **ret_one)
 {
     uint32_t ready = 0;
@@ -40,7 +39,7 @@ static uint32_t ready_learners(const struct reshape *group, const struct reshape
     return ready;
 }
 
-/* A replica of this role that is to go, one on a dead node first; NULL: none. */
+/* Returns a leaving replica of this role, preferably a dead one, or NULL. */
 static const struct reshape_replica *find_leaving(const struct reshape *group,
                                                   enum replica_role role)
 {
@@ -64,9 +63,9 @@ static const struct reshape_replica *find_successor(const struct reshape *group)
     return NULL;
 }
 
-/* The first that is placed, stays, and was never in. Where there is none, the last one that is to
- * go and was never in: it comes in for a moment, or its number could not be known to be out. 0:
- * there is neither, or no room. */
+/* Returns the lowest staying replica that was never added, or else the highest such leaving one,
+ * which is added briefly to prove its number unusable. Returns 0 if there is none or the
+ * configuration is full. */
 static uint64_t find_missing(const struct reshape *group)
 {
     uint64_t missing = 0, passes = 0;
@@ -84,22 +83,22 @@ static uint64_t find_missing(const struct reshape *group)
     return missing != 0 ? missing : passes;
 }
 
-/* How many learners must be able to follow: an even number of voters is worse than one less, unless
- * another one goes right after. */
+/* Returns how many learners must be ready before a promotion. An even number of voters is worse
+ * than one fewer, unless a removal follows at once. */
 static uint32_t learners_needed(uint32_t staying, uint32_t leaving)
 {
     const uint32_t voters = staying + leaving;
     return voters == 1 || (voters % 2 == 1 && leaving == 0) ? 2 : 1;
 }
 
-/* Steps 1 to 3. False: the voters stay as they are. */
+/* Rules 1 to 3. Returns false if the voters stay unchanged. */
 static bool change_voters(const struct reshape *group, struct reshape_step *ret_step)
 {
     const uint32_t staying = count_voters(group, true), leaving = count_voters(group, false);
     const struct reshape_replica *learner = NULL;
     const uint32_t ready = ready_learners(group, &learner);
     const struct reshape_replica *goes = find_leaving(group, REPLICA_VOTER);
-    /* A group that had more never goes back to one voter (replica_set_change). */
+    /* A group never shrinks back to one voter (replica_set_change). */
     const bool can_go = goes != NULL && staying + leaving > 2 && goes_on_after(group, goes);
     const bool enough = staying >= group->voters;
     if (can_go && !goes->leads && (enough || (goes->dead && ready > 0))) {

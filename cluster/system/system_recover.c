@@ -25,7 +25,7 @@ void system_recover_level(struct system_state *state, uint32_t level)
         state->rules = level;
 }
 
-/* What nobody knows the name of any more still has its number. */
+/* Makes a placeholder name for something of which only the number is known. */
 static void name_lost(struct name *name, uint32_t number)
 {
     char text[NAME_LENGTH_MAX + 1];
@@ -34,7 +34,7 @@ static void name_lost(struct name *name, uint32_t number)
     CHECK(status == STATUS_OK);
 }
 
-/* Names have their numbers for ever, also those of versions that never became active. */
+/* Treasure ids keep their numbers permanently, even those of versions that never became active. */
 static void take_names(struct definition_names *names, const struct system_known *known)
 {
     for (uint16_t i = names->count; i < known->names_count; i++) {
@@ -70,7 +70,7 @@ void system_recover_delete(struct system_state *state, uint16_t number)
     struct hunt *hunt = state->hunts[number];
     while (hunt->version_count > 0)
         drop_version(hunt, hunt->version_count - 1);
-    /* When it ended is not known, and does not matter once it is freed. */
+    /* The real epoch is unknown, and irrelevant once the hunt is freed. */
     const uint64_t ended_from = hunt->ended_from != 0 ? hunt->ended_from : 1;
     *hunt = (struct hunt){
         .number = number,
@@ -82,13 +82,13 @@ void system_recover_delete(struct system_state *state, uint16_t number)
     };
 }
 
-/* The version is newer than all that are active here. */
+/* Adds a version that is newer than all active ones. */
 static enum status enter_version(struct hunt *hunt, const struct system_known *known)
 {
     struct definition *definition = definition_copy(known->definition);
     if (definition == NULL)
         return STATUS_NO_MEMORY;
-    /* One that is undecided here, or was cancelled by nobody that counts, is that one, or older. */
+    /* Drop undecided or cancelled versions with this number or a higher one. */
     while (hunt->version_count > 0 &&
            hunt->versions[hunt->version_count - 1].version >= known->version)
         drop_version(hunt, hunt->version_count - 1);
@@ -113,7 +113,7 @@ static enum status enter_version(struct hunt *hunt, const struct system_known *k
     return STATUS_OK;
 }
 
-/* Enters a hunt that only ranges know into a slot that is new or freed. */
+/* Adds a hunt that only the ranges know, in a new or freed slot. */
 static enum status enter_hunt(struct hunt *hunt, const struct system_known *known,
                               const struct name *name)
 {
@@ -125,8 +125,8 @@ static enum status enter_hunt(struct hunt *hunt, const struct system_known *know
     return status;
 }
 
-/* Hunts are found by their number, so one that no range knows leaves a free slot. Before level 3
- * there are none, and a hunt that never became active stands in. */
+/* Hunts are indexed by number, so one that no range knows leaves a free slot. Below
+ * LEVEL_HUNT_COMMANDS there are no free slots, and a cancelled hunt is the placeholder. */
 static enum status leave_gap(struct system_state *state, struct hunt *hunt,
                              const struct system_known *known)
 {

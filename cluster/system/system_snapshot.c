@@ -19,7 +19,7 @@
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
      RANGES_MAX * 4)
 
-/* What level 3 knows of members besides. */
+/* Member fields added by level 3. */
 static void put_member_states(const struct system_state *state, struct writer *writer)
 {
     for (uint32_t i = 0; i < state->member_count; i++) {
@@ -31,7 +31,7 @@ static void put_member_states(const struct system_state *state, struct writer *w
         put_u64(writer, state->removed.list[i]);
 }
 
-/* What level 4 knows of them besides that. */
+/* Member fields added by level 4. */
 static void put_publics(const struct system_state *state, struct writer *writer)
 {
     for (uint32_t i = 0; i < state->member_count; i++)
@@ -75,7 +75,7 @@ static void put_name(struct writer *writer, const struct name *name)
     put_bytes(writer, name->text, length);
 }
 
-/* What level 3 knows of a hunt besides. */
+/* Hunt fields added by level 3. */
 #define HUNT_COMMANDS_BYTES_MAX (4 + 8 + 8 + 1 + MESSAGE_BYTES_MAX + 8 + 1)
 
 static void put_hunt_commands(struct writer *writer, const struct hunt *hunt)
@@ -105,8 +105,8 @@ static bool take_hunt_commands(struct reader *reader, struct hunt *hunt)
     return reader_ok(reader) && freed <= 1 && (freed == 0 || hunt->ended_from != 0);
 }
 
-/* What level 4 does: u64 the first epoch plus 1, u16 how many ranges have places, 0 or all, each:
- * u32. */
+/* Hunt fields added by level 4: u64 first epoch + 1, u16 number of join quotas (0, or one per
+ * range), each a u32. */
 static void put_quotas(const struct system_state *state, struct writer *writer,
                        const struct hunt *hunt)
 {
@@ -224,10 +224,10 @@ void system_snapshot_end(struct system_state *state, struct snapshot_writer *wri
 
 struct system_restore {
     uint32_t group;
-    struct system_state *state; /* NULL before the head */
+    struct system_state *state; /* NULL until the head is read */
     struct group_base base;
-    uint32_t hunts;         /* that the head names */
-    uint32_t hunt, version; /* places of the definition that is next */
+    uint32_t hunts;         /* count from the head */
+    uint32_t hunt, version; /* indexes of the next definition */
 };
 
 struct system_restore *system_restore_new(uint32_t group)
@@ -336,7 +336,7 @@ static bool take_name(struct reader *reader, struct name *name)
     return text != NULL && name_set(name, (const char *)text, length) == STATUS_OK;
 }
 
-/* Versions rise, and only the newest may be undecided. */
+/* Versions must ascend, and only the newest may be undecided. */
 static bool take_versions(struct reader *reader, struct hunt *hunt)
 {
     hunt->newest = take_u32(reader);
@@ -404,7 +404,7 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
     return STATUS_OK;
 }
 
-/* The hunt's ids have its treasures under the same numbers. */
+/* Checks that the definition's treasure numbers match the hunt's ids. */
 static bool definition_fits(const struct hunt *hunt, const struct definition *definition)
 {
     if (!name_equal(&hunt->name, &definition->hunt))
@@ -418,7 +418,7 @@ static bool definition_fits(const struct hunt *hunt, const struct definition *de
     return true;
 }
 
-/* Of some hunts nothing is left. */
+/* Freed hunts have no definitions. */
 static void skip_freed(struct system_restore *restore)
 {
     while (restore->hunt < restore->state->hunt_count &&

@@ -1,16 +1,16 @@
-/* cluster/system/system_snapshot.h -- The system group's state as the items of a snapshot, and
- * back.
+/* cluster/system/system_snapshot.h -- Serialisation of the system group's state to and from
+ * snapshot items.
  *
  *   SECTION_HEAD        snapshot_head.h, then u64 digest, u16 members, u16 hunts, each member
- *                       (system_codec.h), where replicas are to be (placement.h),
- *                       with rules 2: the members that are left out (system_codec.h)
+ *                       (system_codec.h), the placement (placement.h); from rules 2 on, the
+ *                       excluded members (system_codec.h)
  *   SECTION_HUNT        u16 number, u8 length and name, u32 newest version, u16 versions, each: u32
  *                       version, u8 state, u64 active from; u16 ids, each: u8 length, id, u8 flags
  *                       (1 limited, 2 retired); by number
  *   SECTION_DEFINITION  u16 hunt, u32 version, the definition's canonical form; of all versions, in
  *                       order
  *
- * One thread. */
+ * Later levels append further fields to the head and the hunts. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_SYSTEM_SYSTEM_SNAPSHOT_H
 #define CAIRN_CLUSTER_SYSTEM_SYSTEM_SNAPSHOT_H
 
@@ -19,7 +19,7 @@
 #include "cluster/snapshot/snapshot.h"
 #include "cluster/system/system_state.h"
 
-/* As range_snapshot_begin and _end, for a cluster that is founded. */
+/* Like range_snapshot_begin() and range_snapshot_end(). The cluster must be founded. */
 MUST_USE enum status system_snapshot_begin(struct system_state *state, uint32_t group,
                                            const struct group_base *base,
                                            struct snapshot_writer **ret_writer);
@@ -27,14 +27,15 @@ void system_snapshot_end(struct system_state *state, struct snapshot_writer *wri
 
 struct system_restore;
 
-/* NULL: no memory. */
+/* Returns NULL if out of memory. */
 struct system_restore *system_restore_new(uint32_t group);
 void system_restore_free(struct system_restore *restore);
 
-/* A member of the state that is being read; NULL: there is none, or the head has not been read. */
+/* Looks up a member in the state being restored. Returns NULL if there is none, or the head has not
+ * been read. */
 const struct member *system_restore_member(const struct system_restore *restore, uint64_t id);
 
-/* As range_restore_item and _take. */
+/* Like range_restore_item() and range_restore_take(). */
 MUST_USE enum status system_restore_item(struct system_restore *restore,
                                          const struct snapshot_item *item);
 struct system_state *system_restore_take(struct system_restore *restore,

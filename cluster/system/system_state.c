@@ -103,7 +103,7 @@ const struct hunt *system_state_find_hunt(const struct system_state *state, cons
     return NULL;
 }
 
-/* The place of one that was deleted, of which nothing is left; NULL: there is none. */
+/* Returns the slot of a deleted and purged hunt, or NULL. */
 static struct hunt *find_freed(const struct system_state *state)
 {
     for (uint32_t i = 0; i < state->hunt_count; i++) {
@@ -204,7 +204,7 @@ enum status system_state_admits(const struct system_state *state, const struct m
     return state->member_count < NODES_MAX ? STATUS_OK : STATUS_FULL;
 }
 
-/* What JOIN and MEMBER say. */
+/* Decodes the body of JOIN and MEMBER. */
 static bool read_member(const struct record *record, struct member *ret_member)
 {
     struct reader reader;
@@ -225,7 +225,7 @@ static enum status apply_join(struct system_state *state, const struct record *r
     return status;
 }
 
-/* What PLACE, LEAVE and GONE say: a group, and a node or a replica's number. */
+/* Decodes the body of PLACE, LEAVE, GONE and LEAD: a group, and a node or replica number. */
 static bool read_place(const struct system_state *state, const struct record *record,
                        uint32_t *ret_place, uint64_t *ret_what)
 {
@@ -305,8 +305,8 @@ static void remove_member(struct system_state *state, uint32_t at)
             (state->member_count - at) * sizeof state->members[0]);
 }
 
-/* There is always a member. What a removed one holds leaves its groups as they can do without it.
- */
+/* The last member cannot be removed. A removed member's replicas leave as soon as their groups can
+ * spare them. */
 static bool apply_member_state(struct system_state *state, const struct record *record)
 {
     uint64_t node;
@@ -328,7 +328,7 @@ static bool apply_member_state(struct system_state *state, const struct record *
     return true;
 }
 
-/* Backups may end in another order than they began: the newest counts. */
+/* Backups can finish out of order, so keep the newest epoch. */
 static bool apply_backup(struct system_state *state, const struct record *record)
 {
     if (!state->founded)
@@ -338,7 +338,7 @@ static bool apply_backup(struct system_state *state, const struct record *record
     return true;
 }
 
-/* The first one stays: two leaders may have drawn one each. */
+/* The first secret wins: two leaders may each have generated one. */
 static bool apply_secret(struct system_state *state, const struct record *record)
 {
     if (!state->founded || state->has_secret || record->body_bytes != sizeof state->secret)
@@ -348,7 +348,7 @@ static bool apply_secret(struct system_state *state, const struct record *record
     return true;
 }
 
-/* What a new version must not change is what the newest version that is or was to be active has. */
+/* A new version is checked against the newest active or scheduled one. */
 static const struct hunt_version *version_before(const struct hunt *hunt)
 {
     return hunt == NULL ? NULL : hunt_newest_active(hunt);
@@ -383,8 +383,7 @@ static enum status define_allowed(const struct system_state *state,
     return faults.count == 0 ? STATUS_OK : STATUS_INVALID;
 }
 
-/* The oldest cancelled version goes first: what is or was played stays known, however many changes
- * failed since. */
+/* Evicts the oldest cancelled version first, so that failed uploads never displace active ones. */
 static void forget_version(struct system_state *state, struct hunt *hunt)
 {
     uint32_t at = 0;
@@ -402,7 +401,8 @@ static struct hunt *enter_hunt(struct system_state *state, const struct definiti
 {
     struct hunt *freed = state->hunt_count == HUNTS_MAX ? find_freed(state) : NULL;
     if (freed != NULL) {
-        /* Versions and pauses go on to be counted: the ranges know which they have had. */
+        /* Version and pause numbers continue, because the ranges remember those that they have
+         * seen. */
         *freed = (struct hunt){.number = freed->number,
                                .name = definition->hunt,
                                .newest = freed->newest,
@@ -410,7 +410,7 @@ static struct hunt *enter_hunt(struct system_state *state, const struct definiti
         return freed;
     }
     struct hunt *hunt = calloc(1, sizeof *hunt);
-    /* A replica that cannot follow the log must stop; after a restart it tries again. */
+    /* A replica that cannot apply the log must stop. It retries after a restart. */
     CHECK(hunt != NULL);
     hunt->number = (uint16_t)state->hunt_count;
     hunt->name = definition->hunt;
@@ -428,7 +428,7 @@ void system_state_enter_version(struct system_state *state, struct hunt *hunt,
         .version = hunt->newest, .state = VERSION_DEFINED, .definition = definition};
 }
 
-/* Takes the definition over where it returns STATUS_OK. */
+/* Takes ownership of the definition on success. */
 static enum status enter_version(struct system_state *state, struct definition *definition,
                                  struct system_change *change)
 {
@@ -464,7 +464,7 @@ static enum status apply_define(struct system_state *state, const struct record 
     CHECK(decoded != STATUS_NO_MEMORY);
     if (decoded != STATUS_OK)
         return STATUS_INVALID;
-    /* Only orders resume or end a hunt. */
+    /* Only RESUME and DELETE may resume or end a hunt. */
     const bool ordered = definition->resumes != 0 || definition->ends;
     const enum status status = ordered ? STATUS_INVALID : enter_version(state, definition, change);
     if (status != STATUS_OK)
@@ -483,7 +483,7 @@ void hunts_note_began(struct system_state *state)
     }
 }
 
-/* ACTIVATE and CANCEL decide the undecided version, and only that one. */
+/* ACTIVATE and CANCEL apply only to the undecided version. */
 static enum status apply_decision(struct system_state *state, const struct record *record,
                                   struct system_change *change)
 {
@@ -509,8 +509,8 @@ static enum status apply_decision(struct system_state *state, const struct recor
     return STATUS_OK;
 }
 
-/* The level is the record's version, which is noted already. Who was left out once stays so: the
- * list is given anew, whole. */
+/* The new level is the record's version, which the caller has already stored. Exclusion is
+ * permanent, so the record carries the full list of excluded members. */
 static bool apply_level(struct system_state *state, const struct record *record, uint32_t before)
 {
     struct reader reader;
@@ -590,7 +590,7 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
         return;
     }
     hunts_note_began(state);
-    /* Digests are told to everybody. */
+    /* Digests are public, so the secret must not affect them. */
     if (ret_change->status == STATUS_OK && record.kind != RECORD_SECRET)
         state->digest = hash_chain(state->digest, data, size);
 }

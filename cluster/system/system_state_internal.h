@@ -1,13 +1,12 @@
-/* cluster/system/system_state_internal.h -- What the system group's state consists of. Only for its
- * own files. */
+/* cluster/system/system_state_internal.h -- Private definition of the system group's state. */
 #ifndef CAIRN_CLUSTER_SYSTEM_SYSTEM_STATE_INTERNAL_H
 #define CAIRN_CLUSTER_SYSTEM_SYSTEM_STATE_INTERNAL_H
 
 #include "cluster/hunt/graveyard.h"
 #include "cluster/system/system_state.h"
 
-/* Members that were removed, oldest first. Of very many the oldest are forgotten: one that comes
- * back then joins as a new member, whose old replicas are gone all the same. */
+/* Removed members, oldest first. Beyond the limit the oldest are forgotten. If one of those
+ * returns, it joins as a new member, and its old replicas remain gone. */
 #define REMOVED_KEPT NODES_MAX
 
 struct removed {
@@ -17,7 +16,7 @@ struct removed {
 
 struct system_state {
     bool founded;
-    uint32_t rules; /* the highest version that the log has had: the cluster's level */
+    uint32_t rules; /* highest of any record so far: the cluster's level */
     struct left_out left_out;
     struct removed removed;
     struct settings settings;
@@ -26,30 +25,31 @@ struct system_state {
     struct placement placement;
     bool has_secret;
     uint8_t secret[SECRET_BYTES];
-    uint64_t backed_up; /* the last epoch that is in a whole backup; 0: there is none */
+    uint64_t backed_up; /* last epoch of the newest complete backup; 0: none */
     uint32_t hunt_count;
     struct hunt *hunts[HUNTS_MAX];
-    uint64_t digest;            /* chained over the records that were not void */
-    struct graveyard graveyard; /* of definitions; open while a snapshot is being taken */
+    uint64_t digest;            /* hash chain of the records that took effect */
+    struct graveyard graveyard; /* defers freeing definitions during a snapshot */
 };
 
-/* The next version of a hunt, undecided; the definition, which is numbered, goes over to it. */
+/* Adds the hunt's next version as undecided. Takes ownership of the definition, whose treasures
+ * must be numbered. */
 void system_state_enter_version(struct system_state *state, struct hunt *hunt,
                                 struct definition *definition);
 
-/* What is done with a whole hunt (hunt_command.c): PAUSE, RESUME. */
+/* Applies a command on a whole hunt, such as PAUSE or RESUME (hunt_command.c). */
 enum status hunt_command_apply(struct system_state *state, const struct record *record,
                                struct system_change *change);
-/* A version is active from the record's epoch on; its definition may be another one then. */
-/* Notes the first epoch of hunts that have one now. */
+/* Records the first epoch of hunts that have become active. */
 void hunts_note_began(struct system_state *state);
 
+/* Call when a version is activated. It may replace the version's definition. */
 void hunt_command_activated(struct system_state *state, struct hunt *hunt,
                             struct hunt_version *version);
 
-/* PLACES: how many may enter a hunt in a range. */
+/* Applies JOIN_QUOTA, which raises a range's quota. */
 bool hunt_quota_apply(struct system_state *state, const struct record *record);
-/* A version is active: each range has a share to begin with. */
+/* Distributes the initial quotas when a version becomes active. */
 void hunt_quota_begin(const struct system_state *state, struct hunt *hunt);
 
 #endif
