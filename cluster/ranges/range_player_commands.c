@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "cluster/values/levels.h"
 #include "cluster/base/bytes.h"
 #include "cluster/base/hash.h"
 
@@ -25,7 +26,7 @@ static enum status erase_player(struct engine *engine, const struct record *reco
     if (hash_range(hash_player(&other), ranges) != hash_range(hash_player(&record->player), ranges))
         return STATUS_INVALID;
     const enum status status = engine_erase_player(engine, record->hunt, &record->player, &other);
-    if (status == STATUS_OK && has_tag && rules >= 4) {
+    if (status == STATUS_OK && has_tag && rules >= LEVEL_TOKENS) {
         memcpy(tag.bytes, record->body + sizeof other.bytes, sizeof tag.bytes);
         engine_tag_player(engine, record->hunt, &other, &tag);
     }
@@ -80,7 +81,7 @@ void range_player_command(struct engine *engine, const struct record *record,
                                                .hlc = moment->hlc};
     if (engine_place(engine, record->hunt, &record->player, &place))
         ret_done->score = place.score;
-    if (player_command_level(record->kind) < TOKENS_LEVEL)
+    if (player_command_level(record->kind) < LEVEL_TOKENS)
         return;
     ret_done->generation = engine_generation(engine, record->hunt, &record->player);
     ret_done->last_seq = engine_last_seq(engine, record->hunt, &record->player);

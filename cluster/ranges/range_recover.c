@@ -1,5 +1,6 @@
 #include "cluster/ranges/range_recover.h"
 
+#include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
@@ -139,7 +140,7 @@ enum status range_recover_begin(struct range_state *state,
     const enum status status = engine_settle(state->engine, &stamped);
     if (status != STATUS_OK)
         return status;
-    if (state->rules >= 3)
+    if (state->rules >= LEVEL_DECISIONS)
         state->last_hlc = hlc_add(state->last_hlc, decided);
     settling_fini(&state->settling);
     range_kept_fini(&state->kept);

@@ -1,5 +1,6 @@
 #include <stdlib.h>
 
+#include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_snapshot.h"
@@ -92,9 +93,10 @@ static enum status restore_head(struct range_restore *restore, const struct snap
     const enum status status = engine_restore_head(&restore->engine, &reader);
     if (status != STATUS_OK)
         return status;
-    if (item->rules >= 3 && (!range_pauses_take(&restore->state->pauses, &reader) ||
-                             !range_frozen_take(&restore->state->frozen, &reader) ||
-                             !range_ended_take(&restore->state->ended, &reader)))
+    if (item->rules >= LEVEL_HUNT_COMMANDS &&
+        (!range_pauses_take(&restore->state->pauses, &reader) ||
+         !range_frozen_take(&restore->state->frozen, &reader) ||
+         !range_ended_take(&restore->state->ended, &reader)))
         return STATUS_CORRUPT;
     const bool fits = reader_done(&reader) && epochs_fit(restore) && restore->hunts <= HUNTS_MAX &&
                       restore->judging <= restore->hunts && restore->coming <= COMING_MAX;

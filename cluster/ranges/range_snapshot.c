@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/ranges/range_snapshot_internal.h"
 #include "cluster/ranges/range_state_internal.h"
@@ -50,7 +51,7 @@ static enum status add_head(const struct range_state *state, const struct snapsh
     put_u32(&writer, state->settling.count);
     put_u32(&writer, state->kept.count);
     engine_put_head(state->engine, &writer);
-    if (state->rules >= 3) {
+    if (state->rules >= LEVEL_HUNT_COMMANDS) {
         range_pauses_put(&state->pauses, &writer);
         range_frozen_put(&state->frozen, &writer);
         range_ended_put(&state->ended, &writer);
@@ -134,7 +135,8 @@ static enum status add_summaries(const struct range_state *state, struct snapsho
     enum status status = STATUS_OK;
     for (uint32_t i = 0; i < state->kept.count && status == STATUS_OK; i++)
         status = snapshot_add_summary(snapshot, state->kept.list[i]);
-    for (uint32_t i = 0; i < HUNTS_MAX && status == STATUS_OK && state->rules >= 3; i++) {
+    for (uint32_t i = 0;
+         i < HUNTS_MAX && status == STATUS_OK && state->rules >= LEVEL_FROZEN_BOARDS; i++) {
         if (state->frozen.hunts[i].summary != NULL)
             status = snapshot_add_summary(snapshot, state->frozen.hunts[i].summary);
     }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/values/levels.h"
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
@@ -221,7 +222,8 @@ static uint32_t decode_actions(const struct record *record, uint32_t rules, stru
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     for (uint32_t i = 0; i < record->count; i++) {
-        if (!action_decode(&actions[i], &reader) || (rules < 4 && code_given(&actions[i].code)))
+        if (!action_decode(&actions[i], &reader) ||
+            (rules < LEVEL_CODES && code_given(&actions[i].code)))
             return 0;
     }
     return reader_done(&reader) ? record->count : 0;
@@ -492,7 +494,8 @@ static enum status settle_whole(struct range_state *state, const struct moment *
 /* Counts the claims that the part decides. Only the last part of a run decides any. */
 static uint32_t decides(const struct range_state *state, const struct settle_part *part)
 {
-    if (state->rules < 3 || part->part != part->parts || part->through >= state->open_epoch)
+    if (state->rules < LEVEL_DECISIONS || part->part != part->parts ||
+        part->through >= state->open_epoch)
         return 0;
     return engine_undecided(state->engine, part->through);
 }
@@ -523,7 +526,7 @@ static enum status apply_settle(struct range_state *state, const struct range_po
     }
     const uint32_t decided = decides(state, part);
     struct moment moment = {.log_index = place->index};
-    if (part->through >= state->open_epoch || (part->returns && state->rules < 3) ||
+    if (part->through >= state->open_epoch || (part->returns && state->rules < LEVEL_CORRECTIONS) ||
         (decided > 0 && !find_moment(state, place, record, decided, &moment))) {
         free(part);
         applied->ignored = true;

@@ -117,7 +117,8 @@ static void judge_number(struct recovery *recovery, uint16_t hunt)
             recovery->dropped[range] |= UINT64_C(1) << hunt;
     }
     /* Below LEVEL_HUNT_COMMANDS no hunt can be deleted, and no slot can be free. */
-    if (hunt >= system_state_hunts(recovery->system) || system_state_level(recovery->system) < 3)
+    if (hunt >= system_state_hunts(recovery->system) ||
+        system_state_level(recovery->system) < LEVEL_HUNT_COMMANDS)
         return;
     const struct hunt_view system = view_at(recovery, recovery->settings.ranges, hunt);
     if (!has_deleted(&system, &newest) && (deleted || !has_same_hunt(&system, &newest)))

@@ -1,5 +1,6 @@
 #include "cluster/system/placement.h"
 
+#include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 
 #include <string.h>
@@ -225,10 +226,10 @@ void placement_encode(const struct placement *placement, uint32_t rules, struct 
         for (uint32_t i = 0; i < placed->count; i++) {
             put_u64(writer, placed->list[i].number);
             put_u64(writer, placed->list[i].node);
-            if (rules >= 3)
+            if (rules >= LEVEL_MOVES)
                 put_u8(writer, placed->list[i].leaving);
         }
-        if (rules >= 3)
+        if (rules >= LEVEL_MOVES)
             put_u64(writer, placed->leader);
     }
 }
@@ -246,12 +247,12 @@ static bool decode_placed(struct placed *placed, uint64_t next_number, uint32_t 
                           struct reader *reader)
 {
     placed->count = take_u8(reader);
-    if (placed->count < 1 || placed->count > (rules >= 3 ? PLACED_MAX : REPLICAS_MAX))
+    if (placed->count < 1 || placed->count > (rules >= LEVEL_MOVES ? PLACED_MAX : REPLICAS_MAX))
         return false;
     for (uint32_t i = 0; i < placed->count; i++) {
         const uint64_t number = take_u64(reader);
         const uint64_t node = take_u64(reader);
-        const uint8_t leaving = rules >= 3 ? take_u8(reader) : 0;
+        const uint8_t leaving = rules >= LEVEL_MOVES ? take_u8(reader) : 0;
         if (number == 0 || number >= next_number || node == 0 || leaving > 1)
             return false;
         for (uint32_t j = 0; j < i; j++) {
@@ -261,7 +262,7 @@ static bool decode_placed(struct placed *placed, uint64_t next_number, uint32_t 
         placed->list[i] =
             (struct placed_replica){.number = number, .node = node, .leaving = leaving == 1};
     }
-    placed->leader = rules >= 3 ? take_u64(reader) : 0;
+    placed->leader = rules >= LEVEL_MOVES ? take_u64(reader) : 0;
     return reader_ok(reader) && leader_fits(placed);
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/system/system_state_internal.h"
@@ -132,7 +133,7 @@ static enum status leave_gap(struct system_state *state, struct hunt *hunt,
 {
     struct name name;
     name_lost(&name, hunt->number);
-    if (state->rules >= 3) {
+    if (state->rules >= LEVEL_HUNT_COMMANDS) {
         hunt->name = name;
         system_recover_delete(state, hunt->number);
         return STATUS_OK;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/snapshot/snapshot_head.h"
 #include "cluster/system/system_state_internal.h"
@@ -53,13 +54,13 @@ static enum status add_head(const struct system_state *state, const struct snaps
     for (uint32_t i = 0; i < state->member_count; i++)
         member_encode(&state->members[i], &writer);
     placement_encode(&state->placement, state->rules, &writer);
-    if (state->rules >= 2)
+    if (state->rules >= LEVEL_UPGRADES)
         left_out_encode(&state->left_out, &writer);
-    if (state->rules >= 3) {
+    if (state->rules >= LEVEL_MOVES) {
         put_member_states(state, &writer);
         put_u64(&writer, state->backed_up);
     }
-    if (state->rules >= 4) {
+    if (state->rules >= LEVEL_TOKENS) {
         put_publics(state, &writer);
         put_u8(&writer, state->has_secret);
         put_bytes(&writer, state->secret, state->has_secret ? sizeof state->secret : 0);
@@ -157,9 +158,9 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
     struct writer writer;
     writer_init(&writer, bytes, HUNT_BYTES_MAX);
     put_hunt(&writer, hunt);
-    if (state->rules >= 3)
+    if (state->rules >= LEVEL_HUNT_COMMANDS)
         put_hunt_commands(&writer, hunt);
-    if (state->rules >= 4)
+    if (state->rules >= LEVEL_TOKENS)
         put_quotas(state, &writer, hunt);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_HUNT, bytes, writer.used, NULL);
@@ -319,12 +320,13 @@ static enum status restore_head(struct system_restore *restore, const struct sna
         state->member_count++;
     }
     if (!placement_decode(&state->placement, state->settings.ranges, state->rules, &reader) ||
-        (state->rules >= 2 && !left_out_decode(&state->left_out, &reader)) ||
-        (state->rules >= 3 && !take_member_states(state, &reader)))
+        (state->rules >= LEVEL_UPGRADES && !left_out_decode(&state->left_out, &reader)) ||
+        (state->rules >= LEVEL_MOVES && !take_member_states(state, &reader)))
         return STATUS_CORRUPT;
-    if (state->rules >= 3)
+    if (state->rules >= LEVEL_BACKUP_TIME)
         state->backed_up = take_u64(&reader);
-    if (state->rules >= 4 && (!take_publics(state, &reader) || !take_secret(state, &reader)))
+    if (state->rules >= LEVEL_TOKENS &&
+        (!take_publics(state, &reader) || !take_secret(state, &reader)))
         return STATUS_CORRUPT;
     return reader_done(&reader) ? STATUS_OK : STATUS_CORRUPT;
 }
@@ -392,8 +394,9 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
     const bool ok =
         named && hunt->number == state->hunt_count && take_versions(&reader, hunt) &&
         take_ids(&reader, &hunt->names) &&
-        (state->rules < 3 || take_hunt_commands(&reader, hunt)) &&
-        (state->rules < 4 || take_quotas(state, &reader, hunt)) && reader_done(&reader) &&
+        (state->rules < LEVEL_HUNT_COMMANDS || take_hunt_commands(&reader, hunt)) &&
+        (state->rules < LEVEL_TOKENS || take_quotas(state, &reader, hunt)) &&
+        reader_done(&reader) &&
         (hunt->ended_from != 0 || system_state_find_hunt(state, hunt->name.text) == NULL) &&
         hunt->freed == (hunt->version_count == 0);
     if (!ok) {

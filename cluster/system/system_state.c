@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/system/system_state_internal.h"
@@ -210,8 +211,9 @@ static bool read_member(const struct record *record, struct member *ret_member)
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     return member_decode(ret_member, &reader) &&
-           (record->rules < 3 || zone_decode(&ret_member->zone, &reader)) &&
-           (record->rules < 4 || public_decode(ret_member, &reader)) && reader_done(&reader);
+           (record->rules < LEVEL_MOVES || zone_decode(&ret_member->zone, &reader)) &&
+           (record->rules < LEVEL_PUBLIC_ADDRESS || public_decode(ret_member, &reader)) &&
+           reader_done(&reader);
 }
 
 static enum status apply_join(struct system_state *state, const struct record *record)
@@ -245,7 +247,7 @@ static bool apply_place(struct system_state *state, const struct record *record)
     uint64_t node, number;
     if (!read_place(state, record, &place, &node) || system_state_find_member(state, node) == NULL)
         return false;
-    const enum status placed = state->rules >= 3
+    const enum status placed = state->rules >= LEVEL_MOVES
                                    ? placement_put(&state->placement, place, node, &number)
                                    : placement_add(&state->placement, place, node, &number);
     return placed == STATUS_OK;
@@ -474,7 +476,7 @@ static enum status apply_define(struct system_state *state, const struct record 
 
 void hunts_note_began(struct system_state *state)
 {
-    for (uint32_t i = 0; state->rules >= 4 && i < state->hunt_count; i++) {
+    for (uint32_t i = 0; state->rules >= LEVEL_TOKENS && i < state->hunt_count; i++) {
         struct hunt *hunt = state->hunts[i];
         for (uint32_t j = 0; hunt->began_plus_1 == 0 && j < hunt->version_count; j++) {
             if (hunt->versions[j].state == VERSION_ACTIVE)
