@@ -89,7 +89,9 @@ static void adapt(struct flow_peer *peer, const struct flow_batch *batch, uint64
     peer->acked_ms = now_ms;
 }
 
-void flow_acked(struct flow *flow, uint64_t node, uint32_t group, uint64_t index, uint64_t now_ms)
+/* Removes the group's batches through `index`. Acknowledged ones adapt the window. */
+static void remove_batches(struct flow *flow, uint64_t node, uint32_t group, uint64_t index,
+                           bool acked, uint64_t now_ms)
 {
     const uint32_t at = find(flow, node);
     if (at == flow->count)
@@ -98,24 +100,20 @@ void flow_acked(struct flow *flow, uint64_t node, uint32_t group, uint64_t index
     uint32_t kept = 0;
     for (uint32_t i = 0; i < peer->batch_count; i++) {
         const struct flow_batch batch = peer->batches[i];
-        if (batch.group == group && batch.last <= index)
-            adapt(peer, &batch, now_ms);
-        else
+        if (batch.group != group || batch.last > index)
             peer->batches[kept++] = batch;
+        else if (acked)
+            adapt(peer, &batch, now_ms);
     }
     peer->batch_count = kept;
 }
 
+void flow_acked(struct flow *flow, uint64_t node, uint32_t group, uint64_t index, uint64_t now_ms)
+{
+    remove_batches(flow, node, group, index, true, now_ms);
+}
+
 void flow_lost(struct flow *flow, uint64_t node, uint32_t group)
 {
-    const uint32_t at = find(flow, node);
-    if (at == flow->count)
-        return;
-    struct flow_peer *peer = &flow->peers[at];
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < peer->batch_count; i++) {
-        if (peer->batches[i].group != group)
-            peer->batches[kept++] = peer->batches[i];
-    }
-    peer->batch_count = kept;
+    remove_batches(flow, node, group, UINT64_MAX, false, 0);
 }
