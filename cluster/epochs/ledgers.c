@@ -7,7 +7,7 @@
 #include "cluster/base/hash.h"
 
 /* Number of epochs for which digests are compared, since ranges settle a few epochs apart. */
-#define VOICES_KEPT 64
+#define REPORTS_KEPT 64
 
 /* Consecutive known epochs. Only the first can have a ledger; the others are empty. */
 struct ledgers_run {
@@ -27,7 +27,7 @@ struct ledgers_shelf {
 };
 
 /* The digest that a range reported after settling through `epoch`. */
-struct voice {
+struct digest_report {
     uint64_t epoch, digest;
     uint32_t range;
 };
@@ -36,8 +36,8 @@ struct ledgers {
     uint32_t ranges;
     uint64_t floor; /* oldest epoch kept */
     size_t budget, bytes;
-    struct voice voices[VOICES_KEPT]; /* sorted by epoch */
-    uint32_t voice_count;
+    struct digest_report reports[REPORTS_KEPT]; /* sorted by epoch */
+    uint32_t report_count;
     struct ledgers_settled differing; /* only the mismatch fields are set */
     struct ledgers_shelf shelves[];
 };
@@ -124,7 +124,7 @@ static struct addition addition_of(const struct ledgers *ledgers, const struct s
 }
 
 /* Returns true if `run`, which starts no later than the addition, covers it and agrees with it. */
-static bool run_says(const struct ledgers_run *run, const struct addition *addition)
+static bool run_matches(const struct ledgers_run *run, const struct addition *addition)
 {
     if (run->through < addition->through)
         return false;
@@ -227,7 +227,7 @@ static enum status shelf_add(struct ledgers *ledgers, const struct summary *summ
     struct ledgers_shelf *shelf = &ledgers->shelves[summary->range];
     const struct ledgers_run *before = shelf_at(shelf, addition.from);
     if (before != NULL && before->through >= addition.from)
-        return run_says(before, &addition) ? STATUS_OK : STATUS_CONFLICT;
+        return run_matches(before, &addition) ? STATUS_OK : STATUS_CONFLICT;
     const struct ledgers_run *after = before != NULL ? before->next : shelf->first;
     if (after != NULL && after->from <= addition.through)
         return STATUS_CONFLICT;
@@ -288,39 +288,41 @@ enum status ledgers_fill(struct ledgers *ledgers, const struct summary *summary)
     return summary->through < ledgers->floor ? STATUS_OK : shelf_fill(ledgers, summary);
 }
 
-static void hear_voice(struct ledgers *ledgers, const struct summary *summary)
+static void compare_digest(struct ledgers *ledgers, const struct summary *summary)
 {
     const uint64_t epoch = summary->settled_through;
-    uint32_t at = ledgers->voice_count;
-    while (at > 0 && ledgers->voices[at - 1].epoch > epoch)
+    uint32_t at = ledgers->report_count;
+    while (at > 0 && ledgers->reports[at - 1].epoch > epoch)
         at--;
-    struct voice *voice = at > 0 ? &ledgers->voices[at - 1] : NULL;
-    if (voice != NULL && voice->epoch == epoch) {
-        if (voice->digest == summary->settled_digest || ledgers->differing.differs)
+    struct digest_report *digest_report = at > 0 ? &ledgers->reports[at - 1] : NULL;
+    if (digest_report != NULL && digest_report->epoch == epoch) {
+        if (digest_report->digest == summary->settled_digest || ledgers->differing.differs)
             return;
-        ledgers->differing = (struct ledgers_settled){
-            .differs = true, .range = summary->range, .other = voice->range, .epoch = epoch};
+        ledgers->differing = (struct ledgers_settled){.differs = true,
+                                                      .range = summary->range,
+                                                      .other = digest_report->range,
+                                                      .epoch = epoch};
         return;
     }
-    if (ledgers->voice_count == VOICES_KEPT) {
+    if (ledgers->report_count == REPORTS_KEPT) {
         if (at == 0)
             return;
         at--;
-        ledgers->voice_count--;
-        memmove(&ledgers->voices[0], &ledgers->voices[1], at * sizeof ledgers->voices[0]);
+        ledgers->report_count--;
+        memmove(&ledgers->reports[0], &ledgers->reports[1], at * sizeof ledgers->reports[0]);
     } else {
-        memmove(&ledgers->voices[at + 1], &ledgers->voices[at],
-                (ledgers->voice_count - at) * sizeof ledgers->voices[0]);
+        memmove(&ledgers->reports[at + 1], &ledgers->reports[at],
+                (ledgers->report_count - at) * sizeof ledgers->reports[0]);
     }
-    ledgers->voices[at] =
-        (struct voice){.epoch = epoch, .digest = summary->settled_digest, .range = summary->range};
-    ledgers->voice_count++;
+    ledgers->reports[at] = (struct digest_report){
+        .epoch = epoch, .digest = summary->settled_digest, .range = summary->range};
+    ledgers->report_count++;
 }
 
-static void hear(struct ledgers *ledgers, const struct summary *summary)
+static void record_progress(struct ledgers *ledgers, const struct summary *summary)
 {
     if (summary->settled_any)
-        hear_voice(ledgers, summary);
+        compare_digest(ledgers, summary);
     struct ledgers_shelf *shelf = &ledgers->shelves[summary->range];
     if (shelf->any && summary->through <= shelf->newest)
         return;
@@ -338,7 +340,7 @@ enum status ledgers_add(struct ledgers *ledgers, const struct summary *summary)
         summary->through < ledgers->floor ? STATUS_OK : shelf_add(ledgers, summary);
     /* Settlement progress is recorded even if the ledger does not fit. */
     if (status == STATUS_OK || status == STATUS_FULL)
-        hear(ledgers, summary);
+        record_progress(ledgers, summary);
     return status;
 }
 
@@ -376,7 +378,7 @@ bool ledgers_have_all(const struct ledgers *ledgers, uint64_t from, uint64_t *re
     return true;
 }
 
-static int order_of_ledgers(const void *left, const void *right)
+static int compare_ledgers(const void *left, const void *right)
 {
     const struct settle_ledger *a = left, *b = right;
     if (a->epoch != b->epoch)
@@ -416,7 +418,7 @@ enum status ledgers_gather(const struct ledgers *ledgers, uint64_t from, uint64_
         return STATUS_NO_MEMORY;
     list_ledgers(ledgers, from, through, list);
     if (count > 0)
-        qsort(list, count, sizeof *list, order_of_ledgers);
+        qsort(list, count, sizeof *list, compare_ledgers);
     *ret_list = list;
     *ret_count = count;
     return STATUS_OK;

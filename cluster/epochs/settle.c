@@ -22,7 +22,7 @@ struct tally {
 };
 
 /* The voided awards of one treasure in one ledger. */
-struct back {
+struct settle_return {
     uint64_t epoch;
     uint32_t key, count;
 };
@@ -30,12 +30,12 @@ struct back {
 struct scratch {
     struct settle_candidate *candidates;
     struct tally *tallies;
-    struct back *backs;
+    struct settle_return *returns;
     struct engine_awarded *totals; /* after the run */
-    uint32_t candidate_count, tally_count, back_count, total_count;
+    uint32_t candidate_count, tally_count, returns_count, total_count;
 };
 
-static int order_u64(uint64_t a, uint64_t b)
+static int compare_u64(uint64_t a, uint64_t b)
 {
     return (a > b) - (a < b);
 }
@@ -46,44 +46,44 @@ static uint32_t treasure_key(const struct settle_candidate *candidate)
 }
 
 /* Orders each treasure's candidates for awarding: by epoch, then in the published order. */
-static int order_of_giving(const void *left, const void *right)
+static int compare_candidates(const void *left, const void *right)
 {
     const struct settle_candidate *a = left, *b = right;
-    int order = order_u64(treasure_key(a), treasure_key(b));
+    int order = compare_u64(treasure_key(a), treasure_key(b));
     if (order == 0)
-        order = order_u64(a->epoch, b->epoch);
+        order = compare_u64(a->epoch, b->epoch);
     if (order == 0)
-        order = order_u64(a->claim->hlc, b->claim->hlc);
+        order = compare_u64(a->claim->hlc, b->claim->hlc);
     if (order == 0)
-        order = order_u64(a->range, b->range);
-    return order != 0 ? order : order_u64(a->claim->log_index, b->claim->log_index);
+        order = compare_u64(a->range, b->range);
+    return order != 0 ? order : compare_u64(a->claim->log_index, b->claim->log_index);
 }
 
-static int order_of_backs(const void *left, const void *right)
+static int compare_returns(const void *left, const void *right)
 {
-    const struct back *a = left, *b = right;
-    const int order = order_u64(a->key, b->key);
-    return order != 0 ? order : order_u64(a->epoch, b->epoch);
+    const struct settle_return *a = left, *b = right;
+    const int order = compare_u64(a->key, b->key);
+    return order != 0 ? order : compare_u64(a->epoch, b->epoch);
 }
 
 /* Orders awards for settled_digest. */
-static int order_of_awards(const void *left, const void *right)
+static int compare_awards(const void *left, const void *right)
 {
     const struct settle_candidate *a = left, *b = right;
-    int order = order_u64(a->epoch, b->epoch);
+    int order = compare_u64(a->epoch, b->epoch);
     if (order == 0)
-        order = order_u64(treasure_key(a), treasure_key(b));
-    return order != 0 ? order : order_u64(a->place, b->place);
+        order = compare_u64(treasure_key(a), treasure_key(b));
+    return order != 0 ? order : compare_u64(a->place, b->place);
 }
 
 static int compare_tallies(const struct tally *a, const struct tally *b)
 {
-    const int hunts = order_u64(a->hunt, b->hunt);
+    const int hunts = compare_u64(a->hunt, b->hunt);
     return hunts != 0 ? hunts : ledger_reaction_compare(a->reaction, b->reaction);
 }
 
 /* Equal tallies are summed, so the sort need not be stable. */
-static int order_of_tallies(const void *left, const void *right)
+static int compare_tally_items(const void *left, const void *right)
 {
     return compare_tallies(left, right);
 }
@@ -116,22 +116,22 @@ static const struct settle_ledger *returning(const struct settle_input *input, u
     return named ? input->returning : input->ledgers;
 }
 
-static uint64_t count_backs(const struct settle_input *input)
+static uint64_t count_returns(const struct settle_input *input)
 {
     uint32_t count;
     const struct settle_ledger *ledgers = returning(input, &count);
-    uint64_t backs = 0;
+    uint64_t returns = 0;
     for (uint32_t i = 0; i < count; i++) {
         for (uint32_t j = 0; j < ledgers[i].ledger->hunt_count; j++)
-            backs += ledgers[i].ledger->hunts[j].return_count;
+            returns += ledgers[i].ledger->hunts[j].return_count;
     }
-    return backs;
+    return returns;
 }
 
 static enum status scratch_init(struct scratch *scratch, const struct settle_input *input)
 {
     uint64_t candidates = 0, tallies = 0;
-    const uint64_t backs = count_backs(input);
+    const uint64_t returns = count_returns(input);
     for (uint32_t i = 0; i < input->ledger_count; i++) {
         const struct ledger *ledger = input->ledgers[i].ledger;
         for (uint32_t j = 0; j < ledger->hunt_count; j++) {
@@ -142,14 +142,14 @@ static enum status scratch_init(struct scratch *scratch, const struct settle_inp
         }
     }
     *scratch = (struct scratch){.candidates = NULL};
-    if (candidates + backs > UINT32_MAX || tallies > UINT32_MAX)
+    if (candidates + returns > UINT32_MAX || tallies > UINT32_MAX)
         return STATUS_NO_MEMORY;
     /* One extra element, because malloc(0) may return NULL. */
     scratch->candidates = malloc((size_t)(candidates + 1) * sizeof(struct settle_candidate));
     scratch->tallies = malloc((size_t)(tallies + 1) * sizeof(struct tally));
-    scratch->backs = malloc((size_t)(backs + 1) * sizeof(struct back));
-    scratch->totals = malloc((size_t)(candidates + backs + 1) * sizeof(struct engine_awarded));
-    return scratch->candidates != NULL && scratch->tallies != NULL && scratch->backs != NULL &&
+    scratch->returns = malloc((size_t)(returns + 1) * sizeof(struct settle_return));
+    scratch->totals = malloc((size_t)(candidates + returns + 1) * sizeof(struct engine_awarded));
+    return scratch->candidates != NULL && scratch->tallies != NULL && scratch->returns != NULL &&
                    scratch->totals != NULL
                ? STATUS_OK
                : STATUS_NO_MEMORY;
@@ -159,7 +159,7 @@ static void scratch_fini(struct scratch *scratch)
 {
     free(scratch->candidates);
     free(scratch->tallies);
-    free(scratch->backs);
+    free(scratch->returns);
     free(scratch->totals);
 }
 
@@ -207,7 +207,7 @@ static void gather_returns(struct scratch *scratch, const struct settle_input *i
         for (uint32_t j = 0; j < ledgers[i].ledger->hunt_count; j++) {
             const struct ledger_hunt *hunt = &ledgers[i].ledger->hunts[j];
             for (uint32_t k = 0; k < hunt->return_count; k++) {
-                scratch->backs[scratch->back_count++] = (struct back){
+                scratch->returns[scratch->returns_count++] = (struct settle_return){
                     .epoch = ledgers[i].epoch,
                     .key = (uint32_t)hunt->hunt << 16 | hunt->returns[k].number,
                     .count = hunt->returns[k].count,
@@ -215,8 +215,9 @@ static void gather_returns(struct scratch *scratch, const struct settle_input *i
             }
         }
     }
-    if (scratch->back_count > 0)
-        qsort(scratch->backs, scratch->back_count, sizeof scratch->backs[0], order_of_backs);
+    if (scratch->returns_count > 0)
+        qsort(scratch->returns, scratch->returns_count, sizeof scratch->returns[0],
+              compare_returns);
 }
 
 /* Returns a treasure's totals before the run. Keys must be ascending across calls; *at is the
@@ -241,25 +242,26 @@ static uint32_t returned_before(const struct scratch *scratch, uint32_t key, uin
                                 uint32_t *at)
 {
     uint32_t returned = 0;
-    for (; *at < scratch->back_count; (*at)++) {
-        const struct back *back = &scratch->backs[*at];
-        if (back->key > key || (back->key == key && back->epoch >= epoch))
+    for (; *at < scratch->returns_count; (*at)++) {
+        const struct settle_return *settle_return = &scratch->returns[*at];
+        if (settle_return->key > key ||
+            (settle_return->key == key && settle_return->epoch >= epoch))
             break;
-        returned += back->key == key ? back->count : 0;
+        returned += settle_return->key == key ? settle_return->count : 0;
     }
     return returned;
 }
 
 /* Reduces the candidates to the winners, sorted by (hunt, treasure, place). Returns false if
  * supplies disagree. */
-static bool give_away(struct scratch *scratch, const struct settle_input *input)
+static bool pick_winners(struct scratch *scratch, const struct settle_input *input)
 {
     struct settle_candidate *list = scratch->candidates;
     if (scratch->candidate_count > 0)
-        qsort(list, scratch->candidate_count, sizeof *list, order_of_giving);
+        qsort(list, scratch->candidate_count, sizeof *list, compare_candidates);
     struct settle_candidate last = {.claim = NULL};
     struct engine_awarded given = {0};
-    uint32_t won = 0, before_at = 0, back_at = 0;
+    uint32_t won = 0, before_at = 0, return_at = 0;
     for (uint32_t i = 0; i < scratch->candidate_count; i++) {
         const struct settle_candidate next = list[i];
         const bool same_treasure = last.claim != NULL && treasure_key(&last) == treasure_key(&next);
@@ -267,7 +269,7 @@ static bool give_away(struct scratch *scratch, const struct settle_input *input)
             given = awarded_before(input, treasure_key(&next), &before_at);
         else if (last.epoch == next.epoch && last.supply != next.supply)
             return false;
-        given.returned += returned_before(scratch, treasure_key(&next), next.epoch, &back_at);
+        given.returned += returned_before(scratch, treasure_key(&next), next.epoch, &return_at);
         if (given.awarded < (uint64_t)next.supply + given.returned) {
             list[won] = next;
             list[won++].place = ++given.awarded;
@@ -284,17 +286,19 @@ static void list_totals(struct scratch *scratch, const struct settle_input *inpu
 {
     const struct settle_candidate *won = scratch->candidates;
     const struct settle_candidate *won_end = won + scratch->candidate_count;
-    const struct back *back = scratch->backs, *back_end = back + scratch->back_count;
+    const struct settle_return *settle_return = scratch->returns,
+                               *returns_end = settle_return + scratch->returns_count;
     uint32_t before_at = 0;
-    while (won < won_end || back < back_end) {
-        const uint32_t key = back == back_end || (won < won_end && treasure_key(won) < back->key)
+    while (won < won_end || settle_return < returns_end) {
+        const uint32_t key = settle_return == returns_end ||
+                                     (won < won_end && treasure_key(won) < settle_return->key)
                                  ? treasure_key(won)
-                                 : back->key;
+                                 : settle_return->key;
         struct engine_awarded total = awarded_before(input, key, &before_at);
         for (; won < won_end && treasure_key(won) == key; won++)
             total.awarded = won->place;
-        for (; back < back_end && back->key == key; back++)
-            total.returned += back->count;
+        for (; settle_return < returns_end && settle_return->key == key; settle_return++)
+            total.returned += settle_return->count;
         /* Ignore returns of a treasure that was never awarded. */
         if (total.awarded > 0)
             scratch->totals[scratch->total_count++] = total;
@@ -305,7 +309,7 @@ static void add_up(struct scratch *scratch)
 {
     struct tally *list = scratch->tallies;
     if (scratch->tally_count > 0)
-        qsort(list, scratch->tally_count, sizeof *list, order_of_tallies);
+        qsort(list, scratch->tally_count, sizeof *list, compare_tally_items);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < scratch->tally_count; i++) {
         if (kept == 0 || compare_tallies(&list[kept - 1], &list[i]) != 0) {
@@ -365,7 +369,7 @@ static uint64_t digest_awards(struct scratch *scratch, uint64_t digest)
 {
     struct settle_candidate *list = scratch->candidates;
     if (scratch->candidate_count > 0)
-        qsort(list, scratch->candidate_count, sizeof *list, order_of_awards);
+        qsort(list, scratch->candidate_count, sizeof *list, compare_awards);
     for (uint32_t i = 0; i < scratch->candidate_count; i++)
         digest = chain_award(digest, &list[i]);
     return digest;
@@ -457,7 +461,7 @@ enum status settle_compute(const struct settle_input *input, struct settlement *
     gather(&scratch, input);
     gather_returns(&scratch, input);
     add_up(&scratch);
-    status = give_away(&scratch, input) ? STATUS_OK : STATUS_CORRUPT;
+    status = pick_winners(&scratch, input) ? STATUS_OK : STATUS_CORRUPT;
     if (status != STATUS_OK)
         goto out;
     list_totals(&scratch, input);

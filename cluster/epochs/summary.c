@@ -367,7 +367,7 @@ struct summary *summary_build(const struct summary_input *input)
     const size_t capacity = size_at_most(input);
     struct summary *summary = calloc(1, sizeof *summary);
     uint8_t *data =
-        input->capacity != NULL ? arena_take(input->capacity, capacity) : malloc(capacity);
+        input->scratch != NULL ? arena_take(input->scratch, capacity) : malloc(capacity);
     if (summary != NULL && data != NULL) {
         struct writer writer;
         writer_init(&writer, data, capacity);
@@ -376,7 +376,7 @@ struct summary *summary_build(const struct summary_input *input)
         if (summary->bytes != NULL)
             memcpy(summary->bytes, data, summary->size);
     }
-    if (input->capacity == NULL)
+    if (input->scratch == NULL)
         free(data);
     if (summary == NULL || summary->bytes == NULL) {
         free(summary);

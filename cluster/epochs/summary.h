@@ -90,7 +90,7 @@ struct summary_input {
     uint32_t count;                       /* of sources, at most HUNTS_MAX */
     const struct ledger *ledger;          /* of `from`; NULL: empty, nothing settled */
     const struct engine *engine;          /* source of player names; NULL: none */
-    struct arena *capacity;               /* for the scratch buffer; NULL: the heap */
+    struct arena *scratch;                /* for the scratch buffer; NULL: the heap */
 };
 
 /* Builds a summary with one reference, owned by the caller. Sorts the boards' top lists in place

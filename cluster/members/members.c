@@ -25,7 +25,7 @@ static void enter_self(struct members *members, const struct members_config *con
 {
     CHECK(roster_add(members, config->id, &config->details) == SELF);
     const struct life life = {.boot = config->boot, .liveness = LIVENESS_ALIVE};
-    roster_live(members, SELF, &life, NULL);
+    roster_set_life(members, SELF, &life, NULL);
 }
 
 struct members *members_new(const struct members_config *config)
@@ -198,7 +198,7 @@ void members_link(struct members *members, const struct now *now, uint64_t id,
     if (link == MEMBERS_LINK_REFUSED)
         take_refusal(members, place, output);
     else if (link == MEMBERS_LINK_DOWN)
-        members->look_at = id;
+        members->probe_next = id;
     else
         probe_touch(members, now, id, output);
     news_flush(members, output);
@@ -271,5 +271,5 @@ void members_leave(struct members *members)
     members->leaving = true;
     struct life life = members->entries[SELF].life;
     life.liveness = LIVENESS_LEFT;
-    roster_live(members, SELF, &life, NULL);
+    roster_set_life(members, SELF, &life, NULL);
 }

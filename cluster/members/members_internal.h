@@ -35,7 +35,7 @@ struct entry {
     uint64_t hash;     /* contribution to the digest; 0 while unheard */
     uint64_t since_us; /* when the liveness last changed */
 
-    uint64_t convict_us; /* SUSPECT: deadline for a refutation */
+    uint64_t deadline_us; /* SUSPECT: deadline for a refutation */
     struct accusation accusations[OBSERVERS_MAX];
     uint8_t accusation_count;
     uint8_t own_evidence; /* our refused connections and failed probes, for this life */
@@ -104,7 +104,7 @@ struct members {
     uint32_t relays;              /* relayed pings whose nack is not yet sent */
     struct probe probe;
     uint64_t next_probe_us, next_touch_us, next_flush_us;
-    uint64_t look_at; /* member to probe next; 0: follow `ring` */
+    uint64_t probe_next; /* member to probe next; 0: follow `ring` */
 
     uint64_t pulled_us;
     uint32_t pull_number;
@@ -123,8 +123,8 @@ void roster_drop(struct members *members, uint32_t place);
 
 /* Advances a member's life and updates all derived state; nothing else may change a life. A
  * liveness change is reported in `output`, which is NULL for this node. */
-void roster_live(struct members *members, uint32_t place, const struct life *after,
-                 struct members_output *output);
+void roster_set_life(struct members *members, uint32_t place, const struct life *after,
+                     struct members_output *output);
 
 bool life_routable(const struct life *life);
 

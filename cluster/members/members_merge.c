@@ -13,20 +13,20 @@ static void raise_incarnation(struct members *members, uint64_t incarnation)
         .incarnation = incarnation + 1,
         .liveness = members->leaving ? LIVENESS_LEFT : LIVENESS_ALIVE,
     };
-    roster_live(members, SELF, &life, NULL);
+    roster_set_life(members, SELF, &life, NULL);
 }
 
 /* A rumour about this node that it did not start. Refute it with a higher incarnation. */
-static void refute(struct members *members, const struct life *said)
+static void refute(struct members *members, const struct life *rumoured)
 {
     const struct life *own = &members->entries[SELF].life;
-    if (said->boot > own->boot)
+    if (rumoured->boot > own->boot)
         members->usurped = true;
-    if (said->boot != own->boot || life_compare(said, own) <= 0)
+    if (rumoured->boot != own->boot || life_compare(rumoured, own) <= 0)
         return;
-    if (said->liveness != LIVENESS_ALIVE)
+    if (rumoured->liveness != LIVENESS_ALIVE)
         suspect_health(members, 1);
-    raise_incarnation(members, said->incarnation);
+    raise_incarnation(members, rumoured->incarnation);
 }
 
 /* Within one boot, the higher version wins. */
@@ -48,14 +48,14 @@ static void take_life(struct members *members, uint32_t place, const struct rumo
     if (newer > 0) {
         if (!life_same(&rumour->life, &entry->life))
             members->details[place] = *rumour->details;
-        roster_live(members, place, &rumour->life, output);
+        roster_set_life(members, place, &rumour->life, output);
     }
     if (newer >= 0)
         suspect_hear(members, place, rumour);
 }
 
 /* Rejects values that no correct node sends. */
-static bool is_sound(const struct rumour *rumour)
+static bool is_valid(const struct rumour *rumour)
 {
     if (rumour->id == 0 || rumour->life.boot == 0 || rumour->life.incarnation > INCARNATION_MAX ||
         (unsigned)rumour->life.liveness >= LIVENESS_COUNT)
@@ -66,7 +66,7 @@ static bool is_sound(const struct rumour *rumour)
 void merge_rumour(struct members *members, const struct rumour *rumour, enum merge_from from,
                   struct members_output *output)
 {
-    if (!is_sound(rumour))
+    if (!is_valid(rumour))
         return;
     uint32_t place = roster_place(members, rumour->id);
     const bool lives = rumour->life.liveness != LIVENESS_UNHEARD;

@@ -116,12 +116,12 @@ static void pick(const struct members *members, struct picks *picks)
     }
 }
 
-static void told(uint8_t *left, uint32_t times)
+static void count_sent(uint8_t *left, uint32_t times)
 {
     *left = (uint8_t)(*left > times ? *left - times : 0);
 }
 
-static void drop_told(struct members *members)
+static void drop_exhausted(struct members *members)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < members->pending_count; i++) {
@@ -144,14 +144,14 @@ static void add_picks(struct members *members, const struct picks *picks, uint32
         if (entry->news_left > 0) {
             if (place != without && !add_life(members, place, output))
                 break;
-            told(&entry->news_left, times);
+            count_sent(&entry->news_left, times);
         } else {
             if (!add_hints(members, place, output))
                 break;
-            told(&entry->hints_left, times);
+            count_sent(&entry->hints_left, times);
         }
     }
-    drop_told(members);
+    drop_exhausted(members);
 }
 
 struct members_bundle news_for(struct members *members, uint64_t to, struct members_output *output)

@@ -110,8 +110,8 @@ void probe_confirm(struct members *members, uint64_t id, struct members_output *
 
 static uint64_t choose(struct members *members)
 {
-    const uint64_t wanted = members->look_at;
-    members->look_at = 0;
+    const uint64_t wanted = members->probe_next;
+    members->probe_next = 0;
     const uint32_t place = wanted != 0 ? roster_place(members, wanted) : PLACE_NONE;
     if (place != PLACE_NONE && life_routable(&members->entries[place].life))
         return wanted;
@@ -137,7 +137,7 @@ static void start(struct members *members, const struct now *now, struct members
 }
 
 /* Handles a probe timeout. Each helper that sent no nack worsens our local health. */
-static void give_up(struct members *members, struct members_output *output)
+static void probe_timed_out(struct members *members, struct members_output *output)
 {
     struct probe *probe = &members->probe;
     const uint32_t silent = probe->helpers > probe->nacks ? probe->helpers - probe->nacks : 0;
@@ -179,7 +179,7 @@ void probe_tick(struct members *members, const struct now *now, struct members_o
         probe->helpers = ask_helpers(members, probe->target, probe->number, output);
     }
     if (probe->active && now->monotonic_us >= probe->end_us)
-        give_up(members, output);
+        probe_timed_out(members, output);
     if (!probe->active && now->monotonic_us >= members->next_probe_us)
         start(members, now, output);
     touch_troubled(members, now, output);
@@ -232,7 +232,7 @@ static void ack_probe(struct members *members, uint32_t number, uint64_t target)
         answered(members);
 }
 
-static void pass_on(struct members *members, struct ping *ping, struct members_output *output)
+static void relay_ack(struct members *members, struct ping *ping, struct members_output *output)
 {
     if (ping->nack_us != 0)
         members->relays--;
@@ -255,7 +255,7 @@ void probe_ack(struct members *members, const struct now *now, uint64_t from,
         members->entries[place].answered = true;
         measure(&members->entries[place], now, ping, message->physical_us);
         if (ping->purpose == PING_RELAY)
-            pass_on(members, ping, output);
+            relay_ack(members, ping, output);
         ping->purpose = PING_NONE;
     }
     sync_compare(members, from, message->digest, output);

@@ -187,16 +187,16 @@ static void forget_boot(struct members *members, uint32_t place)
         members->hints[place] = (struct member_hints){0};
 }
 
-static void tell(struct members_output *output, uint64_t id, const struct life *before,
-                 const struct life *after)
+static void report_change(struct members_output *output, uint64_t id, const struct life *before,
+                          const struct life *after)
 {
     CHECK(output->change_count < MEMBERS_MAX);
     output->changes[output->change_count++] =
         (struct members_change){.id = id, .before = *before, .after = *after};
 }
 
-void roster_live(struct members *members, uint32_t place, const struct life *after,
-                 struct members_output *output)
+void roster_set_life(struct members *members, uint32_t place, const struct life *after,
+                     struct members_output *output)
 {
     struct entry *entry = &members->entries[place];
     const struct life before = entry->life;
@@ -218,7 +218,7 @@ void roster_live(struct members *members, uint32_t place, const struct life *aft
         return;
     entry->since_us = members->last_us;
     if (output != NULL)
-        tell(output, entry->id, &before, after);
+        report_change(output, entry->id, &before, after);
 }
 
 /* Target selection. */

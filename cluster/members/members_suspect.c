@@ -13,7 +13,7 @@
 
 /* The timeout after two observations that include a refused connection. It allows for the
  * accusation to reach the member and for the refutation to return. */
-#define OBJECTION_US UINT64_C(100000)
+#define REFUTATION_US UINT64_C(100000)
 
 /* 1000 * log(further + 1) / log(expected + 1), by expected (from 1) and further. */
 static const uint16_t shortened[HELPERS][HELPERS + 1] = {
@@ -36,7 +36,7 @@ static uint32_t others(const struct members *members)
     return members->live > 2 ? members->live - 2 : 0;
 }
 
-static uint64_t patience_us(const struct members *members, const struct entry *entry)
+static uint64_t suspicion_timeout_us(const struct members *members, const struct entry *entry)
 {
     const uint64_t shortest = shortest_us(members);
     const uint32_t expected = others(members) < HELPERS ? others(members) : HELPERS;
@@ -63,11 +63,11 @@ static void set_deadline(const struct members *members, struct entry *entry)
     CHECK(entry->life.liveness == LIVENESS_SUSPECT);
     const bool twice =
         entry->accusation_count >= 2 || (others(members) == 0 && entry->own_evidence >= 2);
-    uint64_t due_us = entry->since_us + patience_us(members, entry);
-    if (twice && is_refused(entry) && due_us > members->last_us + OBJECTION_US)
-        due_us = members->last_us + OBJECTION_US;
-    if (due_us < entry->convict_us)
-        entry->convict_us = due_us;
+    uint64_t due_us = entry->since_us + suspicion_timeout_us(members, entry);
+    if (twice && is_refused(entry) && due_us > members->last_us + REFUTATION_US)
+        due_us = members->last_us + REFUTATION_US;
+    if (due_us < entry->deadline_us)
+        entry->deadline_us = due_us;
 }
 
 /* Returns false if the accusation is known, or if the list is full and it adds nothing. */
@@ -101,8 +101,8 @@ void suspect_accuse(struct members *members, uint32_t place, bool refused,
     if (entry->life.liveness == LIVENESS_ALIVE) {
         struct life life = entry->life;
         life.liveness = LIVENESS_SUSPECT;
-        roster_live(members, place, &life, output);
-        entry->convict_us = UINT64_MAX;
+        roster_set_life(members, place, &life, output);
+        entry->deadline_us = UINT64_MAX;
     }
     const struct accusation accusation = {.observer = members->entries[SELF].id,
                                           .refused = refused};
@@ -120,7 +120,7 @@ void suspect_hear(struct members *members, uint32_t place, const struct rumour *
     if (entry->life.liveness != LIVENESS_SUSPECT)
         return;
     if (entry->accusation_count == 0)
-        entry->convict_us = UINT64_MAX;
+        entry->deadline_us = UINT64_MAX;
     bool news = false;
     for (uint32_t i = 0; i < rumour->accusation_count && i < OBSERVERS_MAX; i++) {
         const struct accusation *accusation = &rumour->accusations[i];
@@ -136,11 +136,11 @@ void suspect_expire(struct members *members, struct members_output *output)
 {
     for (uint32_t i = 1; i < members->count && members->suspects > 0; i++) {
         const struct entry *entry = &members->entries[i];
-        if (entry->life.liveness != LIVENESS_SUSPECT || members->last_us < entry->convict_us)
+        if (entry->life.liveness != LIVENESS_SUSPECT || members->last_us < entry->deadline_us)
             continue;
         struct life life = entry->life;
         life.liveness = LIVENESS_FAILED;
-        roster_live(members, i, &life, output);
+        roster_set_life(members, i, &life, output);
     }
 }
 
@@ -151,7 +151,7 @@ void suspect_delay(struct members *members, uint64_t gap_us)
         if (entry->life.liveness != LIVENESS_SUSPECT)
             continue;
         entry->since_us += gap_us;
-        entry->convict_us += gap_us;
+        entry->deadline_us += gap_us;
     }
 }
 

@@ -49,10 +49,10 @@ static void send_view(const struct members *members, uint64_t to, struct gossip 
     uint32_t first = output->rumour_count;
     for (uint32_t i = 0; i < members->count; i++) {
         const struct entry *entry = &members->entries[i];
-        const bool told =
+        const bool echoed =
             wanted == 0 && parts != ALL_BUCKETS && i != SELF && entry->echo == members->pull_number;
-        if ((parts >> entry->bucket & 1) == 0 || told || entry->life.liveness == LIVENESS_UNHEARD ||
-            !news_record(members, i, output))
+        if ((parts >> entry->bucket & 1) == 0 || echoed ||
+            entry->life.liveness == LIVENESS_UNHEARD || !news_record(members, i, output))
             continue;
         if (output->rumour_count - first < GOSSIP_RUMOURS_MAX)
             continue;

@@ -33,14 +33,14 @@ static void forget_log(struct group *group, const struct group_turn *turn)
     }
     group->writes_count = 0;
     outbox_clear(&group->outbox);
-    tail_bury(&group->tail, group->kept_block);
+    tail_defer_free(&group->tail, group->kept_block);
     group->kept_block = NULL;
     group->kept = (struct log_part){0};
     group->read_overtaken = group->reading;
 }
 
-static void begin_behind(struct group *group, const struct group_turn *turn,
-                         const struct group_base *base)
+static void begin_after(struct group *group, const struct group_turn *turn,
+                        const struct group_base *base)
 {
     struct effect *effect = effects_add(turn->effects, EFFECT_COMPACT);
     effect->group = group->config.group;
@@ -74,7 +74,7 @@ void group_adopt(struct group *group, const struct group_turn *turn, const struc
                                           .vote = libraft_vote_given(group)};
     forget_log(group, turn);
     libraft_close(group);
-    begin_behind(group, turn, base);
+    begin_after(group, turn, base);
     libraft_open(group);
     libraft_start(group, turn, &hard_state);
     if (!group->broken)

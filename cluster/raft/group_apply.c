@@ -149,7 +149,7 @@ static void keep(struct group *group, const struct log_part *given)
         memcpy(data, from[i].data, from[i].bytes);
         data += from[i].bytes;
     }
-    tail_bury(&group->tail, group->kept_block);
+    tail_defer_free(&group->tail, group->kept_block);
     group->kept_block = entries;
     group->kept = (struct log_part){.first = next, .count = count, .entries = entries};
 }

@@ -22,7 +22,7 @@ uint64_t compact_everywhere(const struct group *group)
 
 /* Returns the last entry that may be compacted. Keeps the newest entry that every replica has,
  * because the next AppendEntries needs its term. Waits for a replica for at most one snapshot. */
-static uint64_t last_to_go(const struct group *group, uint64_t index)
+static uint64_t compaction_limit(const struct group *group, uint64_t index)
 {
     const bool alone = group->replicas.count == 1;
     const uint64_t everywhere = alone ? index + 1 : compact_everywhere(group);
@@ -64,7 +64,7 @@ void group_compact(struct group *group, const struct group_turn *turn,
         return;
     group->base_before = group->base.index;
     group->base = *base;
-    cut_log(group, turn, last_to_go(group, base->index));
+    cut_log(group, turn, compaction_limit(group, base->index));
     if (!group->broken)
         group_leave(group, turn);
 }
@@ -74,7 +74,7 @@ void compact_more(struct group *group, const struct group_turn *turn)
     const uint64_t index = group->base.index;
     if (index == 0 || group->terms.base >= index || !group_capacity(group, turn, 2))
         return;
-    const uint64_t through = last_to_go(group, index);
+    const uint64_t through = compaction_limit(group, index);
     const uint64_t more = through - group->terms.base;
     if (more >= WORTH_ENTRIES || (more > 0 && through == index))
         cut_log(group, turn, through);
@@ -96,7 +96,7 @@ void compact_strand(struct group *group, uint64_t replica)
         group->stranded[free_place] = replica;
 }
 
-void compact_reach(struct group *group, uint64_t replica)
+void compact_unstrand(struct group *group, uint64_t replica)
 {
     for (uint32_t i = 0; i < REPLICA_SET_MAX; i++) {
         if (group->stranded[i] == replica)
@@ -104,7 +104,7 @@ void compact_reach(struct group *group, uint64_t replica)
     }
 }
 
-bool compact_too_much(const struct group *group, const struct group_message *append)
+bool compact_prefers_snapshot(const struct group *group, const struct group_message *append)
 {
     return append->append.previous_index == 0 && append->append.count > 0 &&
            group->config.whole_log_max > 0 && group->applied_bytes > group->config.whole_log_max;

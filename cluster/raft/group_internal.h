@@ -117,7 +117,7 @@ struct group {
     enum group_role role;
     uint64_t elected_index; /* last index of the log when we were elected */
     uint64_t elected_ms;
-    uint64_t beaten_ms; /* time of our last heartbeat */
+    uint64_t heartbeat_ms; /* time of our last heartbeat */
     struct follower followers[REPLICA_SET_MAX];
     uint64_t leader, leader_term; /* sender and term of the last AppendEntries */
     uint64_t leader_heard_ms;     /* when it arrived */
@@ -174,13 +174,13 @@ void libraft_vote(struct group *group, const struct group_turn *turn,
 void libraft_append(struct group *group, const struct group_turn *turn,
                     const struct group_message *message, uint64_t node);
 /* Takes ownership of the block, even on failure. */
-MUST_USE enum status libraft_submit(struct group *group, const struct group_turn *turn,
-                                    enum entry_type type, uint8_t *block, uint32_t bytes);
+MUST_USE enum status libraft_propose(struct group *group, const struct group_turn *turn,
+                                     enum entry_type type, uint8_t *block, uint32_t bytes);
 MUST_USE enum status libraft_transfer(struct group *group, const struct group_turn *turn,
                                       uint64_t replica);
 uint64_t libraft_deadline(const struct group *group);
 /* Makes a follower's election timeout expire at `at_ms`, unless it hears from a leader first. */
-void libraft_end_follower(struct group *group, uint64_t at_ms);
+void libraft_set_election_deadline(struct group *group, uint64_t at_ms);
 uint64_t libraft_term(const struct group *group);
 uint64_t libraft_vote_given(const struct group *group);
 /* Returns the last index reported to libraft as persisted. */
@@ -188,7 +188,7 @@ uint64_t libraft_stored(const struct group *group);
 uint64_t libraft_match(const struct group *group, uint64_t replica);
 bool libraft_transferring(const struct group *group);
 /* Returns the index of the CHANGE that is not known to be committed, or 0. */
-uint64_t libraft_open_change(const struct group *group);
+uint64_t libraft_uncommitted_change(const struct group *group);
 /* Returns the index of the newest committed CHANGE. */
 uint64_t libraft_last_change(const struct group *group);
 
@@ -237,10 +237,10 @@ void compact_more(struct group *group, const struct group_turn *turn);
 /* Mark a replica as needing compacted entries, or clear the mark after its reply. libraft may
  * report the need only every 30 s, so it is remembered per replica. */
 void compact_strand(struct group *group, uint64_t replica);
-void compact_reach(struct group *group, uint64_t replica);
+void compact_unstrand(struct group *group, uint64_t replica);
 /* Returns true if the message starts the log of an empty replica, and a snapshot would be
  * cheaper. */
-bool compact_too_much(const struct group *group, const struct group_message *append);
+bool compact_prefers_snapshot(const struct group *group, const struct group_message *append);
 
 /* Returns true if the log has an entry with this index and term. */
 static inline bool group_has(const struct group *group, uint64_t index, uint64_t term)

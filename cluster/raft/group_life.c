@@ -82,7 +82,7 @@ bool group_capacity(const struct group *group, const struct group_turn *turn, ui
     return turn->effects->count + n <= group->effects_limit;
 }
 
-static int order_by_number(const void *a, const void *b)
+static int compare_numbers(const void *a, const void *b)
 {
     const struct replica *left = a, *right = b;
     return (left->number > right->number) - (left->number < right->number);
@@ -142,7 +142,7 @@ void group_found(struct group *group, const struct group_turn *turn, const struc
     struct replica_set set;
     CHECK(replica_set_make(&set, replicas, count) == STATUS_OK);
     CHECK(replica_set_voters(&set) > 0);
-    qsort(set.list, set.count, sizeof set.list[0], order_by_number);
+    qsort(set.list, set.count, sizeof set.list[0], compare_numbers);
 
     uint8_t payload[REPLICA_SET_BYTES_MAX];
     struct log_entry entries[2] = {{
@@ -286,7 +286,8 @@ void group_node_gone(struct group *group, uint64_t now_ms, uint64_t node)
         group_leader_node(group) != node)
         return;
     group->leader_gone = true;
-    libraft_end_follower(group, now_ms + (uint64_t)voters_before_us(group) * GROUP_HEARTBEAT_MS);
+    libraft_set_election_deadline(group,
+                                  now_ms + (uint64_t)voters_before_us(group) * GROUP_HEARTBEAT_MS);
 }
 
 /* On a follower or candidate, libraft's timeout only starts an election, so it is safe to
@@ -308,7 +309,7 @@ static uint64_t deadline(const struct group *group)
     const uint64_t due_ms = libraft_deadline(group);
     const uint64_t beat_ms = on_grid(due_ms - GROUP_QUIET_MS, GROUP_HEARTBEAT_MS);
     /* A heartbeat can leave work that is due slightly later. */
-    if (group->role == GROUP_LEADER && beat_ms > group->beaten_ms)
+    if (group->role == GROUP_LEADER && beat_ms > group->heartbeat_ms)
         return beat_ms;
     return on_grid(due_ms, GROUP_GRID_MS);
 }
@@ -326,7 +327,7 @@ void group_tick(struct group *group, const struct group_turn *turn)
         return;
     /* An early timeout would make libraft consider its followers unreachable. */
     if (group->now_ms >= deadline(group)) {
-        group->beaten_ms = group->now_ms;
+        group->heartbeat_ms = group->now_ms;
         libraft_timeout(group, turn);
     }
     if (!group->broken)

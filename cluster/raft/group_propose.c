@@ -8,16 +8,16 @@ uint8_t *group_block(uint32_t bytes)
     return tail_block(bytes);
 }
 
-static enum status submit(struct group *group, const struct group_turn *turn, enum entry_type type,
-                          uint8_t *block, uint32_t bytes)
+static enum status propose_entry(struct group *group, const struct group_turn *turn,
+                                 enum entry_type type, uint8_t *block, uint32_t bytes)
 {
-    const enum status status = libraft_submit(group, turn, type, block, bytes);
+    const enum status status = libraft_propose(group, turn, type, block, bytes);
     if (!group->broken)
         group_leave(group, turn);
     return status;
 }
 
-static bool takes_entries(const struct group *group)
+static bool accepts_proposals(const struct group *group)
 {
     return group->role == GROUP_LEADER && !libraft_transferring(group);
 }
@@ -30,7 +30,7 @@ enum status group_propose(struct group *group, const struct group_turn *turn, ui
     CHECK(bytes % 8 == 0);
     CHECK(bytes <= ENTRY_BYTES_MAX);
     enum status refusal = STATUS_OK;
-    if (!group_enter(group, turn) || !takes_entries(group))
+    if (!group_enter(group, turn) || !accepts_proposals(group))
         refusal = STATUS_NOT_LEADER;
     else if (!durable_has_capacity(group, bytes, 1))
         refusal = STATUS_FULL;
@@ -39,7 +39,7 @@ enum status group_propose(struct group *group, const struct group_turn *turn, ui
         return refusal;
     }
     const uint64_t index = group->terms.last_index + 1;
-    const enum status status = submit(group, turn, ENTRY_COMMAND, block, bytes);
+    const enum status status = propose_entry(group, turn, ENTRY_COMMAND, block, bytes);
     if (status == STATUS_OK)
         *ret_index = index;
     return status;
@@ -56,7 +56,7 @@ static enum status barrier(struct group *group, const struct group_turn *turn)
     if (block == NULL)
         return STATUS_NO_MEMORY;
     memset(block, 0, 8);
-    const enum status status = submit(group, turn, ENTRY_BARRIER, block, 8);
+    const enum status status = propose_entry(group, turn, ENTRY_BARRIER, block, 8);
     return status == STATUS_OK ? STATUS_CONFLICT : status;
 }
 
@@ -78,9 +78,9 @@ static bool new_voters_are_up_to_date(const struct group *group, const struct re
 enum status group_change(struct group *group, const struct group_turn *turn,
                          const struct replica *replicas, uint32_t count)
 {
-    if (!group_enter(group, turn) || !takes_entries(group))
+    if (!group_enter(group, turn) || !accepts_proposals(group))
         return STATUS_NOT_LEADER;
-    if (libraft_open_change(group) != 0)
+    if (libraft_uncommitted_change(group) != 0)
         return STATUS_CONFLICT;
     struct replica_set wanted, next;
     enum status status = replica_set_make(&wanted, replicas, count);
@@ -102,17 +102,17 @@ enum status group_change(struct group *group, const struct group_turn *turn,
     if (block == NULL)
         return STATUS_NO_MEMORY;
     memcpy(block, payload, bytes);
-    return submit(group, turn, ENTRY_CHANGE, block, bytes);
+    return propose_entry(group, turn, ENTRY_CHANGE, block, bytes);
 }
 
 bool group_changing(const struct group *group)
 {
-    return libraft_open_change(group) != 0;
+    return libraft_uncommitted_change(group) != 0;
 }
 
 enum status group_transfer(struct group *group, const struct group_turn *turn, uint64_t replica)
 {
-    if (!group_enter(group, turn) || !takes_entries(group))
+    if (!group_enter(group, turn) || !accepts_proposals(group))
         return STATUS_NOT_LEADER;
     const struct replica *target = replica_set_find(&group->replicas, replica);
     if (target == NULL || target->role != REPLICA_VOTER || replica == group->config.replica)

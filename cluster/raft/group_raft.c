@@ -268,7 +268,7 @@ static int step_and_confirm(struct group *group, const struct group_turn *turn,
                             struct raft_event *event)
 {
     const int code = step(group, turn, event);
-    const uint64_t change = libraft_open_change(group);
+    const uint64_t change = libraft_uncommitted_change(group);
     if (!group->broken && change != 0 && change <= group->commit)
         libraft_confirm_change(group, turn);
     return code;
@@ -355,7 +355,7 @@ void libraft_confirm_change(struct group *group, const struct group_turn *turn)
 {
     struct raft_event event = {
         .type = RAFT_CONFIGURATION,
-        .configuration.index = libraft_open_change(group),
+        .configuration.index = libraft_uncommitted_change(group),
     };
     /* libraft takes ownership of the copy. */
     struct raft_configuration *copy = &event.configuration.conf;
@@ -464,8 +464,8 @@ void libraft_append(struct group *group, const struct group_turn *turn,
     step_message(group, turn, &raft, message->from, node);
 }
 
-enum status libraft_submit(struct group *group, const struct group_turn *turn, enum entry_type type,
-                           uint8_t *block, uint32_t bytes)
+enum status libraft_propose(struct group *group, const struct group_turn *turn,
+                            enum entry_type type, uint8_t *block, uint32_t bytes)
 {
     struct raft_entry entry = {
         .term = raft_current_term(&group->raft),
@@ -492,7 +492,7 @@ uint64_t libraft_deadline(const struct group *group)
     return raft_timeout(&group->raft);
 }
 
-void libraft_end_follower(struct group *group, uint64_t at_ms)
+void libraft_set_election_deadline(struct group *group, uint64_t at_ms)
 {
     CHECK(group->role == GROUP_FOLLOWER);
     const uint64_t timeout_ms = group->raft.follower_state.randomized_election_timeout;
@@ -525,7 +525,7 @@ bool libraft_transferring(const struct group *group)
     return raft_transferee(&group->raft) != 0;
 }
 
-uint64_t libraft_open_change(const struct group *group)
+uint64_t libraft_uncommitted_change(const struct group *group)
 {
     return group->raft.configuration_uncommitted_index;
 }

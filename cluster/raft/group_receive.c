@@ -10,7 +10,7 @@ static bool number_ok(uint64_t number)
 }
 
 /* Validates an index and its entry's term. Both are 0 before the first entry. */
-static bool place_ok(uint64_t index, uint64_t term, uint64_t message_term)
+static bool position_ok(uint64_t index, uint64_t term, uint64_t message_term)
 {
     return number_ok(index) && term <= message_term && (index == 0) == (term == 0);
 }
@@ -49,7 +49,7 @@ static bool append_ok(const struct group_message *message)
 {
     const uint64_t previous = message->append.previous_index;
     const uint32_t count = message->append.count;
-    if (!place_ok(previous, message->append.previous_term, message->term) ||
+    if (!position_ok(previous, message->append.previous_term, message->term) ||
         !number_ok(message->append.commit) || !number_ok(message->append.everywhere))
         return false;
     if (count > GROUP_APPEND_ENTRIES_MAX || !number_ok(previous + count) ||
@@ -96,12 +96,12 @@ static bool message_ok(const struct group *group, const struct group_message *me
     case GROUP_APPEND_RESULT:
         return append_result_ok(group, message);
     case GROUP_VOTE:
-        return place_ok(message->vote.last_index, message->vote.last_term, message->term);
+        return position_ok(message->vote.last_index, message->vote.last_term, message->term);
     case GROUP_VOTE_RESULT:
         return true;
     case GROUP_TIMEOUT_NOW:
-        return place_ok(message->timeout_now.last_index, message->timeout_now.last_term,
-                        message->term);
+        return position_ok(message->timeout_now.last_index, message->timeout_now.last_term,
+                           message->term);
     }
     return false;
 }
@@ -111,7 +111,7 @@ static bool message_ok(const struct group *group, const struct group_message *me
  * libraft processes a vote result as a candidate, whatever its role. A rejection of an acknowledged
  * index would make it rewind that follower and never send it another entry. A passive replica must
  * not become leader. */
-static bool is_late(const struct group *group, const struct group_message *message)
+static bool is_stale(const struct group *group, const struct group_message *message)
 {
     const uint64_t term = libraft_term(group);
     const uint64_t rejected = message->append_result.rejected;
@@ -132,7 +132,7 @@ static bool is_late(const struct group *group, const struct group_message *messa
 
 /* Rejects an AppendEntries of an older term. The reply must read as a rejection even if its
  * recipient leads again, in our term, when it arrives; a rejected index of 0 would mean success. */
-static void answer_old_leader(struct group *group, const struct group_message *append,
+static void reject_old_leader(struct group *group, const struct group_message *append,
                               uint64_t node)
 {
     const uint64_t previous = append->append.previous_index;
@@ -153,7 +153,7 @@ static void answer_old_leader(struct group *group, const struct group_message *a
 static void confirm_earlier_change(struct group *group, const struct group_turn *turn,
                                    const struct group_message *part)
 {
-    const uint64_t open = libraft_open_change(group);
+    const uint64_t open = libraft_uncommitted_change(group);
     const uint64_t previous = part->append.previous_index;
     const struct log_entry *first = part->append.entries;
     if (part->append.count > 0 && first->type == ENTRY_CHANGE && open != 0 && open <= previous &&
@@ -206,7 +206,7 @@ static uint64_t append_bytes(const struct group_message *message)
 
 /* Skips entries at or below the base, which are compacted or whose terms are unknown. They were
  * committed, so they match the leader's. */
-static void pass_over_base(const struct group *group, struct group_message *append)
+static void skip_compacted(const struct group *group, struct group_message *append)
 {
     const uint64_t base = group->base.index;
     if (append->append.previous_index >= base || append->append.previous_index > group->terms.base)
@@ -227,7 +227,7 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
 {
     const uint64_t term = libraft_term(group);
     if (message->term < term) {
-        answer_old_leader(group, message, node);
+        reject_old_leader(group, message, node);
         return true;
     }
     /* A term has at most one leader. */
@@ -246,7 +246,7 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
     /* If too much is waiting for the disk, drop the entries and treat the message as a
      * heartbeat. */
     struct group_message taken = *message;
-    pass_over_base(group, &taken);
+    skip_compacted(group, &taken);
     if (!durable_has_capacity(group, append_bytes(&taken), taken.append.count))
         taken.append.count = 0;
     uint32_t at = 0, parts = 0;
@@ -269,17 +269,17 @@ void group_receive(struct group *group, const struct group_turn *turn,
     bool ok = node != 0 && message_ok(group, message);
     if (ok && message->type == GROUP_APPEND_RESULT) {
         follower_of(group, message->from)->heard_ms = group->now_ms;
-        if (message->term == libraft_term(group) && !is_late(group, message))
+        if (message->term == libraft_term(group) && !is_stale(group, message))
             send_answered(group, message, node);
         /* An empty replica accepts anything after index 0, which proves nothing. */
         if (message->append_result.rejected == 0 && message->append_result.last_index > 0)
-            compact_reach(group, message->from);
+            compact_unstrand(group, message->from);
     }
     if (ok && message->type == GROUP_APPEND)
         ok = receive_append(group, turn, message, node);
     else if (ok && message->type == GROUP_VOTE)
         libraft_vote(group, turn, message, node);
-    else if (ok && !is_late(group, message))
+    else if (ok && !is_stale(group, message))
         libraft_receive(group, turn, message, node);
     if (!ok)
         group->dropped++;

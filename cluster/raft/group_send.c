@@ -19,7 +19,7 @@ uint64_t send_own_node(const struct group *group)
 static bool waits_for_own_disk(const struct group *group, const struct group_message *message)
 {
     return message->type != GROUP_APPEND || replica_set_voters(&group->replicas) == 1 ||
-           libraft_open_change(group) > group->durable_index;
+           libraft_uncommitted_change(group) > group->durable_index;
 }
 
 /* An unresponsive follower gets only heartbeats until it replies again. */
@@ -38,7 +38,7 @@ void send_hold(struct group *group, const struct group_message *message, uint64_
         .after_ticket =
             waits_for_own_disk(group, message) ? group->write_ticket : group->state_ticket,
     };
-    if (message->type == GROUP_APPEND && compact_too_much(group, message))
+    if (message->type == GROUP_APPEND && compact_prefers_snapshot(group, message))
         compact_strand(group, message->to);
     if (message->type == GROUP_APPEND &&
         (is_away(group, follower_of(group, message->to)) || group_stranded(group, message->to)))

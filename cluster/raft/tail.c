@@ -85,10 +85,10 @@ uint64_t tail_bytes_after(const struct tail *tail, uint64_t index)
 }
 
 /* Releases the block of an entry removed from either end, unless its neighbour shares it. */
-static void bury_unless_shared(struct tail *tail, void *block, uint32_t neighbour)
+static void release_unless_shared(struct tail *tail, void *block, uint32_t neighbour)
 {
     if (tail->count == 0 || slot_at(tail, neighbour)->block != block)
-        tail_bury(tail, block);
+        tail_defer_free(tail, block);
 }
 
 void tail_truncate(struct tail *tail, uint64_t from)
@@ -97,7 +97,7 @@ void tail_truncate(struct tail *tail, uint64_t from)
     while (tail->count > 0 && tail_last(tail) >= from) {
         void *block = slot_at(tail, tail->count - 1)->block;
         tail->count--;
-        bury_unless_shared(tail, block, tail->count > 0 ? tail->count - 1 : 0);
+        release_unless_shared(tail, block, tail->count > 0 ? tail->count - 1 : 0);
     }
     if (from < tail->first)
         tail->first = from;
@@ -119,11 +119,11 @@ void tail_evict(struct tail *tail, uint64_t through, uint64_t bytes_max, uint32_
         tail->head = (tail->head + 1) & (tail->capacity - 1);
         tail->count--;
         tail->first++;
-        bury_unless_shared(tail, block, 0);
+        release_unless_shared(tail, block, 0);
     }
 }
 
-void tail_bury(struct tail *tail, void *block)
+void tail_defer_free(struct tail *tail, void *block)
 {
     if (block == NULL)
         return;

@@ -60,7 +60,7 @@ void tail_restart(struct tail *tail, uint64_t first);
 void tail_evict(struct tail *tail, uint64_t through, uint64_t bytes_max, uint32_t entries_max);
 
 /* Frees a block, or any libraft allocation, at the next tail_release(). */
-void tail_bury(struct tail *tail, void *block);
+void tail_defer_free(struct tail *tail, void *block);
 void tail_release(struct tail *tail);
 
 /* Returns NULL if out of memory. */

@@ -156,13 +156,13 @@ static enum status restore_definition(struct range_restore *restore,
     version.promise = take_u64(&reader);
     version.active_from = take_u64(&reader);
     if (!reader_ok(&reader) || version.hunt >= HUNTS_MAX ||
-        (role != DEFINITION_JUDGES && role != DEFINITION_COMES))
+        (role != DEFINITION_ACTIVE && role != DEFINITION_PENDING))
         return STATUS_CORRUPT;
     enum status status =
         definition_decode(&version.definition, item->data + reader.at, item->size - reader.at);
     if (status != STATUS_OK)
         return status == STATUS_NO_MEMORY ? status : STATUS_CORRUPT;
-    status = role == DEFINITION_JUDGES ? restore_judging(restore, &version)
+    status = role == DEFINITION_ACTIVE ? restore_judging(restore, &version)
                                        : restore_coming(restore, &version);
     if (status != STATUS_OK)
         definition_free(version.definition);

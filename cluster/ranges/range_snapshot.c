@@ -107,10 +107,10 @@ static enum status add_definitions(const struct range_state *state,
         if (judging.definition == NULL)
             continue;
         (void)engine_definition(state->engine, hunt, &judging.version);
-        status = add_definition(snapshot, DEFINITION_JUDGES, &judging);
+        status = add_definition(snapshot, DEFINITION_ACTIVE, &judging);
     }
     for (uint32_t i = 0; i < state->coming_count && status == STATUS_OK; i++)
-        status = add_definition(snapshot, DEFINITION_COMES, &state->coming[i]);
+        status = add_definition(snapshot, DEFINITION_PENDING, &state->coming[i]);
     return status;
 }
 

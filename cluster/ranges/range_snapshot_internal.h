@@ -5,8 +5,8 @@
 
 /* These values are stored on disk. */
 enum definition_role {
-    DEFINITION_JUDGES = 1,
-    DEFINITION_COMES = 2,
+    DEFINITION_ACTIVE = 1,
+    DEFINITION_PENDING = 2,
 };
 
 #define DEFINITION_PREFIX_BYTES (1 + 2 + 4 + 8 + 8)

@@ -261,14 +261,14 @@ static void void_results(struct range_applied *applied, const struct action *act
 
 /* Assigns stamps and a log position to a record's n decisions. Returns false if there are no valid
  * stamps, in which case the record is ignored. */
-static bool find_moment(const struct range_state *state, const struct range_position *place,
+static bool find_moment(const struct range_state *state, const struct range_position *position,
                         const struct record *record, uint32_t n, struct moment *ret_moment)
 {
     const uint64_t hlc = range_state_stamp(state, record->stamp, n);
     *ret_moment = (struct moment){
         .hlc = hlc,
         .epoch = epoch_of(hlc, state->epoch_ms),
-        .log_index = place->index,
+        .log_index = position->index,
         .uncertainty_us = record->uncertainty_us,
         .rules = state->rules,
     };
@@ -288,27 +288,27 @@ static enum status open_epoch_of(struct range_state *state, const struct moment 
                : STATUS_OK;
 }
 
-static enum status apply_actions(struct range_state *state, const struct range_position *place,
+static enum status apply_actions(struct range_state *state, const struct range_position *position,
                                  const struct record *record, struct range_applied *applied)
 {
     if (record->count == 0 || record->count > ENTRY_ACTIONS_MAX) {
         applied->ignored = true;
         return STATUS_OK;
     }
-    struct action *actions = arena_take(place->arena, record->count * sizeof *actions);
+    struct action *actions = arena_take(position->arena, record->count * sizeof *actions);
     if (decode_actions(record, state->rules, actions) == 0) {
         applied->ignored = true;
         return STATUS_OK;
     }
     applied->count = record->count;
-    applied->results = arena_take(place->arena, record->count * sizeof *applied->results);
+    applied->results = arena_take(position->arena, record->count * sizeof *applied->results);
 
     struct moment moment;
-    if (!find_moment(state, place, record, record->count, &moment)) {
+    if (!find_moment(state, position, record, record->count, &moment)) {
         void_results(applied, actions);
         return STATUS_OK;
     }
-    const enum status status = open_epoch_of(state, &moment, place->arena, applied);
+    const enum status status = open_epoch_of(state, &moment, position->arena, applied);
     if (status == STATUS_OK)
         judge_all(state, moment, actions, applied);
     return status;
@@ -316,14 +316,14 @@ static enum status apply_actions(struct range_state *state, const struct range_p
 
 /* Like an action, a player command takes one stamp and shows on boards from its epoch on. */
 static enum status apply_player_command(struct range_state *state,
-                                        const struct range_position *place,
+                                        const struct range_position *position,
                                         const struct record *record, struct range_applied *applied)
 {
     struct moment moment;
-    applied->ignored = !find_moment(state, place, record, 1, &moment);
+    applied->ignored = !find_moment(state, position, record, 1, &moment);
     if (applied->ignored)
         return STATUS_OK;
-    const enum status status = open_epoch_of(state, &moment, place->arena, applied);
+    const enum status status = open_epoch_of(state, &moment, position->arena, applied);
     if (status != STATUS_OK)
         return status;
     range_player_command(state->engine, record, &moment, state->ranges, &applied->done);
@@ -334,19 +334,21 @@ static enum status apply_player_command(struct range_state *state,
     return STATUS_OK;
 }
 
-static enum status apply_correction(struct range_state *state, const struct range_position *place,
+static enum status apply_correction(struct range_state *state,
+                                    const struct range_position *position,
                                     const struct record *record, struct range_applied *applied)
 {
     struct correction correction;
     struct moment moment;
-    if (!correction_read(&correction, record) || !find_moment(state, place, record, 1, &moment)) {
+    if (!correction_read(&correction, record) ||
+        !find_moment(state, position, record, 1, &moment)) {
         applied->ignored = true;
         return STATUS_OK;
     }
-    const enum status status = open_epoch_of(state, &moment, place->arena, applied);
+    const enum status status = open_epoch_of(state, &moment, position->arena, applied);
     if (status != STATUS_OK)
         return status;
-    struct engine_corrected *corrected = arena_take(place->arena, sizeof *corrected);
+    struct engine_corrected *corrected = arena_take(position->arena, sizeof *corrected);
     engine_correct(state->engine, &correction, &moment, corrected);
     applied->corrected = corrected;
     state->last_hlc = moment.hlc;
@@ -356,7 +358,7 @@ static enum status apply_correction(struct range_state *state, const struct rang
     return STATUS_OK;
 }
 
-static enum status apply_close(struct range_state *state, const struct range_position *place,
+static enum status apply_close(struct range_state *state, const struct range_position *position,
                                const struct record *record, struct range_applied *applied)
 {
     const uint64_t promise = range_state_promise(state);
@@ -367,7 +369,7 @@ static enum status apply_close(struct range_state *state, const struct range_pos
         applied->ignored = true;
         return STATUS_OK;
     }
-    const enum status status = close_through(state, record->epoch, place->arena, applied);
+    const enum status status = close_through(state, record->epoch, position->arena, applied);
     move_hlc(state, record->stamp);
     move_hlc(state, epoch_start(state->open_epoch, state->epoch_ms));
     return status;
@@ -513,7 +515,7 @@ uint32_t range_state_stamps(const struct range_state *state, const struct record
 }
 
 /* A settlement takes effect with its last part. Epochs that are still open cannot be settled. */
-static enum status apply_settle(struct range_state *state, const struct range_position *place,
+static enum status apply_settle(struct range_state *state, const struct range_position *position,
                                 const struct record *record, struct range_applied *applied)
 {
     struct settle_part *part;
@@ -525,55 +527,55 @@ static enum status apply_settle(struct range_state *state, const struct range_po
         return STATUS_OK;
     }
     const uint32_t decided = decides(state, part);
-    struct moment moment = {.log_index = place->index};
+    struct moment moment = {.log_index = position->index};
     if (part->through >= state->open_epoch || (part->returns && state->rules < LEVEL_CORRECTIONS) ||
-        (decided > 0 && !find_moment(state, place, record, decided, &moment))) {
+        (decided > 0 && !find_moment(state, position, record, decided, &moment))) {
         free(part);
         applied->ignored = true;
         return STATUS_OK;
     }
-    status =
-        settling_take(&state->settling, part, place->term, state->settle_next, &applied->ignored);
+    status = settling_take(&state->settling, part, position->term, state->settle_next,
+                           &applied->ignored);
     if (status != STATUS_OK || applied->ignored)
         return status;
     if (decided > 0) {
-        status = open_epoch_of(state, &moment, place->arena, applied);
+        status = open_epoch_of(state, &moment, position->arena, applied);
         state->last_hlc = moment.hlc + decided - 1;
     }
     if (status == STATUS_OK && settling_whole(&state->settling))
-        status = settle_whole(state, &moment, place->arena, applied);
+        status = settle_whole(state, &moment, position->arena, applied);
     if (status == STATUS_OK && !applied->ignored && decided == 0)
         move_hlc(state, record->stamp);
     return status;
 }
 
-static enum status apply_record(struct range_state *state, const struct range_position *place,
+static enum status apply_record(struct range_state *state, const struct range_position *position,
                                 const struct record *record, struct range_applied *applied)
 {
     switch (record->kind) {
     case RECORD_ACTIONS:
-        return apply_actions(state, place, record, applied);
+        return apply_actions(state, position, record, applied);
     case RECORD_CLOSE:
-        return apply_close(state, place, record, applied);
+        return apply_close(state, position, record, applied);
     case RECORD_LEARN:
         return apply_learn(state, record, applied);
     case RECORD_RESOLVE:
         return apply_resolve(state, record, applied);
     case RECORD_SETTLE:
-        return apply_settle(state, place, record, applied);
+        return apply_settle(state, position, record, applied);
     case RECORD_PAUSED:
         return apply_paused(state, record, applied);
     case RECORD_BAN:
     case RECORD_ADJUST:
     case RECORD_VOID:
-        return apply_correction(state, place, record, applied);
+        return apply_correction(state, position, record, applied);
     case RECORD_BARRIER:
         return STATUS_OK;
     case RECORD_NAME:
     case RECORD_ERASE:
     case RECORD_ENTER:
     case RECORD_RENEW:
-        return apply_player_command(state, place, record, applied);
+        return apply_player_command(state, position, record, applied);
     default:
         applied->ignored = true;
         return STATUS_OK;
@@ -602,8 +604,8 @@ enum status range_state_apply(struct range_state *state, uint64_t index,
         state->rules = record.rules;
         state->last_hlc = engine_raise(state->engine, state->rules, state->last_hlc, index);
     }
-    const struct range_position place = {.index = index, .term = entry->term, .arena = arena};
-    const enum status status = apply_record(state, &place, &record, ret_applied);
+    const struct range_position position = {.index = index, .term = entry->term, .arena = arena};
+    const enum status status = apply_record(state, &position, &record, ret_applied);
     if (status == STATUS_OK && !ret_applied->ignored && moves_clock_here(record.kind))
         move_hlc(state, record.stamp);
     if (status == STATUS_OK) {

@@ -40,7 +40,7 @@ struct summary *range_summary(struct engine *engine, const struct range_run *run
         .count = list_sources(engine, sources),
         .ledger = &ledger,
         .engine = engine,
-        .capacity = arena,
+        .scratch = arena,
     };
     return summary_build(&input);
 }

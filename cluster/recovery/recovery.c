@@ -316,7 +316,7 @@ static uint64_t highest_replica(const struct recovery *recovery)
 }
 
 /* Creates empty states for the groups that did not survive. */
-static enum status fill_up(struct recovery *recovery)
+static enum status create_missing_states(struct recovery *recovery)
 {
     if (recovery->settings.ranges == 0)
         return STATUS_NOT_FOUND;
@@ -339,7 +339,7 @@ static enum status fill_up(struct recovery *recovery)
 
 /* Advances index and term past everything seen, as if one more entry had made this node the only
  * replica. */
-static void go_behind(struct recovery *recovery, const struct recovery_log *above)
+static void advance_logs(struct recovery *recovery, const struct recovery_log *above)
 {
     for (uint32_t place = 0; place < RECOVERY_PLACES; place++) {
         struct recovered_log *log = &recovery->logs[place];
@@ -391,7 +391,7 @@ enum status recovery_finish(struct recovery *recovery,
                             const struct recovery_log above[RECOVERY_PLACES])
 {
     CHECK(recovery->reads == RECOVERY_PLACES);
-    enum status status = fill_up(recovery);
+    enum status status = create_missing_states(recovery);
     if (status == STATUS_OK)
         status = recovery_hunts(recovery);
     if (status == STATUS_OK)
@@ -401,7 +401,7 @@ enum status recovery_finish(struct recovery *recovery,
     if (status != STATUS_OK)
         return status;
     recovery_pauses(recovery);
-    go_behind(recovery, above);
+    advance_logs(recovery, above);
     recovery->settings.cluster_id = recovery->config.cluster;
     recovery->settings.first_epoch = recovery->first_epoch;
     system_recover_found(recovery->system, &recovery->settings, &recovery->config.self,

@@ -15,34 +15,34 @@
 #define AWARDS_READ 256
 
 /* Lists a range's valid awards of a treasure and returns their count. `list` may be NULL. */
-static uint32_t list_standing(const struct engine *engine, const struct engine_awarded *of,
-                              struct engine_award *list)
+static uint32_t list_valid(const struct engine *engine, const struct engine_awarded *of,
+                           struct engine_award *list)
 {
     struct engine_award read[AWARDS_READ];
     struct engine_award_position after = {.treasure = of->treasure};
-    uint32_t standing = 0;
+    uint32_t valid = 0;
     for (uint32_t count = AWARDS_READ; count == AWARDS_READ;) {
         count = engine_awards(engine, of->hunt, after, read, AWARDS_READ);
         for (uint32_t i = 0; i < count; i++) {
             if (read[i].treasure != of->treasure)
-                return standing;
+                return valid;
             if (!read[i].voided && list != NULL)
-                list[standing] = read[i];
-            standing += !read[i].voided;
+                list[valid] = read[i];
+            valid += !read[i].voided;
             after.place = read[i].place;
         }
     }
-    return standing;
+    return valid;
 }
 
-static uint32_t list_all_standing(const struct recovery *recovery, const struct engine_awarded *of,
-                                  struct engine_award *list)
+static uint32_t list_all_valid(const struct recovery *recovery, const struct engine_awarded *of,
+                               struct engine_award *list)
 {
-    uint32_t standing = 0;
+    uint32_t valid = 0;
     for (uint32_t range = 0; range < recovery->settings.ranges; range++)
-        standing += list_standing(range_state_engine(recovery->ranges[range]), of,
-                                  list != NULL ? list + standing : NULL);
-    return standing;
+        valid += list_valid(range_state_engine(recovery->ranges[range]), of,
+                            list != NULL ? list + valid : NULL);
+    return valid;
 }
 
 static int by_place(const void *left, const void *right)
@@ -55,22 +55,22 @@ static enum status check_treasure(struct recovery *recovery, const struct engine
 {
     const struct hunt *hunt = system_state_hunt(recovery->system, of->hunt);
     CHECK(hunt != NULL); /* the ranges have dropped all unknown hunts */
-    const uint32_t standing = list_all_standing(recovery, of, NULL);
-    const uint32_t returned = of->awarded > standing ? of->awarded - standing : 0;
+    const uint32_t valid = list_all_valid(recovery, of, NULL);
+    const uint32_t returned = of->awarded > valid ? of->awarded - valid : 0;
     if (of->returned <= returned || hunt->ended_from != 0)
         return STATUS_OK;
-    struct engine_award *winners = calloc((size_t)standing + 1, sizeof *winners);
+    struct engine_award *winners = calloc((size_t)valid + 1, sizeof *winners);
     if (winners == NULL)
         return STATUS_NO_MEMORY;
-    (void)list_all_standing(recovery, of, winners);
-    qsort(winners, standing, sizeof *winners, by_place);
+    (void)list_all_valid(recovery, of, winners);
+    qsort(winners, valid, sizeof *winners, by_place);
     recovery->conflicts[recovery->conflict_count++] = (struct recovery_conflict){
         .hunt = of->hunt,
         .treasure = of->treasure,
         .hunt_id = hunt->name,
         .treasure_id = hunt->names.names[of->treasure],
         .lost_voids = of->returned - returned,
-        .winner_count = standing,
+        .winner_count = valid,
         .winners = winners,
     };
     for (uint32_t range = 0; range < recovery->settings.ranges; range++)

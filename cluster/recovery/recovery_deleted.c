@@ -107,7 +107,7 @@ static bool has_same_hunt(const struct hunt_view *view, const struct hunt_view *
 
 /* A range without an active version has nothing worth keeping, and may have an earlier hunt's
  * treasure names or players. It drops the hunt and learns it again. */
-static void judge_number(struct recovery *recovery, uint16_t hunt)
+static void reconcile_number(struct recovery *recovery, uint16_t hunt)
 {
     const struct hunt_view newest = newest_view(recovery, hunt);
     const bool deleted = is_deleted(recovery, hunt, &newest);
@@ -128,7 +128,7 @@ static void judge_number(struct recovery *recovery, uint16_t hunt)
 enum status recovery_drop_deleted(struct recovery *recovery)
 {
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++)
-        judge_number(recovery, hunt);
+        reconcile_number(recovery, hunt);
     enum status status = STATUS_OK;
     for (uint32_t range = 0; range < recovery->settings.ranges && status == STATUS_OK; range++)
         status = range_recover_forget(recovery->ranges[range], recovery->dropped[range]);

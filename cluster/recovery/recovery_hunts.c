@@ -45,7 +45,7 @@ static void find_names(const struct recovery *recovery, struct system_known *kno
     }
 }
 
-static enum status tell_system(struct recovery *recovery)
+static enum status merge_into_system(struct recovery *recovery)
 {
     const char **names = malloc(TREASURE_NUMBERS_MAX * sizeof *names);
     if (names == NULL)
@@ -81,7 +81,7 @@ static void cancel_undecided(struct recovery *recovery)
     }
 }
 
-static void tell_entered(struct recovery *recovery)
+static void merge_join_counts(struct recovery *recovery)
 {
     const uint16_t hunts = (uint16_t)system_state_hunts(recovery->system);
     for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
@@ -120,8 +120,8 @@ static enum status resolve_learned(struct recovery *recovery, uint32_t range)
     return status;
 }
 
-static enum status teach(struct recovery *recovery, uint32_t range, const struct hunt *hunt,
-                         const struct hunt_version *version, bool judges)
+static enum status apply_version(struct recovery *recovery, uint32_t range, const struct hunt *hunt,
+                                 const struct hunt_version *version, bool judges)
 {
     struct record record = {
         .kind = RECORD_LEARN, .hunt = hunt->number, .version = version->version};
@@ -156,7 +156,7 @@ static uint32_t first_to_judge(const struct hunt *hunt)
 }
 
 /* Applies the versions that the range has missed. */
-static enum status teach_hunt(struct recovery *recovery, uint32_t range, const struct hunt *hunt)
+static enum status catch_up_hunt(struct recovery *recovery, uint32_t range, const struct hunt *hunt)
 {
     const uint32_t learned = range_state_learned(recovery->ranges[range], hunt->number);
     const uint32_t first = first_to_judge(hunt);
@@ -164,18 +164,18 @@ static enum status teach_hunt(struct recovery *recovery, uint32_t range, const s
     for (uint32_t i = 0; i < hunt->version_count && status == STATUS_OK; i++) {
         const struct hunt_version *version = &hunt->versions[i];
         if (version->version > learned)
-            status = teach(recovery, range, hunt, version, version->version >= first);
+            status = apply_version(recovery, range, hunt, version, version->version >= first);
     }
     if (status != STATUS_OK || hunt_newest_active(hunt) == NULL)
         return status;
     return range_recover_names(recovery->ranges[range], hunt->number, &hunt->names);
 }
 
-static enum status teach_range(struct recovery *recovery, uint32_t range)
+static enum status catch_up_range(struct recovery *recovery, uint32_t range)
 {
     enum status status = resolve_learned(recovery, range);
     for (uint32_t i = 0; i < system_state_hunts(recovery->system) && status == STATUS_OK; i++)
-        status = teach_hunt(recovery, range, system_state_hunt(recovery->system, i));
+        status = catch_up_hunt(recovery, range, system_state_hunt(recovery->system, i));
     return status;
 }
 
@@ -183,14 +183,14 @@ enum status recovery_hunts(struct recovery *recovery)
 {
     enum status status = recovery_drop_deleted(recovery);
     if (status == STATUS_OK)
-        status = tell_system(recovery);
+        status = merge_into_system(recovery);
     if (status == STATUS_OK)
         status = recovery_drop_namesakes(recovery);
     if (status != STATUS_OK)
         return status;
     cancel_undecided(recovery);
-    tell_entered(recovery);
+    merge_join_counts(recovery);
     for (uint32_t range = 0; range < recovery->settings.ranges && status == STATUS_OK; range++)
-        status = teach_range(recovery, range);
+        status = catch_up_range(recovery, range);
     return status;
 }

@@ -220,8 +220,9 @@ static struct engine_reaction *list_reactions(struct arena *arena,
     return list;
 }
 
-static enum status tell_range(struct deciding *deciding, uint32_t range,
-                              const struct settlement *decided, const struct settlement *delivered)
+static enum status settle_range(struct deciding *deciding, uint32_t range,
+                                const struct settlement *decided,
+                                const struct settlement *delivered)
 {
     struct recovery *recovery = deciding->recovery;
     struct engine_settlement settlement = {
@@ -247,7 +248,7 @@ static enum status tell_range(struct deciding *deciding, uint32_t range,
 }
 
 /* Most ranges have settled the same epochs, and share one computation. */
-static enum status tell_all(struct deciding *deciding, const struct settlement *decided)
+static enum status settle_ranges(struct deciding *deciding, const struct settlement *decided)
 {
     struct settlement *delivered = NULL;
     uint64_t from = 0;
@@ -259,7 +260,7 @@ static enum status tell_all(struct deciding *deciding, const struct settlement *
             status = settle_some(deciding, UNDELIVERED, from, &delivered);
         }
         if (status == STATUS_OK)
-            status = tell_range(deciding, range, decided, delivered);
+            status = settle_range(deciding, range, decided, delivered);
     }
     settlement_free(delivered);
     return status;
@@ -279,11 +280,11 @@ static enum status decide(struct deciding *deciding)
     struct settlement *decided;
     status = settle_some(deciding, UNDECIDED, from, &decided);
     if (status == STATUS_OK && decided != NULL)
-        status = supplies_crown(supplies, decided);
+        status = supplies_assign_places(supplies, decided);
     if (status == STATUS_OK)
         status = supplies_list(supplies, true);
     if (status == STATUS_OK)
-        status = tell_all(deciding, decided);
+        status = settle_ranges(deciding, decided);
     settlement_free(decided);
     return status;
 }

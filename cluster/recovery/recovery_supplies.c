@@ -266,7 +266,7 @@ static enum status give_places(const struct supplies *supplies, struct settle_wi
     return STATUS_OK;
 }
 
-enum status supplies_crown(struct supplies *supplies, struct settlement *settlement)
+enum status supplies_assign_places(struct supplies *supplies, struct settlement *settlement)
 {
     uint32_t first = 0;
     for (uint32_t i = 0; i < settlement->winner_count; i++) {

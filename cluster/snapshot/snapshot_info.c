@@ -1,6 +1,6 @@
 #include "cluster/snapshot/snapshot_info.h"
 
-bool snapshot_info_read(struct snapshot_info *told, const struct snapshot_item *item)
+bool snapshot_info_read(struct snapshot_info *info, const struct snapshot_item *item)
 {
     struct reader reader;
     struct snapshot_info taken = {0};
@@ -16,6 +16,6 @@ bool snapshot_info_read(struct snapshot_info *told, const struct snapshot_item *
     taken.digest = take_u64(&reader);
     if (!reader_ok(&reader))
         return false;
-    *told = taken;
+    *info = taken;
     return true;
 }

@@ -16,6 +16,6 @@ struct snapshot_info {
 };
 
 /* Returns false if the item is not a valid snapshot head. */
-bool snapshot_info_read(struct snapshot_info *told, const struct snapshot_item *item);
+bool snapshot_info_read(struct snapshot_info *info, const struct snapshot_item *item);
 
 #endif

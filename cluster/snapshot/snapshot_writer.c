@@ -112,7 +112,7 @@ bool snapshot_failed(const struct snapshot_writer *writer)
 
 /* Definitions are encoded lazily, because they are most of the work for a snapshot's small
  * items. */
-static bool write_out(struct item *item)
+static bool append_definition(struct item *item)
 {
     if (item->definition == NULL)
         return true;
@@ -131,8 +131,8 @@ static bool write_out(struct item *item)
 }
 
 /* Writes the header of a chunk whose payload is already in place. */
-static uint32_t seal(struct snapshot_writer *writer, uint8_t *chunk, unsigned section, bool ends,
-                     size_t payload)
+static uint32_t finish_chunk(struct snapshot_writer *writer, uint8_t *chunk, unsigned section,
+                             bool ends, size_t payload)
 {
     CHECK(payload > 0);
     CHECK(payload <= PAYLOAD_BYTES_MAX);
@@ -160,7 +160,7 @@ static uint32_t fail(struct snapshot_writer *writer)
 static uint32_t next_of_item(struct snapshot_writer *writer, uint8_t *chunk)
 {
     struct item *item = &writer->items[writer->next];
-    if (!write_out(item) || item->size > SNAPSHOT_ITEM_BYTES_MAX)
+    if (!append_definition(item) || item->size > SNAPSHOT_ITEM_BYTES_MAX)
         return fail(writer);
     const uint8_t *bytes = item->summary != NULL ? item->summary->bytes : item->bytes;
     const size_t left = item->size - writer->at;
@@ -174,7 +174,7 @@ static uint32_t next_of_item(struct snapshot_writer *writer, uint8_t *chunk)
         writer->next++;
         writer->at = 0;
     }
-    return seal(writer, chunk, section, ends, payload);
+    return finish_chunk(writer, chunk, section, ends, payload);
 }
 
 /* Writes the next block of the first unfinished list. Returns 0 if all lists are written. */
@@ -189,7 +189,7 @@ static uint32_t next_of_lists(struct snapshot_writer *writer, uint8_t *chunk)
         writer_init(&payload, chunk + SNAPSHOT_HEADER_BYTES, PAYLOAD_BYTES_MAX);
         engine_put_block(writer->engine, (enum engine_list)list, &payload);
         CHECK(writer_ok(&payload));
-        return seal(writer, chunk, SECTION_LIST + list, true, payload.used);
+        return finish_chunk(writer, chunk, SECTION_LIST + list, true, payload.used);
     }
     return 0;
 }
@@ -207,7 +207,7 @@ uint32_t snapshot_next(struct snapshot_writer *writer, uint8_t *chunk)
     struct writer payload;
     writer_init(&payload, chunk + SNAPSHOT_HEADER_BYTES, sizeof writer->chunks);
     put_u32(&payload, writer->chunks);
-    return seal(writer, chunk, SECTION_END, true, payload.used);
+    return finish_chunk(writer, chunk, SECTION_END, true, payload.used);
 }
 
 bool snapshot_ended(const struct snapshot_writer *writer)

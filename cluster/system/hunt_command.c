@@ -29,7 +29,7 @@ bool hunt_cancelled(const struct hunt *hunt)
 }
 
 /* Returns true if the newest pause has no scheduled end. */
-static bool lasts(const struct hunt *hunt)
+static bool pause_is_open(const struct hunt *hunt)
 {
     return hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
 }
@@ -47,7 +47,7 @@ static enum status pause_hunt(const struct system_state *state, struct hunt *hun
         return STATUS_INVALID;
     if (undecided != NULL && undecided->definition->resumes != 0)
         return STATUS_CONFLICT;
-    if (lasts(hunt))
+    if (pause_is_open(hunt))
         return STATUS_OK;
     const uint64_t resumed_us =
         hunt->pause.number != 0 ? start_us(state, hunt->pause.until_epoch) : 0;
@@ -72,7 +72,7 @@ static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
         return STATUS_INVALID;
     if (hunt_undecided(hunt) != NULL)
         return STATUS_CONFLICT;
-    if (!lasts(hunt))
+    if (!pause_is_open(hunt))
         return STATUS_INVALID;
     struct definition *definition = definition_copy(active->definition);
     /* A replica that cannot apply the log must stop. It retries after a restart. */
@@ -84,7 +84,7 @@ static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
     return STATUS_OK;
 }
 
-static enum status tell(struct hunt *hunt, const struct record *record)
+static enum status set_message(struct hunt *hunt, const struct record *record)
 {
     if (record->body_bytes > MESSAGE_BYTES_MAX ||
         utf8_prefix((const char *)record->body, record->body_bytes) != record->body_bytes ||
@@ -136,7 +136,7 @@ static enum status apply_command(struct system_state *state, struct hunt *hunt,
         return pause_hunt(state, hunt, record);
     if (record->kind == RECORD_RESUME)
         return resume_hunt(state, hunt, record);
-    return record->kind == RECORD_MESSAGE ? tell(hunt, record) : end_hunt(state, hunt);
+    return record->kind == RECORD_MESSAGE ? set_message(hunt, record) : end_hunt(state, hunt);
 }
 
 enum status hunt_command_apply(struct system_state *state, const struct record *record,

@@ -50,7 +50,7 @@ static uint32_t find_node(const struct plan_nodes *nodes, uint64_t id)
 
 /* --- Current state ---------------------------------------------------------------------------- */
 
-static void look_at_zones(struct plan *plan)
+static void index_zones(struct plan *plan)
 {
     uint64_t seen = 0;
     uint32_t zones = 0;
@@ -67,7 +67,7 @@ static void look_at_zones(struct plan *plan)
     plan->zone_most = (plan->wanted + zones - 1) / zones;
 }
 
-static void look_at_groups(struct plan *plan)
+static void index_groups(struct plan *plan)
 {
     for (uint32_t place = 0; place < plan->placement->group_count; place++) {
         const struct placed *placed = &plan->placement->groups[place];
@@ -84,7 +84,7 @@ static void look_at_groups(struct plan *plan)
     }
 }
 
-static bool gives_up(const struct placement *placement, uint32_t place)
+static bool has_leaving(const struct placement *placement, uint32_t place)
 {
     return placement_staying(placement, place) < placement->groups[place].count;
 }
@@ -93,13 +93,13 @@ uint32_t plan_moving(const struct placement *placement, const struct plan_nodes 
 {
     uint32_t moving = 0;
     for (uint32_t place = 0; place < placement->group_count; place++)
-        moving += !nodes->unled[place] && gives_up(placement, place);
+        moving += !nodes->unled[place] && has_leaving(placement, place);
     return moving;
 }
 
 /* Returns false if no node is usable. */
-static bool look(struct plan *plan, const struct placement *placement,
-                 const struct plan_nodes *nodes, uint32_t replicas)
+static bool plan_init(struct plan *plan, const struct placement *placement,
+                      const struct plan_nodes *nodes, uint32_t replicas)
 {
     CHECK(replicas >= MOVED_REPLICAS_MIN);
     memset(plan, 0, sizeof *plan);
@@ -117,8 +117,8 @@ static bool look(struct plan *plan, const struct placement *placement,
     plan->wanted = placement_copies(replicas, count(plan->usable));
     plan->whole = placement_copies(replicas, nodes->count);
     plan->may_move = plan->returns == 0 && plan_moving(placement, nodes) < PLAN_MOVES_MAX;
-    look_at_zones(plan);
-    look_at_groups(plan);
+    index_zones(plan);
+    index_groups(plan);
     return true;
 }
 
@@ -134,8 +134,8 @@ static uint32_t choose_node(const struct plan *plan, uint32_t place)
     const uint64_t free = full ? back : back != 0 ? back : plan->usable & ~plan->placed[place];
     uint32_t chosen = NODES_MAX, least = UINT32_MAX;
     for (uint32_t i = 0; i < plan->nodes->count; i++) {
-        const uint32_t crowd = count(plan->staying[place] & plan->usable & plan->zones[i]);
-        const uint32_t weight = crowd * (RANGES_MAX + 1) + plan->load[i];
+        const uint32_t in_zone = count(plan->staying[place] & plan->usable & plan->zones[i]);
+        const uint32_t weight = in_zone * (RANGES_MAX + 1) + plan->load[i];
         if ((free & bit(i)) != 0 && weight < least) {
             least = weight;
             chosen = i;
@@ -190,8 +190,8 @@ static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
             continue;
         if (at == NODES_MAX || (plan->usable & bit(at)) == 0)
             return placed->list[i].number;
-        const uint32_t crowd = count(plan->staying[place] & plan->zones[at]);
-        const uint32_t weight = crowd * (RANGES_MAX + 1) + plan->load[at];
+        const uint32_t in_zone = count(plan->staying[place] & plan->zones[at]);
+        const uint32_t weight = in_zone * (RANGES_MAX + 1) + plan->load[at];
         if (weight > most) {
             most = weight;
             chosen = placed->list[i].number;
@@ -216,19 +216,19 @@ static bool next_leave(const struct plan *plan, uint32_t place, struct plan_step
 /* --- Rebalancing ------------------------------------------------------------------------------ */
 
 /* The graph of possible moves between nodes, with their loads. */
-struct ways {
+struct move_graph {
     uint64_t from;            /* participating nodes */
     const uint32_t *load;     /* per node */
     uint64_t next[NODES_MAX]; /* possible destinations from each node */
 };
 
 /* Returns the least loaded destination from this node, or NODES_MAX. */
-static uint32_t least_of(const struct ways *ways, uint32_t from)
+static uint32_t least_of(const struct move_graph *move_graph, uint32_t from)
 {
     uint32_t least = NODES_MAX;
     for (uint32_t to = 0; to < NODES_MAX; to++) {
-        if ((ways->next[from] & bit(to)) != 0 &&
-            (least == NODES_MAX || ways->load[to] < ways->load[least]))
+        if ((move_graph->next[from] & bit(to)) != 0 &&
+            (least == NODES_MAX || move_graph->load[to] < move_graph->load[least]))
             least = to;
     }
     return least;
@@ -236,25 +236,25 @@ static uint32_t least_of(const struct ways *ways, uint32_t from)
 
 /* Finds the last move of the shortest chain from a node with load `most` to one with at least two
  * fewer, by breadth-first search. */
-static bool find_way_from(const struct ways *ways, uint32_t most, uint32_t *ret_from,
-                          uint32_t *ret_to)
+static bool find_move_from(const struct move_graph *move_graph, uint32_t most, uint32_t *ret_from,
+                           uint32_t *ret_to)
 {
     uint64_t reached = 0;
     uint32_t queue[NODES_MAX], queued = 0;
     for (uint32_t i = 0; i < NODES_MAX; i++) {
-        if ((ways->from & bit(i)) != 0 && ways->load[i] == most) {
+        if ((move_graph->from & bit(i)) != 0 && move_graph->load[i] == most) {
             queue[queued++] = i;
             reached |= bit(i);
         }
     }
     for (uint32_t at = 0; at < queued; at++) {
-        const uint32_t least = least_of(ways, queue[at]);
-        if (least < NODES_MAX && ways->load[least] + 2 <= most) {
+        const uint32_t least = least_of(move_graph, queue[at]);
+        if (least < NODES_MAX && move_graph->load[least] + 2 <= most) {
             *ret_from = queue[at];
             *ret_to = least;
             return true;
         }
-        const uint64_t next = ways->next[queue[at]] & ~reached;
+        const uint64_t next = move_graph->next[queue[at]] & ~reached;
         for (uint32_t to = 0; to < NODES_MAX; to++) {
             if ((next & bit(to)) != 0)
                 queue[queued++] = to;
@@ -266,17 +266,18 @@ static bool find_way_from(const struct ways *ways, uint32_t most, uint32_t *ret_
 
 /* Starts from the most loaded nodes, then tries less loaded ones. Moves from those open no path for
  * the former, so this also terminates. */
-static bool find_way(const struct ways *ways, uint32_t *ret_from, uint32_t *ret_to)
+static bool find_move(const struct move_graph *move_graph, uint32_t *ret_from, uint32_t *ret_to)
 {
     for (uint32_t below = UINT32_MAX;;) {
         uint32_t most = 0;
         for (uint32_t i = 0; i < NODES_MAX; i++) {
-            if ((ways->from & bit(i)) != 0 && ways->load[i] < below && ways->load[i] > most)
-                most = ways->load[i];
+            if ((move_graph->from & bit(i)) != 0 && move_graph->load[i] < below &&
+                move_graph->load[i] > most)
+                most = move_graph->load[i];
         }
         if (most < 2)
             return false;
-        if (find_way_from(ways, most, ret_from, ret_to))
+        if (find_move_from(move_graph, most, ret_from, ret_to))
             return true;
         below = most;
     }
@@ -369,15 +370,15 @@ static uint32_t choose_range(const struct plan *plan, uint32_t from, uint32_t to
 
 static bool next_even(const struct plan *plan, struct plan_step *ret_step)
 {
-    struct ways ways = {.from = plan->usable, .load = plan->load};
+    struct move_graph move_graph = {.from = plan->usable, .load = plan->load};
     for (uint32_t place = 0; place + 1 < plan->placement->group_count; place++) {
         for (uint32_t i = 0; i < plan->nodes->count && is_whole(plan, place); i++) {
             if ((plan->staying[place] & bit(i)) != 0)
-                ways.next[i] |= other_nodes(plan, place, i);
+                move_graph.next[i] |= other_nodes(plan, place, i);
         }
     }
     uint32_t from, to;
-    if (!find_way(&ways, &from, &to))
+    if (!find_move(&move_graph, &from, &to))
         return false;
     const uint32_t place = choose_range(plan, from, to);
     if (place == plan->placement->group_count)
@@ -422,8 +423,8 @@ static void lead(const struct plan *plan, uint32_t place, uint32_t node, struct 
 }
 
 /* Returns true if the node would lead the range if each node led a contiguous share. */
-static bool is_turn(const struct plan *plan, const struct leading *leading, uint32_t place,
-                    uint32_t node)
+static bool is_in_share(const struct plan *plan, const struct leading *leading, uint32_t place,
+                        uint32_t node)
 {
     const uint32_t ranges = plan->placement->group_count - 1;
     const uint32_t turn = (uint32_t)((uint64_t)place * count(leading->able) / ranges);
@@ -440,7 +441,7 @@ static uint32_t choose_leader(const struct plan *plan, const struct leading *lea
     for (uint32_t i = 0; i < plan->nodes->count; i++) {
         if ((able & bit(i)) == 0)
             continue;
-        if (is_turn(plan, leading, place, i))
+        if (is_in_share(plan, leading, place, i))
             return i;
         if (chosen == NODES_MAX || leading->load[i] < leading->load[chosen])
             chosen = i;
@@ -457,9 +458,9 @@ static uint32_t choose_led(const struct plan *plan, const struct leading *leadin
     for (uint32_t place = 0; place + 1 < plan->placement->group_count; place++) {
         if (leader_of(plan, leading, place) != from || (plan->staying[place] & bit(to)) == 0)
             continue;
-        if (is_turn(plan, leading, place, to))
+        if (is_in_share(plan, leading, place, to))
             return place;
-        if (chosen == plan->placement->group_count || is_turn(plan, leading, chosen, from))
+        if (chosen == plan->placement->group_count || is_in_share(plan, leading, chosen, from))
             chosen = place;
     }
     CHECK(chosen < plan->placement->group_count);
@@ -469,7 +470,7 @@ static uint32_t choose_led(const struct plan *plan, const struct leading *leadin
 static bool next_lead(const struct plan *plan, struct plan_step *ret_step)
 {
     struct leading leading = {0};
-    struct ways ways = {.load = leading.load};
+    struct move_graph move_graph = {.load = leading.load};
     for (uint32_t i = 0; i < plan->nodes->count; i++)
         leading.able |= plan->nodes->list[i].passive ? 0 : plan->usable & bit(i);
     const uint32_t ranges = plan->placement->group_count - 1;
@@ -478,7 +479,7 @@ static bool next_lead(const struct plan *plan, struct plan_step *ret_step)
         if (leader == NODES_MAX)
             continue;
         leading.load[leader]++;
-        ways.next[leader] |= plan->staying[place] & leading.able;
+        move_graph.next[leader] |= plan->staying[place] & leading.able;
     }
     for (uint32_t place = 0; place < ranges; place++) {
         const uint32_t node = leader_of(plan, &leading, place) == NODES_MAX
@@ -490,8 +491,8 @@ static bool next_lead(const struct plan *plan, struct plan_step *ret_step)
         return true;
     }
     uint32_t from, to;
-    ways.from = leading.able;
-    if (!find_way(&ways, &from, &to))
+    move_graph.from = leading.able;
+    if (!find_move(&move_graph, &from, &to))
         return false;
     lead(plan, choose_led(plan, &leading, from, to), to, ret_step);
     return true;
@@ -526,7 +527,7 @@ bool plan_next(const struct placement *placement, const struct plan_nodes *nodes
                struct plan_step *ret_step)
 {
     struct plan plan;
-    return look(&plan, placement, nodes, replicas) && next_step(&plan, ret_step);
+    return plan_init(&plan, placement, nodes, replicas) && next_step(&plan, ret_step);
 }
 
 /* --- Obstacles -------------------------------------------------------------------------------- */
@@ -536,7 +537,7 @@ static uint32_t find_moving(const struct plan *plan)
 {
     uint32_t place = 0;
     while (place < plan->placement->group_count &&
-           (plan->nodes->unled[place] || !gives_up(plan->placement, place)))
+           (plan->nodes->unled[place] || !has_leaving(plan->placement, place)))
         place++;
     return place;
 }
@@ -547,7 +548,7 @@ static uint32_t find_unled(const struct plan *plan)
     uint32_t place = 0;
     while (place < plan->placement->group_count &&
            (!plan->nodes->unled[place] ||
-            (!gives_up(plan->placement, place) && (plan->staying[place] & ~plan->usable) == 0)))
+            (!has_leaving(plan->placement, place) && (plan->staying[place] & ~plan->usable) == 0)))
         place++;
     return place;
 }
@@ -565,7 +566,7 @@ static uint32_t find_overloaded(const struct plan *plan)
 }
 
 /* Reports why no group may move, given that a move is wanted. */
-static struct plan_wait look_at_moves(const struct plan *plan)
+static struct plan_wait move_obstacle(const struct plan *plan)
 {
     if (plan->returns == 0)
         return (struct plan_wait){.obstacle = PLAN_BUSY, .place = find_moving(plan)};
@@ -581,16 +582,16 @@ void plan_waits(const struct placement *placement, const struct plan_nodes *node
     struct plan plan;
     struct plan_step step;
     *ret_wait = (struct plan_wait){.obstacle = PLAN_FREE};
-    if (!look(&plan, placement, nodes, replicas) || next_step(&plan, &step))
+    if (!plan_init(&plan, placement, nodes, replicas) || next_step(&plan, &step))
         return;
     const bool held = !plan.may_move;
     plan.may_move = true;
-    const uint32_t unled = find_unled(&plan), crowded = find_overloaded(&plan);
+    const uint32_t unled = find_unled(&plan), overloaded = find_overloaded(&plan);
     if (held && next_step(&plan, &step))
-        *ret_wait = look_at_moves(&plan);
+        *ret_wait = move_obstacle(&plan);
     else if (unled < placement->group_count)
         *ret_wait = (struct plan_wait){.obstacle = PLAN_UNLED, .place = unled};
-    else if (crowded < NODES_MAX)
+    else if (overloaded < NODES_MAX)
         *ret_wait =
-            (struct plan_wait){.obstacle = PLAN_OVERLOADED, .node = nodes->list[crowded].id};
+            (struct plan_wait){.obstacle = PLAN_OVERLOADED, .node = nodes->list[overloaded].id};
 }

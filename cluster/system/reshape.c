@@ -11,7 +11,7 @@ static uint32_t count_voters(const struct reshape *group, bool stays)
 }
 
 /* Returns true if a quorum is up to date after promoting this learner or removing this voter. */
-static bool goes_on_after(const struct reshape *group, const struct reshape_replica *changed)
+static bool has_quorum_after(const struct reshape *group, const struct reshape_replica *changed)
 {
     uint32_t voters = 0, current = 0;
     for (uint32_t i = 0; i < group->count; i++) {
@@ -99,13 +99,13 @@ static bool change_voters(const struct reshape *group, struct reshape_step *ret_
     const uint32_t ready = ready_learners(group, &learner);
     const struct reshape_replica *goes = find_leaving(group, REPLICA_VOTER);
     /* A group never shrinks back to one voter (replica_set_change). */
-    const bool can_go = goes != NULL && staying + leaving > 2 && goes_on_after(group, goes);
+    const bool can_go = goes != NULL && staying + leaving > 2 && has_quorum_after(group, goes);
     const bool enough = staying >= group->voters;
     if (can_go && !goes->leads && (enough || (goes->dead && ready > 0))) {
         *ret_step = (struct reshape_step){.kind = RESHAPE_REMOVE, .replica = goes->number};
         return true;
     }
-    if (!enough && ready >= learners_needed(staying, leaving) && goes_on_after(group, learner)) {
+    if (!enough && ready >= learners_needed(staying, leaving) && has_quorum_after(group, learner)) {
         *ret_step = (struct reshape_step){.kind = RESHAPE_PROMOTE, .replica = learner->number};
         return true;
     }

@@ -33,7 +33,7 @@ static void put_member_states(const struct system_state *state, struct writer *w
 }
 
 /* Member fields added by level 4. */
-static void put_publics(const struct system_state *state, struct writer *writer)
+static void put_public_addresses(const struct system_state *state, struct writer *writer)
 {
     for (uint32_t i = 0; i < state->member_count; i++)
         public_encode(&state->members[i], writer);
@@ -61,7 +61,7 @@ static enum status add_head(const struct system_state *state, const struct snaps
         put_u64(&writer, state->backed_up);
     }
     if (state->rules >= LEVEL_TOKENS) {
-        put_publics(state, &writer);
+        put_public_addresses(state, &writer);
         put_u8(&writer, state->has_secret);
         put_bytes(&writer, state->secret, state->has_secret ? sizeof state->secret : 0);
     }
@@ -272,7 +272,7 @@ static bool take_member_states(struct system_state *state, struct reader *reader
     return reader_ok(reader);
 }
 
-static bool take_publics(struct system_state *state, struct reader *reader)
+static bool take_public_addresses(struct system_state *state, struct reader *reader)
 {
     for (uint32_t i = 0; i < state->member_count; i++) {
         if (!public_decode(&state->members[i], reader))
@@ -326,7 +326,7 @@ static enum status restore_head(struct system_restore *restore, const struct sna
     if (state->rules >= LEVEL_BACKUP_TIME)
         state->backed_up = take_u64(&reader);
     if (state->rules >= LEVEL_TOKENS &&
-        (!take_publics(state, &reader) || !take_secret(state, &reader)))
+        (!take_public_addresses(state, &reader) || !take_secret(state, &reader)))
         return STATUS_CORRUPT;
     return reader_done(&reader) ? STATUS_OK : STATUS_CORRUPT;
 }

@@ -467,8 +467,9 @@ static enum status apply_define(struct system_state *state, const struct record 
     if (decoded != STATUS_OK)
         return STATUS_INVALID;
     /* Only RESUME and DELETE may resume or end a hunt. */
-    const bool ordered = definition->resumes != 0 || definition->ends;
-    const enum status status = ordered ? STATUS_INVALID : enter_version(state, definition, change);
+    const bool from_command = definition->resumes != 0 || definition->ends;
+    const enum status status =
+        from_command ? STATUS_INVALID : enter_version(state, definition, change);
     if (status != STATUS_OK)
         definition_free(definition);
     return status;
