@@ -364,8 +364,8 @@ void system_state_check(const struct system_state *state, const struct definitio
     definition_check(definition, faults);
     if (definition_rules(definition) > state->rules)
         definition_fault(faults, news.field,
-                         "%s is known from level %u on, and the cluster's is %u: it rises when "
-                         "all nodes run this program",
+                         "%s requires cluster level %u, but the cluster is at level %u; the level "
+                         "rises once all nodes are upgraded",
                          news.what, definition_rules(definition), state->rules);
     const struct hunt_version *before = version_before(hunt);
     if (before != NULL && before->definition != NULL)
