@@ -1,5 +1,5 @@
-/* Membership's messages: what is read can be written and is then read as the same, and a node that
- * hears it lives on. */
+/* Fuzzes gossip messages: a decoded message must survive a round trip, and must not crash its
+ * receiver. */
 #include "cluster/members/members.h"
 #include "proto/gossip.h"
 #include "tests/fuzz/fuzz.h"
@@ -17,7 +17,7 @@ static struct gossip_bytes check_canonical(struct arena *arena, const struct gos
     return second;
 }
 
-/* Twice, from somebody, and time passes. */
+/* Delivers the message twice, then advances time. */
 static void hear(const struct gossip *message)
 {
     const struct members_config config = {

@@ -1,5 +1,5 @@
-/* tests/fuzz/fuzz_range.h -- A small range for fuzzing: few players and treasures, each made of a
- * byte or two, so that inputs meet each other's. */
+/* tests/fuzz/fuzz_range.h -- A small range for fuzzing. Players and treasures are few and encoded
+ * in a byte or two, so that actions collide. */
 #ifndef CAIRN_TESTS_FUZZ_FUZZ_RANGE_H
 #define CAIRN_TESTS_FUZZ_FUZZ_RANGE_H
 
@@ -35,7 +35,7 @@ static inline struct player_id fuzz_player(uint8_t who)
     return (struct player_id){.bytes = {(uint8_t)(who % 16), 1, 2, 3}};
 }
 
-/* Most clicks are on treasures, most emoji known, most clocks right. */
+/* Biased towards valid actions: clicks on treasures, known emoji, correct clocks. */
 static inline struct action fuzz_action(struct fuzz_input *input, uint64_t stamp)
 {
     const uint8_t how = fuzz_u8(input);
@@ -57,7 +57,7 @@ static inline struct action fuzz_action(struct fuzz_input *input, uint64_t stamp
     return action;
 }
 
-/* The rules that a byte asks for, so that each is met alone and with the others. */
+/* The bits of `rules` select the treasure's rules, so that all combinations occur. */
 static inline void fuzz_treasure(struct treasure *treasure, uint16_t place, uint8_t rules)
 {
     (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)place);
@@ -65,7 +65,7 @@ static inline void fuzz_treasure(struct treasure *treasure, uint16_t place, uint
     treasure->x = place * 100;
     treasure->radius = 10;
     treasure->points = 10U * place + 1;
-    /* Which are limited may not change. */
+    /* A new version may not change which treasures are limited. */
     treasure->supply = place % 2 == 0 ? 1 + (rules & 3U) : 0;
     if ((rules & 4) != 0 && place > 0) {
         treasure->requires_count = 1;
@@ -110,8 +110,8 @@ static inline struct definition *fuzz_definition(struct fuzz_input *input)
     return definition;
 }
 
-/* Whether the lists of a settlement have room for what settled epochs awarded: records of the input
- * may have learned treasures of their own. */
+/* Returns true if the awards so far fit a settlement's lists. Raw input records may have added
+ * treasures. */
 static inline bool fuzz_awards_fit(const struct engine *engine)
 {
     return engine_awarded_list(engine, NULL, 0) <= FUZZ_HUNTS * FUZZ_TREASURES;

@@ -1,6 +1,6 @@
-/* The log of one range: a script of records, some of them as the input has them, some made of a few
- * bytes each so that the state machine gets far. Two replicas apply the same and must agree; what
- * the contract says of stamps and epochs holds after each record, and every summary is readable. */
+/* Fuzzes a range's log with a script of records: some raw, some generated from a few bytes to reach
+ * deep states. Two replicas must agree, the invariants of stamps and epochs must hold after each
+ * record, and every summary must decode. */
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/ledgers.h"
 #include "cluster/epochs/settle.h"
@@ -10,7 +10,7 @@
 
 #define RECORDS_MAX 200
 
-/* The replicas, and what a leader would know besides. */
+/* The replicas, and the state that a leader would have. */
 struct lab {
     struct range_state *states[2];
     struct arena arenas[2];
@@ -100,7 +100,7 @@ static uint64_t stamp_after(const struct lab *lab, uint16_t steps)
 
 /* --- Steps of the script ---------------------------------------------------------------------- */
 
-/* As it stands in the input, zeros behind it as the log would have. */
+/* A raw record, zero-padded as in the log. */
 static void step_raw(struct lab *lab, struct fuzz_input *input)
 {
     size_t bytes;
@@ -114,7 +114,7 @@ static void step_raw(struct lab *lab, struct fuzz_input *input)
     free(data);
 }
 
-/* With a sound header, so that the body is looked at. */
+/* A raw body with a valid header, so that the body is parsed. */
 static void step_body(struct lab *lab, struct fuzz_input *input)
 {
     static const enum record_kind kinds[] = {RECORD_ACTIONS, RECORD_LEARN, RECORD_SETTLE,
@@ -190,7 +190,7 @@ static void step_resolve(struct lab *lab, struct fuzz_input *input)
                                        .epoch = how == 255 ? RECORD_NO_EPOCH : open + how % 4});
 }
 
-/* As the leader of the only range settles, from the ledgers of what was closed. */
+/* Settles from the closed epochs' ledgers, as the leader of a sole range would. */
 static void settle_run(struct lab *lab, uint64_t from, uint64_t through)
 {
     struct engine *engine = range_state_engine(lab->states[0]);
@@ -227,9 +227,10 @@ static void settle_run(struct lab *lab, uint64_t from, uint64_t through)
                                            .body_bytes = writer.used});
     }
     settlement_free(settlement);
-    /* From rules 3 on its stamps may lie in an epoch that must not open yet. */
+    /* From rules 3 on, the settlement is ignored if its stamps would open an epoch past a
+     * promise. */
     CHECK(range_state_settle_next(lab->states[0]) == through + 1 ||
-          range_state_rules(lab->states[0]) >= 3);
+          range_state_rules(lab->states[0]) >= LEVEL_DECISIONS);
 }
 
 static void step_settle(struct lab *lab)
@@ -267,7 +268,7 @@ static void step_erase(struct lab *lab, struct fuzz_input *input)
                                        .body_bytes = sizeof other.bytes});
 }
 
-/* Whoever leads fills in the places; the rest is the input's. */
+/* The quota is set as a leader would; the rest comes from the input. */
 static void step_token(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t how = fuzz_u8(input);
@@ -282,7 +283,7 @@ static void step_token(struct lab *lab, struct fuzz_input *input)
     free(body);
 }
 
-/* With a body of the input's own, or a sound one. */
+/* The body is either raw or valid. */
 static void step_correction(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t how = fuzz_u8(input);
@@ -341,7 +342,7 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
     }
 }
 
-/* --- What can be read of it ------------------------------------------------------------------- */
+/* --- Reads ------------------------------------------------------------------------------------ */
 
 static void read_player(const struct engine *engine, uint16_t hunt, uint8_t who)
 {

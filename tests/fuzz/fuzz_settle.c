@@ -1,6 +1,6 @@
-/* Settling: the input as a ledger and as a part of a settlement from a log; and ledgers made of a
- * few bytes each, from which the winners are computed. Never more win than the supply, places have
- * no gaps, the parts say the whole, and it makes no difference how the epochs are cut into runs. */
+/* Fuzzes settlement: decodes the input as a ledger and as a settlement part, and computes winners
+ * from generated ledgers. Winners never exceed the supply, places have no gaps, the parts cover the
+ * whole, and the split of epochs into runs does not matter. */
 #include "cluster/base/hash.h"
 #include "cluster/epochs/settle.h"
 #include "tests/fuzz/fuzz.h"
@@ -11,7 +11,7 @@
 #define CLAIMS    4
 #define HUNT      5
 
-/* --- Bytes from anywhere ---------------------------------------------------------------------- */
+/* --- Untrusted bytes -------------------------------------------------------------------------- */
 
 static void read_ledger(const uint8_t *data, size_t size)
 {
@@ -52,7 +52,7 @@ static void read_part(const uint8_t *data, size_t size)
     free(part);
 }
 
-/* --- Made ledgers ----------------------------------------------------------------------------- */
+/* --- Generated ledgers ------------------------------------------------------------------------ */
 
 struct made {
     struct ledger ledger;
@@ -142,7 +142,7 @@ static struct settlement *settle(const struct scene *scene, uint64_t from, uint6
     return settlement;
 }
 
-/* --- What must hold --------------------------------------------------------------------------- */
+/* --- Invariants ------------------------------------------------------------------------------- */
 
 static void check_winners(const struct scene *scene, const struct settlement *settlement)
 {
@@ -158,7 +158,7 @@ static void check_winners(const struct scene *scene, const struct settlement *se
     }
 }
 
-/* The shares of all ranges, part by part, name each winner once. */
+/* The parts of all ranges' shares list each winner exactly once. */
 static void check_parts(const struct settlement *settlement)
 {
     static uint8_t bytes[SETTLE_PART_BYTES_MAX];

@@ -1,7 +1,6 @@
-/* A range's snapshot, read from a liar: the items of a small range that has played a while are
- * changed where the input says, and read as if their digests were right. What is taken must be a
- * state that works: it writes a snapshot that makes the same state again, and goes on. The rest of
- * the input is read as chunks, which must be refused or, with luck, taken. */
+/* Fuzzes snapshot restore. The input mutates the items of a small range's snapshot, bypassing the
+ * digests. An accepted state must survive a round trip and keep applying records. The rest of the
+ * input is read as raw chunks. */
 #include "cluster/epochs/settle.h"
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/ranges/range_state.h"
@@ -83,7 +82,7 @@ static void close_one(struct range_state *state, uint64_t index)
     apply(state, index, &record);
 }
 
-/* Hunt 0 is played, hunt 1 learned only. */
+/* Hunt 0 has been played; hunt 1 is only learned. */
 static struct range_state *played(const struct settings *settings)
 {
     struct range_state *state = range_state_new(settings, 0, 1);
@@ -133,8 +132,8 @@ static void write_items(struct range_state *state, const struct settings *settin
     range_snapshot_end(state, writer);
 }
 
-/* A cluster may be for a hundred million players, and a range takes address space for all of its
- * own when it is made: more than a fuzzer's limits give. */
+/* A range reserves address space for its share of up to 100 million players, which would exceed the
+ * fuzzer's memory limit. */
 static bool is_for_few(const struct snapshot_item *first)
 {
     struct snapshot_head head;
@@ -143,11 +142,11 @@ static bool is_for_few(const struct snapshot_item *first)
     return !snapshot_head_take(&head, &reader) || head.settings.players_max <= PLAYERS_FEW;
 }
 
-/* NULL: refused. What its first item says of it is so. */
+/* Returns NULL if the items are rejected. Checks that the head describes the restored state. */
 static struct range_state *read_items(const struct items *items)
 {
-    struct snapshot_info told;
-    const bool tells = snapshot_info_read(&told, &items->list[0]);
+    struct snapshot_info info;
+    const bool tells = snapshot_info_read(&info, &items->list[0]);
     struct range_restore *restore = range_restore_new(0, 2);
     CHECK(restore != NULL);
     enum status status = STATUS_OK;
@@ -160,9 +159,9 @@ static struct range_state *read_items(const struct items *items)
     range_restore_free(restore);
     if (state != NULL) {
         CHECK(tells);
-        CHECK(told.digest == range_state_digest(state));
-        CHECK(told.last_hlc == range_state_last_hlc(state));
-        CHECK(told.open_epoch == range_state_open_epoch(state));
+        CHECK(info.digest == range_state_digest(state));
+        CHECK(info.last_hlc == range_state_last_hlc(state));
+        CHECK(info.open_epoch == range_state_open_epoch(state));
     }
     return state;
 }
@@ -182,7 +181,7 @@ static void change_items(struct items *items, struct fuzz_input *input)
     }
 }
 
-/* What was taken is as good as any other state. */
+/* An accepted state must be fully usable. */
 static void use(struct range_state *state, const struct settings *settings)
 {
     const uint64_t digest = engine_digest(range_state_engine(state));

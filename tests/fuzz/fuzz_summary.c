@@ -1,5 +1,5 @@
-/* Summaries from peers: parts of the input, each a summary or not. What is one can be walked to its
- * ends, its ledger written again as the same bytes, and collected and merged with the others. */
+/* Fuzzes summaries from peers. An accepted summary must iterate to its end, re-encode its ledger
+ * identically, and merge with the others. */
 #include "cluster/epochs/ledgers.h"
 #include "cluster/epochs/merge.h"
 #include "tests/fuzz/fuzz.h"

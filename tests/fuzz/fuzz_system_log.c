@@ -1,6 +1,5 @@
-/* The log of the system group: records as the input has them, some with a sound header. Two
- * replicas apply the same and must agree; the settings are within the contract, and every
- * definition that was taken is a good one. */
+/* Fuzzes the system group's log with raw records, some with a valid header. Two replicas must
+ * agree, the settings must be within their limits, and every accepted definition must be valid. */
 #include "cluster/system/system_state.h"
 #include "tests/fuzz/fuzz.h"
 
@@ -23,7 +22,7 @@ static void step_raw(struct system_state *const states[2], struct fuzz_input *in
     free(data);
 }
 
-/* PLACE, LEAVE and GONE of few groups, nodes and replicas. */
+/* PLACE, LEAVE and GONE over a small set of groups, nodes and replicas. */
 static void step_move(struct system_state *const states[2], struct fuzz_input *input)
 {
     static const enum record_kind kinds[] = {RECORD_PLACE, RECORD_LEAVE, RECORD_GONE};
@@ -69,7 +68,7 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     free(body);
 }
 
-/* Places that are given one after the other never come to more than there are. */
+/* Successive quota grants never exceed the limit. */
 static void check_places(const struct system_state *state, const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
@@ -98,7 +97,7 @@ static void check_hunt(const struct hunt *hunt)
     CHECK(faults.count == 0);
 }
 
-/* Each group has a replica, on one node each, under numbers that rise. */
+/* Each group has replicas, on distinct nodes and with ascending numbers. */
 static void check_placement(const struct placement *placement)
 {
     for (uint32_t place = 0; place < placement->group_count; place++) {
@@ -128,7 +127,7 @@ static void check_state(const struct system_state *state)
     }
 }
 
-/* What was founded can be written again, as the same bytes. */
+/* A decoded FOUND body re-encodes to the same bytes. */
 static void read_found(const uint8_t *data, size_t size)
 {
     static struct member members[NODES_MAX];

@@ -1,5 +1,5 @@
-/* tests/unit/made_ledger.h -- Ledgers made of chance, for the tests of what carries and settles
- * them. Needs cmocka included before. */
+/* tests/unit/made_ledger.h -- Random ledgers for tests of summaries and settlement. Include cmocka
+ * first. */
 #ifndef CAIRN_TESTS_UNIT_MADE_LEDGER_H
 #define CAIRN_TESTS_UNIT_MADE_LEDGER_H
 
@@ -39,14 +39,14 @@ static inline struct emoji made_emoji(const char *text)
     return emoji;
 }
 
-/* What a treasure's supply is in an epoch: it may be lowered and raised again. */
+/* Returns a treasure's supply, which falls and rises between epochs. */
 static inline uint32_t made_supply(uint64_t epoch, uint16_t hunt, uint16_t treasure)
 {
     const uint64_t steps[] = {6, 6, 2, 9, 1, 14};
     return (uint32_t)(steps[(epoch / 3 + hunt + treasure) % 6] + 3U * treasure);
 }
 
-/* Claims of one treasure, with stamps so close that those of other ranges are often equal. */
+/* Generates one treasure's claims, with stamps close enough to collide across ranges. */
 static inline uint32_t made_claims(struct rng *rng, uint32_t most, uint64_t epoch,
                                    struct ledger_claim *claims)
 {
@@ -117,8 +117,7 @@ static inline void made_fill(struct made *made, struct rng *rng, uint64_t epoch)
     made->ledger.hunts = made->hunts;
 }
 
-/* The canonical bytes in a block of their exact size, so that the sanitizers see a read past the
- * end. */
+/* Encodes into an exact-size block, so that the sanitizers catch overreads. */
 static inline uint8_t *made_bytes(const struct ledger *ledger, size_t *ret_size)
 {
     const size_t size = ledger_bytes(ledger);

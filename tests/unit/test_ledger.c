@@ -1,5 +1,4 @@
-/* tests/unit/test_ledger.c -- What is left to be settled comes back as it was written, and bytes
- * that no range would write are not believed. */
+/* tests/unit/test_ledger.c -- Ledger encoding: round trips, and rejection of invalid bytes. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -69,7 +68,7 @@ static void a_ledger_comes_back_as_it_was_written(void **state)
     }
 }
 
-/* From rules 3 on; without them the bytes are those that older programs write. */
+/* Returns exist from rules 3 on. Without them the encoding is that of older programs. */
 static void voided_awards_come_back_too(void **state)
 {
     (void)state;
@@ -92,7 +91,7 @@ static void voided_awards_come_back_too(void **state)
     free(read);
     for (size_t left = 0; left < size; left++)
         assert_int_equal(ledger_decode(&read, bytes, left), STATUS_INVALID);
-    /* Two of one treasure, and none of one. */
+    /* A duplicate treasure, and a count of zero. */
     bytes[LEDGER_HEADER_BYTES + 6 + 3 + 3] = 3;
     assert_int_equal(ledger_decode(&read, bytes, size), STATUS_INVALID);
     free(bytes);
@@ -173,7 +172,7 @@ static void every_shortened_or_lengthened_ledger_is_refused(void **state)
     free(bytes);
 }
 
-/* Whoever prints an emoji takes it for a C string. */
+/* Emoji are printed as C strings. */
 static void assert_emojis_are_text(const struct ledger *ledger)
 {
     for (uint32_t i = 0; i < ledger->hunt_count; i++) {
@@ -184,7 +183,7 @@ static void assert_emojis_are_text(const struct ledger *ledger)
     }
 }
 
-/* Any other byte anywhere: refused, or another ledger, of which these are the only bytes. */
+/* Any changed byte is either rejected or gives the canonical encoding of another ledger. */
 static void what_is_read_is_written_in_the_same_bytes(void **state)
 {
     (void)state;
@@ -222,8 +221,8 @@ static void what_is_read_is_written_in_the_same_bytes(void **state)
     assert_true(accepted > 0);
 }
 
-/* A ledger written by hand: one hunt with two treasures and two reactions. Each test bends one of
- * the numbers. */
+/* A hand-encoded ledger: one hunt with two treasures and two reactions. Each test corrupts one
+ * field. */
 struct forged {
     uint8_t version, settled;
     uint16_t hunts, hunt, second_hunt;
@@ -359,7 +358,7 @@ static void a_header_against_the_rules_is_refused(void **state)
     forged.settled = 0;
     assert_refused(&forged);
     forged.through = 0;
-    assert_refused(&forged); /* a digest is left */
+    assert_refused(&forged); /* the digest is still set */
     forged.digest = 0;
     assert_int_equal(decode_forged(&forged), STATUS_OK);
     forged.through = 1;
@@ -448,7 +447,7 @@ static void reactions_against_the_rules_are_refused(void **state)
     forged.emojis[1] = "xyxyxyxyxyxyxyxyxyxyxyxyxyxyxyxyx";
     assert_refused(&forged);
     forged = sound();
-    forged.lengths[1] = 3; /* takes in the count, leaving none */
+    forged.lengths[1] = 3; /* swallows the count */
     assert_refused(&forged);
 }
 

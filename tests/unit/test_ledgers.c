@@ -1,5 +1,5 @@
-/* tests/unit/test_ledgers.c -- A node knows which epochs it can settle, whatever order the ranges'
- * summaries come in, and its memory for them is bounded. */
+/* tests/unit/test_ledgers.c -- The ledger collection: finding complete epochs in any arrival order,
+ * within bounded memory. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -15,7 +15,7 @@
 #define RANGES 4
 #define PLENTY ((size_t)1 << 30)
 
-/* What a range settled before. */
+/* A range's settlement progress. */
 struct settled {
     bool any;
     uint64_t through, digest;
@@ -45,8 +45,8 @@ static enum status add(struct ledgers *ledgers, uint32_t range, uint64_t from, u
     return status;
 }
 
-static enum status say_settled(struct ledgers *ledgers, uint32_t range, uint64_t epoch,
-                               uint64_t through, uint64_t digest)
+static enum status report_settled(struct ledgers *ledgers, uint32_t range, uint64_t epoch,
+                                  uint64_t through, uint64_t digest)
 {
     const struct settled settled = {.any = true, .through = through, .digest = digest};
     struct summary *summary = summary_of(range, epoch, epoch, NULL, settled);
@@ -81,7 +81,7 @@ static uint64_t hlc_of(const struct ledger *ledger)
     return ledger->hunts[0].treasures[0].claims[0].hlc;
 }
 
-static void an_epoch_is_had_when_every_range_has_said_it(void **state)
+static void an_epoch_is_known_once_every_range_has_reported_it(void **state)
 {
     (void)state;
     struct ledgers *ledgers = ledgers_new(RANGES, 10, PLENTY);
@@ -100,7 +100,7 @@ static void an_epoch_is_had_when_every_range_has_said_it(void **state)
     ledgers_free(ledgers);
 }
 
-/* The range's ledger of the epoch; NULL: an empty one, or not known. */
+/* Returns the range's ledger of the epoch, or NULL if it is empty or unknown. */
 static const struct ledger *get(const struct ledgers *ledgers, uint64_t epoch, uint32_t range)
 {
     struct settle_ledger *list;
@@ -232,7 +232,7 @@ static void a_second_copy_is_nothing_new_and_another_one_a_conflict(void **state
     ledgers_free(ledgers);
 }
 
-static void the_newest_go_where_an_older_one_needs_their_room(void **state)
+static void the_newest_runs_are_evicted_for_an_older_one(void **state)
 {
     (void)state;
     struct small small;
@@ -267,7 +267,7 @@ static void the_newest_go_where_an_older_one_needs_their_room(void **state)
     ledgers_free(ledgers);
 }
 
-static void one_that_never_fits_gives_up_nothing(void **state)
+static void a_ledger_that_cannot_fit_evicts_nothing(void **state)
 {
     (void)state;
     struct small small;
@@ -290,19 +290,19 @@ static void all_have_settled_what_the_last_of_them_has(void **state)
     (void)state;
     struct ledgers_settled settled;
     struct ledgers *ledgers = ledgers_new(3, 0, PLENTY);
-    assert_int_equal(say_settled(ledgers, 0, 20, 17, 5), STATUS_OK);
-    assert_int_equal(say_settled(ledgers, 1, 20, 18, 6), STATUS_OK);
+    assert_int_equal(report_settled(ledgers, 0, 20, 17, 5), STATUS_OK);
+    assert_int_equal(report_settled(ledgers, 1, 20, 18, 6), STATUS_OK);
     ledgers_settled(ledgers, &settled);
     assert_int_equal(settled.next, 0);
     assert_int_equal(add(ledgers, 2, 20, 20, NULL), STATUS_OK);
     ledgers_settled(ledgers, &settled);
     assert_int_equal(settled.next, 0);
-    assert_int_equal(say_settled(ledgers, 2, 21, 17, 5), STATUS_OK);
+    assert_int_equal(report_settled(ledgers, 2, 21, 17, 5), STATUS_OK);
     ledgers_settled(ledgers, &settled);
     assert_int_equal(settled.next, 18);
-    assert_int_equal(say_settled(ledgers, 0, 21, 18, 6), STATUS_OK);
-    assert_int_equal(say_settled(ledgers, 2, 22, 18, 6), STATUS_OK);
-    assert_int_equal(say_settled(ledgers, 2, 19, 16, 4), STATUS_OK); /* late */
+    assert_int_equal(report_settled(ledgers, 0, 21, 18, 6), STATUS_OK);
+    assert_int_equal(report_settled(ledgers, 2, 22, 18, 6), STATUS_OK);
+    assert_int_equal(report_settled(ledgers, 2, 19, 16, 4), STATUS_OK); /* late */
     ledgers_settled(ledgers, &settled);
     assert_int_equal(settled.next, 19);
     assert_false(settled.differs);
@@ -319,7 +319,7 @@ static void ranges_that_settled_differently_are_found(void **state)
         for (uint32_t range = 0; range < 3; range++) {
             const uint64_t through = epoch - 3 - (range == 2);
             const bool wrong = range == 2 && through >= 150;
-            assert_int_equal(say_settled(ledgers, range, epoch, through, through * 7 + wrong),
+            assert_int_equal(report_settled(ledgers, range, epoch, through, through * 7 + wrong),
                              STATUS_OK);
         }
         ledgers_settled(ledgers, &settled);
@@ -337,19 +337,19 @@ static void digests_are_compared_over_the_newest_64_settled_epochs(void **state)
     struct ledgers_settled settled;
     struct ledgers *ledgers = ledgers_new(2, 0, PLENTY);
     for (uint64_t through = 1; through <= 65; through++)
-        assert_int_equal(say_settled(ledgers, 0, through + 1, through, 7), STATUS_OK);
-    /* One that is too old is not compared, and takes no newer one's place. */
-    assert_int_equal(say_settled(ledgers, 1, 2, 1, 8), STATUS_OK);
+        assert_int_equal(report_settled(ledgers, 0, through + 1, through, 7), STATUS_OK);
+    /* A digest that is too old is not compared, and evicts no newer one. */
+    assert_int_equal(report_settled(ledgers, 1, 2, 1, 8), STATUS_OK);
     ledgers_settled(ledgers, &settled);
     assert_false(settled.differs);
-    assert_int_equal(say_settled(ledgers, 1, 3, 2, 8), STATUS_OK);
+    assert_int_equal(report_settled(ledgers, 1, 3, 2, 8), STATUS_OK);
     ledgers_settled(ledgers, &settled);
     assert_true(settled.differs);
     assert_int_equal(settled.epoch, 2);
     ledgers_free(ledgers);
 }
 
-/* --- Against a table of what is known --------------------------------------------------------- */
+/* --- Comparison with a model ------------------------------------------------------------------ */
 
 #define EPOCHS 60
 
@@ -467,8 +467,8 @@ static void any_order_of_summaries_comes_to_the_same(void **state)
     }
 }
 
-/* However small the room: what is missing is pulled again, and settling gets to the end. */
-static void settling_gets_through_a_small_room(void **state)
+/* Even with a tiny budget, evicted ledgers are pulled again and settlement completes. */
+static void settlement_completes_with_a_small_budget(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 40; seed++) {
@@ -480,7 +480,7 @@ static void settling_gets_through_a_small_room(void **state)
         uint64_t from = 0;
         for (uint32_t round = 0; from < EPOCHS; round++) {
             assert_true(round < 1000);
-            /* Pushed: in any order. Pulled: what is missing. */
+            /* Summaries are pushed in any order, and the missing ones are pulled. */
             for (uint32_t i = 0; i < 10; i++) {
                 const enum status status = ledgers_add(
                     ledgers, story->summaries[rng_below(&rng, RANGES)][rng_below(&rng, EPOCHS)]);
@@ -523,68 +523,68 @@ static enum status fill(struct ledgers *ledgers, uint32_t range, uint64_t from, 
     return status;
 }
 
-/* A run as somebody tells it: its first epoch has a ledger with this stamp, or none. */
-struct told {
+/* A reported run. Its first epoch has a ledger with this stamp, or none. */
+struct report {
     uint64_t from, through;
     uint64_t hlc; /* 0: empty */
 };
 
-static enum status take_told(struct ledgers *ledgers, const struct told *told, bool as_fill)
+static enum status add_report(struct ledgers *ledgers, const struct report *report, bool as_fill)
 {
     struct small small;
-    const struct ledger *ledger = told->hlc > 0 ? small_ledger(&small, told->hlc) : NULL;
-    return as_fill ? fill(ledgers, 0, told->from, told->through, ledger)
-                   : add(ledgers, 0, told->from, told->through, ledger);
+    const struct ledger *ledger = report->hlc > 0 ? small_ledger(&small, report->hlc) : NULL;
+    return as_fill ? fill(ledgers, 0, report->from, report->through, ledger)
+                   : add(ledgers, 0, report->from, report->through, ledger);
 }
 
-static uint64_t told_hlc(const struct told *told, uint64_t epoch)
+static uint64_t report_hlc(const struct report *report, uint64_t epoch)
 {
-    return epoch == told->from ? told->hlc : 0;
+    return epoch == report->from ? report->hlc : 0;
 }
 
-static bool tells(const struct told *told, uint64_t epoch)
+static bool covers(const struct report *report, uint64_t epoch)
 {
-    return told->from <= epoch && epoch <= told->through;
+    return report->from <= epoch && epoch <= report->through;
 }
 
-static bool told_alike(const struct told *a, const struct told *b)
+static bool reports_agree(const struct report *a, const struct report *b)
 {
     for (uint64_t epoch = a->from; epoch <= a->through; epoch++) {
-        if (tells(b, epoch) && told_hlc(a, epoch) != told_hlc(b, epoch))
+        if (covers(b, epoch) && report_hlc(a, epoch) != report_hlc(b, epoch))
             return false;
     }
     return true;
 }
 
-static void assert_tells(const struct ledgers *ledgers, uint64_t epoch, bool known, uint64_t hlc)
+static void assert_epoch(const struct ledgers *ledgers, uint64_t epoch, bool known, uint64_t hlc)
 {
     assert_int_equal(ledgers_unknown(ledgers, 0, epoch) > epoch, known);
     const struct ledger *ledger = get(ledgers, epoch, 0);
     assert_int_equal(ledger != NULL ? hlc_of(ledger) : 0, known ? hlc : 0);
 }
 
-/* One run is known and another is filled in: it is taken where both say the same of what both tell,
- * and else it is a conflict that changes nothing. */
-static void try_two(const struct told *known, const struct told *filled)
+/* Fills a run in over a known one. It is accepted if their overlap agrees; otherwise it is a
+ * conflict and changes nothing. */
+static void try_two(const struct report *known, const struct report *filled)
 {
     struct ledgers *ledgers = ledgers_new(1, 0, PLENTY);
     assert_non_null(ledgers);
-    assert_int_equal(STATUS_OK, take_told(ledgers, known, false));
-    const bool alike = told_alike(known, filled);
-    assert_int_equal(alike ? STATUS_OK : STATUS_CONFLICT, take_told(ledgers, filled, true));
+    assert_int_equal(STATUS_OK, add_report(ledgers, known, false));
+    const bool alike = reports_agree(known, filled);
+    assert_int_equal(alike ? STATUS_OK : STATUS_CONFLICT, add_report(ledgers, filled, true));
     for (uint64_t epoch = 0; epoch < 8; epoch++) {
-        const bool first = tells(known, epoch);
-        const bool second = alike && tells(filled, epoch);
-        assert_tells(ledgers, epoch, first || second,
-                     first ? told_hlc(known, epoch) : told_hlc(filled, epoch));
+        const bool first = covers(known, epoch);
+        const bool second = alike && covers(filled, epoch);
+        assert_epoch(ledgers, epoch, first || second,
+                     first ? report_hlc(known, epoch) : report_hlc(filled, epoch));
     }
-    /* The other one again is nothing new. */
-    assert_int_equal(STATUS_OK, take_told(ledgers, known, false));
+    /* Adding the known run again has no effect. */
+    assert_int_equal(STATUS_OK, add_report(ledgers, known, false));
     ledgers_free(ledgers);
 }
 
-/* Their ledgers: none, that of the epoch, another one. */
-static void try_ledgers(struct told known, struct told filled)
+/* Tries each run with no ledger, the epoch's ledger, and a different one. */
+static void try_ledgers(struct report known, struct report filled)
 {
     const uint64_t hlcs[] = {0, 100, 200};
     for (unsigned kinds = 0; kinds < 6; kinds++) {
@@ -600,9 +600,9 @@ static void what_is_filled_in_agrees_in_every_arrangement(void **state)
     (void)state;
     const uint64_t ends = 6;
     for (uint64_t i = 0; i < ends * ends * ends * ends; i++) {
-        const struct told known = {.from = i % ends, .through = i / ends % ends};
-        const struct told filled = {.from = i / (ends * ends) % ends,
-                                    .through = i / (ends * ends * ends)};
+        const struct report known = {.from = i % ends, .through = i / ends % ends};
+        const struct report filled = {.from = i / (ends * ends) % ends,
+                                      .through = i / (ends * ends * ends)};
         if (known.from <= known.through && filled.from <= filled.through)
             try_ledgers(known, filled);
     }
@@ -610,28 +610,28 @@ static void what_is_filled_in_agrees_in_every_arrangement(void **state)
 
 #define STORY_RUNS_MAX 24
 
-/* A range's log, and what is kept of it: neighbours without ledgers are one. */
-struct telling {
-    struct told runs[STORY_RUNS_MAX], kept[STORY_RUNS_MAX];
+/* A range's runs, and their retained form, in which adjacent empty runs are coalesced. */
+struct history {
+    struct report runs[STORY_RUNS_MAX], kept[STORY_RUNS_MAX];
     uint32_t run_count, kept_count;
     uint64_t end;
 };
 
-static void tell(struct telling *telling, struct rng *rng)
+static void make_history(struct history *history, struct rng *rng)
 {
-    *telling = (struct telling){.run_count = (uint32_t)rng_between(rng, 3, STORY_RUNS_MAX)};
-    for (uint32_t i = 0; i < telling->run_count; i++) {
-        struct told *run = &telling->runs[i];
-        run->from = telling->end;
-        run->through = telling->end + rng_below(rng, 3);
+    *history = (struct history){.run_count = (uint32_t)rng_between(rng, 3, STORY_RUNS_MAX)};
+    for (uint32_t i = 0; i < history->run_count; i++) {
+        struct report *run = &history->runs[i];
+        run->from = history->end;
+        run->through = history->end + rng_below(rng, 3);
         run->hlc = rng_chance(rng, 1, 3) ? 100 + run->from : 0;
-        telling->end = run->through + 1;
-        struct told *last =
-            telling->kept_count > 0 ? &telling->kept[telling->kept_count - 1] : NULL;
+        history->end = run->through + 1;
+        struct report *last =
+            history->kept_count > 0 ? &history->kept[history->kept_count - 1] : NULL;
         if (last != NULL && last->hlc == 0 && run->hlc == 0)
             last->through = run->through;
         else
-            telling->kept[telling->kept_count++] = *run;
+            history->kept[history->kept_count++] = *run;
     }
 }
 
@@ -640,32 +640,32 @@ static void runs_and_what_is_kept_of_them_come_to_the_same_in_any_order(void **s
     (void)state;
     for (uint64_t seed = 1; seed <= 500; seed++) {
         struct rng rng;
-        struct telling telling;
+        struct history history;
         rng_init(&rng, seed);
-        tell(&telling, &rng);
+        make_history(&history, &rng);
         struct ledgers *right = ledgers_new(1, 0, PLENTY);
         struct ledgers *ledgers = ledgers_new(1, 0, PLENTY);
-        for (uint32_t i = 0; i < telling.run_count; i++)
-            assert_int_equal(STATUS_OK, take_told(right, &telling.runs[i], false));
-        while (ledgers_unknown(ledgers, 0, 0) < telling.end) {
+        for (uint32_t i = 0; i < history.run_count; i++)
+            assert_int_equal(STATUS_OK, add_report(right, &history.runs[i], false));
+        while (ledgers_unknown(ledgers, 0, 0) < history.end) {
             const bool kept = rng_chance(&rng, 1, 2);
             const uint32_t at =
-                (uint32_t)rng_below(&rng, kept ? telling.kept_count : telling.run_count);
+                (uint32_t)rng_below(&rng, kept ? history.kept_count : history.run_count);
             assert_int_equal(
-                STATUS_OK, take_told(ledgers, kept ? &telling.kept[at] : &telling.runs[at], kept));
+                STATUS_OK, add_report(ledgers, kept ? &history.kept[at] : &history.runs[at], kept));
         }
-        for (uint64_t epoch = 0; epoch <= telling.end; epoch++) {
+        for (uint64_t epoch = 0; epoch <= history.end; epoch++) {
             const struct ledger *ledger = get(right, epoch, 0);
-            assert_tells(ledgers, epoch, epoch < telling.end, ledger != NULL ? hlc_of(ledger) : 0);
+            assert_epoch(ledgers, epoch, epoch < history.end, ledger != NULL ? hlc_of(ledger) : 0);
         }
-        /* However it came together, it costs the same. */
+        /* Memory use is independent of the arrival order. */
         assert_int_equal(ledgers_bytes(right), ledgers_bytes(ledgers));
         ledgers_free(right);
         ledgers_free(ledgers);
     }
 }
 
-static void filling_keeps_to_the_room_and_to_what_is_not_dropped(void **state)
+static void filling_respects_the_budget_and_dropped_epochs(void **state)
 {
     (void)state;
     struct small small;
@@ -706,22 +706,22 @@ static void the_oldest_epoch_is_accepted_above_the_budget(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_epoch_is_had_when_every_range_has_said_it),
+        cmocka_unit_test(an_epoch_is_known_once_every_range_has_reported_it),
         cmocka_unit_test(a_ledger_belongs_to_the_first_epoch_of_its_run),
         cmocka_unit_test(a_range_away_for_360_epochs_comes_back_with_one_run),
         cmocka_unit_test(a_run_of_60_hours_costs_what_one_epoch_costs),
         cmocka_unit_test(what_was_dropped_is_not_taken_again),
         cmocka_unit_test(a_second_copy_is_nothing_new_and_another_one_a_conflict),
-        cmocka_unit_test(the_newest_go_where_an_older_one_needs_their_room),
-        cmocka_unit_test(one_that_never_fits_gives_up_nothing),
+        cmocka_unit_test(the_newest_runs_are_evicted_for_an_older_one),
+        cmocka_unit_test(a_ledger_that_cannot_fit_evicts_nothing),
         cmocka_unit_test(all_have_settled_what_the_last_of_them_has),
         cmocka_unit_test(ranges_that_settled_differently_are_found),
         cmocka_unit_test(digests_are_compared_over_the_newest_64_settled_epochs),
         cmocka_unit_test(any_order_of_summaries_comes_to_the_same),
-        cmocka_unit_test(settling_gets_through_a_small_room),
+        cmocka_unit_test(settlement_completes_with_a_small_budget),
         cmocka_unit_test(what_is_filled_in_agrees_in_every_arrangement),
         cmocka_unit_test(runs_and_what_is_kept_of_them_come_to_the_same_in_any_order),
-        cmocka_unit_test(filling_keeps_to_the_room_and_to_what_is_not_dropped),
+        cmocka_unit_test(filling_respects_the_budget_and_dropped_epochs),
         cmocka_unit_test(the_oldest_epoch_is_accepted_above_the_budget),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

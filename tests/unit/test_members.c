@@ -1,4 +1,4 @@
-/* tests/unit/test_members.c -- One node's membership, event by event. */
+/* tests/unit/test_members.c -- The membership protocol on one node, driven event by event. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -47,7 +47,7 @@ static int teardown(void **state)
     return 0;
 }
 
-/* A step of time, in which nothing comes in. What was sent last stays in `out`. */
+/* Advances time by one tick without input. `out` holds what that tick sent. */
 static void pass(uint64_t us)
 {
     now.monotonic_us += us;
@@ -111,7 +111,7 @@ static void assert_life(uint64_t id, uint64_t boot, uint64_t incarnation, enum l
     assert_string_equal(liveness_name(life.liveness), liveness_name(liveness));
 }
 
-/* The n-th message of a kind that was sent last; NULL: there are fewer. */
+/* Returns the nth message of this kind in the last output, or NULL. */
 static const struct members_send *sent(enum gossip_kind kind, uint32_t n)
 {
     for (uint32_t i = 0; i < out.send_count; i++) {
@@ -121,7 +121,7 @@ static const struct members_send *sent(enum gossip_kind kind, uint32_t n)
     return NULL;
 }
 
-/* Answers every ping of the step, as if from there. */
+/* Acks the last output's pings, except those to `but`. */
 static void answer_pings(uint64_t but)
 {
     struct gossip acks[MEMBERS_SENDS_MAX];
@@ -140,7 +140,7 @@ static void answer_pings(uint64_t but)
         receive(from[i], acks[i]);
 }
 
-/* Time passes, and everybody but one answers at once. */
+/* Advances time while all members except `but` reply at once. */
 static void live_ms(uint64_t ms, uint64_t but)
 {
     for (uint64_t i = 0; i < ms; i += 10) {
@@ -155,8 +155,7 @@ static void know(uint32_t count)
         hear(ANN + i, 1, 0, LIVENESS_ALIVE);
 }
 
-/* --- Life grows ----------------------------------------------------------------------------------
- */
+/* --- Convergence ------------------------------------------------------------------------------ */
 
 static void a_new_node_knows_itself(void **state)
 {
@@ -167,7 +166,7 @@ static void a_new_node_knows_itself(void **state)
     assert_int_equal(members_live(members), 1);
 }
 
-static void what_is_known_of_a_life_never_shrinks(void **state)
+static void a_members_life_never_decreases(void **state)
 {
     (void)state;
     begin(8);
@@ -183,7 +182,7 @@ static void what_is_known_of_a_life_never_shrinks(void **state)
     assert_life(ANN, 3, 7, LIVENESS_FAILED);
 }
 
-/* Else an alive of incarnation 8, late on its way, would raise the dead. */
+/* Otherwise a delayed "alive" of incarnation 8 would revive a dead member. */
 static void an_accusation_of_the_dead_raises_their_incarnation(void **state)
 {
     (void)state;
@@ -206,7 +205,7 @@ static void a_new_boot_clears_everything(void **state)
     assert_int_equal(out.changes[0].after.liveness, LIVENESS_ALIVE);
 }
 
-static void a_node_refutes_what_is_said_of_it(void **state)
+static void a_node_refutes_rumours_about_itself(void **state)
 {
     (void)state;
     begin(8);
@@ -225,7 +224,7 @@ static void a_node_refutes_what_is_said_of_it(void **state)
     assert_true(members_usurped(members));
 }
 
-static void incarnations_have_an_end_that_nobody_dies_of(void **state)
+static void the_incarnation_limit_causes_no_abort(void **state)
 {
     (void)state;
     begin(8);
@@ -237,7 +236,7 @@ static void incarnations_have_an_end_that_nobody_dies_of(void **state)
     assert_life(ANN, 0, 0, LIVENESS_UNHEARD);
 }
 
-static void rumours_that_make_no_sense_count_as_not_said(void **state)
+static void invalid_rumours_are_ignored(void **state)
 {
     (void)state;
     begin(8);
@@ -252,7 +251,7 @@ static void rumours_that_make_no_sense_count_as_not_said(void **state)
     assert_int_equal(members_count(members), 1);
 }
 
-static void an_earlier_boot_is_not_listened_to(void **state)
+static void messages_of_an_earlier_boot_are_ignored(void **state)
 {
     (void)state;
     begin(8);
@@ -265,8 +264,7 @@ static void an_earlier_boot_is_not_listened_to(void **state)
     assert_int_equal(members_count(members), 3);
 }
 
-/* --- Probing -------------------------------------------------------------------------------------
- */
+/* --- Probing ---------------------------------------------------------------------------------- */
 
 static void everybody_is_pinged_once_a_round(void **state)
 {
@@ -284,7 +282,7 @@ static void everybody_is_pinged_once_a_round(void **state)
         assert_in_range(pings[id], 9, 11);
 }
 
-static void a_calm_member_is_ticked_seldom_and_probes_as_often(void **state)
+static void an_idle_member_ticks_less_but_probes_at_the_same_rate(void **state)
 {
     (void)state;
     begin(8);
@@ -301,12 +299,12 @@ static void a_calm_member_is_ticked_seldom_and_probes_as_often(void **state)
     }
     assert_in_range(pings, 49, 51);
     assert_in_range(ticks, 200, 210);
-    /* A doubt is looked after as often as ever. */
+    /* During a suspicion, ticks are at the full rate. */
     accuse(BOB, ANN, 0, false);
     assert_int_equal(members_next_us(members), now.monotonic_us + MEMBERS_TICK_US);
 }
 
-static void silence_is_asked_about_and_then_suspected(void **state)
+static void a_silent_member_is_probed_indirectly_and_then_suspected(void **state)
 {
     (void)state;
     begin(8);
@@ -331,7 +329,7 @@ static void silence_is_asked_about_and_then_suspected(void **state)
     assert_int_equal(now.monotonic_us - asked_us, 120 * US_PER_MS);
 }
 
-static void an_ack_by_way_of_another_is_enough(void **state)
+static void an_indirect_ack_is_enough(void **state)
 {
     (void)state;
     begin(8);
@@ -351,7 +349,7 @@ static void an_ack_by_way_of_another_is_enough(void **state)
     assert_int_equal(members_health(members), 0);
 }
 
-static void a_helper_pings_and_says_what_it_hears(void **state)
+static void a_helper_pings_and_relays_the_result(void **state)
 {
     (void)state;
     begin(8);
@@ -369,7 +367,7 @@ static void a_helper_pings_and_says_what_it_hears(void **state)
         nacks += nack != NULL && nack->to == ANN && nack->message.probe == 77;
     }
     assert_int_equal(nacks, 1);
-    receive(CID, ack); /* somebody else's */
+    receive(CID, ack); /* from the wrong member */
     assert_null(sent(GOSSIP_ACK, 0));
     receive(BOB, ack);
     const struct members_send *relayed = sent(GOSSIP_ACK, 0);
@@ -435,8 +433,8 @@ static void a_tick_that_sends_a_nack_for_every_ping_still_spreads_news(void **st
     assert_non_null(sent(GOSSIP_NEWS, FANOUT - 1));
 }
 
-/* Helpers that are as silent as he whom they were asked about: it is us. */
-static void hearing_nobody_at_all_is_blamed_on_ourselves(void **state)
+/* If the helpers are as silent as the target, the fault is local. */
+static void total_silence_worsens_local_health(void **state)
 {
     (void)state;
     begin(8);
@@ -447,10 +445,9 @@ static void hearing_nobody_at_all_is_blamed_on_ourselves(void **state)
     assert_int_equal(members_health(members), 0);
 }
 
-/* --- Suspicion -----------------------------------------------------------------------------------
- */
+/* --- Suspicion -------------------------------------------------------------------------------- */
 
-/* How long ANN is suspect when these observers have accused him at once. */
+/* Returns how long ANN stays suspect after simultaneous accusations by this many observers. */
 static uint64_t suspect_ms(uint32_t observers, bool refused)
 {
     begin(8);
@@ -469,7 +466,7 @@ static uint64_t suspect_ms(uint32_t observers, bool refused)
     return ms;
 }
 
-static void more_observers_leave_less_time_to_object(void **state)
+static void more_observers_shorten_the_suspicion_timeout(void **state)
 {
     (void)state;
     assert_in_range(suspect_ms(1, false), 5990, 6010);
@@ -496,7 +493,7 @@ static void one_observer_counts_once(void **state)
     assert_life(ANN, 1, 0, LIVENESS_SUSPECT);
 }
 
-static void an_objection_clears_the_suspicion(void **state)
+static void a_refutation_clears_the_suspicion(void **state)
 {
     (void)state;
     begin(8);
@@ -509,7 +506,7 @@ static void an_objection_clears_the_suspicion(void **state)
     assert_life(ANN, 1, 1, LIVENESS_ALIVE);
 }
 
-static void a_refused_connection_is_told_and_looked_into(void **state)
+static void a_refused_connection_is_gossiped_and_probed_indirectly(void **state)
 {
     (void)state;
     begin(8);
@@ -525,7 +522,7 @@ static void a_refused_connection_is_told_and_looked_into(void **state)
     assert_true(news->message.rumours[0].accusations[0].refused);
 }
 
-static void of_two_nodes_the_other_ones_own_second_refusal_decides(void **state)
+static void with_two_nodes_a_second_refusal_is_enough(void **state)
 {
     (void)state;
     begin(8);
@@ -538,8 +535,8 @@ static void of_two_nodes_the_other_ones_own_second_refusal_decides(void **state)
     assert_life(ANN, 1, 0, LIVENESS_FAILED);
 }
 
-/* Something between us refuses: he lives, as others can tell. */
-static void refusals_that_were_refuted_prove_nothing_until_he_answers(void **state)
+/* Something in between refuses connections, but other members see that the member is alive. */
+static void refuted_refusals_are_ignored_until_the_member_replies(void **state)
 {
     (void)state;
     begin(8);
@@ -548,7 +545,7 @@ static void refusals_that_were_refuted_prove_nothing_until_he_answers(void **sta
     hear(ANN, 1, 1, LIVENESS_ALIVE);
     members_link(members, &now, ANN, MEMBERS_LINK_REFUSED, &out);
     assert_life(ANN, 1, 1, LIVENESS_ALIVE);
-    live_ms(2000, 0); /* he answers */
+    live_ms(2000, 0); /* the member replies */
     members_link(members, &now, ANN, MEMBERS_LINK_REFUSED, &out);
     assert_life(ANN, 1, 1, LIVENESS_SUSPECT);
 }
@@ -559,7 +556,7 @@ static void the_accused_hears_it_with_every_message(void **state)
     begin(8);
     know(5);
     accuse(BOB, ANN, 0, false);
-    live_ms(1000, 0); /* told often enough */
+    live_ms(1000, 0); /* retransmissions are exhausted */
     receive(ANN,
             (struct gossip){.kind = GOSSIP_PING, .probe = 1, .digest = members_digest(members)});
     const struct members_send *ack = sent(GOSSIP_ACK, 0);
@@ -569,10 +566,9 @@ static void the_accused_hears_it_with_every_message(void **state)
     assert_int_equal(ack->message.rumours[0].life.liveness, LIVENESS_SUSPECT);
 }
 
-/* --- Our own pauses ------------------------------------------------------------------------------
- */
+/* --- Local pauses ----------------------------------------------------------------------------- */
 
-static void a_late_tick_convicts_nobody(void **state)
+static void a_late_tick_fails_no_member(void **state)
 {
     (void)state;
     begin(8);
@@ -591,7 +587,7 @@ static void a_late_tick_convicts_nobody(void **state)
     assert_life(ANN, 1, 0, LIVENESS_FAILED);
 }
 
-static void a_probe_that_was_open_during_a_pause_is_taken_back(void **state)
+static void a_pause_cancels_the_outstanding_probe(void **state)
 {
     (void)state;
     begin(8);
@@ -602,8 +598,7 @@ static void a_probe_that_was_open_during_a_pause_is_taken_back(void **state)
     assert_life(ANN, 1, 0, LIVENESS_ALIVE);
 }
 
-/* --- Views ---------------------------------------------------------------------------------------
- */
+/* --- Views ------------------------------------------------------------------------------------ */
 
 static void the_digest_says_who_lives_but_not_who_is_suspect(void **state)
 {
@@ -630,7 +625,7 @@ static void another_digest_is_followed_by_a_pull(void **state)
     receive(ANN, (struct gossip){.kind = GOSSIP_PING, .digest = members_digest(members) + 1});
     assert_non_null(sent(GOSSIP_PULL, 0));
     assert_non_null(sent(GOSSIP_PULL, 0)->message.buckets);
-    /* Once is enough for a while. */
+    /* Pulls are rate-limited. */
     receive(ANN, (struct gossip){.kind = GOSSIP_PING, .digest = members_digest(members) + 1});
     assert_null(sent(GOSSIP_PULL, 0));
 }
@@ -657,7 +652,7 @@ static void a_pull_is_answered_with_the_parts_that_differ(void **state)
     assert_true(view->message.rumour_count < 20);
     assert_int_equal(view->message.wanted, UINT64_C(1) << 9);
 
-    /* All of them differ: several messages, and only the last one asks back. */
+    /* All buckets differ: the reply takes several messages, and only the last requests our view. */
     memset(buckets, 0xff, sizeof buckets);
     receive(BOB, (struct gossip){.kind = GOSSIP_PULL, .buckets = buckets});
     assert_int_equal(sent(GOSSIP_VIEW, 0)->message.rumour_count, GOSSIP_RUMOURS_MAX);
@@ -667,8 +662,7 @@ static void a_pull_is_answered_with_the_parts_that_differ(void **state)
     assert_null(sent(GOSSIP_VIEW, 2));
 }
 
-/* --- Lists, removals, limits ---------------------------------------------------------------------
- */
+/* --- Lists, removals, limits ------------------------------------------------------------------ */
 
 static enum status list(uint32_t count)
 {
@@ -678,7 +672,7 @@ static enum status list(uint32_t count)
     return members_list(members, &now, listed, count, &out);
 }
 
-static void who_is_listed_no_more_and_was_never_heard_of_is_forgotten(void **state)
+static void an_unlisted_unheard_member_is_dropped(void **state)
 {
     (void)state;
     begin(8);
@@ -711,7 +705,7 @@ static void the_failed_are_pinged_too(void **state)
     assert_in_range(pings, 9, 11);
 }
 
-static void a_full_table_gives_up_the_dead_that_nobody_lists(void **state)
+static void a_full_table_evicts_unlisted_dead_members(void **state)
 {
     (void)state;
     begin(4);
@@ -730,10 +724,9 @@ static void a_full_table_gives_up_the_dead_that_nobody_lists(void **state)
     live_ms(2000, 0);
 }
 
-/* --- What we say --------------------------------------------------------------------------------
- */
+/* --- Local announcements ---------------------------------------------------------------------- */
 
-static void hints_ride_on_pings_and_the_later_ones_count(void **state)
+static void hints_are_piggybacked_and_the_newest_win(void **state)
 {
     (void)state;
     begin(8);
@@ -759,7 +752,7 @@ static void hints_ride_on_pings_and_the_later_ones_count(void **state)
     struct members_view view;
     assert_true(members_find(members, ANN, &view));
     assert_int_equal(view.hints->players, 20);
-    /* Another boot's are none of this one's. */
+    /* Hints of another boot are ignored. */
     hints.version = 3;
     const struct rumour late = {.id = ANN, .life = {.boot = 9}, .hints = &hints};
     hear_rumour(ANN, late);
@@ -817,8 +810,7 @@ static void clocks_are_measured_at_the_middle_of_a_ping(void **state)
     assert_int_equal(members_clocks(members, &now, samples), 0);
 }
 
-/* --- Anything at all -----------------------------------------------------------------------------
- */
+/* --- Arbitrary input -------------------------------------------------------------------------- */
 
 static uint64_t some(struct rng *rng)
 {
@@ -879,39 +871,39 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         FACT(a_new_node_knows_itself),
-        FACT(what_is_known_of_a_life_never_shrinks),
+        FACT(a_members_life_never_decreases),
         FACT(an_accusation_of_the_dead_raises_their_incarnation),
         FACT(a_new_boot_clears_everything),
-        FACT(a_node_refutes_what_is_said_of_it),
-        FACT(incarnations_have_an_end_that_nobody_dies_of),
-        FACT(rumours_that_make_no_sense_count_as_not_said),
-        FACT(an_earlier_boot_is_not_listened_to),
+        FACT(a_node_refutes_rumours_about_itself),
+        FACT(the_incarnation_limit_causes_no_abort),
+        FACT(invalid_rumours_are_ignored),
+        FACT(messages_of_an_earlier_boot_are_ignored),
         FACT(everybody_is_pinged_once_a_round),
-        FACT(a_calm_member_is_ticked_seldom_and_probes_as_often),
-        FACT(silence_is_asked_about_and_then_suspected),
-        FACT(an_ack_by_way_of_another_is_enough),
-        FACT(a_helper_pings_and_says_what_it_hears),
+        FACT(an_idle_member_ticks_less_but_probes_at_the_same_rate),
+        FACT(a_silent_member_is_probed_indirectly_and_then_suspected),
+        FACT(an_indirect_ack_is_enough),
+        FACT(a_helper_pings_and_relays_the_result),
         FACT(beyond_the_cap_the_oldest_relayed_ping_is_forgotten),
         FACT(a_probe_is_answered_however_many_pings_were_relayed_since),
         FACT(a_tick_that_sends_a_nack_for_every_ping_still_spreads_news),
-        FACT(hearing_nobody_at_all_is_blamed_on_ourselves),
-        FACT(more_observers_leave_less_time_to_object),
+        FACT(total_silence_worsens_local_health),
+        FACT(more_observers_shorten_the_suspicion_timeout),
         FACT(a_refusal_needs_a_second_observer),
         FACT(one_observer_counts_once),
-        FACT(an_objection_clears_the_suspicion),
-        FACT(a_refused_connection_is_told_and_looked_into),
-        FACT(of_two_nodes_the_other_ones_own_second_refusal_decides),
-        FACT(refusals_that_were_refuted_prove_nothing_until_he_answers),
+        FACT(a_refutation_clears_the_suspicion),
+        FACT(a_refused_connection_is_gossiped_and_probed_indirectly),
+        FACT(with_two_nodes_a_second_refusal_is_enough),
+        FACT(refuted_refusals_are_ignored_until_the_member_replies),
         FACT(the_accused_hears_it_with_every_message),
-        FACT(a_late_tick_convicts_nobody),
-        FACT(a_probe_that_was_open_during_a_pause_is_taken_back),
+        FACT(a_late_tick_fails_no_member),
+        FACT(a_pause_cancels_the_outstanding_probe),
         FACT(the_digest_says_who_lives_but_not_who_is_suspect),
         FACT(another_digest_is_followed_by_a_pull),
         FACT(a_pull_is_answered_with_the_parts_that_differ),
-        FACT(who_is_listed_no_more_and_was_never_heard_of_is_forgotten),
+        FACT(an_unlisted_unheard_member_is_dropped),
         FACT(the_failed_are_pinged_too),
-        FACT(a_full_table_gives_up_the_dead_that_nobody_lists),
-        FACT(hints_ride_on_pings_and_the_later_ones_count),
+        FACT(a_full_table_evicts_unlisted_dead_members),
+        FACT(hints_are_piggybacked_and_the_newest_win),
         FACT(a_node_that_leaves_says_so_and_does_not_come_back),
         FACT(clocks_are_measured_at_the_middle_of_a_ping),
         FACT(no_message_of_a_peer_can_abort),

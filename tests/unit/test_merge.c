@@ -1,5 +1,5 @@
-/* tests/unit/test_merge.c -- The global board against one list of all players, sorted by brute
- * force; and what is known while summaries are missing, late, repeated or contradicting. */
+/* tests/unit/test_merge.c -- The global board, compared with a brute-force sort of all players, and
+ * with missing, late, duplicate or conflicting summaries. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -68,7 +68,8 @@ static struct summary *range_summary(const struct world *world, uint32_t range, 
     return summary;
 }
 
-/* A summary in which `players` players have no score; whoever differs in it differs in content. */
+/* Builds a summary of `players` players without a score. Different counts give different
+ * content. */
 static struct summary *plain_with(uint32_t range, uint64_t from, uint64_t through, uint32_t players,
                                   enum ties ties)
 {
@@ -147,7 +148,7 @@ static uint64_t naive_rank(const struct world *world, int64_t score)
 }
 
 /* Sorts the world's players as a side effect. */
-static void assert_ranks_as_by_hand(const struct global_board *board, struct world *world)
+static void assert_ranks_match_model(const struct global_board *board, struct world *world)
 {
     const struct global_hunt *hunt = global_board_hunt(board, HUNT);
     assert_non_null(hunt);
@@ -207,7 +208,7 @@ static void check_world(uint32_t ranges, uint32_t players, int64_t score_max, en
     struct global_board *board = board_of(here, 10), *other = board_of(there, 10);
     assert_true(board->complete);
     assert_int_equal(board->ranges_in, ranges);
-    assert_ranks_as_by_hand(board, &world);
+    assert_ranks_match_model(board, &world);
     assert_int_equal(board->digest, other->digest);
     assert_int_equal(board->hunts[0].digest, other->hunts[0].digest);
     global_board_release(board);
@@ -217,7 +218,7 @@ static void check_world(uint32_t ranges, uint32_t players, int64_t score_max, en
     free(world.players);
 }
 
-static void ranks_are_as_by_hand_in_whatever_order_summaries_come(void **state)
+static void ranks_match_the_model_in_any_arrival_order(void **state)
 {
     (void)state;
     static const uint32_t players[] = {1, 10, 2500};
@@ -277,7 +278,8 @@ static void ties_are_part_of_the_digest(void **state)
     }
 }
 
-/* Ties are shared from epoch 4 on; range 0 has closed every epoch by itself, range 1 two runs. */
+/* Ties are shared from epoch 4 on. Range 0 closed each epoch separately, and range 1 in two
+ * runs. */
 static void ties_may_change_from_one_run_to_the_next(void **state)
 {
     (void)state;
@@ -309,7 +311,7 @@ static void ranges_that_break_ties_differently_have_no_board(void **state)
     assert_int_equal(merge_board(merge, 1, &board), STATUS_CORRUPT);
     assert_null(board);
 
-    /* The next epoch is none the worse for it. */
+    /* The next epoch is unaffected. */
     for (uint32_t range = 0; range < 3; range++)
         add_ok(merge, plain_with(range, 2, 2, 3, TIES_SHARED));
     global_board_release(board_of(merge, 2));
@@ -370,7 +372,7 @@ static void a_partial_board_names_the_missing_ranges(void **state)
     merge_free(merge);
 }
 
-/* Range 1 has closed nothing since epoch 5: it is missing in 6, however long it says nothing. */
+/* Range 1 has closed nothing since epoch 5, so it stays missing in epoch 6. */
 static void a_silent_range_is_not_taken_for_idle(void **state)
 {
     (void)state;
@@ -443,7 +445,7 @@ static void the_newest_boards_are_kept_and_older_ones_go(void **state)
     merge_free(merge);
 }
 
-/* A partial board of such an epoch would call a range missing that was in. */
+/* A partial board of such an epoch would report a range as missing that was once included. */
 static void an_epoch_whose_summaries_were_pushed_out_has_no_board(void **state)
 {
     (void)state;
@@ -599,8 +601,9 @@ static void the_largest_epoch_is_no_exception(void **state)
     merge_free(merge);
 }
 
-/* Any order of runs of four ranges, some twice: what is complete is what a naive look finds. */
-static void random_arrivals_agree_with_a_naive_look(void **state)
+/* Runs of four ranges arrive in random order, some twice. The complete epoch must match a naive
+ * model. */
+static void random_arrivals_match_a_naive_model(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 200; seed++) {
@@ -629,7 +632,7 @@ static void random_arrivals_agree_with_a_naive_look(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(ranks_are_as_by_hand_in_whatever_order_summaries_come),
+        cmocka_unit_test(ranks_match_the_model_in_any_arrival_order),
         cmocka_unit_test(a_thousand_ranges_merge_as_one),
         cmocka_unit_test(hunts_that_only_some_ranges_know_are_merged),
         cmocka_unit_test(ties_are_part_of_the_digest),
@@ -649,7 +652,7 @@ int main(void)
         cmocka_unit_test(summaries_that_cannot_be_of_this_cluster_are_refused),
         cmocka_unit_test(epochs_before_the_first_are_not_expected),
         cmocka_unit_test(the_largest_epoch_is_no_exception),
-        cmocka_unit_test(random_arrivals_agree_with_a_naive_look),
+        cmocka_unit_test(random_arrivals_match_a_naive_model),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,4 @@
-/* tests/unit/test_placement.c -- Where replicas shall be. */
+/* tests/unit/test_placement.c -- Replica placement. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -11,7 +11,7 @@ static struct placement placement;
 
 static const uint64_t nodes[] = {100, 200, 300, 400, 500};
 
-/* Adds all that is missing, as the system group would log it; returns how many. */
+/* Adds all missing replicas as the system group would, and returns their count. */
 static uint32_t fill(uint32_t node_count, uint32_t wanted)
 {
     struct placement_step step;

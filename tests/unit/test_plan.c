@@ -1,4 +1,4 @@
-/* tests/unit/test_plan.c -- Where replicas and leaders go when nodes come, drain and die. */
+/* tests/unit/test_plan.c -- Rebalancing of replicas and leaders as nodes join, drain and fail. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -16,7 +16,7 @@ static struct placement placement;
 static struct plan_nodes nodes;
 static uint32_t replicas;
 
-/* So many nodes, numbered from 1; the first `founders` hold everything. */
+/* Creates `count` nodes, numbered from 1. The first `founders` hold all replicas. */
 static void begin(uint32_t count, uint32_t founders)
 {
     uint64_t ids[REPLICAS_MAX];
@@ -52,7 +52,7 @@ static void carry_out_one(const struct plan_step *step)
     fail();
 }
 
-/* Logs all that is planned; returns how many replicas came and went by it. */
+/* Applies all planned steps. Returns how many replicas were placed or marked as leaving. */
 static uint32_t carry_out(void)
 {
     struct plan_step step;
@@ -65,7 +65,7 @@ static uint32_t carry_out(void)
     return changes;
 }
 
-/* The groups do without those that are to leave. */
+/* Removes the leaving replicas. */
 static void let_go(void)
 {
     for (uint32_t place = 0; place < placement.group_count; place++) {
@@ -77,7 +77,7 @@ static void let_go(void)
     }
 }
 
-/* Until all is where it should be; returns how many replicas were placed. */
+/* Runs the planner to completion. Returns how many replicas were placed. */
 static uint32_t settle(void)
 {
     const uint64_t before = placement.next_number;
@@ -88,7 +88,7 @@ static uint32_t settle(void)
     return (uint32_t)(placement.next_number - before);
 }
 
-/* Of ranges. */
+/* Counts range replicas only. */
 static uint32_t held_by(uint64_t node)
 {
     uint32_t count = 0;
@@ -109,7 +109,7 @@ static uint32_t led_by(uint64_t node)
     return count;
 }
 
-/* Replicas and leaders differ by one at most between nodes that hold what they have. */
+/* Replica and leader counts differ by at most one between usable nodes. */
 static void assert_even(void)
 {
     uint32_t least = UINT32_MAX, most = 0, leads_least = UINT32_MAX, leads_most = 0;
@@ -137,7 +137,7 @@ static void assert_copies(uint32_t copies)
 
 /* --- Repair ----------------------------------------------------------------------------------- */
 
-static void what_is_whole_stays(void **state)
+static void a_complete_placement_is_unchanged(void **state)
 {
     (void)state;
     begin(3, 3);
@@ -171,13 +171,13 @@ static void nobody_leaves_where_no_node_is_free(void **state)
     assert_int_equal(0, led_by(2));
 }
 
-static void a_group_of_which_nobody_is_there_gets_no_empty_replica(void **state)
+static void a_group_with_all_replicas_down_gets_no_empty_replica(void **state)
 {
     (void)state;
     begin(6, 3);
     lose(1, true);
     lose(2, true);
-    nodes.list[2].away = true; /* and will be given up in a moment */
+    nodes.list[2].away = true; /* soon to be absent */
     assert_int_equal(0, carry_out());
     lose(3, true);
     assert_int_equal(0, carry_out());
@@ -185,7 +185,7 @@ static void a_group_of_which_nobody_is_there_gets_no_empty_replica(void **state)
     assert_true(carry_out() > 0);
 }
 
-/* It has the data, and need not fetch them. */
+/* The replica already has the data. */
 static void one_that_is_to_leave_stays_when_its_node_is_back_and_needed(void **state)
 {
     (void)state;
@@ -203,7 +203,7 @@ static void one_that_is_to_leave_stays_when_its_node_is_back_and_needed(void **s
     assert_true(placement.next_number == next);
 }
 
-static void of_too_many_one_goes(void **state)
+static void a_surplus_replica_is_removed(void **state)
 {
     (void)state;
     begin(4, 4);
@@ -242,14 +242,14 @@ static void nodes_that_come_take_their_share_and_no_more_moves(void **state)
 {
     (void)state;
     begin(6, 3);
-    /* Each of three comes to half of what each of the others had. */
+    /* Each of the three new nodes gets half of an old node's replicas. */
     assert_int_equal(3 * RANGES / 2, settle());
     assert_copies(3);
     assert_even();
     assert_int_equal(0, settle());
 }
 
-static void a_founder_alone_shares_with_all_who_come(void **state)
+static void a_sole_founder_shares_with_all_new_nodes(void **state)
 {
     (void)state;
     begin(1, 1);
@@ -267,7 +267,7 @@ static void few_groups_move_at_a_time(void **state)
     begin(6, 3);
     assert_int_equal(PLAN_MOVES_MAX, carry_out());
     assert_int_equal(PLAN_MOVES_MAX, plan_moving(&placement, &nodes));
-    /* None begins to while a node is away that may return. */
+    /* No move starts while a node that may return is down. */
     let_go();
     nodes.list[0].away = true;
     assert_int_equal(0, carry_out());
@@ -284,7 +284,7 @@ static void a_node_that_drains_comes_to_hold_nothing(void **state)
     assert_int_equal(0, held_by(2));
     assert_copies(3);
     assert_even();
-    /* And keeps what nobody else can take. */
+    /* A draining node keeps the replicas that no other can take. */
     nodes.list[2].drains = nodes.list[3].drains = true;
     (void)settle();
     for (uint32_t place = 0; place <= RANGES; place++)
@@ -305,7 +305,7 @@ static void a_passive_node_keeps_its_replicas_and_leads_nothing(void **state)
 
 /* --- Groups that cannot change ---------------------------------------------------------------- */
 
-/* Most of the voters of these are gone, while they give a replica up. */
+/* Makes these groups lose their quorum while a replica is leaving. */
 static void strand(uint32_t groups)
 {
     uint32_t stranded = 0;
@@ -317,7 +317,7 @@ static void strand(uint32_t groups)
     assert_int_equal(groups, stranded);
 }
 
-/* Those that are led do without the replicas that are to leave. */
+/* Removes the leaving replicas of groups that have a leader. */
 static void let_led_go(void)
 {
     for (uint32_t place = 0; place < placement.group_count; place++) {
@@ -358,7 +358,7 @@ static void ranges_without_a_leader_hold_up_no_other(void **state)
     }
     assert_int_equal(PLAN_UNLED, obstacle(&wait));
     assert_true(nodes.unled[wait.place]);
-    /* Led again, they go on as well. */
+    /* Once they have a leader again, they continue. */
     memset(nodes.unled, 0, sizeof nodes.unled);
     (void)settle();
     assert_int_equal(0, held_by(1));
@@ -366,8 +366,7 @@ static void ranges_without_a_leader_hold_up_no_other(void **state)
     assert_int_equal(PLAN_FREE, obstacle(&wait));
 }
 
-/* All that the fullest node holds is stranded there: the others share what they have all the same.
- */
+/* All replicas on the fullest node are stuck, but the other nodes are still balanced. */
 static void a_full_node_that_can_give_nothing_away_hides_no_other(void **state)
 {
     (void)state;
@@ -387,7 +386,7 @@ static void a_full_node_that_can_give_nothing_away_hides_no_other(void **state)
         assert_int_equal(1, groups[place].list[0].node);
 }
 
-static void what_the_plan_waits_for_is_told(void **state)
+static void the_plan_reports_its_obstacle(void **state)
 {
     (void)state;
     struct plan_wait wait;
@@ -429,13 +428,13 @@ static void no_two_replicas_are_in_one_zone_where_there_are_enough(void **state)
     (void)state;
     begin(6, 3);
     for (uint32_t i = 0; i < 6; i++)
-        nodes.list[i].zone = i / 2 + 1; /* two of the founders are in one */
+        nodes.list[i].zone = i / 2 + 1; /* two founders share a zone */
     (void)settle();
     assert_copies(3);
     assert_even();
     for (uint32_t place = 0; place <= RANGES; place++)
         assert_int_equal(1, most_in_a_zone(place));
-    /* Of two zones neither has all. */
+    /* With two zones, neither has all replicas. */
     begin(6, 3);
     for (uint32_t i = 0; i < 6; i++)
         nodes.list[i].zone = i / 3 + 1;
@@ -444,7 +443,7 @@ static void no_two_replicas_are_in_one_zone_where_there_are_enough(void **state)
         assert_int_equal(2, most_in_a_zone(place));
 }
 
-/* --- By chance -------------------------------------------------------------------------------- */
+/* --- Randomised ------------------------------------------------------------------------------- */
 
 static void shake(struct rng *rng, bool zones)
 {
@@ -468,7 +467,7 @@ static void shake(struct rng *rng, bool zones)
     }
 }
 
-static void it_comes_to_an_end_whatever_happens(void **state)
+static void planning_terminates_after_random_changes(void **state)
 {
     (void)state;
     struct rng rng;
@@ -512,7 +511,7 @@ static void the_stored_form_has_who_leaves_and_leads_from_level_3_on(void **stat
         assert_true(read.groups[place].list[1].leaving);
         assert_true(read.groups[place].leader == placement.groups[place].leader);
     }
-    /* Nobody leads who is to leave. */
+    /* A leaving replica cannot be the preferred leader. */
     read.groups[0].leader = read.groups[0].list[1].number;
     writer_init(&writer, data, sizeof data);
     placement_encode(&read, 3, &writer);
@@ -523,23 +522,23 @@ static void the_stored_form_has_who_leaves_and_leads_from_level_3_on(void **stat
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_is_whole_stays),
+        cmocka_unit_test(a_complete_placement_is_unchanged),
         cmocka_unit_test(another_node_comes_first_and_the_absent_one_leaves_then),
         cmocka_unit_test(nobody_leaves_where_no_node_is_free),
-        cmocka_unit_test(a_group_of_which_nobody_is_there_gets_no_empty_replica),
+        cmocka_unit_test(a_group_with_all_replicas_down_gets_no_empty_replica),
         cmocka_unit_test(one_that_is_to_leave_stays_when_its_node_is_back_and_needed),
-        cmocka_unit_test(of_too_many_one_goes),
+        cmocka_unit_test(a_surplus_replica_is_removed),
         cmocka_unit_test(numbers_are_never_used_again),
         cmocka_unit_test(nodes_that_come_take_their_share_and_no_more_moves),
-        cmocka_unit_test(a_founder_alone_shares_with_all_who_come),
+        cmocka_unit_test(a_sole_founder_shares_with_all_new_nodes),
         cmocka_unit_test(few_groups_move_at_a_time),
         cmocka_unit_test(a_node_that_drains_comes_to_hold_nothing),
         cmocka_unit_test(a_passive_node_keeps_its_replicas_and_leads_nothing),
         cmocka_unit_test(ranges_without_a_leader_hold_up_no_other),
         cmocka_unit_test(a_full_node_that_can_give_nothing_away_hides_no_other),
-        cmocka_unit_test(what_the_plan_waits_for_is_told),
+        cmocka_unit_test(the_plan_reports_its_obstacle),
         cmocka_unit_test(no_two_replicas_are_in_one_zone_where_there_are_enough),
-        cmocka_unit_test(it_comes_to_an_end_whatever_happens),
+        cmocka_unit_test(planning_terminates_after_random_changes),
         cmocka_unit_test(the_stored_form_has_who_leaves_and_leads_from_level_3_on),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,4 @@
-/* tests/unit/test_range_ledger.c -- What a range leaves to be settled of the epoch that it closes.
- */
+/* tests/unit/test_range_ledger.c -- The ledger that a range builds when it closes an epoch. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -49,7 +48,7 @@ static uint64_t epoch_now(const struct lab *lab)
     return epoch_of(hlc_from_us(stage_us(&lab->stage)), STAGE_EPOCH_MS);
 }
 
-/* The ledger of the present epoch; it must also be one that travels. */
+/* Returns the open epoch's ledger, and checks that it survives encoding. */
 static const struct ledger *ledger_now(struct lab *lab)
 {
     range_ledger(lab->stage.engine, epoch_now(lab), &lab->arena, &lab->ledger);
@@ -166,7 +165,7 @@ static void no_more_claims_are_named_than_are_left(void **state)
     lab_fini(&lab);
 }
 
-/* Those of an earlier epoch wait still; they were said in its ledger. */
+/* An earlier epoch's claims are still pending, but belong to that epoch's ledger. */
 static void only_claims_of_the_epoch_are_named(void **state)
 {
     (void)state;
@@ -223,7 +222,7 @@ static void hunts_stand_by_number_and_those_that_leave_nothing_are_left_out(void
     struct action action = stage_claim(&lab.stage, 1, 1, 0, 0);
     action.hunt = 40;
     assert_int_equal(stage_judge(&lab.stage, &action).outcome, OUTCOME_PENDING);
-    (void)react(&lab, 1, 2, 2, &FIRE); /* in the stage's own */
+    (void)react(&lab, 1, 2, 2, &FIRE); /* in the stage's own hunt */
     action = stage_claim(&lab.stage, 2, 1, 2000, 0);
     action.hunt = 1;
     assert_int_equal(stage_judge(&lab.stage, &action).outcome, OUTCOME_PENDING);
@@ -257,7 +256,7 @@ static void a_ledger_tells_how_far_the_range_has_settled(void **state)
                                                  .awarded = &awarded,
                                                  .settled_digest = 0xd16e57};
     assert_int_equal(engine_settle(lab.stage.engine, &settlement), STATUS_OK);
-    /* Of three, two are awarded by now. */
+    /* Two of the three are already awarded. */
     for (uint8_t player = 3; player <= 5; player++)
         (void)stage_click(&lab.stage, player, 1, 0);
     const struct ledger *ledger = ledger_now(&lab);
@@ -269,8 +268,7 @@ static void a_ledger_tells_how_far_the_range_has_settled(void **state)
     lab_fini(&lab);
 }
 
-/* Whatever is played, the ledger is one that every node reads (ledger_now), and making it changes
- * nothing. */
+/* Any play gives a valid ledger (checked by ledger_now), and building it has no side effects. */
 static void the_ledger_of_any_play_is_canonical(void **state)
 {
     (void)state;

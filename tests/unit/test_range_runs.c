@@ -1,5 +1,5 @@
-/* tests/unit/test_range_runs.c -- How a range cuts the epochs that it closes into runs, and that
- * ranges which do it differently still say the same of every epoch. */
+/* tests/unit/test_range_runs.c -- Splitting of closed epochs into runs. Ranges that split
+ * differently must still agree on every epoch. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,13 +21,13 @@
 #define HUNTS    3
 #define POINTS   10
 
-/* All ranges of a cluster, on one node that merges what they close. */
+/* All ranges of a cluster, and one node that merges their summaries. */
 struct lab {
     struct range_state *ranges[RANGES];
     uint64_t index[RANGES];
     struct merge *merge;
     struct arena arena;
-    struct range_applied applied; /* what the last record did */
+    struct range_applied applied; /* result of the last record */
 };
 
 static void lab_init(struct lab *lab)
@@ -85,7 +85,7 @@ static const struct range_applied *apply(struct lab *lab, uint32_t range,
     return &lab->applied;
 }
 
-/* Where `epoch` begins, counted from the first one. */
+/* Returns the start of `epoch`, which is relative to the first epoch. */
 static uint64_t start_of(uint64_t epoch)
 {
     return hlc_from_us((FIRST + epoch) * EPOCH_US);
@@ -131,7 +131,7 @@ static void resolve(struct lab *lab, uint32_t range, uint16_t hunt, uint32_t ver
     (void)apply(lab, range, &record);
 }
 
-/* A version that counts from `epoch`, from the first one. */
+/* Adds a version that is active from `epoch`, relative to the first epoch. */
 static void change(struct lab *lab, uint32_t range, uint16_t hunt, uint32_t version, enum ties ties,
                    uint64_t epoch)
 {
@@ -281,13 +281,13 @@ static void what_is_left_to_settle_is_in_the_first_run_only(void **state)
     lab_fini(&lab);
 }
 
-/* The ties of all hunts in each epoch, as the versions say that were made active. */
+/* The expected tie rule of each hunt in each epoch. */
 enum { EPOCHS = BOARDS_KEPT, VERSIONS = 4 };
 struct plan {
     enum ties ties[HUNTS][EPOCHS];
 };
 
-/* Every range hears of all versions in the first epoch, in the same order. */
+/* Every range learns all versions in the first epoch, in the same order. */
 static void play_versions(struct lab *lab, struct rng *rng, struct plan *plan)
 {
     memset(plan, 0, sizeof *plan);
@@ -304,7 +304,7 @@ static void play_versions(struct lab *lab, struct rng *rng, struct plan *plan)
     }
 }
 
-/* Epoch by epoch, in one go, or in strides of any length; by a CLOSE or by somebody's action. */
+/* Closes epochs singly, all at once or in random strides, by CLOSE or by an action. */
 static void close_all(struct lab *lab, struct rng *rng, uint32_t range)
 {
     const uint64_t stride_max = rng_between(rng, 1, EPOCHS);

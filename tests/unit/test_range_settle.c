@@ -1,5 +1,5 @@
-/* tests/unit/test_range_settle.c -- SETTLE records in one range's log: what takes effect, once and
- * whole, and what every replica ignores. */
+/* tests/unit/test_range_settle.c -- SETTLE records in a range's log: applied atomically and once,
+ * or ignored by every replica. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -24,7 +24,7 @@
 #define REPLICAS 2
 #define POINTS   10
 
-/* Two replicas apply the same log; after each record they must be the same. */
+/* Two replicas of one log, compared after each record. */
 struct lab {
     struct range_state *replicas[REPLICAS];
     struct arena arena;
@@ -163,7 +163,7 @@ static void close_through(struct lab *lab, uint64_t epoch)
     assert_false(apply(lab, &record)->ignored);
 }
 
-/* A part of a settlement as the log carries it, with at most one item of each list. */
+/* A settlement part with at most one item in each list. */
 struct item {
     uint64_t from, through; /* counted from the first epoch */
     uint32_t part, parts;
@@ -183,7 +183,7 @@ static size_t encode(const struct item *item, uint8_t *body, size_t capacity)
     put_u32(&writer, item->parts);
     put_u64(&writer, 77);                 /* inputs */
     put_u64(&writer, 88);                 /* settled */
-    put_u64(&writer, FIRST + item->from); /* all have settled what is before */
+    put_u64(&writer, FIRST + item->from); /* first epoch not settled by all */
     put_u32(&writer, item->awarded > 0);
     put_u32(&writer, item->winner > 0);
     put_u32(&writer, item->fires > 0);
@@ -213,7 +213,7 @@ static size_t encode(const struct item *item, uint8_t *body, size_t capacity)
     return writer.used;
 }
 
-/* True: it counted. */
+/* Returns true unless the part was ignored. */
 static bool settle(struct lab *lab, const struct item *item)
 {
     uint8_t body[200];
@@ -222,8 +222,8 @@ static bool settle(struct lab *lab, const struct item *item)
     return !apply(lab, &record)->ignored;
 }
 
-/* Programs of the rules before do not take it, so neither does this one then. */
-static void places_that_come_back_need_their_rules(void **state)
+/* Programs with older rules ignore returns, so this one must too under those rules. */
+static void returned_awards_require_their_level(void **state)
 {
     (void)state;
     for (uint32_t rules = 2; rules <= 3; rules++) {
@@ -341,7 +341,7 @@ static void a_run_that_was_cut_off_gives_way_to_the_next_leaders(void **state)
         for (uint32_t i = 0; i < cut; i++)
             assert_true(settle(&lab, &RUN[i]));
         lab.term = 6;
-        assert_false(settle(&lab, &RUN[cut])); /* it does not go on in another term */
+        assert_false(settle(&lab, &RUN[cut])); /* a run cannot continue in another term */
         assert_not_settled(&lab);
         for (uint32_t i = 0; i < 3; i++)
             assert_true(settle(&lab, &RUN[i]));
@@ -350,7 +350,7 @@ static void a_run_that_was_cut_off_gives_way_to_the_next_leaders(void **state)
     }
 }
 
-/* The two came to cut the epochs differently. */
+/* The two leaders split the epochs differently. */
 static void a_run_that_was_cut_off_may_be_followed_by_a_longer_one(void **state)
 {
     (void)state;
@@ -433,7 +433,7 @@ static void an_epoch_that_is_open_is_not_settled(void **state)
     lab_fini(&lab);
 }
 
-/* It says nothing of another run, so that one goes on. */
+/* An ignored record does not start another run, so the current one continues. */
 static void what_is_void_does_not_disturb_an_unfinished_run(void **state)
 {
     (void)state;
@@ -467,11 +467,11 @@ static void claims_and_closes_between_the_parts_change_nothing_about_them(void *
     assert_true(settle(&lab, &RUN[2]));
     assert_settled_once(&lab);
     assert_int_equal(receipt_of(&lab, 3, 1).outcome, OUTCOME_PENDING);
-    assert_true(receipt_of(&lab, 1, 1).final_epoch == FIRST + 3); /* the open one by now */
+    assert_true(receipt_of(&lab, 1, 1).final_epoch == FIRST + 3); /* the current open epoch */
     lab_fini(&lab);
 }
 
-/* From rules 3 on: so that each of them can be told, once and in its place. */
+/* From rules 3 on, so that each decision appears once, and in order, in the event feed. */
 static void each_claim_that_is_decided_takes_a_stamp(void **state)
 {
     (void)state;
@@ -544,7 +544,7 @@ static void replicas_agree_on_any_sequence_of_parts(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(places_that_come_back_need_their_rules),
+        cmocka_unit_test(returned_awards_require_their_level),
         cmocka_unit_test(a_settlement_takes_effect_as_a_whole_with_its_last_part),
         cmocka_unit_test(a_settlement_that_is_logged_twice_applies_once),
         cmocka_unit_test(a_run_that_was_cut_off_gives_way_to_the_next_leaders),

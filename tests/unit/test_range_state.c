@@ -1,5 +1,5 @@
-/* tests/unit/test_range_state.c -- One range's log, record by record: stamps, epochs, versions, and
- * what is void. */
+/* tests/unit/test_range_state.c -- A range's state machine, record by record: stamps, epochs,
+ * versions and ignored records. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,7 +21,7 @@
 #define HUNT        2
 #define RANGE       1
 
-/* A range, and what its last record did. */
+/* A range, and the result of its last record. */
 struct lab {
     struct range_state *state;
     struct settings settings;
@@ -30,7 +30,7 @@ struct lab {
     struct range_applied applied;
 };
 
-/* Each one has a secret of its own, as replicas have. */
+/* Each instance has its own index secret, like real replicas. */
 static void lab_init(struct lab *lab, uint32_t players_max)
 {
     static uint64_t secret;
@@ -66,7 +66,7 @@ static void lab_fini(struct lab *lab)
 static const struct range_applied *apply_bytes(struct lab *lab, const uint8_t *data, size_t bytes)
 {
     lab_forget(lab);
-    /* A copy of just this size, so that a sanitizer sees a read past the end. */
+    /* Use an exact-size copy, so that a sanitizer catches overreads. */
     uint8_t *copy = malloc(bytes > 0 ? bytes : 1);
     assert_non_null(copy);
     if (bytes > 0)
@@ -196,7 +196,7 @@ static const struct range_applied *apply_resolve(struct lab *lab, uint64_t stamp
     return apply(lab, &record);
 }
 
-/* Version 1 judges from the first epoch on. */
+/* Version 1 is active from the first epoch. */
 static void lab_play(struct lab *lab, uint32_t players_max)
 {
     lab_init(lab, players_max);
@@ -212,7 +212,7 @@ static uint64_t promise_of(const struct lab *lab)
     return learned.promise;
 }
 
-/* What must not move when a record is void. */
+/* State that an ignored record must not change. */
 struct snapshot {
     uint64_t last_hlc, open_epoch, promise, engine;
     uint32_t learned, players;
@@ -379,7 +379,7 @@ static void a_record_of_a_later_epoch_closes_those_before_it(void **state)
     assert_int_equal(summary->range, RANGE);
     assert_true(range_state_open_epoch(lab.state) == FIRST_EPOCH + 3);
 
-    /* The board is the one before the action that closed. */
+    /* The board excludes the action that closed the epoch. */
     const struct summary_hunt *hunt = summary_hunt(summary, HUNT);
     assert_non_null(hunt);
     struct summary_cursor cursor;
@@ -391,7 +391,7 @@ static void a_record_of_a_later_epoch_closes_those_before_it(void **state)
     lab_fini(&lab);
 }
 
-/* How many players the hunt's board in the only summary has, and the best score. */
+/* Returns the number of players on the hunt's board in the only summary, and the best score. */
 static uint32_t count_on_board(const struct range_applied *applied, int64_t *ret_best)
 {
     const struct summary *summary = only_summary(applied);
@@ -485,7 +485,7 @@ static void nothing_is_added_to_a_closed_epoch(void **state)
     (void)state;
     struct lab lab;
     lab_play(&lab, 30);
-    /* A leader whose clock is ahead has closed; the next one's clock is behind. */
+    /* A leader with a fast clock closed the epoch; its successor's clock is slow. */
     assert_false(apply_close(&lab, at_us(100), FIRST_EPOCH + 1)->ignored);
     const struct action action = click(1, 1, 0);
     const struct result result = apply_click(&lab, at_us(200), &action);
@@ -587,7 +587,7 @@ static void actions_past_the_promise_are_void_and_unavailable(void **state)
     assert_void(&lab, &before);
     assert_true(range_state_digest(lab.state) != digest);
 
-    /* In the promised epoch the old version goes on judging. */
+    /* The old version stays active in the promised epoch. */
     assert_int_equal(apply_click(&lab, at_us(EPOCH_US - 1), &actions[0]).points, 10);
     lab_fini(&lab);
 }
@@ -643,7 +643,7 @@ static void a_version_judges_from_its_epoch_on_and_not_before(void **state)
     assert_int_equal(third.points, 20);
     assert_true(third.epoch == FIRST_EPOCH + 2);
 
-    /* The receipts keep the version that judged. */
+    /* A receipt keeps the result of the version that judged it. */
     const struct result again = apply_click(&lab, at_us(2 * EPOCH_US + 9), &actions[1]);
     assert_true(again.replayed);
     assert_int_equal(again.definition_version, 1);
@@ -663,7 +663,7 @@ static void a_cancelled_version_never_judges(void **state)
     const struct result result = apply_click(&lab, at_us(5 * EPOCH_US), &action);
     assert_int_equal(result.definition_version, 1);
 
-    /* Its number is used up; the next one is learned as ever. */
+    /* The cancelled version's number cannot be reused; the next one is learned normally. */
     const struct snapshot before = snapshot_of(&lab);
     (void)apply_learn(&lab, at_us(5 * EPOCH_US + 5), 2, 20);
     assert_void(&lab, &before);
@@ -683,7 +683,7 @@ static void only_one_resolve_of_a_version_counts(void **state)
     assert_void(&lab, &before);
     assert_false(apply_resolve(&lab, at_us(60), 2, FIRST_EPOCH + 3)->ignored);
     before = snapshot_of(&lab);
-    /* Two leaders may log it; and none may cancel what is active. */
+    /* Two leaders may log the same RESOLVE, and neither may cancel an active version. */
     (void)apply_resolve(&lab, at_us(61), 2, FIRST_EPOCH + 3);
     assert_void(&lab, &before);
     (void)apply_resolve(&lab, at_us(62), 2, RECORD_NO_EPOCH);
@@ -723,7 +723,7 @@ static void a_version_that_is_resolved_late_judges_from_the_open_epoch(void **st
     lab_fini(&lab);
 }
 
-/* ---- What is void. */
+/* ---- Ignored records. */
 
 static void what_is_no_record_of_a_range_is_void(void **state)
 {
@@ -794,7 +794,7 @@ static void actions_that_do_not_decode_are_void_as_a_whole(void **state)
     lab_fini(&lab);
 }
 
-/* As programs have it that know no codes. */
+/* This matches programs that predate codes. */
 static void codes_are_void_before_the_rules_that_have_them(void **state)
 {
     (void)state;
@@ -852,7 +852,7 @@ static void a_range_holds_an_equal_share_of_players_and_a_sixteenth(void **state
 {
     (void)state;
     struct lab lab;
-    lab_play(&lab, 100); /* 34 in each of three, and two more */
+    lab_play(&lab, 100); /* 34 for each of three ranges, plus 2 */
     for (uint32_t i = 0; i < 36; i++) {
         const struct action action = click(i, 1, 0);
         assert_true(engine_has_capacity(range_state_engine(lab.state), HUNT, &action.player));
@@ -866,15 +866,15 @@ static void a_range_holds_an_equal_share_of_players_and_a_sixteenth(void **state
     lab_fini(&lab);
 }
 
-/* ---- The same log, the same state. */
+/* ---- Determinism. */
 
-/* A record as a leader with a wandering clock would log it; at times one that no leader would. */
+/* Applies a random record from a leader with a drifting clock, occasionally an invalid one. */
 static void apply_random(struct lab *labs, struct rng *rng, uint64_t clock_us)
 {
     const uint64_t stamp = at_us(clock_us + rng_below(rng, 300000));
     const uint64_t open = range_state_open_epoch(labs[0].state);
     const uint32_t version = range_state_learned(labs[0].state, HUNT);
-    /* One version of a hunt is undecided at a time; two leaders may log it both. */
+    /* A hunt has one undecided version at a time, but two leaders may both log it. */
     struct range_learned learned;
     const bool undecided = range_state_unresolved(labs[0].state, 0, &learned);
     struct action actions[20];
@@ -902,7 +902,7 @@ static void apply_random(struct lab *labs, struct rng *rng, uint64_t clock_us)
     }
 }
 
-/* Stamps rise, an entry lies in one epoch that is not closed, and epochs close without gaps. */
+/* Stamps increase, an entry falls in one open epoch, and epochs close without gaps. */
 static void check_time(const struct lab *lab, uint64_t last_before, uint64_t open_before,
                        uint64_t promise_before)
 {
@@ -915,7 +915,7 @@ static void check_time(const struct lab *lab, uint64_t last_before, uint64_t ope
             continue;
         }
         if (result->replayed || result->outcome == OUTCOME_FULL)
-            continue; /* the stamp of the first time; none at all */
+            continue; /* a retry has its original stamp; a rejection has none */
         assert_true(result->hlc > last);
         last = result->hlc;
         assert_true(result->epoch == epoch_of(result->hlc, EPOCH_MS));

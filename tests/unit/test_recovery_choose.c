@@ -1,4 +1,5 @@
-/* tests/unit/test_recovery_choose.c -- What --recover may do with data directories: stories. */
+/* tests/unit/test_recovery_choose.c -- Validation of data directories, and choice of logs, for
+ * --recover. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -69,7 +70,7 @@ static void directories_that_do_not_belong_together_are_named(void **state)
     assert_int_equal(RECOVERY_NOTHING, choose(&none, NULL).verdict);
 }
 
-/* Run once more, after it was done or where nobody knows whether it was. */
+/* The operator reruns a recovery that has, or may have, completed. */
 static void what_was_recovered_is_not_recovered_again(void **state)
 {
     (void)state;

@@ -112,12 +112,12 @@ static void the_highest_number_is_remembered_when_it_is_out(void **state)
     assert_int_equal(3, configuration.n);
     raft_configuration_close(&configuration);
 
-    /* A form that nobody writes. */
+    /* A non-canonical encoding. */
     data[plain] = 44;
     assert_int_equal(replica_set_decode(&decoded, data, bytes), STATUS_INVALID);
 }
 
-/* Whatever is accepted is what we would have written: nothing else ever reaches libraft. */
+/* Only canonical encodings are accepted, so nothing else reaches libraft. */
 static void damaged_it_is_invalid_or_another_set(void **state)
 {
     (void)state;
@@ -205,7 +205,7 @@ static void one_difference_is_a_change_and_the_others_keep_their_places(void **s
     /* Added. */
     assert_int_equal(change(turned, 3, four, 4, &next), STATUS_OK);
     assert_int_equal(next.list[3].number, four[2].number);
-    /* Made a voter. */
+    /* Promoted. */
     struct replica voters[] = {four[0], four[1], four[2], four[3]};
     voters[3].role = REPLICA_VOTER;
     assert_int_equal(change(four, 4, voters, 4, &next), STATUS_OK);
@@ -223,11 +223,11 @@ static void anything_else_is_no_change(void **state)
     other[1].node = 99; /* moved */
     assert_int_equal(change(four, 4, other, 4, &next), STATUS_INVALID);
     other[1] = four[1];
-    other[1].role = REPLICA_LEARNER; /* a voter stays one */
+    other[1].role = REPLICA_LEARNER; /* demoted */
     assert_int_equal(change(four, 4, other, 4, &next), STATUS_INVALID);
-    other[1] = (struct replica){77, 7, REPLICA_VOTER}; /* one gone and one come */
+    other[1] = (struct replica){77, 7, REPLICA_VOTER}; /* one removed and one added */
     assert_int_equal(change(four, 4, other, 4, &next), STATUS_INVALID);
-    /* Two voters never become one, and one never none. */
+    /* Two voters never shrink to one, nor one to none. */
     assert_int_equal(change(four, 2, four, 1, &next), STATUS_INVALID);
     const struct replica rest[] = {four[0], four[3]};
     assert_int_equal(change(rest, 2, four + 3, 1, &next), STATUS_INVALID);

@@ -1,8 +1,8 @@
-/* tests/unit/test_reshape.c -- What a group's leader changes next.
+/* tests/unit/test_reshape.c -- The choice of a group's next configuration change.
  *
- * A group is written as its replicas, numbered from 1: V votes, L learns; then, where it applies,
- * - is to go, ! is on a dead node, ~ is behind or silent, * leads. What is placed and not in the
- * group comes behind a plus sign. */
+ * A group is written as its replicas, numbered from 1: V is a voter and L a learner, with the
+ * suffixes - (leaving), ! (dead), ~ (lagging or silent) and * (leader). Replicas after a plus sign
+ * are placed but not in the group. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -117,7 +117,7 @@ static void a_dead_voter_goes_before_another_one_comes(void **state)
     assert_next("V*VL", "promote 3");
 }
 
-/* The change would be committed by nobody, or leave a group that stands still. */
+/* Otherwise the change could not commit, or would leave the group without a quorum. */
 static void voters_change_only_where_a_majority_is_there_afterwards(void **state)
 {
     (void)state;
@@ -128,7 +128,7 @@ static void voters_change_only_where_a_majority_is_there_afterwards(void **state
     assert_next("V*V-!L", "promote 3");
 }
 
-static void whoever_leads_and_is_to_go_hands_over_first(void **state)
+static void a_leaving_leader_transfers_leadership_first(void **state)
 {
     (void)state;
     assert_next("V-*VVV", "hand to 2");
@@ -136,24 +136,24 @@ static void whoever_leads_and_is_to_go_hands_over_first(void **state)
     assert_next("V-V*VV", "remove 1");
 }
 
-static void a_learner_that_is_to_go_goes_last(void **state)
+static void a_leaving_learner_is_removed_last(void **state)
 {
     (void)state;
     assert_next("V*VVL-+L", "add 5");
     assert_next("V*VVL-L", "remove 4");
 }
 
-/* Nobody could tell otherwise that its number is not in use. */
-static void one_that_is_to_go_before_it_came_is_in_for_a_moment(void **state)
+/* Otherwise nothing would prove that its number is unusable. */
+static void a_leaving_replica_that_never_joined_is_added_briefly(void **state)
 {
     (void)state;
     assert_next("V*VV+L-", "add 4");
     assert_next("V*VVL-", "remove 4");
-    /* A higher number says it as well. */
+    /* Adding a higher number proves it too. */
     assert_next("V*VV+L-L", "add 5");
 }
 
-static void whoever_is_not_wanted_goes_and_nobody_comes_for_him(void **state)
+static void a_surplus_replica_is_removed_without_replacement(void **state)
 {
     (void)state;
     assert_next("V*VVL-", "remove 4");
@@ -161,7 +161,7 @@ static void whoever_is_not_wanted_goes_and_nobody_comes_for_him(void **state)
     assert_next("V*VV-V-V", "remove 3");
 }
 
-static void what_is_out_stays_out(void **state)
+static void a_removed_replica_never_returns(void **state)
 {
     (void)state;
     const struct group_view view = {
@@ -175,7 +175,7 @@ static void what_is_out_stays_out(void **state)
     assert_true(reshape_is_out(&view, 8));
     assert_false(reshape_is_out(&view, 9));
 
-    /* It is placed again, for whoever reads an old plan: it does not come in. */
+    /* A stale plan still places it, but it is not added again. */
     struct reshape group;
     struct placed placed;
     read_group("V*VV+L", &group, &placed);
@@ -192,11 +192,11 @@ int main(void)
         cmocka_unit_test(a_planned_move_never_has_fewer_voters),
         cmocka_unit_test(a_dead_voter_goes_before_another_one_comes),
         cmocka_unit_test(voters_change_only_where_a_majority_is_there_afterwards),
-        cmocka_unit_test(whoever_leads_and_is_to_go_hands_over_first),
-        cmocka_unit_test(a_learner_that_is_to_go_goes_last),
-        cmocka_unit_test(one_that_is_to_go_before_it_came_is_in_for_a_moment),
-        cmocka_unit_test(whoever_is_not_wanted_goes_and_nobody_comes_for_him),
-        cmocka_unit_test(what_is_out_stays_out),
+        cmocka_unit_test(a_leaving_leader_transfers_leadership_first),
+        cmocka_unit_test(a_leaving_learner_is_removed_last),
+        cmocka_unit_test(a_leaving_replica_that_never_joined_is_added_briefly),
+        cmocka_unit_test(a_surplus_replica_is_removed_without_replacement),
+        cmocka_unit_test(a_removed_replica_never_returns),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/unit/test_settle.c -- The earliest claims of the whole cluster win, no more than there are,
- * and every way of cutting epochs into runs and a range's share into parts says the same. */
+/* tests/unit/test_settle.c -- Settlement: the earliest claims cluster-wide win, up to the supply,
+ * however epochs are split into runs and shares into parts. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -12,7 +12,7 @@
 #include "cluster/epochs/settle.h"
 #include "tests/unit/made_ledger.h"
 
-/* --- What happened in a few epochs ------------------------------------------------------------ */
+/* --- Random histories ------------------------------------------------------------------------- */
 
 #define STORY_RANGES 5
 #define STORY_EPOCHS 12
@@ -22,7 +22,7 @@
 
 struct story {
     struct made made[STORY_EPOCHS][STORY_RANGES];
-    bool silent[STORY_EPOCHS][STORY_RANGES]; /* not even an empty ledger is handed in */
+    bool silent[STORY_EPOCHS][STORY_RANGES]; /* no ledger is passed, not even an empty one */
 };
 
 static struct story *story_new(uint64_t seed)
@@ -60,40 +60,40 @@ static uint32_t story_list(const struct story *story, uint32_t from, uint32_t th
     return count;
 }
 
-/* What the cluster has come to after some runs. */
-struct standing {
+/* The cluster's totals after some runs. */
+struct totals {
     struct engine_awarded awarded[AWARDED_MAX];
     uint32_t awarded_count;
     uint64_t digest;
 };
 
-static uint32_t *standing_of(struct standing *standing, uint16_t hunt, uint16_t treasure)
+static uint32_t *totals_of(struct totals *totals, uint16_t hunt, uint16_t treasure)
 {
     uint32_t at = 0;
-    while (at < standing->awarded_count &&
-           (standing->awarded[at].hunt < hunt ||
-            (standing->awarded[at].hunt == hunt && standing->awarded[at].treasure < treasure)))
+    while (at < totals->awarded_count &&
+           (totals->awarded[at].hunt < hunt ||
+            (totals->awarded[at].hunt == hunt && totals->awarded[at].treasure < treasure)))
         at++;
-    struct engine_awarded *place = &standing->awarded[at];
-    if (at == standing->awarded_count || place->hunt != hunt || place->treasure != treasure) {
-        assert_true(standing->awarded_count < AWARDED_MAX);
-        memmove(place + 1, place, (standing->awarded_count - at) * sizeof *place);
+    struct engine_awarded *place = &totals->awarded[at];
+    if (at == totals->awarded_count || place->hunt != hunt || place->treasure != treasure) {
+        assert_true(totals->awarded_count < AWARDED_MAX);
+        memmove(place + 1, place, (totals->awarded_count - at) * sizeof *place);
         *place = (struct engine_awarded){.hunt = hunt, .treasure = treasure};
-        standing->awarded_count++;
+        totals->awarded_count++;
     }
     return &place->awarded;
 }
 
-static void standing_apply(struct standing *standing, const struct settlement *settlement)
+static void totals_apply(struct totals *totals, const struct settlement *settlement)
 {
     for (uint32_t i = 0; i < settlement->awarded_count; i++) {
         const struct engine_awarded *awarded = &settlement->awarded[i];
-        *standing_of(standing, awarded->hunt, awarded->treasure) = awarded->awarded;
+        *totals_of(totals, awarded->hunt, awarded->treasure) = awarded->awarded;
     }
-    standing->digest = settlement->settled_digest;
+    totals->digest = settlement->settled_digest;
 }
 
-static struct settlement *settle(const struct story *story, const struct standing *standing,
+static struct settlement *settle(const struct story *story, const struct totals *totals,
                                  uint32_t from, uint32_t through)
 {
     struct settle_ledger list[STORY_EPOCHS * STORY_RANGES];
@@ -103,16 +103,16 @@ static struct settlement *settle(const struct story *story, const struct standin
         .ranges = STORY_RANGES,
         .ledgers = list,
         .ledger_count = story_list(story, from, through, list),
-        .awarded = standing->awarded,
-        .awarded_count = standing->awarded_count,
-        .settled_digest = standing->digest,
+        .awarded = totals->awarded,
+        .awarded_count = totals->awarded_count,
+        .settled_digest = totals->digest,
     };
     struct settlement *settlement = NULL;
     assert_int_equal(settle_compute(&input, &settlement), STATUS_OK);
     return settlement;
 }
 
-/* --- The same, as simply as it can be said ---------------------------------------------------- */
+/* --- Naive model ------------------------------------------------------------------------------ */
 
 struct naive {
     struct settle_winner candidates[LIST_MAX]; /* place 0: has not won */
@@ -167,7 +167,7 @@ static bool claimed_earlier(const struct settle_winner *a, const struct settle_w
     return a->claim.log_index < b->claim.log_index;
 }
 
-/* Gives away all that is left of one treasure in one epoch, one by one to the earliest claim. */
+/* Awards a treasure's remaining supply in one epoch, one at a time to the earliest claim. */
 static void naive_give(struct naive *naive, uint64_t epoch, uint16_t hunt, uint16_t treasure,
                        uint32_t *awarded)
 {
@@ -249,7 +249,7 @@ static void assert_as_naive(const struct settlement *settlement, const struct na
     }
 }
 
-static void naive_settle(struct naive *naive, const struct story *story, struct standing *standing,
+static void naive_settle(struct naive *naive, const struct story *story, struct totals *totals,
                          uint32_t from, uint32_t through)
 {
     memset(naive, 0, sizeof *naive);
@@ -259,7 +259,7 @@ static void naive_settle(struct naive *naive, const struct story *story, struct 
         for (uint16_t hunt = 0; hunt < MADE_HUNTS; hunt++) {
             for (uint16_t treasure = 0; treasure < MADE_TREASURES; treasure++)
                 naive_give(naive, STORY_FROM + epoch, (uint16_t)(hunt * 20), treasure,
-                           standing_of(standing, (uint16_t)(hunt * 20), treasure));
+                           totals_of(totals, (uint16_t)(hunt * 20), treasure));
         }
     }
 }
@@ -271,15 +271,15 @@ static void winners_are_those_of_the_plain_definition(void **state)
     assert_non_null(naive);
     for (uint64_t seed = 1; seed <= 60; seed++) {
         struct story *story = story_new(seed);
-        struct standing standing = {.digest = 0}, meant = {.digest = 0};
+        struct totals totals = {.digest = 0}, meant = {.digest = 0};
         for (uint32_t from = 0; from < STORY_EPOCHS; from += 4) {
-            struct settlement *settlement = settle(story, &standing, from, from + 3);
+            struct settlement *settlement = settle(story, &totals, from, from + 3);
             naive_settle(naive, story, &meant, from, from + 3);
             assert_as_naive(settlement, naive);
-            standing_apply(&standing, settlement);
+            totals_apply(&totals, settlement);
             for (uint32_t i = 0; i < meant.awarded_count; i++) {
                 const struct engine_awarded *awarded = &meant.awarded[i];
-                assert_int_equal(*standing_of(&standing, awarded->hunt, awarded->treasure),
+                assert_int_equal(*totals_of(&totals, awarded->hunt, awarded->treasure),
                                  awarded->awarded);
             }
             settlement_free(settlement);
@@ -295,7 +295,7 @@ struct winners {
     uint32_t count;
 };
 
-static int order_of_winners(const void *left, const void *right)
+static int compare_winners(const void *left, const void *right)
 {
     const struct settle_winner *a = left, *b = right;
     const uint64_t one = (uint64_t)a->hunt << 48 | (uint64_t)a->treasure << 32 | a->place;
@@ -303,21 +303,21 @@ static int order_of_winners(const void *left, const void *right)
     return (one > other) - (one < other);
 }
 
-static struct standing settle_in_runs(const struct story *story, uint32_t length,
-                                      struct winners *winners)
+static struct totals settle_in_runs(const struct story *story, uint32_t length,
+                                    struct winners *winners)
 {
-    struct standing standing = {.digest = 0};
+    struct totals totals = {.digest = 0};
     winners->count = 0;
     for (uint32_t from = 0; from < STORY_EPOCHS; from += length) {
         const uint32_t end = from + length < STORY_EPOCHS ? from + length : STORY_EPOCHS;
-        struct settlement *settlement = settle(story, &standing, from, end - 1);
+        struct settlement *settlement = settle(story, &totals, from, end - 1);
         for (uint32_t i = 0; i < settlement->winner_count; i++)
             winners->list[winners->count++] = settlement->winners[i];
-        standing_apply(&standing, settlement);
+        totals_apply(&totals, settlement);
         settlement_free(settlement);
     }
-    qsort(winners->list, winners->count, sizeof winners->list[0], order_of_winners);
-    return standing;
+    qsort(winners->list, winners->count, sizeof winners->list[0], compare_winners);
+    return totals;
 }
 
 static void runs_of_any_length_come_to_the_same(void **state)
@@ -328,15 +328,15 @@ static void runs_of_any_length_come_to_the_same(void **state)
     assert_non_null(runs);
     for (uint64_t seed = 100; seed < 130; seed++) {
         struct story *story = story_new(seed);
-        const struct standing meant = settle_in_runs(story, 1, single);
+        const struct totals meant = settle_in_runs(story, 1, single);
         assert_true(single->count > 0);
         assert_true(meant.digest != 0);
         for (uint32_t length = 2; length <= STORY_EPOCHS; length++) {
-            const struct standing standing = settle_in_runs(story, length, runs);
-            assert_int_equal(standing.digest, meant.digest);
-            assert_int_equal(standing.awarded_count, meant.awarded_count);
+            const struct totals totals = settle_in_runs(story, length, runs);
+            assert_int_equal(totals.digest, meant.digest);
+            assert_int_equal(totals.awarded_count, meant.awarded_count);
             for (uint32_t i = 0; i < meant.awarded_count; i++)
-                assert_int_equal(standing.awarded[i].awarded, meant.awarded[i].awarded);
+                assert_int_equal(totals.awarded[i].awarded, meant.awarded[i].awarded);
             assert_int_equal(runs->count, single->count);
             for (uint32_t i = 0; i < runs->count; i++) {
                 const struct settle_winner *a = &runs->list[i], *b = &single->list[i];
@@ -352,35 +352,37 @@ static void runs_of_any_length_come_to_the_same(void **state)
     free(runs);
 }
 
-/* --- One treasure, told by hand --------------------------------------------------------------- */
+/* --- Hand-written cases for one treasure ------------------------------------------------------ */
 
 /* A range's claims of one treasure in one epoch. */
-struct told {
+struct claim_set {
     struct ledger ledger;
     struct ledger_hunt hunt;
     struct ledger_treasure treasure;
     struct ledger_claim claims[8];
 };
 
-static void tell(struct told *told, uint32_t supply, uint32_t count, const uint64_t *hlcs)
+static void make_claim_set(struct claim_set *claim_set, uint32_t supply, uint32_t count,
+                           const uint64_t *hlcs)
 {
-    memset(told, 0, sizeof *told);
+    memset(claim_set, 0, sizeof *claim_set);
     for (uint32_t i = 0; i < count; i++)
-        told->claims[i] = (struct ledger_claim){
+        claim_set->claims[i] = (struct ledger_claim){
             .player = made_player((uint32_t)hlcs[i]), .seq = 1, .hlc = hlcs[i], .log_index = 5};
-    told->treasure = (struct ledger_treasure){
-        .number = 3, .supply = supply, .claim_count = count, .claims = told->claims};
-    told->hunt = (struct ledger_hunt){
-        .hunt = 2, .version = 1, .treasure_count = 1, .treasures = &told->treasure};
-    told->ledger = (struct ledger){.hunt_count = 1, .hunts = &told->hunt};
+    claim_set->treasure = (struct ledger_treasure){
+        .number = 3, .supply = supply, .claim_count = count, .claims = claim_set->claims};
+    claim_set->hunt = (struct ledger_hunt){
+        .hunt = 2, .version = 1, .treasure_count = 1, .treasures = &claim_set->treasure};
+    claim_set->ledger = (struct ledger){.hunt_count = 1, .hunts = &claim_set->hunt};
 }
 
-static struct settle_ledger heard(uint64_t epoch, uint32_t range, const struct told *told)
+static struct settle_ledger as_input(uint64_t epoch, uint32_t range,
+                                     const struct claim_set *claim_set)
 {
     return (struct settle_ledger){.epoch = epoch,
                                   .range = range,
-                                  .digest = made_digest(&told->ledger),
-                                  .ledger = &told->ledger};
+                                  .digest = made_digest(&claim_set->ledger),
+                                  .ledger = &claim_set->ledger};
 }
 
 static struct settlement *settle_list(const struct settle_ledger *list, uint32_t count)
@@ -395,10 +397,10 @@ static struct settlement *settle_list(const struct settle_ledger *list, uint32_t
 static void of_equal_stamps_the_lower_range_stands_first(void **state)
 {
     (void)state;
-    struct told low, high;
-    tell(&low, 3, 2, (const uint64_t[]){50, 60});
-    tell(&high, 3, 2, (const uint64_t[]){50, 55});
-    const struct settle_ledger list[] = {heard(1, 7, &low), heard(1, 9, &high)};
+    struct claim_set low, high;
+    make_claim_set(&low, 3, 2, (const uint64_t[]){50, 60});
+    make_claim_set(&high, 3, 2, (const uint64_t[]){50, 55});
+    const struct settle_ledger list[] = {as_input(1, 7, &low), as_input(1, 9, &high)};
     struct settlement *settlement = settle_list(list, 2);
     assert_int_equal(settlement->winner_count, 3);
     assert_int_equal(settlement->winners[0].range, 7);
@@ -411,12 +413,12 @@ static void of_equal_stamps_the_lower_range_stands_first(void **state)
 static void a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised(void **state)
 {
     (void)state;
-    struct told first, lowered, raised;
-    tell(&first, 3, 3, (const uint64_t[]){1, 2, 3});
-    tell(&lowered, 2, 2, (const uint64_t[]){11, 12});
-    tell(&raised, 4, 4, (const uint64_t[]){21, 22, 23, 24});
-    const struct settle_ledger list[] = {heard(1, 0, &first), heard(2, 0, &lowered),
-                                         heard(3, 0, &raised)};
+    struct claim_set first, lowered, raised;
+    make_claim_set(&first, 3, 3, (const uint64_t[]){1, 2, 3});
+    make_claim_set(&lowered, 2, 2, (const uint64_t[]){11, 12});
+    make_claim_set(&raised, 4, 4, (const uint64_t[]){21, 22, 23, 24});
+    const struct settle_ledger list[] = {as_input(1, 0, &first), as_input(2, 0, &lowered),
+                                         as_input(3, 0, &raised)};
     struct settlement *settlement = settle_list(list, 3);
     assert_int_equal(settlement->winner_count, 4);
     assert_int_equal(settlement->winners[3].claim.hlc, 21);
@@ -432,9 +434,9 @@ static void a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised
 static void what_was_given_before_counts(void **state)
 {
     (void)state;
-    struct told told;
-    tell(&told, 3, 3, (const uint64_t[]){1, 2, 3});
-    const struct settle_ledger list[] = {heard(1, 0, &told)};
+    struct claim_set claim_set;
+    make_claim_set(&claim_set, 3, 3, (const uint64_t[]){1, 2, 3});
+    const struct settle_ledger list[] = {as_input(1, 0, &claim_set)};
     const struct engine_awarded awarded[] = {{2, 2, 50, 0}, {2, 3, 2, 0}, {2, 4, 60, 0}};
     struct settle_input input = {.from = 1,
                                  .through = 1,
@@ -454,8 +456,8 @@ static void what_was_given_before_counts(void **state)
     settlement_free(settlement);
 }
 
-/* The part says it to the ranges, which answer `sold_out` until they hear of it. */
-static void assert_part_tells(const struct settlement *settlement)
+/* The part carries the return to the ranges, which answer `sold_out` until they apply it. */
+static void assert_part_has_return(const struct settlement *settlement)
 {
     const struct settle_share share = {.settlement = settlement, .range = 0};
     uint8_t *bytes = malloc(SETTLE_PART_BYTES_MAX), *again = malloc(SETTLE_PART_BYTES_MAX);
@@ -481,29 +483,29 @@ static void assert_part_tells(const struct settlement *settlement)
 static void a_voided_award_lets_one_more_win_from_the_next_epoch_on(void **state)
 {
     (void)state;
-    struct told first, voided, later;
-    tell(&first, 1, 2, (const uint64_t[]){1, 2});
-    tell(&voided, 1, 1, (const uint64_t[]){11});
-    tell(&later, 1, 2, (const uint64_t[]){21, 22});
+    struct claim_set first, voided, later;
+    make_claim_set(&first, 1, 2, (const uint64_t[]){1, 2});
+    make_claim_set(&voided, 1, 1, (const uint64_t[]){11});
+    make_claim_set(&later, 1, 2, (const uint64_t[]){21, 22});
     const struct ledger_return back = {.number = 3, .count = 1};
     voided.hunt.returns = &back;
     voided.hunt.return_count = 1;
-    const struct settle_ledger list[] = {heard(1, 0, &first), heard(2, 0, &voided),
-                                         heard(3, 0, &later)};
+    const struct settle_ledger list[] = {as_input(1, 0, &first), as_input(2, 0, &voided),
+                                         as_input(3, 0, &later)};
     struct settlement *settlement = settle_list(list, 3);
     assert_int_equal(settlement->winner_count, 2);
     assert_int_equal(settlement->winners[0].claim.hlc, 1);
     assert_int_equal(settlement->winners[1].claim.hlc, 21);
     assert_int_equal(settlement->winners[1].place, 2);
     assert_int_equal(settlement->awarded[0].awarded, 2);
-    assert_part_tells(settlement);
+    assert_part_has_return(settlement);
     settlement_free(settlement);
 
-    /* Where nobody wins all are told all the same, and remember it. */
+    /* The return is recorded even if nobody wins. */
     settlement = settle_list(list, 2);
     assert_int_equal(settlement->winner_count, 1);
     assert_int_equal(settlement->awarded[0].awarded, 1);
-    assert_part_tells(settlement);
+    assert_part_has_return(settlement);
     const struct settle_input input = {.from = 3,
                                        .through = 3,
                                        .ranges = 1,
@@ -522,11 +524,11 @@ static void a_voided_award_lets_one_more_win_from_the_next_epoch_on(void **state
 static void ranges_that_disagree_on_a_supply_or_a_version_are_not_settled(void **state)
 {
     (void)state;
-    struct told one, other;
-    tell(&one, 3, 1, (const uint64_t[]){1});
-    tell(&other, 4, 1, (const uint64_t[]){2});
-    const struct settle_ledger list[] = {heard(1, 0, &one), heard(1, 1, &other)};
-    const struct settle_ledger later[] = {heard(1, 0, &one), heard(2, 1, &other)};
+    struct claim_set one, other;
+    make_claim_set(&one, 3, 1, (const uint64_t[]){1});
+    make_claim_set(&other, 4, 1, (const uint64_t[]){2});
+    const struct settle_ledger list[] = {as_input(1, 0, &one), as_input(1, 1, &other)};
+    const struct settle_ledger later[] = {as_input(1, 0, &one), as_input(2, 1, &other)};
     struct settle_input input = {
         .from = 1, .through = 2, .ranges = 2, .ledgers = list, .ledger_count = 2};
     struct settlement *settlement = NULL;
@@ -557,13 +559,13 @@ static uint64_t inputs_digest_of(const struct settle_input *input)
     return digest;
 }
 
-static void the_digest_of_the_inputs_knows_all_of_them(void **state)
+static void the_inputs_digest_covers_all_inputs(void **state)
 {
     (void)state;
-    struct told told;
-    tell(&told, 3, 1, (const uint64_t[]){1});
+    struct claim_set claim_set;
+    make_claim_set(&claim_set, 3, 1, (const uint64_t[]){1});
     const struct ledger nothing = {.settled_any = false};
-    struct settle_ledger list[] = {heard(1, 0, &told),
+    struct settle_ledger list[] = {as_input(1, 0, &claim_set),
                                    {.epoch = 1, .range = 1, .digest = 4, .ledger = &nothing}};
     struct settle_input input = {
         .from = 1, .through = 1, .ranges = 2, .ledgers = list, .ledger_count = 1};
@@ -584,16 +586,16 @@ static void the_digest_of_the_inputs_knows_all_of_them(void **state)
     assert_true(inputs_digest_of(&input) != digest);
 }
 
-static void the_chain_knows_every_award(void **state)
+static void the_digest_covers_every_award(void **state)
 {
     (void)state;
-    struct told told;
-    tell(&told, 3, 2, (const uint64_t[]){5, 6});
-    const struct settle_ledger list[] = {heard(1, 0, &told)};
+    struct claim_set claim_set;
+    make_claim_set(&claim_set, 3, 2, (const uint64_t[]){5, 6});
+    const struct settle_ledger list[] = {as_input(1, 0, &claim_set)};
     struct settlement *settlement = settle_list(list, 1);
     const uint64_t digest = settlement->settled_digest;
     settlement_free(settlement);
-    told.claims[1].uncertainty_us++;
+    claim_set.claims[1].uncertainty_us++;
     settlement = settle_list(list, 1);
     assert_true(settlement->settled_digest != digest);
     settlement_free(settlement);
@@ -604,17 +606,17 @@ static void the_chain_knows_every_award(void **state)
     settlement_free(settlement);
 }
 
-/* Hundreds claim in all of 1024 ranges at once; exactly the earliest get what there is. */
+/* Claims arrive in all 1024 ranges at once, and exactly the earliest win. */
 static void hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win(void **state)
 {
     (void)state;
-    struct told *told = calloc(RANGES_MAX, sizeof *told);
+    struct claim_set *claim_set = calloc(RANGES_MAX, sizeof *claim_set);
     struct settle_ledger *list = calloc(RANGES_MAX, sizeof *list);
-    assert_non_null(told);
+    assert_non_null(claim_set);
     assert_non_null(list);
     struct rng rng;
     rng_init(&rng, 77);
-    /* Of the stamps 1 to 2048 every range has two, shuffled. */
+    /* Each range has two of the stamps 1 to 2048, shuffled. */
     uint64_t stamps[2 * RANGES_MAX];
     for (uint64_t i = 0; i < 2 * RANGES_MAX; i++) {
         const uint64_t swap = rng_below(&rng, i + 1);
@@ -631,8 +633,8 @@ static void hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win(void **s
         }
         owner[pair[0]] = range;
         owner[pair[1]] = range;
-        tell(&told[range], 700, 2, pair);
-        list[range] = heard(1, range, &told[range]);
+        make_claim_set(&claim_set[range], 700, 2, pair);
+        list[range] = as_input(1, range, &claim_set[range]);
     }
     struct settlement *settlement = settle_list(list, RANGES_MAX);
     assert_int_equal(settlement->winner_count, 700);
@@ -644,15 +646,16 @@ static void hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win(void **s
     assert_int_equal(settlement->awarded[0].awarded, 700);
     settlement_free(settlement);
     free(list);
-    free(told);
+    free(claim_set);
 }
 
-static void sixty_hours_of_silence_cost_what_was_said(void **state)
+static void sixty_idle_hours_cost_only_their_ledgers(void **state)
 {
     (void)state;
-    struct told told;
-    tell(&told, 3, 1, (const uint64_t[]){5});
-    const struct settle_ledger list[] = {heard(10, 1, &told), heard(21600, 0, &told)};
+    struct claim_set claim_set;
+    make_claim_set(&claim_set, 3, 1, (const uint64_t[]){5});
+    const struct settle_ledger list[] = {as_input(10, 1, &claim_set),
+                                         as_input(21600, 0, &claim_set)};
     const struct settle_input input = {
         .from = 1, .through = UINT64_MAX - 1, .ranges = 1024, .ledgers = list, .ledger_count = 2};
     struct settlement *settlement = NULL;
@@ -665,7 +668,7 @@ static void sixty_hours_of_silence_cost_what_was_said(void **state)
 
 /* --- Parts ------------------------------------------------------------------------------------ */
 
-/* A settlement as big as wanted, of two ranges. */
+/* A two-range settlement of any size. */
 struct big {
     struct settlement settlement;
     struct engine_awarded *awarded;
@@ -729,7 +732,7 @@ static void big_free(struct big *big)
     free(big->ranges);
 }
 
-/* What the parts of a share have said so far. */
+/* The items read so far from a share's parts. */
 struct joined {
     uint32_t awarded, winners, reactions;
 };
@@ -763,7 +766,7 @@ static void join(struct joined *joined, const struct settle_part *part,
     }
 }
 
-/* Nothing of this range is left over. */
+/* Checks that none of this range's items is missing. */
 static void assert_all_joined(const struct joined *joined, const struct settlement *settlement,
                               uint32_t range)
 {
@@ -774,7 +777,7 @@ static void assert_all_joined(const struct joined *joined, const struct settleme
         assert_true(settlement->reaction_ranges[i] != range);
 }
 
-/* Encodes and reads all parts; returns how many, and the size of the last. */
+/* Encodes and decodes all parts. Returns their count, and the size of the last. */
 static uint32_t through_parts(const struct settlement *settlement, uint32_t range,
                               size_t *ret_last_size)
 {
@@ -835,7 +838,7 @@ static void a_part_is_filled_to_its_last_byte_and_not_beyond(void **state)
     }
 }
 
-static void parts_together_say_all_of_a_share_once(void **state)
+static void parts_cover_a_share_exactly_once(void **state)
 {
     (void)state;
     static const uint32_t counts[] = {0, 1, 2, 8189, 8190, 16378, 16380, 16381, 40000};
@@ -848,7 +851,7 @@ static void parts_together_say_all_of_a_share_once(void **state)
             const uint64_t items = (uint64_t)awards[j] * 8 + (uint64_t)own * 32 + sums * 24U;
             const uint32_t parts = through_parts(&big.settlement, 0, &size);
             assert_true((uint64_t)parts * (SETTLE_PART_BYTES_MAX - 72) >= items);
-            /* At the end of a part less than an item's room is lost. */
+            /* Each part wastes less than one item's size. */
             assert_true((uint64_t)(parts - 1) * (SETTLE_PART_BYTES_MAX - 72 - 31) <= items);
             through_parts(&big.settlement, 1, &size);
             big_free(&big);
@@ -861,8 +864,8 @@ static void a_computed_settlement_goes_through_parts(void **state)
     (void)state;
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct story *story = story_new(seed);
-        const struct standing standing = {.digest = 0};
-        struct settlement *settlement = settle(story, &standing, 0, STORY_EPOCHS - 1);
+        const struct totals totals = {.digest = 0};
+        struct settlement *settlement = settle(story, &totals, 0, STORY_EPOCHS - 1);
         size_t size = 0;
         for (uint32_t range = 0; range < STORY_RANGES; range++)
             assert_int_equal(through_parts(settlement, range, &size), 1);
@@ -871,7 +874,7 @@ static void a_computed_settlement_goes_through_parts(void **state)
     }
 }
 
-/* --- Bytes from anywhere ---------------------------------------------------------------------- */
+/* --- Untrusted bytes -------------------------------------------------------------------------- */
 
 static size_t small_part(uint8_t bytes[1024])
 {
@@ -940,7 +943,7 @@ static uint32_t put_again(const struct settle_part *part, struct writer *writer)
     return parts;
 }
 
-/* Any other byte anywhere: refused, or another part, of which these are the only bytes. */
+/* Any changed byte is either rejected or gives the canonical encoding of another part. */
 static void what_is_read_of_a_part_is_written_in_the_same_bytes(void **state)
 {
     (void)state;
@@ -955,7 +958,7 @@ static void what_is_read_of_a_part_is_written_in_the_same_bytes(void **state)
                 accepted++;
                 struct writer writer;
                 writer_init(&writer, again, sizeof again);
-                /* One part alone does not tell how many there are. */
+                /* Re-encoding a single part cannot reproduce its number and the part count. */
                 assert_int_equal(put_again(part, &writer), 1);
                 memcpy(again + 24, bytes + 24, 8);
                 assert_int_equal(writer.used, size);
@@ -972,7 +975,7 @@ static void what_is_read_of_a_part_is_written_in_the_same_bytes(void **state)
     assert_true(accepted > 0);
 }
 
-static enum status decode_bent(size_t at, uint8_t value)
+static enum status decode_mutated(size_t at, uint8_t value)
 {
     uint8_t bytes[1024] = {0};
     const size_t size = small_part(bytes);
@@ -981,31 +984,30 @@ static enum status decode_bent(size_t at, uint8_t value)
     return decode_exact(bytes, size);
 }
 
-/* The places are those of the layout: three awards at 72, two winners at 96, two reactions at 160.
- */
+/* The offsets follow the layout: three awards at 72, two winners at 96, two reactions at 160. */
 static void a_part_against_the_rules_is_refused(void **state)
 {
     (void)state;
-    assert_int_equal(decode_bent(0, 2), STATUS_INVALID);     /* version */
-    assert_int_equal(decode_bent(7, 1), STATUS_INVALID);     /* zeros */
-    assert_int_equal(decode_bent(16, 59), STATUS_INVALID);   /* through before from */
-    assert_int_equal(decode_bent(24, 0), STATUS_INVALID);    /* part 0 */
-    assert_int_equal(decode_bent(24, 2), STATUS_INVALID);    /* part 2 of 1 */
-    assert_int_equal(decode_bent(28, 2), STATUS_OK);         /* part 1 of 2 */
-    assert_int_equal(decode_bent(59, 0xff), STATUS_INVALID); /* far too many awards */
-    assert_int_equal(decode_bent(68, 1), STATUS_INVALID);    /* zeros */
-    assert_int_equal(decode_bent(72, HUNTS_MAX), STATUS_INVALID);
-    assert_int_equal(decode_bent(75, 0x10), STATUS_INVALID); /* treasure 4096 */
-    assert_int_equal(decode_bent(76, 0), STATUS_INVALID);    /* awarded nothing */
-    assert_int_equal(decode_bent(82, 0), STATUS_INVALID);    /* the same treasure again */
-    assert_int_equal(decode_bent(100, 0), STATUS_INVALID);   /* place 0 */
-    assert_int_equal(decode_bent(132, 1), STATUS_INVALID);   /* an earlier place */
-    assert_int_equal(decode_bent(120, 0), STATUS_INVALID);   /* seq 0 */
-    assert_int_equal(decode_bent(178, 0), STATUS_INVALID);   /* no emoji */
-    assert_int_equal(decode_bent(178, 33), STATUS_INVALID);  /* too long a one */
-    assert_int_equal(decode_bent(179, 0), STATUS_INVALID);   /* with a zero */
-    assert_int_equal(decode_bent(180, 0), STATUS_INVALID);   /* no reaction at all */
-    assert_int_equal(decode_bent(201, 0), STATUS_INVALID);   /* an earlier receiver */
+    assert_int_equal(decode_mutated(0, 2), STATUS_INVALID);     /* version */
+    assert_int_equal(decode_mutated(7, 1), STATUS_INVALID);     /* zeros */
+    assert_int_equal(decode_mutated(16, 59), STATUS_INVALID);   /* through before from */
+    assert_int_equal(decode_mutated(24, 0), STATUS_INVALID);    /* part 0 */
+    assert_int_equal(decode_mutated(24, 2), STATUS_INVALID);    /* part 2 of 1 */
+    assert_int_equal(decode_mutated(28, 2), STATUS_OK);         /* part 1 of 2 */
+    assert_int_equal(decode_mutated(59, 0xff), STATUS_INVALID); /* far too many awards */
+    assert_int_equal(decode_mutated(68, 1), STATUS_INVALID);    /* zeros */
+    assert_int_equal(decode_mutated(72, HUNTS_MAX), STATUS_INVALID);
+    assert_int_equal(decode_mutated(75, 0x10), STATUS_INVALID); /* treasure 4096 */
+    assert_int_equal(decode_mutated(76, 0), STATUS_INVALID);    /* awarded nothing */
+    assert_int_equal(decode_mutated(82, 0), STATUS_INVALID);    /* the same treasure again */
+    assert_int_equal(decode_mutated(100, 0), STATUS_INVALID);   /* place 0 */
+    assert_int_equal(decode_mutated(132, 1), STATUS_INVALID);   /* an earlier place */
+    assert_int_equal(decode_mutated(120, 0), STATUS_INVALID);   /* seq 0 */
+    assert_int_equal(decode_mutated(178, 0), STATUS_INVALID);   /* no emoji */
+    assert_int_equal(decode_mutated(178, 33), STATUS_INVALID);  /* emoji too long */
+    assert_int_equal(decode_mutated(179, 0), STATUS_INVALID);   /* NUL in the emoji */
+    assert_int_equal(decode_mutated(180, 0), STATUS_INVALID);   /* count 0 */
+    assert_int_equal(decode_mutated(201, 0), STATUS_INVALID);   /* an earlier recipient */
     uint8_t *large = calloc(1, SETTLE_PART_BYTES_MAX + 1);
     assert_non_null(large);
     assert_int_equal(decode_exact(large, SETTLE_PART_BYTES_MAX + 1), STATUS_INVALID);
@@ -1037,13 +1039,13 @@ int main(void)
         cmocka_unit_test(what_was_given_before_counts),
         cmocka_unit_test(a_voided_award_lets_one_more_win_from_the_next_epoch_on),
         cmocka_unit_test(ranges_that_disagree_on_a_supply_or_a_version_are_not_settled),
-        cmocka_unit_test(the_digest_of_the_inputs_knows_all_of_them),
-        cmocka_unit_test(the_chain_knows_every_award),
+        cmocka_unit_test(the_inputs_digest_covers_all_inputs),
+        cmocka_unit_test(the_digest_covers_every_award),
         cmocka_unit_test(hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win),
-        cmocka_unit_test(sixty_hours_of_silence_cost_what_was_said),
+        cmocka_unit_test(sixty_idle_hours_cost_only_their_ledgers),
         cmocka_unit_test(an_empty_settlement_is_one_part),
         cmocka_unit_test(a_part_is_filled_to_its_last_byte_and_not_beyond),
-        cmocka_unit_test(parts_together_say_all_of_a_share_once),
+        cmocka_unit_test(parts_cover_a_share_exactly_once),
         cmocka_unit_test(a_computed_settlement_goes_through_parts),
         cmocka_unit_test(a_shortened_or_lengthened_part_is_refused),
         cmocka_unit_test(what_is_read_of_a_part_is_written_in_the_same_bytes),

@@ -1,5 +1,4 @@
-/* tests/unit/test_settling_parts.c -- Which SETTLE records of a log make up a settlement, and what
- * they say together. */
+/* tests/unit/test_settling_parts.c -- Reassembly of a settlement from SETTLE records. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -24,7 +23,7 @@ static const struct settle_part RUN = {
     .all_settled_next = NEXT - 5,
 };
 
-/* A part and its lists, in the one block that settling_take takes over. */
+/* A part and its lists in one block, as settling_take() expects. */
 struct block {
     struct settle_part part;
     struct engine_awarded awarded[2];
@@ -32,7 +31,7 @@ struct block {
     struct settle_reaction reactions[2];
 };
 
-/* Each list has as many items as the header says, numbered from `first` up. */
+/* Each list has the header's count of items, numbered from `first`. */
 static struct settle_part *part_of(const struct settle_part *header, uint16_t first)
 {
     struct block *block = calloc(1, sizeof *block);
@@ -60,7 +59,7 @@ static struct settle_part *part_of(const struct settle_part *header, uint16_t fi
     return &block->part;
 }
 
-/* True: it counted. */
+/* Returns true unless the part was ignored. */
 static bool take(struct settling *settling, const struct settle_part *header, uint64_t term)
 {
     bool ignored = true;
@@ -183,7 +182,7 @@ static void a_part_of_another_run_is_ignored(void **state)
     settling_fini(&settling);
 }
 
-/* A first part that is itself void leaves an unfinished run as it is. */
+/* An ignored first part leaves the unfinished run intact. */
 static void a_first_part_drops_an_unfinished_run_if_it_counts(void **state)
 {
     (void)state;
@@ -288,7 +287,7 @@ static void the_lists_of_all_parts_are_joined_in_their_order(void **state)
     settling_fini(&settling);
 }
 
-static void a_settlement_may_say_nothing(void **state)
+static void a_settlement_may_be_empty(void **state)
 {
     (void)state;
     struct settling settling;
@@ -320,7 +319,7 @@ int main(void)
         cmocka_unit_test(a_first_part_drops_an_unfinished_run_if_it_counts),
         cmocka_unit_test(what_is_finished_is_forgotten),
         cmocka_unit_test(the_lists_of_all_parts_are_joined_in_their_order),
-        cmocka_unit_test(a_settlement_may_say_nothing),
+        cmocka_unit_test(a_settlement_may_be_empty),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

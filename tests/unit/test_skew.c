@@ -1,4 +1,4 @@
-/* tests/unit/test_skew.c -- Whose clock is off. */
+/* tests/unit/test_skew.c -- The clock skew detector. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -12,7 +12,7 @@
 
 static struct skew_sample samples[64];
 
-/* `count` members of `live` were measured, this much apart, within 5 ms. */
+/* Builds a view in which `count` of `live` members have this offset, with an error of 5 ms. */
 static struct skew_view view_of(uint32_t live, uint32_t count, int64_t offset_us)
 {
     for (uint32_t i = 0; i < count; i++)
@@ -26,7 +26,7 @@ static enum skew_verdict judge(struct skew_view view)
     return skew_step(&skew, SECOND, &view);
 }
 
-static void a_majority_to_one_side_means_ourselves(void **state)
+static void a_majority_off_in_one_direction_means_local_skew(void **state)
 {
     (void)state;
     assert_int_equal(judge(view_of(3, 2, -300 * MS)), SKEW_AHEAD);
@@ -34,7 +34,7 @@ static void a_majority_to_one_side_means_ourselves(void **state)
     assert_int_equal(judge(view_of(5, 3, 300 * MS)), SKEW_BEHIND);
 }
 
-static void half_or_less_is_believed_by_nobody(void **state)
+static void half_or_fewer_give_no_verdict(void **state)
 {
     (void)state;
     assert_int_equal(judge(view_of(1, 0, 0)), SKEW_NONE);
@@ -62,7 +62,7 @@ static void the_bound_is_exclusive_and_errors_are_granted(void **state)
     assert_int_equal(judge(view), SKEW_BEHIND);
 }
 
-static void the_largest_offsets_are_no_trouble(void **state)
+static void the_largest_offsets_do_not_overflow(void **state)
 {
     (void)state;
     assert_int_equal(judge(view_of(3, 2, INT64_MAX)), SKEW_BEHIND);
@@ -83,7 +83,7 @@ static void many_fresh_samples_stand_for_all(void **state)
     assert_int_equal(judge(view), SKEW_NONE);
 }
 
-static void it_is_back_after_ten_calm_seconds(void **state)
+static void skew_clears_after_ten_good_seconds(void **state)
 {
     (void)state;
     struct skew skew = {0};
@@ -117,8 +117,8 @@ static void one_bad_measurement_starts_the_wait_again(void **state)
     assert_int_equal(skew_step(&skew, 22 * SECOND, &view), SKEW_NONE);
 }
 
-/* A node that hears nobody does not know that its clock is right again. */
-static void without_measurements_nobody_comes_back(void **state)
+/* Without samples, a node cannot know that its clock has recovered. */
+static void skew_does_not_clear_without_measurements(void **state)
 {
     (void)state;
     struct skew skew = {0};
@@ -150,14 +150,14 @@ static void the_median_is_a_measurement(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_majority_to_one_side_means_ourselves),
-        cmocka_unit_test(half_or_less_is_believed_by_nobody),
+        cmocka_unit_test(a_majority_off_in_one_direction_means_local_skew),
+        cmocka_unit_test(half_or_fewer_give_no_verdict),
         cmocka_unit_test(the_bound_is_exclusive_and_errors_are_granted),
-        cmocka_unit_test(the_largest_offsets_are_no_trouble),
+        cmocka_unit_test(the_largest_offsets_do_not_overflow),
         cmocka_unit_test(many_fresh_samples_stand_for_all),
-        cmocka_unit_test(it_is_back_after_ten_calm_seconds),
+        cmocka_unit_test(skew_clears_after_ten_good_seconds),
         cmocka_unit_test(one_bad_measurement_starts_the_wait_again),
-        cmocka_unit_test(without_measurements_nobody_comes_back),
+        cmocka_unit_test(skew_does_not_clear_without_measurements),
         cmocka_unit_test(the_median_is_a_measurement),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

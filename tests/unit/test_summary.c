@@ -1,5 +1,4 @@
-/* tests/unit/test_summary.c -- What a range says of its boards comes back as it was said, and
- * nothing that no range would say is believed. */
+/* tests/unit/test_summary.c -- Summary encoding: round trips, and rejection of invalid bytes. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -23,7 +22,7 @@ static struct player_id player_of(uint32_t number)
     return player;
 }
 
-/* A board of so many players, of whom most have scored once or twice. */
+/* Builds a board on which most players have scored once or twice. */
 static struct board *some_board(struct rng *rng, uint32_t players, uint64_t points_max)
 {
     struct board *board = board_new(RANGE);
@@ -114,7 +113,7 @@ static void a_summary_comes_back_as_it_was_made(void **state)
             assert_memory_equal(read->bytes, made->bytes, made->size);
             assert_int_equal(read->digest, made->digest);
             assert_says_what_the_board_says(read, 9, board);
-            /* What is noted while it is made is what reading finds. */
+            /* The counts recorded during encoding equal those found by decoding. */
             assert_int_equal(read->hunts[0].players, made->hunts[0].players);
             assert_int_equal(read->hunts[0].entries, made->hunts[0].entries);
             assert_int_equal(read->hunts[0].buckets, made->hunts[0].buckets);
@@ -241,8 +240,8 @@ static void an_empty_ledger_says_what_was_settled(void **state)
     summary_release(summary);
 }
 
-/* Two replicas whose players came to the same scores by other steps say the same bytes. */
-static void the_same_standings_have_the_same_bytes(void **state)
+/* Replicas that reached the same scores by different steps produce the same bytes. */
+static void the_same_scores_have_the_same_bytes(void **state)
 {
     (void)state;
     struct board *steps = board_new(RANGE), *leap = board_new(RANGE);
@@ -285,7 +284,7 @@ static struct summary *small_summary(void)
     return summary;
 }
 
-/* Into memory of its exact size, so that the sanitizers see a read past the end. */
+/* Decodes from an exact-size block, so that the sanitizers catch overreads. */
 static enum status decode_exact(struct summary **ret_summary, const uint8_t *bytes, size_t size)
 {
     uint8_t *copy = malloc(size + (size == 0));
@@ -330,7 +329,7 @@ static void assert_is_consistent(const struct summary *summary)
     }
 }
 
-/* Any other byte anywhere: refused, or another summary that is sound in itself. */
+/* Any changed byte is either rejected or gives another consistent summary. */
 static void a_changed_byte_never_gets_past_the_rules(void **state)
 {
     (void)state;
@@ -360,8 +359,8 @@ static void a_changed_byte_never_gets_past_the_rules(void **state)
     summary_release(whole);
 }
 
-/* A summary written by hand: two players, one with 30 points and one with 5, and a third without.
- * Each test bends one of the numbers. */
+/* A hand-encoded summary of three players, with 30, 5 and 0 points. Each test corrupts one
+ * field. */
 struct forged {
     uint16_t version, hunts, hunt, second_hunt;
     uint32_t range, ledger_bytes;
@@ -370,10 +369,10 @@ struct forged {
     uint64_t players, entries, buckets;
     uint64_t scores[2], hlcs[2];
     uint32_t names[2];
-    const char *called[2]; /* SUMMARY_NAMED; each with its length before it */
+    const char *called[2]; /* SUMMARY_NAMED; length-prefixed */
     uint64_t gaps[3], counts[3];
     bool trailing;
-    const struct ledger *ledger; /* NULL: none, whatever ledger_bytes says */
+    const struct ledger *ledger; /* NULL: none, regardless of ledger_bytes */
 };
 
 static struct forged sound(void)
@@ -523,9 +522,9 @@ static void a_ledger_against_the_rules_is_refused(void **state)
     forged.ledger_bytes = UINT32_MAX;
     assert_refused(&forged);
     forged.ledger_bytes = LEDGER_HEADER_BYTES;
-    ledger.settled_through = 3; /* of the epochs 3 and 4, which are just being closed */
+    ledger.settled_through = 3; /* epochs 3 and 4 are only being closed */
     assert_refused(&forged);
-    ledger = (struct ledger){.settled_any = false}; /* has no bytes */
+    ledger = (struct ledger){.settled_any = false}; /* must be encoded as zero bytes */
     assert_refused(&forged);
 }
 
@@ -631,7 +630,7 @@ static void a_top_list_out_of_order_is_refused(void **state)
     forged.buckets = 2;
     forged.gaps[1] = 29;
     forged.counts[1] = 2;
-    assert_refused(&forged); /* of equal scores the later stamp stands first */
+    assert_refused(&forged); /* a tie has the later stamp first */
     forged.hlcs[1] = 101;
     assert_int_equal(decode_forged(&forged), STATUS_OK);
 }
@@ -686,7 +685,7 @@ int main(void)
         cmocka_unit_test(a_ledger_comes_back_beside_the_boards),
         cmocka_unit_test(a_ledger_that_says_nothing_takes_no_bytes),
         cmocka_unit_test(an_empty_ledger_says_what_was_settled),
-        cmocka_unit_test(the_same_standings_have_the_same_bytes),
+        cmocka_unit_test(the_same_scores_have_the_same_bytes),
         cmocka_unit_test(every_shortened_summary_is_refused),
         cmocka_unit_test(a_changed_byte_never_gets_past_the_rules),
         cmocka_unit_test(what_is_written_by_the_rules_is_read),

@@ -1,5 +1,5 @@
-/* tests/unit/test_system_state.c -- What the system group's log makes of the cluster: members,
- * settings, and every version of every hunt. */
+/* tests/unit/test_system_state.c -- The system group's state machine: members, settings and hunt
+ * versions. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -217,7 +217,7 @@ static void a_cluster_is_founded_once(void **state)
     system_state_free(system);
 }
 
-static void a_member_tells_where_it_is_now(void **state)
+static void a_member_updates_its_address(void **state)
 {
     (void)state;
     struct system_state *system = founded();
@@ -248,7 +248,7 @@ static void an_older_start_of_a_member_does_not_count(void **state)
     system_state_free(system);
 }
 
-static void a_member_with_more_behind_it_is_void(void **state)
+static void a_member_record_with_trailing_bytes_is_ignored(void **state)
 {
     (void)state;
     struct system_state *system = founded();
@@ -332,7 +332,7 @@ static void only_the_undecided_version_is_decided_and_once(void **state)
     system_state_free(system);
 }
 
-/* The version that judges in an epoch; NULL: none. */
+/* Returns the version active in an epoch, or NULL. */
 static const struct hunt_version *active_in(const struct hunt *hunt, uint64_t epoch)
 {
     for (uint32_t i = hunt->version_count; i-- > 0;) {
@@ -395,7 +395,7 @@ static void ids_of_a_cancelled_version_may_be_used_again(void **state)
     const struct system_change cancelled = define(system, hunt_of("harbour", "gate tower"));
     assert_int_equal(number_of(system, 0, "tower"), 1);
     assert_int_equal(decide(system, RECORD_CANCEL, 0, cancelled.version), STATUS_OK);
-    /* Even as a limited one: nobody has seen it. */
+    /* It may even become limited, since it was never active. */
     struct definition *again = hunt_of("harbour", "gate tower");
     again->treasures[1].supply = 2;
     assert_int_equal(define(system, again).status, STATUS_OK);
@@ -403,7 +403,7 @@ static void ids_of_a_cancelled_version_may_be_used_again(void **state)
     system_state_free(system);
 }
 
-static void the_cluster_holds_so_many_hunts(void **state)
+static void the_number_of_hunts_is_limited(void **state)
 {
     (void)state;
     struct system_state *system = founded();
@@ -439,7 +439,7 @@ static struct definition *numbered_hunt(unsigned first)
     return definition;
 }
 
-static void a_hunt_has_so_many_numbers(void **state)
+static void a_hunts_treasure_numbers_are_limited(void **state)
 {
     (void)state;
     struct system_state *system = founded();
@@ -469,7 +469,7 @@ static void the_newest_sixteen_versions_are_kept(void **state)
     system_state_free(system);
 }
 
-/* A range without quorum lets every PUT be cancelled; what is being played must stay known. */
+/* While a range lacks a quorum, every PUT is cancelled. The active version must survive that. */
 static void the_active_version_outlives_any_number_of_cancelled_ones(void **state)
 {
     (void)state;
@@ -563,7 +563,7 @@ static bool decode_found(const uint8_t *data, size_t size, uint8_t *ret_again, s
     return ok;
 }
 
-static void a_cut_or_longer_founding_is_none(void **state)
+static void a_truncated_or_extended_founding_is_rejected(void **state)
 {
     (void)state;
     static uint8_t body[FOUND_BYTES_MAX + 1], again[FOUND_BYTES_MAX];
@@ -578,7 +578,7 @@ static void a_cut_or_longer_founding_is_none(void **state)
     assert_false(decode_found(body, bytes + 1, again, &written));
 }
 
-static void a_changed_founding_is_canonical_or_none(void **state)
+static void a_changed_founding_is_canonical_or_rejected(void **state)
 {
     (void)state;
     static uint8_t body[FOUND_BYTES_MAX], again[FOUND_BYTES_MAX];
@@ -598,7 +598,7 @@ static void a_changed_founding_is_canonical_or_none(void **state)
     assert_true(decoded > 1000);
 }
 
-static void the_longest_member_fits_and_a_cut_one_is_none(void **state)
+static void the_longest_member_fits_and_a_truncated_one_is_rejected(void **state)
 {
     (void)state;
     struct member member = member_of(7, 1);
@@ -696,10 +696,10 @@ static void a_level_rises_once_and_says_who_does_not_count(void **state)
     assert_int_equal(system_state_level(system), 2);
     assert_true(system_state_left_out(system, 101));
     assert_false(system_state_left_out(system, 100));
-    /* Two leaders may both log it: the first one counts. */
+    /* Two leaders may both log it; the first wins. */
     assert_int_equal(apply_level(system, 2, &nobody), STATUS_INVALID);
     assert_true(system_state_left_out(system, 101));
-    /* What a leader logs that has not heard of it yet lowers nothing. */
+    /* A record from a leader that has not seen the new level does not lower it. */
     const struct member moved = member_of(100, 6);
     assert_int_equal(apply_member(system, &moved), STATUS_OK);
     assert_int_equal(system_state_level(system), 2);
@@ -722,8 +722,7 @@ static void a_malformed_list_of_those_left_out_is_void(void **state)
     }
 }
 
-/* The state written as a snapshot; returns how many bytes its chunks had, and makes the state of
- * them again. */
+/* Writes a snapshot and restores it. Returns the total size of its chunks. */
 static size_t write_and_read(struct system_state *system, struct system_state **ret_again)
 {
     static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
@@ -756,7 +755,7 @@ static size_t write_and_read(struct system_state *system, struct system_state **
     return all;
 }
 
-/* --- Where replicas are ----------------------------------------------------------------------- */
+/* --- Placement -------------------------------------------------------------------------------- */
 
 static enum status apply_move(struct system_state *state, enum record_kind kind, uint32_t group,
                               uint64_t what)
@@ -779,7 +778,7 @@ static void a_replica_leaves_and_is_gone(void **state)
     const struct member member = member_of(555, 1);
     const uint64_t next = placement->next_number;
     assert_int_equal(apply_member_as(system, RECORD_JOIN, &member), STATUS_OK);
-    if (placement->groups[0].count == 1) /* not the only one */
+    if (placement->groups[0].count == 1) /* the only replica cannot leave */
         assert_int_equal(apply_move(system, RECORD_LEAVE, 0, first), STATUS_INVALID);
     assert_int_equal(apply_move(system, RECORD_PLACE, 0, 555), STATUS_OK);
     assert_int_equal(apply_move(system, RECORD_PLACE, 0, 555), STATUS_INVALID);
@@ -803,7 +802,7 @@ static void a_replica_leaves_and_is_gone(void **state)
     system_state_free(again);
 }
 
-/* Its directory may be all that is left of a range. */
+/* Its directory may hold the last copy of a range. */
 static void a_removed_member_can_begin_a_new_cluster(void **state)
 {
     (void)state;
@@ -857,7 +856,7 @@ static void the_newest_backup_is_known_and_in_the_snapshot(void **state)
     struct record backup = {.kind = RECORD_BACKUP, .rules = 3, .epoch = 1000};
     assert_true(system_state_backed_up(system) == 0);
     assert_int_equal(apply(system, &backup).status, STATUS_OK);
-    backup.epoch = 900; /* it took longer */
+    backup.epoch = 900; /* an older backup finished later */
     assert_int_equal(apply(system, &backup).status, STATUS_OK);
     assert_true(system_state_backed_up(system) == 1000);
     (void)write_and_read(system, &again);
@@ -866,7 +865,7 @@ static void the_newest_backup_is_known_and_in_the_snapshot(void **state)
     system_state_free(system);
 }
 
-/* A file that was cut short is put, and then the whole one again. */
+/* A truncated hunt file is uploaded, and then the complete one. */
 static void a_removed_treasure_comes_back_as_what_it_was(void **state)
 {
     (void)state;
@@ -909,9 +908,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(before_the_founding_nothing_is_known),
         cmocka_unit_test(a_cluster_is_founded_once),
-        cmocka_unit_test(a_member_tells_where_it_is_now),
+        cmocka_unit_test(a_member_updates_its_address),
         cmocka_unit_test(an_older_start_of_a_member_does_not_count),
-        cmocka_unit_test(a_member_with_more_behind_it_is_void),
+        cmocka_unit_test(a_member_record_with_trailing_bytes_is_ignored),
         cmocka_unit_test(versions_are_numbered_from_one_in_each_hunt),
         cmocka_unit_test(while_a_version_is_undecided_another_is_a_conflict),
         cmocka_unit_test(only_the_undecided_version_is_decided_and_once),
@@ -919,15 +918,15 @@ int main(void)
         cmocka_unit_test(a_version_may_not_change_the_plane_or_what_is_limited),
         cmocka_unit_test(a_treasure_keeps_its_number_and_a_removed_one_does_not_come_back),
         cmocka_unit_test(ids_of_a_cancelled_version_may_be_used_again),
-        cmocka_unit_test(the_cluster_holds_so_many_hunts),
-        cmocka_unit_test(a_hunt_has_so_many_numbers),
+        cmocka_unit_test(the_number_of_hunts_is_limited),
+        cmocka_unit_test(a_hunts_treasure_numbers_are_limited),
         cmocka_unit_test(the_newest_sixteen_versions_are_kept),
         cmocka_unit_test(the_active_version_outlives_any_number_of_cancelled_ones),
         cmocka_unit_test(a_definition_that_does_not_decode_is_void),
         cmocka_unit_test(settings_have_limits),
-        cmocka_unit_test(a_cut_or_longer_founding_is_none),
-        cmocka_unit_test(a_changed_founding_is_canonical_or_none),
-        cmocka_unit_test(the_longest_member_fits_and_a_cut_one_is_none),
+        cmocka_unit_test(a_truncated_or_extended_founding_is_rejected),
+        cmocka_unit_test(a_changed_founding_is_canonical_or_rejected),
+        cmocka_unit_test(the_longest_member_fits_and_a_truncated_one_is_rejected),
         cmocka_unit_test(a_member_needs_an_id_and_a_name),
         cmocka_unit_test(two_replicas_of_one_log_have_the_same_digest),
         cmocka_unit_test(a_level_rises_once_and_says_who_does_not_count),

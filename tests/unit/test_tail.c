@@ -1,5 +1,4 @@
-/* tests/unit/test_tail.c -- The newest entries in memory, the terms of all, and waiting messages.
- */
+/* tests/unit/test_tail.c -- The log tail, the term index and the outbox. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -13,7 +12,7 @@
 #include "cluster/raft/tail.h"
 #include "cluster/raft/terms.h"
 
-/* Appends entries of 8 bytes that share one block; their bytes spell their index. */
+/* Appends 8-byte entries that share one block. Each payload is the entry's index. */
 static void append(struct tail *tail, uint32_t count, uint64_t term)
 {
     uint8_t *block = tail_block(count * 8);
@@ -54,7 +53,7 @@ static void entries_leave_at_both_ends(void **state)
     assert_holds(&tail, 5, 24);
     tail_evict(&tail, 100, 8 * 17, 1000);
     assert_holds(&tail, 8, 24);
-    tail_evict(&tail, 9, 0, 0); /* no further than may leave */
+    tail_evict(&tail, 9, 0, 0); /* stops at `through` */
     assert_holds(&tail, 10, 24);
     tail_evict(&tail, 100, 1000, 12);
     assert_holds(&tail, 13, 24);
@@ -96,7 +95,7 @@ static void bytes_are_counted_from_any_index(void **state)
     tail_fini(&tail);
 }
 
-/* Effects of the turn may still point at it. */
+/* The turn's effects may still point to the entry. */
 static void what_left_stays_readable_until_it_is_released(void **state)
 {
     (void)state;
@@ -109,7 +108,7 @@ static void what_left_stays_readable_until_it_is_released(void **state)
     uint64_t spelt;
     memcpy(&spelt, entry.data, 8);
     assert_int_equal(spelt, 2);
-    assert_int_equal(tail.released_count, 1); /* one block, whatever was in it */
+    assert_int_equal(tail.released_count, 1); /* one block for all its entries */
     tail_release(&tail);
     assert_int_equal(tail.released_count, 0);
     tail_fini(&tail);
@@ -183,7 +182,7 @@ static void hold(struct outbox *outbox, enum group_message_type type, uint64_t t
     outbox_add(outbox, &held);
 }
 
-static void the_oldest_append_of_a_peer_makes_room(void **state)
+static void overflow_drops_a_peers_oldest_append(void **state)
 {
     (void)state;
     struct outbox outbox;
@@ -201,7 +200,8 @@ static void the_oldest_append_of_a_peer_makes_room(void **state)
     outbox_clear(&outbox);
     for (uint64_t i = 0; i < OUTBOX_PEER_MAX + 5; i++)
         hold(&outbox, GROUP_VOTE_RESULT, 2, 100 + i);
-    assert_int_equal(outbox.list[0].message.term, 105); /* else simply the oldest */
+    assert_int_equal(outbox.list[0].message.term,
+                     105); /* without an AppendEntries, the oldest message */
     outbox_fini(&outbox);
 }
 
@@ -227,7 +227,7 @@ int main(void)
         cmocka_unit_test(what_left_stays_readable_until_it_is_released),
         cmocka_unit_test(it_behaves_like_a_list_of_indexes),
         cmocka_unit_test(terms_of_a_log_are_runs),
-        cmocka_unit_test(the_oldest_append_of_a_peer_makes_room),
+        cmocka_unit_test(overflow_drops_a_peers_oldest_append),
         cmocka_unit_test(all_peers_together_are_bounded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

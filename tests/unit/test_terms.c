@@ -1,4 +1,4 @@
-/* tests/unit/test_terms.c -- The terms of a log, also of one whose beginning is gone. */
+/* tests/unit/test_terms.c -- The term index, with and without compaction. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -25,7 +25,7 @@ static void assert_terms(const struct terms *terms, uint64_t first)
     assert_int_equal(terms_last(terms), 5);
 }
 
-static void every_beginning_may_go(void **state)
+static void any_prefix_can_be_compacted(void **state)
 {
     (void)state;
     for (uint64_t base = 0; base < 10; base++) {
@@ -40,7 +40,7 @@ static void every_beginning_may_go(void **state)
     }
 }
 
-static void a_log_that_is_all_gone_knows_its_last_term(void **state)
+static void a_fully_compacted_log_keeps_its_last_term(void **state)
 {
     (void)state;
     struct terms terms;
@@ -59,7 +59,7 @@ static void a_log_that_is_all_gone_knows_its_last_term(void **state)
     terms_fini(&terms);
 }
 
-static void a_log_begins_behind_its_base(void **state)
+static void a_log_starts_after_its_base(void **state)
 {
     (void)state;
     struct terms terms;
@@ -78,9 +78,9 @@ static void a_log_begins_behind_its_base(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_beginning_may_go),
-        cmocka_unit_test(a_log_that_is_all_gone_knows_its_last_term),
-        cmocka_unit_test(a_log_begins_behind_its_base),
+        cmocka_unit_test(any_prefix_can_be_compacted),
+        cmocka_unit_test(a_fully_compacted_log_keeps_its_last_term),
+        cmocka_unit_test(a_log_starts_after_its_base),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
