@@ -12,20 +12,20 @@
 #include "node/base/clock.h"
 #include "node/http/http_trust.h"
 
-/* More than any refusal has. */
+/* Larger than any error response. */
 #define ANSWER_BYTES 65536
-/* For the last answers, and for each of the first two. */
+/* Timeout for the final responses, and for each of the two hunt uploads. */
 #define LAST_ANSWERS_MS 2000
 #define SLOW_BYTE_MS    250
 
 struct attacker {
     int fd;                 /* -1: none */
-    struct ssl_st *session; /* of https:// */
+    struct ssl_st *session; /* TLS session, for https:// */
     bool slow;
-    const struct bad_request *request; /* NULL: none under way */
+    const struct bad_request *request; /* NULL: none in flight */
     size_t sent;
     size_t used;
-    uint64_t due_ms; /* slow: of the next byte */
+    uint64_t due_ms; /* slow connections: when the next byte is due */
     char answer[ANSWER_BYTES];
 };
 
@@ -33,7 +33,7 @@ struct attack {
     const struct attack_options *options;
     struct attack_report report;
     struct bad_requests requests;
-    size_t next; /* which request is sent next */
+    size_t next; /* index of the next request to send */
     uint32_t count;
     struct attacker *attackers;
     struct pollfd *polls;
@@ -72,7 +72,8 @@ static bool call(struct attacker *attacker, const struct http_url *url)
     return false;
 }
 
-/* Writes what the socket takes. False: the connection is broken, which an answer may precede. */
+/* Writes as much as the socket accepts. Returns false if the connection is broken; a response may
+ * still be readable. */
 static bool send_some(struct attacker *attacker, size_t most)
 {
     const struct bad_request *request = attacker->request;
@@ -96,7 +97,7 @@ static bool send_some(struct attacker *attacker, size_t most)
     return true;
 }
 
-/* False: there will be no more. */
+/* Returns false at end of stream or on error. */
 static bool receive(struct attacker *attacker)
 {
     const size_t capacity = sizeof attacker->answer - 1 - attacker->used;
@@ -113,7 +114,7 @@ static bool receive(struct attacker *attacker)
     return true;
 }
 
-/* The status of the answer, once it is whole; 0 before. */
+/* Returns the status of the response, or 0 while it is incomplete. */
 static int answer_status(const struct attacker *attacker)
 {
     static const char length[] = "\r\nContent-Length: ";
@@ -147,8 +148,8 @@ static void judge(struct attack *attack, const struct attacker *attacker, int st
     }
     report->unexpected++;
     if (report->first[0] == '\0')
-        (void)snprintf(report->first, sizeof report->first, "%s: %d, and not %d", request->name,
-                       status, request->status);
+        (void)snprintf(report->first, sizeof report->first, "%s: got status %d, expected %d",
+                       request->name, status, request->status);
 }
 
 static void take_answer(struct attack *attack, struct attacker *attacker)
@@ -182,7 +183,7 @@ static void serve(struct attack *attack, struct attacker *attacker, short events
 
 /* --- The attack ------------------------------------------------------------------------------- */
 
-/* A request of which only a byte now and then is sent. */
+/* Drives a slow connection: one byte every SLOW_BYTE_MS. */
 static void go_slowly(struct attack *attack, struct attacker *attacker)
 {
     static char text[] = "GET /v1/hunts HTTP/1.1\r\nHost: localhost\r\nX: "
@@ -197,7 +198,7 @@ static void go_slowly(struct attack *attack, struct attacker *attacker)
         (void)send_some(attacker, 1);
 }
 
-/* Starts as many requests as are due, on connections that have none. */
+/* Starts the requests that are due, on idle connections. */
 static void start_due(struct attack *attack, uint64_t due)
 {
     const struct attack_options *options = attack->options;
@@ -217,7 +218,7 @@ static void start_due(struct attack *attack, uint64_t due)
     }
 }
 
-/* In a handshake the server may have to speak first. */
+/* During a TLS handshake the client may have to wait for the server. */
 static bool may_send(const struct attacker *attacker)
 {
     return attacker->request != NULL && !attacker->slow &&
@@ -242,7 +243,7 @@ static void wait_for_some(struct attack *attack)
     }
 }
 
-/* The answers to what was sent last. */
+/* Waits for the outstanding responses. */
 static void finish(struct attack *attack)
 {
     const uint64_t from = now_ms();
@@ -255,7 +256,7 @@ static void finish(struct attack *attack)
     }
 }
 
-/* Puts a hunt that the requests are about. */
+/* Uploads a hunt that the requests refer to. */
 static bool put_hunt(struct attack *attack, const char *hunt, const char *yaml)
 {
     struct attacker *attacker = &attack->attackers[0];

@@ -1,9 +1,9 @@
-/* chaos/attack/attack.h -- A bad client: sends the requests of chaos/bad_requests over and over, at
- * a given rate and for a given time, and keeps some connections open that send a byte now and then.
- * It compares each answer's status with the one that the request must get.
+/* chaos/attack/attack.h -- Misbehaving client: repeats the requests of bad_requests.h at a given
+ * rate for a given time, and holds slow connections that send an occasional byte. It checks the
+ * status of every response.
  *
- * First it puts the two hunts that those requests are about, so it is for a node of one's own. One
- * thread; blocks until it is over. */
+ * It first uploads the two hunts that the requests refer to, so use it only on your own node.
+ * Single-threaded; blocks until the run ends. */
 #ifndef CAIRN_CHAOS_ATTACK_ATTACK_H
 #define CAIRN_CHAOS_ATTACK_ATTACK_H
 
@@ -17,22 +17,22 @@
 
 struct attack_options {
     const struct http_url *target;
-    uint32_t connections; /* one request at a time each */
-    uint32_t slow;        /* further ones, that send a byte now and then */
-    uint32_t rate;        /* requests a second in all; 0: as fast as answers come */
+    uint32_t connections; /* one request in flight each */
+    uint32_t slow;        /* extra connections that send an occasional byte */
+    uint32_t rate;        /* total requests per second; 0: unlimited */
     uint32_t seconds;
 };
 
 struct attack_report {
-    uint64_t requests;   /* sent as a whole, or answered before */
-    uint64_t refused;    /* answered as they must be */
-    uint64_t unexpected; /* answered otherwise */
-    uint64_t unanswered; /* the connection ended first */
-    uint64_t slow_ended; /* slow connections that the node gave up */
-    char first[128];     /* the first that was answered otherwise, and how; "": none */
+    uint64_t requests;   /* requests that got a response */
+    uint64_t refused;    /* rejected with the expected status */
+    uint64_t unexpected; /* any other status */
+    uint64_t unanswered; /* the connection closed before a response */
+    uint64_t slow_ended; /* slow connections that the node closed */
+    char first[128];     /* describes the first unexpected response, or "" */
 };
 
-/* STATUS_IO: the node cannot be reached, or does not take the hunts. */
+/* Returns STATUS_IO if the node is unreachable or rejects the hunts. */
 MUST_USE enum status attack_run(struct attack_report *ret_report,
                                 const struct attack_options *options);
 

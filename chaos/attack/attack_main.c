@@ -1,4 +1,4 @@
-/* cairn-attack: a bad client, to be run beside good ones. */
+/* cairn-attack: a misbehaving client, to run alongside well-behaved ones. */
 #include <argp.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,14 +11,13 @@
 const char *argp_program_version = "cairn-attack " CAIRN_VERSION;
 
 static const char about[] =
-    "Sends a node requests that it must refuse: malformed heads, bodies cut, grown and garbled, "
-    "LZ4 bombs, values out of range, faulty hunts; and holds connections that send a byte now and "
-    "then.\v"
-    "It compares each answer with the one that the request must get. What it costs good clients "
-    "shows cairn-load, run beside it. First it puts two hunts, " BAD_FLAT_HUNT " and " BAD_GEO_HUNT
-    ", so give it a node of your own.\n\n"
-    "Exit code: 0 all were refused as they must be, 1 some were not, or it could not run, 2 wrong "
-    "usage.";
+    "Send a node requests that it must reject: malformed headers, truncated, oversized or corrupt "
+    "bodies, LZ4 bombs, out-of-range values and invalid hunts. Also hold slow connections that "
+    "send an occasional byte.\vThe status of every response is checked. Run cairn-load at the same "
+    "time to measure the effect on other clients. The run first uploads two hunts, " BAD_FLAT_HUNT
+    " and " BAD_GEO_HUNT
+    ", so use it only on your own node.\n\nExit status: 0 if every response had the expected "
+    "status, 1 if not or if the run failed, 2 on a usage error.";
 
 enum { KEY_CA = 256 };
 
@@ -30,13 +29,13 @@ struct attack_arguments {
 };
 
 static const struct argp_option choices[] = {
-    {"target", 't', "URL", 0, "The node, such as http://127.0.0.1:7801", 0},
-    {"seconds", 's', "S", 0, "How long (10)", 0},
-    {"rate", 'r', "N", 0, "Requests a second in all (500); 0: as fast as it goes", 0},
-    {"connections", 'c', "N", 0, "Connections, one request at a time each (16)", 0},
-    {"slow", 'w', "N", 0, "Further connections that send a byte now and then (64)", 0},
+    {"target", 't', "URL", 0, "Node URL, such as http://127.0.0.1:7801", 0},
+    {"seconds", 's', "S", 0, "Duration in seconds (default 10)", 0},
+    {"rate", 'r', "N", 0, "Total requests per second; 0 for no limit (default 500)", 0},
+    {"connections", 'c', "N", 0, "Connections, each with one request in flight (default 16)", 0},
+    {"slow", 'w', "N", 0, "Extra connections that send an occasional byte (default 64)", 0},
     {"ca", KEY_CA, "FILE", 0, HTTP_OPTION_CA_DOC, 0},
-    {"json", 'j', NULL, 0, "Print one JSON object", 0},
+    {"json", 'j', NULL, 0, "Print the report as JSON", 0},
     {0},
 };
 
@@ -45,9 +44,9 @@ static void take_target(struct attack_arguments *arguments, const char *text,
 {
     const enum status status = http_url_parse(&arguments->target, text);
     if (status == STATUS_NOT_FOUND)
-        argp_failure(state, 1, 0, "nobody knows the host of '%s'", text);
+        argp_failure(state, 1, 0, "cannot resolve the host of '%s'", text);
     else if (status != STATUS_OK)
-        argp_error(state, "'%s' is not like http://HOST:PORT or https://HOST:PORT", text);
+        argp_error(state, "invalid URL '%s': expected http://HOST:PORT or https://HOST:PORT", text);
     arguments->attack.target = &arguments->target;
 }
 
@@ -82,7 +81,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case ARGP_KEY_END:
         if (attack->target == NULL)
-            argp_error(state, "--target is missing");
+            argp_error(state, "--target is required");
         return 0;
     default:
         return ARGP_ERR_UNKNOWN;
@@ -98,8 +97,8 @@ static void print_report(const struct attack_report *report, bool json)
                (unsigned long long)report->unexpected, (unsigned long long)report->unanswered,
                (unsigned long long)report->slow_ended);
     else
-        printf("%llu requests: %llu refused as they must be, %llu otherwise; %llu without an "
-               "answer; %llu slow connections given up\n",
+        printf("%llu requests: %llu rejected as expected, %llu unexpected; %llu without a "
+               "response; %llu slow connections closed by the node\n",
                (unsigned long long)report->requests, (unsigned long long)report->refused,
                (unsigned long long)report->unexpected, (unsigned long long)report->unanswered,
                (unsigned long long)report->slow_ended);
@@ -120,7 +119,8 @@ int main(int argc, char **argv)
     if (code != 0)
         return code;
     if (attack_run(&report, &arguments.attack) != STATUS_OK) {
-        (void)fprintf(stderr, "cairn-attack: %s does not take the hunts\n", arguments.target.text);
+        (void)fprintf(stderr, "cairn-attack: cannot upload the test hunts to %s\n",
+                      arguments.target.text);
         return 1;
     }
     http_trust_free(trust);

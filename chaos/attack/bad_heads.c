@@ -1,5 +1,5 @@
-/* Heads and chunks that a server and a proxy before it could read in two ways, or that are too
- * long. All of them end the connection. */
+/* Request heads and chunked bodies that are too long, or that a server and a proxy in front of it
+ * could parse differently (request smuggling). Each one closes the connection. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -87,7 +87,7 @@ static const struct bad_heads_shape lines[] = {
      "GET /v1/hunts HTTP/1.1 \r\n" HOST "\r\n",
      {400, "unsupported_version", NULL}},
     {"no version", "GET /v1/hunts\r\n" HOST "\r\n", {400, "unsupported_version", NULL}},
-    {"a TLS greeting",
+    {"a TLS ClientHello",
      "\x16\x03\x01\x02\x01\x01\xfc\x03\x03\r\n\r\n",
      {400, "unknown_method", NULL}},
     {"a word", "hello\r\n\r\n", {400, "unknown_method", NULL}},
@@ -114,7 +114,7 @@ static const struct bad_heads_shape lines[] = {
 
 /* --- Too long --------------------------------------------------------------------------------- */
 
-/* A GET whose head has just so many bytes. */
+/* Returns a GET whose head is exactly `bytes` long. */
 static char *long_head(size_t bytes)
 {
     static const char before[] = GET "X: ";
@@ -151,7 +151,7 @@ static void add_cut(struct bad_requests *requests)
                                         POST "Transfer-Encoding: chunked\r\n\r\n2\r\n{}"};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         struct bad_request *request =
-            bad_add_text(requests, "half a request and an end", &answer, "%s", texts[i]);
+            bad_add_text(requests, "half a request, then EOF", &answer, "%s", texts[i]);
         request->closes = true;
         request->ends = true;
     }
@@ -186,8 +186,8 @@ static const struct bad_heads_shape chunks[] = {
     {"a chunk size beyond 32 bits", CHUNKED "000000002\r\n{}\r\n0\r\n\r\n", CHUNKS},
     {"a chunk size that ends with LF", CHUNKED "2\n{}\r\n0\r\n\r\n", CHUNKS},
     {"a chunk that ends with LF", CHUNKED "2\r\n{}\n0\r\n\r\n", CHUNKS},
-    {"a chunk longer than said", CHUNKED "2\r\n{}}\r\n0\r\n\r\n", CHUNKS},
-    {"a chunk shorter than said", CHUNKED "4\r\n{}\r\n0\r\n\r\n", CHUNKS},
+    {"a chunk longer than declared", CHUNKED "2\r\n{}}\r\n0\r\n\r\n", CHUNKS},
+    {"a chunk shorter than declared", CHUNKED "4\r\n{}\r\n0\r\n\r\n", CHUNKS},
     {"a control character in an extension", CHUNKED "2;a\x01\r\n{}\r\n0\r\n\r\n", CHUNKS},
     {"LF in an extension", CHUNKED "2;a\nb\r\n{}\r\n0\r\n\r\n", CHUNKS},
     {"a folded trailer", CHUNKED "2\r\n{}\r\n0\r\n a: b\r\n\r\n", CHUNKS},

@@ -1,5 +1,5 @@
-/* Hunt files, each with one fault, put under a name that no hunt has; and changes that a hunt which
- * is there may not make. */
+/* Invalid hunt files, each with one error, uploaded under an unused name; and forbidden changes to
+ * an existing hunt. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,7 +20,7 @@
 #define T(field)         "treasures[0]." field
 #define WINDOW(from, to) "window: {from: " from ", to: " to "}"
 
-/* A line for the hunt and one for its treasure; what they break. */
+/* An extra line for the hunt or for its treasure, and the field that the error must name. */
 static const struct {
     const char *top, *treasure, *field;
 } lines[] = {
@@ -177,7 +177,7 @@ static void add_lines(struct bad_requests *requests)
     }
 }
 
-/* So many treasures; and one that requires so many others. */
+/* Adds a hunt with too many treasures, and one with too many prerequisites for a treasure. */
 static void add_many(struct bad_requests *requests)
 {
     char *text = malloc((size_t)TREASURES_MAX * 80 + 4096);
@@ -211,14 +211,14 @@ static void add_changes(struct bad_requests *requests)
     add_file(requests, HEAD(BAD_FLAT_HUNT, "yaml"), limited, T("supply"));
 }
 
-/* At the limit a file is read; a byte more is too much of a body. */
+/* A file at the size limit is parsed; one byte more is rejected as too large. */
 static void add_wide(struct bad_requests *requests)
 {
     static const struct bad_answer large = {413, "body_too_large", NULL};
     char *text = bad_run('\n', BAD_BODY_BYTES_MAX + 1);
     (void)bad_add_body(requests, "a hunt file of 1 MiB", &invalid,
                        &(struct bad_body){YAML, text, BAD_BODY_BYTES_MAX});
-    bad_add_body(requests, "a hunt file of a byte more", &large,
+    bad_add_body(requests, "a hunt file of 1 MiB + 1", &large,
                  &(struct bad_body){YAML, text, BAD_BODY_BYTES_MAX + 1})
         ->closes = true;
     memset(text, '[', BAD_BODY_BYTES_MAX);

@@ -1,4 +1,4 @@
-/* Actions in JSON. */
+/* Invalid actions in JSON. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -117,7 +117,7 @@ static void add_json(struct bad_requests *requests, const char *name,
     (void)bad_add_body(requests, name, answer, &(struct bad_body){HEAD, body, bytes});
 }
 
-/* Each beginning of a good request. */
+/* Adds every proper prefix of a valid request. */
 static void add_cuts(struct bad_requests *requests)
 {
     static const char whole[] = CLAIM(PLAYER ",\"seq\":1,\"x\":0,\"y\":0," TIME "},{" PLAYER
@@ -142,9 +142,9 @@ static void add_nested(struct bad_requests *requests, const char *before, const 
     free(text);
 }
 
-/* So many claims, of as many players as that takes. */
-static void add_crowd(struct bad_requests *requests, size_t claims, size_t each,
-                      const struct bad_answer *answer)
+/* Adds a request with `claims` claims, `each` per player. */
+static void add_many_claims(struct bad_requests *requests, size_t claims, size_t each,
+                            const struct bad_answer *answer)
 {
     char *text = malloc(claims * 128 + 128);
     CHECK(text != NULL);
@@ -155,11 +155,11 @@ static void add_crowd(struct bad_requests *requests, size_t claims, size_t each,
                                 "\"x\":0,\"y\":0," TIME "}",
                                 i > 0 ? "," : "", i / each, i + 1);
     used += (size_t)sprintf(text + used, "]}");
-    add_json(requests, "JSON, crowded", answer, text, used);
+    add_json(requests, "JSON, too many actions", answer, text, used);
     free(text);
 }
 
-/* Spaces between a good beginning and its end, up to `bytes`. */
+/* Adds a request padded with spaces to `bytes`. */
 static void add_wide(struct bad_requests *requests, size_t bytes, const struct bad_answer *answer,
                      bool closes)
 {
@@ -181,8 +181,9 @@ void bad_add_json(struct bad_requests *requests)
     add_nested(requests, "", "[", 500000);
     add_nested(requests, "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"claims\":", "[", 500000);
     add_nested(requests, "", "{\"hunt\":", 100000);
-    add_crowd(requests, 1001, 16, &(struct bad_answer){422, "too_many_actions", "claims"});
-    add_crowd(requests, 17, 17, &(struct bad_answer){422, "too_many_actions", "claims[16].player"});
+    add_many_claims(requests, 1001, 16, &(struct bad_answer){422, "too_many_actions", "claims"});
+    add_many_claims(requests, 17, 17,
+                    &(struct bad_answer){422, "too_many_actions", "claims[16].player"});
     add_wide(requests, BAD_BODY_BYTES_MAX, &(struct bad_answer){422, "no_actions", NULL}, false);
     add_wide(requests, BAD_BODY_BYTES_MAX + 1, &(struct bad_answer){413, "body_too_large", NULL},
              true);

@@ -1,4 +1,4 @@
-/* LZ4 frames: bombs, garbage, and good frames of bad bodies. */
+/* LZ4 frames: decompression bombs, garbage, and valid frames around invalid bodies. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,7 +16,7 @@
 
 static const char *const heads[] = {HEAD("json"), HEAD("x-protobuf")};
 
-/* Both types. */
+/* Adds the frame once for each content type. */
 static void add_frame(struct bad_requests *requests, const char *name,
                       const struct bad_answer *answer, const void *frame, size_t bytes)
 {
@@ -63,9 +63,9 @@ static void add_garbage(struct bad_requests *requests)
         {"x", 1},
         {"{\"hunt\":\"" BAD_FLAT_HUNT "\"}", 19},
         {"\x04\x22\x4d\x18", 4},
-        {"\x04\x22\x4d\x18\x40\x40\x00", 7},           /* the head's checksum is wrong */
-        {"\x04\x22\x4d\x18\x80\x40\xc0", 7},           /* a version that is not there */
-        {"\x50\x2a\x4d\x18\x02\x00\x00\x00xx", 10},    /* a frame to be skipped */
+        {"\x04\x22\x4d\x18\x40\x40\x00", 7},           /* bad header checksum */
+        {"\x04\x22\x4d\x18\x80\x40\xc0", 7},           /* unknown version */
+        {"\x50\x2a\x4d\x18\x02\x00\x00\x00xx", 10},    /* skippable frame */
         {"\x02\x21\x4c\x18\x01\x00\x00\x00\x00x", 10}, /* the legacy format */
         {"\x04\x22\x4d\x18\x40\x40\xc0\xff\xff\xff\xff\xff", 12},
         {"\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\x03", 10}, /* gzip */
@@ -86,7 +86,8 @@ static void add_damaged(struct bad_requests *requests)
     for (size_t at = 0; at < frame.count; at++) {
         memcpy(longer, frame.bytes, frame.count);
         longer[at] ^= 0x80;
-        /* Flipped there, the first block is said to be longer than any: all the same refused. */
+        /* A flip in the first block's length makes it exceed the maximum, which is also
+         * rejected. */
         add_frame(requests, "LZ4, a bit flipped", &answer, longer, frame.count);
     }
     memcpy(longer, frame.bytes, frame.count);
@@ -97,7 +98,7 @@ static void add_damaged(struct bad_requests *requests)
     free(frame.bytes);
 }
 
-/* A good frame around a bad body. */
+/* Adds valid frames around invalid bodies. */
 static void add_wrapped(struct bad_requests *requests)
 {
     static const struct {
@@ -127,7 +128,7 @@ static void add_wrapped(struct bad_requests *requests)
     }
 }
 
-/* What a frame holds is bounded like a body: at the limit it is looked at, a byte more is 413. */
+/* The body limit applies to the decompressed size: at the limit it is parsed, above it is 413. */
 static void add_wide(struct bad_requests *requests, size_t bytes, const struct bad_answer *answer)
 {
     static const char start[] = "{\"hunt\":\"" BAD_FLAT_HUNT "\"";

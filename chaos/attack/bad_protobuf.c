@@ -1,4 +1,4 @@
-/* Actions in protobuf, written byte by byte, as no library would. */
+/* Invalid actions in protobuf, encoded by hand because no library would produce them. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -50,7 +50,7 @@ static struct player_id player_of(const char *text)
     return player;
 }
 
-/* A request with one action; the test writes what makes it bad. */
+/* Adds a request with one action, already encoded by the caller. */
 static void add_action(struct bad_requests *requests, unsigned list, const struct writer *action,
                        const struct bad_answer *answer)
 {
@@ -63,7 +63,7 @@ static void add_action(struct bad_requests *requests, unsigned list, const struc
     add_bytes(requests, "protobuf, one action", answer, bytes, writer.used);
 }
 
-/* A claim with a player, and what `member` says: a field and its value. */
+/* Adds a claim with a valid player, followed by the raw fields in `member`. */
 static void add_claim(struct bad_requests *requests, const uint8_t *member, size_t bytes,
                       const struct bad_answer *answer)
 {
@@ -97,7 +97,7 @@ static const struct {
     {{0x10}, 1, {400, "malformed", "claims[0]"}},
     {{0x00, 1}, 2, {400, "malformed", "claims[0]"}},
     {{0x33, 0x34}, 2, {400, "malformed", "claims[0]"}},
-    /* x: zigzag of -2^31; and more than 32 bits of it. */
+    /* Coordinates: -2^31 in zigzag encoding, and a value wider than 32 bits. */
     {{0x10, 1, 0x18, 0xff, 0xff, 0xff, 0xff, 0x0f}, 8, {422, "out_of_range", "claims[0].x"}},
     {{0x10, 1, 0x20, 0xff, 0xff, 0xff, 0xff, 0x0f}, 8, {422, "out_of_range", "claims[0].y"}},
     {{0x10, 1, 0x18, 0x80, 0x80, 0x80, 0x80, 0x10}, 8, {422, "out_of_range", "claims[0].x"}},
@@ -149,7 +149,7 @@ static void add_reactions(struct bad_requests *requests)
     add_reaction(requests, "\xff", true, &wrong);
 }
 
-/* The request itself. */
+/* Errors in the top-level message. */
 static const struct {
     const char *bytes;
     size_t count;
@@ -203,8 +203,8 @@ static void add_cuts(struct bad_requests *requests)
     }
 }
 
-/* So many empty claims. */
-static void add_crowd(struct bad_requests *requests)
+/* Adds requests of empty claims, at the limit and one above it. */
+static void add_many_claims(struct bad_requests *requests)
 {
     static const struct bad_answer answer = {422, "too_many_actions", "claims"};
     static const struct bad_answer first = {400, "missing_field", "claims[0].player"};
@@ -217,10 +217,10 @@ static void add_crowd(struct bad_requests *requests)
     add_bytes(requests, "protobuf, a thousand", &first, bytes, writer.used);
     put_chunk(&writer, 2, "", 0);
     CHECK(writer_ok(&writer));
-    add_bytes(requests, "protobuf, crowded", &answer, bytes, writer.used);
+    add_bytes(requests, "protobuf, too many actions", &answer, bytes, writer.used);
 }
 
-/* Messages in messages, each the second field of the one around it. */
+/* Adds deeply nested messages, each in field 2 of its parent. */
 static void add_nested(struct bad_requests *requests)
 {
     static const struct bad_answer answer = {400, "wrong_type", "claims[0].seq"};
@@ -245,7 +245,7 @@ static void add_wide(struct bad_requests *requests, size_t bytes, const struct b
 {
     char *text = bad_run('a', bytes);
     struct writer writer;
-    /* A hunt with a long name: a key and a length of three bytes before it. */
+    /* A long hunt name, preceded by its key and a three-byte length. */
     writer_init(&writer, text, 4);
     put_key(&writer, 1, BYTES);
     put_varint(&writer, bytes - 4);
@@ -265,7 +265,7 @@ void bad_add_protobuf(struct bad_requests *requests)
     add_players(requests);
     add_reactions(requests);
     add_cuts(requests);
-    add_crowd(requests);
+    add_many_claims(requests);
     add_nested(requests);
     add_wide(requests, BAD_BODY_BYTES_MAX, &(struct bad_answer){422, "out_of_range", "hunt"},
              false);

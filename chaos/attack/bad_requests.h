@@ -1,13 +1,13 @@
-/* chaos/attack/bad_requests.h -- Requests that a node must refuse, each with the answer that the
- * contract gives it: malformed heads and ways to smuggle requests, bodies of every type cut, grown
- * and garbled, LZ4 bombs, values beyond each limit, queries and paths, hunt files with every kind
- * of fault. None of them may change anything, so they can be sent over and over, beside others.
+/* chaos/attack/bad_requests.h -- Catalogue of invalid requests, each with the response that the API
+ * specifies: malformed heads and request smuggling, truncated, oversized or corrupt bodies of every
+ * type, LZ4 bombs, values beyond each limit, bad queries and paths, and invalid hunt files. None
+ * may change any state, so they can be repeated alongside other traffic.
  *
- * They name the hunts BAD_FLAT_HUNT (flat, with a treasure "gate" that is not limited) and
- * BAD_GEO_HUNT (geo), and a node with the default limits; a node that lacks these hunts refuses
- * them too, but some for another reason.
+ * They assume the default limits and the hunts BAD_FLAT_HUNT (flat, with an unlimited treasure
+ * "gate") and BAD_GEO_HUNT (geo). A node without these hunts also rejects them, but some with a
+ * different error.
  *
- * Aborts when there is no memory. One thread. */
+ * Aborts when out of memory. Not thread-safe. */
 #ifndef CAIRN_CHAOS_ATTACK_BAD_REQUESTS_H
 #define CAIRN_CHAOS_ATTACK_BAD_REQUESTS_H
 
@@ -21,9 +21,9 @@ struct bad_request {
     char name[64];
     int status;
     const char *code;
-    const char *field; /* that the answer names; NULL: none. Of a hunt file's faults, one of them */
-    bool closes;       /* the node closes the connection after its answer */
-    bool ends;         /* the client is to close its half after the request */
+    const char *field; /* named by the error (for a hunt file, by one of its errors), or NULL */
+    bool closes;       /* the node closes the connection after responding */
+    bool ends;         /* the client must half-close after sending */
     char *bytes;
     size_t count;
 };

@@ -1,4 +1,4 @@
-/* Paths, queries, methods, types and codings that are none of ours. */
+/* Invalid paths, queries, methods, content types and content encodings. */
 #include <string.h>
 
 #include "chaos/attack/bad_parts.h"
@@ -92,7 +92,7 @@ static void add_puts(struct bad_requests *requests)
                  "Content-Type: application/x-protobuf\r\n");
     bad_add_text(requests, "a hunt with a coding", &coding, format, HUNT,
                  "Content-Type: application/json\r\nContent-Encoding: lz4\r\n");
-    bad_add_text(requests, "a hunt that is dry perhaps", &flag, format, HUNT "?dry_run=perhaps",
+    bad_add_text(requests, "a hunt with an invalid dry_run", &flag, format, HUNT "?dry_run=perhaps",
                  "Content-Type: application/json\r\n");
 }
 

@@ -13,13 +13,13 @@
 #include "node/base/clock.h"
 #include "node/base/loop.h"
 
-/* As in cairn-load: what is due within so long is sent together. */
+/* As in cairn-load, claims that are due within this interval are sent together. */
 #define GRAIN_US UINT64_C(200)
-/* How often we look how late we are ourselves. */
+/* Sampling interval for the generator's own scheduling lag. */
 #define TICK_US UINT64_C(10000)
-/* Claims that are due and wait for a connection; then the next ones become due later. */
+/* Maximum number of due claims queued for a connection. Further claims are delayed. */
 #define WAITING_MAX 4096
-/* Each primary of a Redis Cluster gets the keys of so many slots. */
+/* Hash tags, and so hash slots, used per Redis primary. */
 #define TAGS      16
 #define TAG_BYTES 8
 
@@ -28,10 +28,10 @@ struct baseline_waiting {
     uint64_t due_us;
 };
 
-/* Where the claims of some players go: to one primary of Redis, or to all of etcd. */
-struct door {
-    struct baseline_lane *idle_first, *idle_last; /* so that all take their turns */
-    struct baseline_waiting *waiting;             /* a ring; open loop only */
+/* A destination for claims: one Redis primary, or the whole etcd cluster. */
+struct upstream {
+    struct baseline_lane *idle_first, *idle_last; /* FIFO, so lanes are used round-robin */
+    struct baseline_waiting *waiting;             /* ring buffer; open loop only */
     uint32_t waiting_first, waiting_count;
     uint32_t tags_count;
     char tags[TAGS][TAG_BYTES];
@@ -46,14 +46,14 @@ struct baseline {
     struct load_players players;
     struct baseline_link_events events;
     struct baseline_link *links;
-    struct baseline_link **asked; /* links that were asked something and not flushed */
+    struct baseline_link **asked; /* links with unflushed requests */
     uint32_t asked_count;
-    struct door *doors;
-    uint32_t doors_count;
+    struct upstream *upstreams;
+    uint32_t upstreams_count;
     struct event *due_timer, *end_timer, *tick_timer;
     uint64_t start_us, end_us, last_answer_us, tick_us;
     uint64_t wall_offset_us;
-    uint64_t begun, planned; /* claims that have become due; in a closed loop no limit */
+    uint64_t begun, planned; /* claims due so far, and in total (open loop only) */
     uint32_t under_way, waiting;
 };
 
@@ -61,13 +61,13 @@ struct baseline {
 
 static void lane_idle(struct baseline *baseline, struct baseline_lane *lane)
 {
-    struct door *door = &baseline->doors[lane->link->door];
+    struct upstream *upstream = &baseline->upstreams[lane->link->upstream];
     lane->next = NULL;
-    if (door->idle_first == NULL)
-        door->idle_first = lane;
+    if (upstream->idle_first == NULL)
+        upstream->idle_first = lane;
     else
-        door->idle_last->next = lane;
-    door->idle_last = lane;
+        upstream->idle_last->next = lane;
+    upstream->idle_last = lane;
 }
 
 static void end(struct baseline *baseline, enum status status, const char *why)
@@ -84,48 +84,48 @@ static uint64_t due_of(const struct baseline *baseline, uint64_t nth)
     return baseline->start_us + nth * UINT64_C(1000000) / baseline->options->rate;
 }
 
-static bool take_claim(struct baseline *baseline, uint32_t door, uint64_t due_us,
+static bool take_claim(struct baseline *baseline, uint32_t upstream, uint64_t due_us,
                        struct load_claim *ret_claim)
 {
     const int64_t time_ms = (int64_t)((due_us + baseline->wall_offset_us) / 1000);
-    return load_players_claim(&baseline->players, door, ret_claim, 1, time_ms);
+    return load_players_claim(&baseline->players, upstream, ret_claim, 1, time_ms);
 }
 
-/* Open loop: each player has the same chance, whoever has his keys. */
+/* Open loop: picks players uniformly, whichever server holds their keys. */
 static void gather_due(struct baseline *baseline, uint64_t now)
 {
     struct load_players *players = &baseline->players;
     while (baseline->begun < baseline->planned && baseline->waiting < WAITING_MAX) {
         const uint64_t due_us = due_of(baseline, baseline->begun);
         const uint32_t at = players->list[rng_below(&players->rng, players->count)].range;
-        struct door *door = &baseline->doors[at];
+        struct upstream *upstream = &baseline->upstreams[at];
         struct baseline_waiting *waiting =
-            &door->waiting[(door->waiting_first + door->waiting_count) % WAITING_MAX];
+            &upstream->waiting[(upstream->waiting_first + upstream->waiting_count) % WAITING_MAX];
         if (due_us > now || !take_claim(baseline, at, due_us, &waiting->claim))
             return;
         waiting->due_us = due_us;
-        door->waiting_count++;
+        upstream->waiting_count++;
         baseline->waiting++;
         baseline->begun++;
     }
 }
 
-/* The next claim for a door; false: there is none now. */
+/* Assigns the upstream's next claim to `lane`. Returns false if none is ready. */
 static bool next_claim(struct baseline *baseline, uint32_t at, uint64_t now,
                        struct baseline_lane *lane)
 {
-    struct door *door = &baseline->doors[at];
+    struct upstream *upstream = &baseline->upstreams[at];
     if (baseline->options->rate == 0) {
         lane->due_us = now;
         return now < baseline->end_us && take_claim(baseline, at, now, &lane->claim);
     }
-    if (door->waiting_count == 0)
+    if (upstream->waiting_count == 0)
         return false;
-    const struct baseline_waiting *waiting = &door->waiting[door->waiting_first];
+    const struct baseline_waiting *waiting = &upstream->waiting[upstream->waiting_first];
     lane->claim = waiting->claim;
     lane->due_us = waiting->due_us;
-    door->waiting_first = (door->waiting_first + 1) % WAITING_MAX;
-    door->waiting_count--;
+    upstream->waiting_first = (upstream->waiting_first + 1) % WAITING_MAX;
+    upstream->waiting_count--;
     baseline->waiting--;
     return true;
 }
@@ -133,13 +133,13 @@ static bool next_claim(struct baseline *baseline, uint32_t at, uint64_t now,
 static bool send_claim(struct baseline *baseline, struct baseline_lane *lane)
 {
     const struct load_claim *claim = &lane->claim;
-    const struct door *door = &baseline->doors[lane->link->door];
+    const struct upstream *upstream = &baseline->upstreams[lane->link->upstream];
     const struct baseline_claim asked = {
         .player = baseline->players.list[claim->player].id,
         .seq = claim->seq,
         .place = claim->place,
         .treasure = claim->treasure,
-        .tag = door->tags[claim->player % TAGS],
+        .tag = upstream->tags[claim->player % TAGS],
     };
     if (!baseline_link_ask(lane, &asked))
         return false;
@@ -152,14 +152,14 @@ static bool send_claim(struct baseline *baseline, struct baseline_lane *lane)
     return true;
 }
 
-static void serve_door(struct baseline *baseline, uint32_t at, uint64_t now)
+static void serve_upstream(struct baseline *baseline, uint32_t at, uint64_t now)
 {
-    struct door *door = &baseline->doors[at];
+    struct upstream *upstream = &baseline->upstreams[at];
     struct baseline_lane *lane;
-    while ((lane = door->idle_first) != NULL && next_claim(baseline, at, now, lane)) {
-        door->idle_first = lane->next;
+    while ((lane = upstream->idle_first) != NULL && next_claim(baseline, at, now, lane)) {
+        upstream->idle_first = lane->next;
         if (!send_claim(baseline, lane)) {
-            end(baseline, STATUS_FULL, "a connection takes no more claims");
+            end(baseline, STATUS_FULL, "a connection's send buffer or flow-control window is full");
             return;
         }
     }
@@ -171,8 +171,8 @@ static void pump(struct baseline *baseline)
     const bool open = baseline->options->rate != 0;
     if (open)
         gather_due(baseline, now);
-    for (uint32_t i = 0; i < baseline->doors_count; i++)
-        serve_door(baseline, i, now);
+    for (uint32_t i = 0; i < baseline->upstreams_count; i++)
+        serve_upstream(baseline, i, now);
     while (baseline->asked_count > 0) {
         struct baseline_link *link = baseline->asked[--baseline->asked_count];
         link->waits = false;
@@ -183,7 +183,7 @@ static void pump(struct baseline *baseline)
         end(baseline, STATUS_OK, NULL);
         return;
     }
-    /* What is due already waits for a connection or a player, and both pump when they are free. */
+    /* Overdue claims are waiting for a connection or a player; releasing either calls pump(). */
     if (!open || all_begun || evtimer_pending(baseline->due_timer, NULL))
         return;
     const uint64_t due_us = due_of(baseline, baseline->begun);
@@ -200,7 +200,7 @@ static void on_answered(void *context, struct baseline_lane *lane, enum outcome 
     const struct load_claim *claim = &lane->claim;
     const uint64_t now = clock_monotonic_us();
     if ((outcome == OUTCOME_NOTHING) != (claim->treasure == LOAD_NO_TREASURE)) {
-        end(baseline, STATUS_INVALID, "an outcome came that is not of the claim sent");
+        end(baseline, STATUS_INVALID, "received an outcome that does not match the claim");
         return;
     }
     load_players_learn(&baseline->players, claim, outcome, claim->treasure);
@@ -268,29 +268,29 @@ static enum status read_hunt(struct baseline *baseline)
     return status;
 }
 
-/* The first names that lie in the primary's slots. */
-static void find_tags(struct door *door, uint32_t at, uint32_t doors)
+/* Finds the first TAGS hash tags that map to the primary's slots. */
+static void find_tags(struct upstream *upstream, uint32_t at, uint32_t upstreams)
 {
-    for (uint32_t i = 0; door->tags_count < TAGS; i++) {
-        char *tag = door->tags[door->tags_count];
+    for (uint32_t i = 0; upstream->tags_count < TAGS; i++) {
+        char *tag = upstream->tags[upstream->tags_count];
         (void)snprintf(tag, TAG_BYTES, "r%u", i % 100000);
-        if (baseline_redis_slot(tag) * doors / BASELINE_SLOTS == at)
-            door->tags_count++;
+        if (baseline_redis_slot(tag) * upstreams / BASELINE_SLOTS == at)
+            upstream->tags_count++;
     }
 }
 
-static enum status make_doors(struct baseline *baseline)
+static enum status make_upstreams(struct baseline *baseline)
 {
     const struct baseline_options *options = baseline->options;
-    baseline->doors_count = options->protocol == &baseline_redis ? options->targets_count : 1;
-    baseline->doors = calloc(baseline->doors_count, sizeof *baseline->doors);
-    if (baseline->doors == NULL)
+    baseline->upstreams_count = options->protocol == &baseline_redis ? options->targets_count : 1;
+    baseline->upstreams = calloc(baseline->upstreams_count, sizeof *baseline->upstreams);
+    if (baseline->upstreams == NULL)
         return STATUS_NO_MEMORY;
-    for (uint32_t i = 0; i < baseline->doors_count; i++) {
-        struct door *door = &baseline->doors[i];
-        find_tags(door, i, baseline->doors_count);
-        door->waiting = calloc(WAITING_MAX, sizeof *door->waiting);
-        if (door->waiting == NULL)
+    for (uint32_t i = 0; i < baseline->upstreams_count; i++) {
+        struct upstream *upstream = &baseline->upstreams[i];
+        find_tags(upstream, i, baseline->upstreams_count);
+        upstream->waiting = calloc(WAITING_MAX, sizeof *upstream->waiting);
+        if (upstream->waiting == NULL)
             return STATUS_NO_MEMORY;
     }
     return STATUS_OK;
@@ -309,9 +309,9 @@ static enum status open_links(struct baseline *baseline)
         const struct http_url *url = &options->targets[i % options->targets_count];
         link->protocol = options->protocol;
         link->events = &baseline->events;
-        link->speech.copies = options->copies;
+        link->driver.copies = options->copies;
         link->lanes_count = options->streams;
-        link->door = i % baseline->doors_count;
+        link->upstream = i % baseline->upstreams_count;
         const enum status status = baseline_link_open(link, baseline->base, url);
         if (status == STATUS_IO)
             load_problem(baseline->report, "%s: cannot connect", url->text);
@@ -349,9 +349,9 @@ static enum status prepare(struct baseline *baseline)
     status =
         load_players_init(&baseline->players, &baseline->hunt, options->players, options->seed);
     if (status == STATUS_OK)
-        status = make_doors(baseline);
+        status = make_upstreams(baseline);
     if (status == STATUS_OK)
-        status = load_players_begin(&baseline->players, baseline->doors_count);
+        status = load_players_begin(&baseline->players, baseline->upstreams_count);
     return status == STATUS_OK ? open_links(baseline) : status;
 }
 
@@ -392,9 +392,9 @@ static void finish(struct baseline *baseline)
         if (timers[i] != NULL)
             event_free(timers[i]);
     }
-    for (uint32_t i = 0; baseline->doors != NULL && i < baseline->doors_count; i++)
-        free(baseline->doors[i].waiting);
-    free(baseline->doors);
+    for (uint32_t i = 0; baseline->upstreams != NULL && i < baseline->upstreams_count; i++)
+        free(baseline->upstreams[i].waiting);
+    free(baseline->upstreams);
     free(baseline->links);
     free(baseline->asked);
     load_players_fini(&baseline->players);

@@ -1,8 +1,8 @@
-/* chaos/bench/baseline.h -- The players of cairn-load, who put the same claims to another system: a
- * Redis Cluster whose function judges them, or etcd, whose transactions do. What cairn-load says of
- * open and closed loops holds here too.
+/* chaos/bench/baseline.h -- Baseline load generator: cairn-load's players, sending the same claims
+ * to Redis Cluster (judged by a server-side function) or etcd (judged by transactions). Open and
+ * closed loops work as in load.h.
  *
- * It is for measuring a system that works. A lost connection or an error ends the run. */
+ * It measures a healthy system only: a lost connection or an error ends the run. */
 #ifndef CAIRN_CHAOS_BENCH_BASELINE_H
 #define CAIRN_CHAOS_BENCH_BASELINE_H
 
@@ -17,21 +17,21 @@
 
 struct baseline_options {
     const struct baseline_protocol *protocol;
-    /* Redis: the primaries in the order of their slots, of which each has an equal share. etcd:
-     * members. Claims are spread over all of them. */
+    /* Redis: the primaries in hash-slot order, each with an equal share of the slots. etcd: the
+     * members. Claims are spread over all targets. */
     const struct http_url *targets;
     uint32_t targets_count;
-    const char *hunt; /* a file with the answer to GET /v1/hunts/{hunt} */
+    const char *hunt; /* file with the response to GET /v1/hunts/{hunt} */
     uint32_t players;
-    uint64_t rate; /* claims a second in all; 0: closed loop */
+    uint64_t rate; /* total claims per second; 0: closed loop */
     uint32_t seconds;
     uint32_t connections;
-    uint32_t streams; /* claims under way at a time on each connection */
-    uint32_t copies;  /* Redis: replicas that have a claim before it counts as answered */
+    uint32_t streams; /* claims in flight per connection */
+    uint32_t copies;  /* Redis: replicas that must acknowledge a claim */
     uint64_t seed;
 };
 
-/* Runs to the end. Any other status than STATUS_OK: `trouble` says why there is no result. */
+/* Runs to completion. On failure, `ret_report->problem` gives the reason. */
 MUST_USE enum status baseline_run(const struct baseline_options *options,
                                   struct load_report *ret_report);
 

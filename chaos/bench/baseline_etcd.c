@@ -1,14 +1,14 @@
-/* A claim is one transaction over gRPC: HTTP/2 (RFC 9113), as much of it as one kind of call needs.
- * Headers are written in two fixed forms (RFC 7541): the first call gives them to the server's
- * table, all others name their places there. Those of answers are not read: a call without a
- * message has failed.
+/* etcd driver. Each claim is one gRPC transaction, over the minimal subset of HTTP/2 (RFC 9113)
+ * that this call needs. Request headers have two fixed HPACK forms (RFC 7541): the first call adds
+ * them to the server's dynamic table, and later calls refer to them by index. Response headers are
+ * not parsed: a call that ends without a message has failed.
  *
- *   if the seq has no answer yet:
- *       if the player has not found the treasure: keep both, "found"
- *       else: keep the answer, "already"          (a claim that hits nothing: keep it, "nothing")
- *   else: read the answer
+ *   if the seq has no stored result:
+ *       if the player has not found the treasure: store the find and "found"
+ *       else: store "already"                     (a claim that hits nothing: store "nothing")
+ *   else: read the stored result
  *
- * etcd cannot add, so nobody has a score. */
+ * etcd has no increment operation, so scores are not kept. */
 #include <stdio.h>
 #include <string.h>
 
@@ -25,13 +25,13 @@ enum http2_frame {
     FRAME_WINDOW_UPDATE = 8,
 };
 
-#define FLAG_ACK         0x1 /* of settings and pings */
+#define FLAG_ACK         0x1 /* on SETTINGS and PING */
 #define FLAG_END_STREAM  0x1
 #define FLAG_END_HEADERS 0x4
 #define FLAG_PADDED      0x8
 
 #define FRAME_HEAD    9
-#define MESSAGE_HEAD  5 /* not compressed, and its length */
+#define MESSAGE_HEAD  5 /* gRPC prefix: compression flag and length */
 #define WINDOW_FIRST  65535
 #define WINDOW_MORE   (UINT32_C(1) << 30)
 #define MESSAGE_BYTES 1024
@@ -59,17 +59,17 @@ static void put_frame(struct writer *out, enum http2_frame kind, uint8_t flags, 
     put_be32(out, stream);
 }
 
-/* So much more may come over this connection. */
+/* Extends the connection's receive window by `bytes`. */
 static void put_window(struct writer *out, uint32_t bytes)
 {
     put_frame(out, FRAME_WINDOW_UPDATE, 0, 0, 4);
     put_be32(out, bytes);
 }
 
-static void greet(struct baseline_driver *speech, struct writer *out)
+static void greet(struct baseline_driver *driver, struct writer *out)
 {
     static const char preface[] = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
-    speech->capacity = WINDOW_FIRST;
+    driver->capacity = WINDOW_FIRST;
     put_bytes(out, preface, sizeof preface - 1);
     put_frame(out, FRAME_SETTINGS, 0, 0, 0);
     put_window(out, WINDOW_MORE);
@@ -78,7 +78,7 @@ static void greet(struct baseline_driver *speech, struct writer *out)
 /* --- Protocol buffers
  * ----------------------------------------------------------------------------- */
 
-/* A message that is written before what it stands in, since its length goes first. */
+/* A nested message, encoded separately because its length precedes it. */
 struct part {
     struct writer writer;
     uint8_t data[MESSAGE_BYTES];
@@ -101,12 +101,12 @@ static void put_part(struct part *into, unsigned field, const struct part *part)
     put_field(into, field, part->data, part->writer.used);
 }
 
-/* Names and numbers of etcd's rpc.proto. */
+/* Field numbers from etcd's rpc.proto. */
 #define TXN_COMPARE       1
 #define TXN_SUCCESS       2
 #define TXN_FAILURE       3
 #define COMPARE_KEY       3
-#define COMPARE_VERSION_0 0x20 /* its tag; 0 follows */
+#define COMPARE_VERSION_0 0x20 /* the tag; the value 0 follows */
 #define OP_RANGE          1
 #define OP_PUT            2
 #define OP_TXN            4
@@ -169,13 +169,14 @@ static void write_txn(struct part *ret_txn, const struct baseline_claim *claim)
     CHECK(writer_ok(&ret_txn->writer));
 }
 
-/* A field of a message: a number, or bytes. */
+/* A decoded field: a varint or a byte string. */
 struct baseline_etcd_field {
     uint64_t number;
     struct reader bytes;
 };
 
-/* The first one with this name; false: there is none, or the message is broken. */
+/* Finds the first field with number `name`. Returns false if it is absent or the message is
+ * malformed. */
 static bool find_field(struct reader message, unsigned name, struct baseline_etcd_field *ret_field)
 {
     static const size_t fixed[] = {[1] = 8, [5] = 4};
@@ -209,7 +210,7 @@ static bool has_succeeded(struct reader txn)
     return find_field(txn, TXN_SUCCEEDED, &field) && field.number == 1;
 }
 
-/* OUTCOME_NONE: this seq had an answer before, or it is none at all. */
+/* Returns OUTCOME_NONE if the seq already had a result, or the response is invalid. */
 static enum outcome read_txn(struct reader txn)
 {
     struct baseline_etcd_field response, inner;
@@ -223,7 +224,7 @@ static enum outcome read_txn(struct reader txn)
 /* --- Calls
  * ---------------------------------------------------------------------------------------- */
 
-/* Streams of clients have odd numbers. */
+/* Client-initiated streams have odd ids. */
 static uint32_t stream_of(uint32_t number)
 {
     return 2 * number - 1;
@@ -232,7 +233,7 @@ static uint32_t stream_of(uint32_t number)
 static void put_headers(struct writer *out, uint32_t number)
 {
     static const char first[] = "\x83\x86"                     /* POST, http */
-                                "\x44\x14/etcdserverpb.KV/Txn" /* :path, place 65 in the end */
+                                "\x44\x14/etcdserverpb.KV/Txn" /* :path, finally at index 65 */
                                 "\x41\x04"
                                 "etcd" /* :authority, 64 */
                                 "\x5f\x10"
@@ -245,27 +246,27 @@ static void put_headers(struct writer *out, uint32_t number)
     put_bytes(out, block, bytes);
 }
 
-static bool ask(struct baseline_driver *speech, const struct baseline_claim *claim,
+static bool ask(struct baseline_driver *driver, const struct baseline_claim *claim,
                 struct writer *out)
 {
     struct part txn;
     write_txn(&txn, claim);
     const size_t bytes = MESSAGE_HEAD + txn.writer.used;
-    if (speech->capacity < (int64_t)bytes)
+    if (driver->capacity < (int64_t)bytes)
         return false;
-    speech->capacity -= (int64_t)bytes;
-    speech->asked++;
-    put_headers(out, speech->asked);
-    put_frame(out, FRAME_DATA, FLAG_END_STREAM, stream_of(speech->asked), bytes);
+    driver->capacity -= (int64_t)bytes;
+    driver->asked++;
+    put_headers(out, driver->asked);
+    put_frame(out, FRAME_DATA, FLAG_END_STREAM, stream_of(driver->asked), bytes);
     put_u8(out, 0);
     put_be32(out, (uint32_t)txn.writer.used);
     put_bytes(out, txn.data, txn.writer.used);
     return writer_ok(out);
 }
 
-static struct baseline_reply fault(struct baseline_driver *speech, const char *text)
+static struct baseline_reply fault(struct baseline_driver *driver, const char *text)
 {
-    (void)snprintf(speech->fault, sizeof speech->fault, "etcd %s", text);
+    (void)snprintf(driver->fault, sizeof driver->fault, "etcd %s", text);
     return (struct baseline_reply){.news = BASELINE_FAULT};
 }
 
@@ -276,36 +277,36 @@ struct frame_head {
     uint32_t bytes;
 };
 
-/* A message comes in one frame: these are far smaller than one may be. */
-static struct baseline_reply hear_data(struct baseline_driver *speech,
+/* Assumes one message per frame: responses are far below the maximum frame size. */
+static struct baseline_reply hear_data(struct baseline_driver *driver,
                                        const struct frame_head *head, const uint8_t *data,
                                        struct writer *out)
 {
     struct reader txn;
     if ((head->flags & FLAG_PADDED) != 0 || head->bytes < MESSAGE_HEAD || data[0] != 0 ||
         be32(data + 1) != head->bytes - MESSAGE_HEAD)
-        return fault(speech, "sent an answer in a form that is not expected");
-    speech->taken += head->bytes;
-    if (speech->taken > WINDOW_MORE / 2) {
-        put_window(out, (uint32_t)speech->taken);
-        speech->taken = 0;
+        return fault(driver, "sent a response in an unexpected format");
+    driver->taken += head->bytes;
+    if (driver->taken > WINDOW_MORE / 2) {
+        put_window(out, (uint32_t)driver->taken);
+        driver->taken = 0;
     }
     reader_init(&txn, data + MESSAGE_HEAD, head->bytes - MESSAGE_HEAD);
     const enum outcome outcome = read_txn(txn);
     if (outcome == OUTCOME_NONE)
-        return fault(speech, "gave no outcome");
+        return fault(driver, "returned no outcome");
     return (struct baseline_reply){
         .news = BASELINE_ANSWER, .number = (head->stream + 1) / 2, .outcome = outcome};
 }
 
-static struct baseline_reply hear_frame(struct baseline_driver *speech,
+static struct baseline_reply hear_frame(struct baseline_driver *driver,
                                         const struct frame_head *head, const uint8_t *data,
                                         struct writer *out)
 {
     const bool acknowledged = (head->flags & FLAG_ACK) != 0;
     switch (head->kind) {
     case FRAME_DATA:
-        return hear_data(speech, head, data, out);
+        return hear_data(driver, head, data, out);
     case FRAME_HEADERS:
         if ((head->flags & FLAG_END_STREAM) == 0)
             break;
@@ -322,16 +323,16 @@ static struct baseline_reply hear_frame(struct baseline_driver *speech,
         break;
     case FRAME_WINDOW_UPDATE:
         if (head->bytes == 4 && head->stream == 0)
-            speech->capacity += be32(data) & 0x7fffffff;
+            driver->capacity += be32(data) & 0x7fffffff;
         break;
     case FRAME_RST_STREAM:
     case FRAME_GOAWAY:
-        return fault(speech, "ended a call or the connection");
+        return fault(driver, "reset a stream or closed the connection");
     }
     return (struct baseline_reply){.news = BASELINE_NOTHING};
 }
 
-static struct baseline_reply hear(struct baseline_driver *speech, const uint8_t *data, size_t bytes,
+static struct baseline_reply hear(struct baseline_driver *driver, const uint8_t *data, size_t bytes,
                                   struct writer *out)
 {
     if (bytes < FRAME_HEAD)
@@ -344,7 +345,7 @@ static struct baseline_reply hear(struct baseline_driver *speech, const uint8_t 
     };
     if (bytes - FRAME_HEAD < head.bytes)
         return (struct baseline_reply){.news = BASELINE_PART};
-    struct baseline_reply heard = hear_frame(speech, &head, data + FRAME_HEAD, out);
+    struct baseline_reply heard = hear_frame(driver, &head, data + FRAME_HEAD, out);
     if (heard.news != BASELINE_FAULT)
         heard.bytes = FRAME_HEAD + head.bytes;
     return heard;

@@ -24,7 +24,7 @@ void baseline_link_flush(struct baseline_link *link)
             send(link->fd, link->out_data + link->sent, link->out.used - link->sent, MSG_NOSIGNAL);
         if (sent < 0 && errno == EINTR)
             continue;
-        if (sent < 0) { /* Reading finds out what is wrong. */
+        if (sent < 0) { /* The next read reports the error. */
             if (errno == EAGAIN || errno == EWOULDBLOCK)
                 (void)event_add(link->writable, NULL);
             return;
@@ -51,7 +51,7 @@ static struct baseline_lane *lane_of(const struct baseline_link *link, uint32_t 
     return NULL;
 }
 
-/* False: nothing more is to be read. */
+/* Handles one reply. Returns false to stop parsing. */
 static bool take_news(struct baseline_link *link, const struct baseline_reply *heard)
 {
     struct baseline_lane *lane = lane_of(link, heard->number);
@@ -62,7 +62,7 @@ static bool take_news(struct baseline_link *link, const struct baseline_reply *h
         return true;
     case BASELINE_ANSWER:
         if (lane == NULL) {
-            fail(link, "an answer came that nobody had asked for");
+            fail(link, "received a response that matches no request");
             return false;
         }
         lane->number = 0;
@@ -70,10 +70,10 @@ static bool take_news(struct baseline_link *link, const struct baseline_reply *h
         return true;
     case BASELINE_ENDED:
         if (lane != NULL)
-            fail(link, "a claim was refused");
+            fail(link, "a claim was rejected");
         return lane == NULL;
     case BASELINE_FAULT:
-        fail(link, link->speech.fault);
+        fail(link, link->driver.fault);
         return false;
     }
     UNREACHABLE();
@@ -95,13 +95,13 @@ static void on_readable(evutil_socket_t fd, short what, void *context)
     struct baseline_reply heard;
     do {
         heard =
-            link->protocol->hear(&link->speech, link->in_data + at, link->heard - at, &link->out);
+            link->protocol->hear(&link->driver, link->in_data + at, link->heard - at, &link->out);
         at += heard.bytes;
     } while (take_news(link, &heard));
     memmove(link->in_data, link->in_data + at, link->heard - at);
     link->heard -= at;
     if (link->heard == BASELINE_BUFFER)
-        fail(link, "an answer is longer than any that is expected");
+        fail(link, "a response exceeds the receive buffer");
     link->events->heard(link->events->context);
     if (link->out.used > link->sent)
         baseline_link_flush(link);
@@ -140,7 +140,7 @@ enum status baseline_link_open(struct baseline_link *link, struct event_base *ba
     if (link->readable == NULL || link->writable == NULL || event_add(link->readable, NULL) != 0)
         return STATUS_NO_MEMORY;
     writer_init(&link->out, link->out_data, BASELINE_BUFFER);
-    link->protocol->greet(&link->speech, &link->out);
+    link->protocol->greet(&link->driver, &link->out);
     baseline_link_flush(link);
     return STATUS_OK;
 }
@@ -151,7 +151,7 @@ void baseline_link_close(struct baseline_link *link)
         event_free(link->readable);
     if (link->writable != NULL)
         event_free(link->writable);
-    if (link->lanes != NULL && link->fd >= 0) /* a zeroed one was never opened */
+    if (link->lanes != NULL && link->fd >= 0) /* a zeroed link was never opened */
         (void)close(link->fd);
     free(link->out_data);
     free(link->in_data);
@@ -163,8 +163,8 @@ bool baseline_link_ask(struct baseline_lane *lane, const struct baseline_claim *
 {
     struct baseline_link *link = lane->link;
     CHECK(lane->number == 0);
-    if (!link->protocol->ask(&link->speech, claim, &link->out))
+    if (!link->protocol->ask(&link->driver, claim, &link->out))
         return false;
-    lane->number = link->speech.asked;
+    lane->number = link->driver.asked;
     return true;
 }

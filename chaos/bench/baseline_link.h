@@ -1,5 +1,5 @@
-/* chaos/bench/baseline_link.h -- One connection to another system, with the claims under way on it.
- * What is asked gathers until it is flushed, so that claims which can go together do. */
+/* chaos/bench/baseline_link.h -- Connection to a baseline system, with its in-flight claims.
+ * Requests are buffered until a flush, so that they are pipelined. */
 #ifndef CAIRN_CHAOS_BENCH_BASELINE_LINK_H
 #define CAIRN_CHAOS_BENCH_BASELINE_LINK_H
 
@@ -17,19 +17,19 @@ struct event;
 struct event_base;
 struct baseline_link;
 
-/* Carries one claim at a time. */
+/* Holds one in-flight claim. */
 struct baseline_lane {
     struct baseline_link *link;
-    uint32_t number; /* the claim's on this connection; 0: none is under way */
+    uint32_t number; /* request number on this connection; 0: idle */
     uint64_t due_us;
     struct load_claim claim;
-    struct baseline_lane *next; /* of those that have nothing to do */
+    struct baseline_lane *next; /* in the idle list */
 };
 
-/* Told from the event loop, and never from inside of a call. */
+/* Callbacks. They run from the event loop, never from within a call into the link. */
 struct baseline_link_events {
     void (*answered)(void *context, struct baseline_lane *lane, enum outcome outcome);
-    void (*heard)(void *context); /* all that had come is read */
+    void (*heard)(void *context); /* all received data has been processed */
     void (*failed)(void *context, const char *why);
     void *context;
 };
@@ -37,25 +37,25 @@ struct baseline_link_events {
 struct baseline_link {
     const struct baseline_protocol *protocol;
     const struct baseline_link_events *events;
-    struct baseline_driver speech;
-    uint32_t door; /* the caller's */
+    struct baseline_driver driver;
+    uint32_t upstream; /* for the caller's use */
     int fd;
     struct event *readable, *writable;
     struct baseline_lane *lanes;
     uint32_t lanes_count;
-    bool waits; /* for a flush: the caller's */
+    bool waits; /* needs a flush; for the caller's use */
     size_t sent, heard;
     struct writer out;
     uint8_t *out_data, *in_data;
 };
 
-/* Connects, and waits for that. `protocol`, `events`, `speech.copies` and `lanes_count` are set.
- * STATUS_IO: nobody listens there; STATUS_NO_MEMORY. */
+/* Connects, blocking. The caller must have set `protocol`, `events`, `driver.copies` and
+ * `lanes_count`. Returns STATUS_IO if the connection fails, or STATUS_NO_MEMORY. */
 MUST_USE enum status baseline_link_open(struct baseline_link *link, struct event_base *base,
                                         const struct http_url *url);
 void baseline_link_close(struct baseline_link *link);
 
-/* False: it takes no more, and has to be given up. */
+/* Buffers a claim. Returns false if the link is full; it must then be closed. */
 MUST_USE bool baseline_link_ask(struct baseline_lane *lane, const struct baseline_claim *claim);
 void baseline_link_flush(struct baseline_link *link);
 

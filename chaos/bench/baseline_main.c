@@ -1,4 +1,4 @@
-/* cairn-rival: the claims of cairn-load, put to Redis or etcd. */
+/* cairn-rival: sends cairn-load's workload to Redis or etcd. */
 #include <argp.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,12 +12,11 @@
 const char *argp_program_version = "cairn-rival " CAIRN_VERSION;
 
 static const char about[] =
-    "Simulated players put the claims of cairn-load to a Redis Cluster or to etcd, for "
-    "comparison.\v"
-    "./dev bench cluster starts these and runs it. --redis takes the primaries in the order of "
-    "their slots, which they have in equal shares and with a function `claim`; --etcd its members. "
-    "Open and closed loops are those of cairn-load, and so is the report.\n\n"
-    "Exit code: 0 the run took place, 1 it could not, 2 wrong usage.";
+    "Send cairn-load's workload to Redis Cluster or etcd, as a baseline for comparison.\v`./dev "
+    "bench cluster` starts those servers and runs this program. List the Redis primaries in "
+    "hash-slot order; each must own an equal share of the slots and have the function `claim` "
+    "loaded. Open and closed loops and the report are the same as in cairn-load.\n\nExit status: 0 "
+    "if the run completed, 1 if it failed, 2 on a usage error.";
 
 struct baseline_arguments {
     struct baseline_options baseline;
@@ -25,15 +24,15 @@ struct baseline_arguments {
 };
 
 static const struct argp_option choices[] = {
-    {"redis", 'R', "HOST:PORT[,...]", 0, "Primaries of Redis", 0},
-    {"etcd", 'E', "HOST:PORT[,...]", 0, "Members of etcd", 0},
-    {"hunt", 'H', "FILE", 0, "The hunt that is played, as GET /v1/hunts/{hunt} shows it", 0},
-    {"copies", 'w', "N", 0, "Redis: replicas that must have a claim (0)", 0},
-    {"players", 'p', "N", 0, "Simulated players (20000)", 0},
-    {"rate", 'r', "CLAIMS_PER_S", 0, "Claims a second in all; 0: as fast as it goes (0)", 0},
-    {"seconds", 's', "S", 0, "How long (10)", 0},
-    {"connections", 'c', "N", 0, "Connections over all targets (48)", 0},
-    {"streams", 'm', "N", 0, "Claims under way at a time on each connection (1)", 0},
+    {"redis", 'R', "HOST:PORT[,...]", 0, "Redis primaries", 0},
+    {"etcd", 'E', "HOST:PORT[,...]", 0, "etcd members", 0},
+    {"hunt", 'H', "FILE", 0, "Hunt to play, as returned by GET /v1/hunts/{hunt}", 0},
+    {"copies", 'w', "N", 0, "Redis replicas that must acknowledge each claim (default 0)", 0},
+    {"players", 'p', "N", 0, "Simulated players (default 20000)", 0},
+    {"rate", 'r', "CLAIMS_PER_S", 0, "Total claims per second; 0 for a closed loop (default 0)", 0},
+    {"seconds", 's', "S", 0, "Duration in seconds (default 10)", 0},
+    {"connections", 'c', "N", 0, "Total connections (default 48)", 0},
+    {"streams", 'm', "N", 0, "Claims in flight per connection (default 1)", 0},
     {0},
 };
 
@@ -44,24 +43,24 @@ static void take_targets(struct baseline_arguments *arguments,
     struct baseline_options *baseline = &arguments->baseline;
     char *rest = NULL;
     if (baseline->protocol != NULL)
-        argp_error(state, "one of --redis and --etcd, once");
+        argp_error(state, "give only one --redis or --etcd");
     baseline->protocol = protocol;
     for (const char *at = strtok_r(text, ",", &rest); at != NULL; at = strtok_r(NULL, ",", &rest)) {
         if (baseline->targets_count == BASELINE_TARGETS_MAX)
             argp_error(state, "more than %d targets", BASELINE_TARGETS_MAX);
         if (http_url_parse(&arguments->targets[baseline->targets_count++], at) != STATUS_OK)
-            argp_error(state, "'%s' is no HOST:PORT that is known", at);
+            argp_error(state, "'%s' is not a resolvable HOST:PORT", at);
     }
 }
 
 static void check_whole(const struct baseline_options *baseline, struct argp_state *state)
 {
     if (baseline->targets_count == 0)
-        argp_error(state, "--redis or --etcd is missing");
+        argp_error(state, "--redis or --etcd is required");
     if (baseline->hunt == NULL)
-        argp_error(state, "--hunt is missing");
+        argp_error(state, "--hunt is required");
     if (baseline->connections < baseline->targets_count)
-        argp_error(state, "each target needs a connection");
+        argp_error(state, "--connections must be at least the number of targets");
 }
 
 static error_t parse(int key, char *text, struct argp_state *state)

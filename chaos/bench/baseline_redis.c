@@ -1,21 +1,21 @@
-/* A claim is one call of a function that the cluster was given (tests/bench/rivals.py), followed by
- * WAIT in the same packet. Redis answers in the order in which it is asked. */
+/* Redis driver. Each claim is one FCALL of the function loaded by tests/bench/rivals.py, followed
+ * by WAIT in the same packet. Redis responds in request order. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "chaos/bench/baseline_protocol.h"
 
-#define NUMBER_BYTES 24 /* a 64-bit one, its sign, and a zero */
-#define ELEMENTS     8  /* of the function's answer: the first is the outcome */
+#define NUMBER_BYTES 24 /* a 64-bit integer with sign and terminator */
+#define ELEMENTS     8  /* in the function's reply; the first is the outcome */
 
-static void greet(struct baseline_driver *speech, struct writer *out)
+static void greet(struct baseline_driver *driver, struct writer *out)
 {
-    (void)speech;
+    (void)driver;
     (void)out;
 }
 
-static bool ask(struct baseline_driver *speech, const struct baseline_claim *claim,
+static bool ask(struct baseline_driver *driver, const struct baseline_claim *claim,
                 struct writer *out)
 {
     char player[PLAYER_TEXT_LENGTH + 1], seq[16], x[16], y[16], text[512];
@@ -34,17 +34,16 @@ static bool ask(struct baseline_driver *speech, const struct baseline_claim *cla
     if (bytes < 0 || (size_t)bytes >= sizeof text)
         return false;
     put_bytes(out, text, (size_t)bytes);
-    if (speech->copies > 0) {
+    if (driver->copies > 0) {
         const int wait_bytes = snprintf(
-            text, sizeof text, "*3\r\n$4\r\nWAIT\r\n$1\r\n%u\r\n$1\r\n0\r\n", speech->copies);
+            text, sizeof text, "*3\r\n$4\r\nWAIT\r\n$1\r\n%u\r\n$1\r\n0\r\n", driver->copies);
         put_bytes(out, text, (size_t)wait_bytes);
     }
-    speech->asked++;
+    driver->asked++;
     return writer_ok(out);
 }
 
-/* A value: its kind, and its number or text. The elements of an array follow as values of their
- * own. */
+/* A RESP value. The elements of an array follow as separate values. */
 struct value {
     char kind;
     int64_t number;
@@ -52,7 +51,7 @@ struct value {
     size_t bytes;
 };
 
-/* STATUS_TRUNCATED: it has not come yet as a whole. */
+/* Returns STATUS_TRUNCATED if the value is incomplete. */
 static enum status read_value(struct reader *reader, struct value *ret_value)
 {
     const char *line = (const char *)reader->data + reader->at;
@@ -68,10 +67,10 @@ static enum status read_value(struct reader *reader, struct value *ret_value)
         return STATUS_OK;
     if (line[0] != '$' && line[0] != '*' && line[0] != ':')
         return STATUS_INVALID;
-    /* strtoll passes over blanks and the ends of lines, and so out of this one. */
+    /* strtoll skips whitespace, including line ends, and could run past this line. */
     if (line[1] != '-' && (line[1] < '0' || line[1] > '9'))
         return STATUS_INVALID;
-    /* Nor does it know where the bytes end. */
+    /* It also needs a terminated string. */
     char digits[NUMBER_BYTES], *rest;
     const size_t length = ret_value->bytes;
     if (length == 0 || length >= sizeof digits)
@@ -108,8 +107,7 @@ static enum outcome outcome_of(const struct value *value)
     return OUTCOME_NONE;
 }
 
-/* What the function gave, and how many replicas have it. `ret_odd` is the value that was not
- * expected. */
+/* Reads the replies to FCALL and WAIT. On STATUS_INVALID, `ret_odd` is the unexpected value. */
 static enum status read_answer(struct reader *reader, uint32_t copies, enum outcome *ret_outcome,
                                struct value *ret_odd)
 {
@@ -132,7 +130,7 @@ static enum status read_answer(struct reader *reader, uint32_t copies, enum outc
     return status;
 }
 
-static struct baseline_reply hear(struct baseline_driver *speech, const uint8_t *data, size_t bytes,
+static struct baseline_reply hear(struct baseline_driver *driver, const uint8_t *data, size_t bytes,
                                   struct writer *out)
 {
     struct reader reader;
@@ -140,24 +138,24 @@ static struct baseline_reply hear(struct baseline_driver *speech, const uint8_t 
     enum outcome outcome = OUTCOME_NONE;
     (void)out;
     reader_init(&reader, data, bytes);
-    const enum status status = read_answer(&reader, speech->copies, &outcome, &odd);
+    const enum status status = read_answer(&reader, driver->copies, &outcome, &odd);
     if (status == STATUS_TRUNCATED)
         return (struct baseline_reply){.news = BASELINE_PART};
     if (status != STATUS_OK || outcome == OUTCOME_NONE) {
         const int shown = odd.kind == '-' && odd.bytes < 120 ? (int)odd.bytes : 0;
-        (void)snprintf(speech->fault, sizeof speech->fault, "Redis gave no outcome: %.*s", shown,
-                       shown > 0 ? odd.text : "");
+        (void)snprintf(driver->fault, sizeof driver->fault, "Redis returned no outcome: %.*s",
+                       shown, shown > 0 ? odd.text : "");
         return (struct baseline_reply){.news = BASELINE_FAULT};
     }
     return (struct baseline_reply){.news = BASELINE_ANSWER,
                                    .bytes = reader.at,
-                                   .number = ++speech->answered,
+                                   .number = ++driver->answered,
                                    .outcome = outcome};
 }
 
 const struct baseline_protocol baseline_redis = {greet, ask, hear};
 
-/* CRC-16/XMODEM, as the Redis Cluster specification says. */
+/* CRC-16/XMODEM, as in the Redis Cluster specification. */
 uint32_t baseline_redis_slot(const char *tag)
 {
     uint32_t crc = 0;

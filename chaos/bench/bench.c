@@ -10,11 +10,10 @@
 #include "chaos/bench/bench_ranges.h"
 #include "cluster/base/check.h"
 
-/* Treasures that each player has found before the measuring begins. */
+/* Treasures that each player finds during warm-up. */
 #define FOUND_BEFORE 2
 
-/* Looks at the global board, and new scores, that are measured: as many as claims, at most these.
- */
+/* Rank lookups and score updates to measure: one per claim, up to these limits. */
 #define LOOKUPS_MAX 1000000
 #define AROUND_MAX  1000
 
@@ -38,7 +37,7 @@ static void show_nothing(const struct bench *bench)
         (void)fprintf(stderr, "\r%30s\r", "");
 }
 
-/* Of the process, at present. */
+/* Returns the current resident set size. */
 static uint64_t rss_bytes(void)
 {
     unsigned long long pages = 0, resident = 0;
@@ -51,7 +50,7 @@ static uint64_t rss_bytes(void)
     return resident * (uint64_t)sysconf(_SC_PAGESIZE);
 }
 
-/* One turn: the players from `from` on, by one way of claiming. */
+/* Runs one turn in which each player in [from, end) makes the claim that `claim` generates. */
 static enum status claim_some(struct bench *bench, uint32_t from, uint32_t end,
                               struct action (*claim)(struct bench_players *, uint32_t))
 {
@@ -62,7 +61,7 @@ static enum status claim_some(struct bench *bench, uint32_t from, uint32_t end,
     return bench_ranges_apply(&bench->ranges, &turn);
 }
 
-/* The players from `from` on once, in turns. */
+/* Makes one claim for each player from `from` on, over several turns. */
 static enum status claim_all(struct bench *bench, const char *what, uint32_t from,
                              struct action (*claim)(struct bench_players *, uint32_t))
 {
@@ -77,8 +76,8 @@ static enum status claim_all(struct bench *bench, const char *what, uint32_t fro
     return status;
 }
 
-/* All players come, hitting nothing, and then find a few treasures each. Memory is measured from
- * the second turn on, as the first one takes what turns need. */
+/* Creates every player with a miss, then lets each find a few treasures. Memory is measured from
+ * the second turn on, because the first allocates the per-turn buffers. */
 static enum status gather_players(struct bench *bench)
 {
     const uint32_t count = bench->players.count;
@@ -86,23 +85,23 @@ static enum status gather_players(struct bench *bench)
     enum status status = claim_some(bench, 0, first, bench_players_miss);
     const uint64_t before = rss_bytes();
     if (status == STATUS_OK)
-        status = claim_all(bench, "players come", first, bench_players_miss);
+        status = claim_all(bench, "creating players", first, bench_players_miss);
     const uint64_t after = rss_bytes();
     bench->report->rss_bytes_per_player = after > before ? (after - before) / (count - first) : 0;
     for (uint32_t i = 0; i < FOUND_BEFORE && status == STATUS_OK; i++)
-        status = claim_all(bench, "players find", 0, bench_players_find);
+        status = claim_all(bench, "warming up", 0, bench_players_find);
     struct bench_close close;
     return status == STATUS_OK ? bench_ranges_close(&bench->ranges, &close) : status;
 }
 
-/* The claims of one epoch, its time spread over them. */
+/* Plays one epoch, with the claims spread evenly over it. */
 static enum status play_epoch(struct bench *bench, uint64_t claims, struct bench_turn *turn)
 {
     const uint64_t start_us = bench->ranges.us;
     const uint64_t epoch_us = UINT64_C(1000) * bench->ranges.settings.epoch_ms;
     for (uint64_t done = 0; done < claims;) {
         const uint64_t left = claims - done;
-        /* A turn is a small part of the epoch, and has no more than fits. */
+        /* A turn covers a small part of the epoch, and at most BENCH_TURN_CLAIMS. */
         const uint64_t part = claims / 16 + 1;
         uint64_t count = part < BENCH_TURN_CLAIMS ? part : BENCH_TURN_CLAIMS;
         count = count < left ? count : left;
@@ -129,8 +128,8 @@ static uint64_t median(uint64_t *numbers, size_t count)
     return numbers[count / 2];
 }
 
-/* Closes quiet epochs until memory is as in a node that has run for a while: as many summaries are
- * kept as ever are, and a new one takes the place of an old one. */
+/* Closes idle epochs until memory reaches its steady state, in which each new summary replaces an
+ * old one. */
 static enum status settle_memory(struct bench *bench)
 {
     enum status status = STATUS_OK;
@@ -150,7 +149,7 @@ static enum status play(struct bench *bench)
     uint64_t close_ns[BENCH_EPOCHS], merge_ns[BENCH_EPOCHS], settle_ns[BENCH_EPOCHS];
     uint64_t left = bench->options->claims;
     for (uint32_t i = 0; i < BENCH_EPOCHS; i++) {
-        show(bench, "claims are judged", UINT64_C(100) * i / BENCH_EPOCHS);
+        show(bench, "judging claims", UINT64_C(100) * i / BENCH_EPOCHS);
         const uint64_t claims = left / (BENCH_EPOCHS - i);
         left -= claims;
         enum status status = play_epoch(bench, claims, &turn);
@@ -198,7 +197,7 @@ static enum status measure(struct bench *bench)
     if (status != STATUS_OK)
         return status;
     weigh(bench);
-    show(bench, "boards are looked at", 0);
+    show(bench, "querying boards", 0);
     const uint64_t claims = bench->options->claims;
     const uint32_t lookups = claims < LOOKUPS_MAX ? (uint32_t)claims : LOOKUPS_MAX;
     const uint64_t rank_ns = bench_lookups_rank(&bench->ranges, bench->players.count, lookups);

@@ -4,8 +4,8 @@
 
 #include "cluster/base/check.h"
 
-/* Treasures lie one to a cell of a square grid, off its middle by at most JITTER, so that two are
- * always further apart than their radii together. */
+/* Each cell of a square grid holds one treasure, at most JITTER from its centre, so that no two
+ * overlap. */
 #define CELL       1000
 #define JITTER     300
 #define RADIUS_LOW 25

@@ -1,7 +1,7 @@
-/* chaos/bench/bench_hunt.h -- The hunt that the engine is measured with, and where to click in it.
+/* chaos/bench/bench_hunt.h -- Synthetic hunt for the engine benchmark, and claim positions in it.
  *
- * A flat square with treasures scattered over it, none overlapping. Of each eight, one is closed
- * for ever and two lose worth with time; of each sixteen, one is limited. */
+ * The hunt is a flat square of non-overlapping treasures. One in eight is permanently closed, two
+ * in eight decay, and one in sixteen is limited. */
 #ifndef CAIRN_CHAOS_BENCH_BENCH_HUNT_H
 #define CAIRN_CHAOS_BENCH_BENCH_HUNT_H
 
@@ -12,12 +12,12 @@
 #include "cluster/base/status.h"
 #include "cluster/hunt/definition.h"
 
-#define BENCH_HUNT 0 /* its number */
+#define BENCH_HUNT 0 /* the hunt's number */
 
 enum bench_kind {
-    BENCH_FREE,    /* everyone once */
-    BENCH_CLOSED,  /* its window is over */
-    BENCH_LIMITED, /* the first BENCH_SUPPLY in the cluster */
+    BENCH_FREE,    /* every player can find it once */
+    BENCH_CLOSED,  /* its window has ended */
+    BENCH_LIMITED, /* supply of BENCH_SUPPLY */
 };
 #define BENCH_SUPPLY 1000
 
@@ -25,7 +25,7 @@ struct bench_place {
     int32_t x, y;
 };
 
-/* Places where nothing lies are found once and used again and again. */
+/* Positions without a treasure are precomputed and reused. */
 #define BENCH_EMPTY_PLACES 4096
 
 struct bench_hunt {
@@ -33,7 +33,7 @@ struct bench_hunt {
     struct bench_place empty[BENCH_EMPTY_PLACES];
 };
 
-/* The same for the same number of treasures. STATUS_NO_MEMORY. */
+/* Deterministic for a given number of treasures. May return STATUS_NO_MEMORY. */
 MUST_USE enum status bench_hunt_init(struct bench_hunt *hunt, uint16_t treasures);
 void bench_hunt_fini(struct bench_hunt *hunt);
 
@@ -41,7 +41,7 @@ enum bench_kind bench_hunt_kind(uint16_t treasure);
 
 struct bench_place bench_hunt_nothing(const struct bench_hunt *hunt, struct rng *rng);
 
-/* Somewhere within the treasure's radius. */
+/* Returns a random position within the treasure's radius. */
 struct bench_place bench_hunt_at(const struct bench_hunt *hunt, uint16_t treasure, struct rng *rng);
 
 #endif

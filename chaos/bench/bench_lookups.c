@@ -6,8 +6,8 @@
 #include "cluster/base/check.h"
 #include "cluster/base/rng.h"
 
-/* So many are made up at a time, outside of what is measured. */
-#define LOT 4096
+/* Inputs are generated in batches of this size, outside the timed section. */
+#define BATCH 4096
 
 #define SEED UINT64_C(20270606)
 
@@ -29,58 +29,58 @@ static void ask(const struct bench_ranges *ranges, uint32_t number, struct bench
 
 uint64_t bench_lookups_rank(const struct bench_ranges *ranges, uint32_t players, uint32_t count)
 {
-    static struct bench_lookup queries[LOT];
+    static struct bench_lookup queries[BATCH];
     struct rng rng;
     rng_init(&rng, SEED);
     uint64_t ns = 0, best = UINT64_MAX;
     for (uint32_t done = 0; done < count;) {
-        const uint32_t lot = count - done < LOT ? count - done : LOT;
-        for (uint32_t i = 0; i < lot; i++)
+        const uint32_t batch = count - done < BATCH ? count - done : BATCH;
+        for (uint32_t i = 0; i < batch; i++)
             ask(ranges, (uint32_t)rng_below(&rng, players), &queries[i]);
         const uint64_t started = bench_clock_ns();
-        for (uint32_t i = 0; i < lot; i++) {
+        for (uint32_t i = 0; i < batch; i++) {
             const uint64_t rank =
                 global_board_rank(ranges->board, BENCH_HUNT, queries[i].score, &queries[i].player);
             best = rank < best ? rank : best;
         }
         ns += bench_clock_ns() - started;
-        done += lot;
+        done += batch;
     }
     CHECK(best > 0);
     CHECK(best <= players);
     return ns;
 }
 
-#define NEIGHBOURS 10
-#define USED_TO_IT 500
+#define NEIGHBOURS      10
+#define WARM_UP_QUERIES 500
 
 uint64_t bench_lookups_around(const struct bench_ranges *ranges, uint32_t players, uint32_t count)
 {
     struct board_entry above[NEIGHBOURS], below[NEIGHBOURS];
     struct engine_neighbours near = {.limit = NEIGHBOURS, .above = above, .below = below};
     struct rng rng;
-    uint64_t started = 0, told = 0;
+    uint64_t started = 0, returned = 0;
     rng_init(&rng, SEED);
-    for (uint32_t i = 0; i < USED_TO_IT + count; i++) {
+    for (uint32_t i = 0; i < WARM_UP_QUERIES + count; i++) {
         const struct player_id player = bench_players_id((uint32_t)rng_below(&rng, players));
         const uint32_t range = bench_ranges_of(&player);
         struct board_entry place;
-        if (i == USED_TO_IT)
+        if (i == WARM_UP_QUERIES)
             started = bench_clock_ns();
         const bool known =
             engine_place(range_state_engine(ranges->states[range]), BENCH_HUNT, &player, &place);
         CHECK(known);
         for (uint32_t other = 0; other < BENCH_RANGES; other++) {
             engine_neighbours(range_state_engine(ranges->states[other]), BENCH_HUNT, &place, &near);
-            told += near.above_count + near.below_count;
+            returned += near.above_count + near.below_count;
         }
     }
     const uint64_t ns = bench_clock_ns() - started;
-    CHECK(told > 0 || players == 1);
+    CHECK(returned > 0 || players == 1);
     return ns;
 }
 
-/* A player as the boards see him. */
+/* A player's position on a board. */
 struct scorer {
     int64_t score;
     uint32_t slot;
@@ -153,8 +153,8 @@ static void warm_up(struct bench_boards *boards, const struct bench_hunt *hunt)
 enum status bench_lookups_update(const struct bench_hunt *hunt, uint32_t players, uint32_t count,
                                  uint64_t *ret_ns)
 {
-    static struct board_change changes[LOT];
-    static struct board *of[LOT];
+    static struct board_change changes[BATCH];
+    static struct board *of[BATCH];
     struct bench_boards boards;
     const enum status status = boards_init(&boards, players);
     if (status != STATUS_OK)
@@ -162,17 +162,17 @@ enum status bench_lookups_update(const struct bench_hunt *hunt, uint32_t players
     warm_up(&boards, hunt);
     uint64_t ns = 0;
     for (uint32_t done = 0; done < count;) {
-        const uint32_t lot = count - done < LOT ? count - done : LOT;
-        for (uint32_t i = 0; i < lot; i++) {
+        const uint32_t batch = count - done < BATCH ? count - done : BATCH;
+        for (uint32_t i = 0; i < batch; i++) {
             const uint32_t number = (uint32_t)rng_below(&boards.rng, players);
             make_change(&boards, hunt, number, &changes[i]);
             of[i] = boards.list[boards.scorers[number].range];
         }
         const uint64_t started = bench_clock_ns();
-        for (uint32_t i = 0; i < lot; i++)
+        for (uint32_t i = 0; i < batch; i++)
             board_score(of[i], &changes[i]);
         ns += bench_clock_ns() - started;
-        done += lot;
+        done += batch;
     }
     boards_fini(&boards);
     *ret_ns = ns;

@@ -1,4 +1,4 @@
-/* chaos/bench/bench_lookups.h -- What one look at a board, and one new score, cost. */
+/* chaos/bench/bench_lookups.h -- Benchmarks of leaderboard lookups and score updates. */
 #ifndef CAIRN_CHAOS_BENCH_BENCH_LOOKUPS_H
 #define CAIRN_CHAOS_BENCH_BENCH_LOOKUPS_H
 
@@ -8,16 +8,16 @@
 #include "chaos/bench/bench_ranges.h"
 #include "cluster/base/status.h"
 
-/* The ranks of random players, as often as said, from the newest global board. Nanoseconds for all
- * of them. */
+/* Looks up the ranks of `count` random players on the latest global board. Returns the total time
+ * in nanoseconds. */
 uint64_t bench_lookups_rank(const struct bench_ranges *ranges, uint32_t players, uint32_t count);
 
-/* Who stands next to random players, ten on either side, as all ranges say it; asked so often
- * before that they have got used to it. Nanoseconds for all of them. */
+/* Queries all ranges for the ten neighbours on either side of `count` random players, after a
+ * warm-up. Returns the total time in nanoseconds. */
 uint64_t bench_lookups_around(const struct bench_ranges *ranges, uint32_t players, uint32_t count);
 
-/* Random players get the points of random treasures, as often as said, on boards of their own, one
- * for each range, where each player has found a few before. STATUS_NO_MEMORY. */
+/* Applies `count` random score updates to separate boards, one per range, on which each player
+ * already has a few finds. May return STATUS_NO_MEMORY. */
 MUST_USE enum status bench_lookups_update(const struct bench_hunt *hunt, uint32_t players,
                                           uint32_t count, uint64_t *ret_ns);
 

@@ -1,4 +1,4 @@
-/* cairn-bench: the engine alone, measured. */
+/* cairn-bench: the engine microbenchmark. */
 #include <argp.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,14 +11,14 @@
 const char *argp_program_version = "cairn-bench " CAIRN_VERSION;
 
 static const char about[] =
-    "Measures the engine alone: log entries in, results out, on one core.\v"
-    "Players spread over the ranges of one node click in a made-up hunt: 60 % of the claims hit "
-    "nothing or what is closed, 30 % what the player has already, 10 % what he lacks. Ten epochs "
-    "are played; each is closed in all ranges, merged into the global board and settled.\n\n"
-    "Times are the processor's. close_ms, merge_ms and settle_ms are medians over the epochs; "
-    "allocations counts the heap's while claims were judged; bytes_per_player is a record and its "
-    "share of the index, rss_bytes_per_player what the process grew by when the players came.\n\n"
-    "Exit code: 0 measured, 1 out of memory, 2 wrong usage.";
+    "Benchmark the engine alone: log entries in, results out, on one core.\vSimulated players, "
+    "spread over the ranges of one node, play a synthetic hunt: 60% of the claims hit nothing or a "
+    "closed treasure, 30% a treasure already found, and 10% a new one. Ten epochs are played; each "
+    "is closed in all ranges, merged into the global board and settled.\n\nTimes are CPU time. "
+    "close_ms, merge_ms and settle_ms are medians over the epochs. allocations counts heap "
+    "allocations while judging. bytes_per_player is a player's record plus its share of the index; "
+    "rss_bytes_per_player is the measured growth of the process.\n\nExit status: 0 on success, 1 "
+    "if out of memory, 2 on a usage error.";
 
 struct bench_arguments {
     struct bench_options bench;
@@ -26,10 +26,10 @@ struct bench_arguments {
 };
 
 static const struct argp_option choices[] = {
-    {"players", 'p', "N", 0, "Players (100000)", 0},
-    {"claims", 'c', "N", 0, "Claims that are measured (10000000)", 0},
-    {"treasures", 't', "N", 0, "Treasures of the hunt (64)", 0},
-    {"json", 'j', NULL, 0, "Print one JSON object", 0},
+    {"players", 'p', "N", 0, "Simulated players (default 100000)", 0},
+    {"claims", 'c', "N", 0, "Claims to measure (default 10000000)", 0},
+    {"treasures", 't', "N", 0, "Treasures in the hunt (default 64)", 0},
+    {"json", 'j', NULL, 0, "Print the report as JSON", 0},
     {0},
 };
 
@@ -68,7 +68,7 @@ int main(int argc, char **argv)
 
     struct bench_report report;
     if (bench_run(&arguments.bench, &report) != STATUS_OK) {
-        (void)fputs("cairn-bench: there is not enough memory\n", stderr);
+        (void)fputs("cairn-bench: out of memory\n", stderr);
         return 1;
     }
     if (arguments.json)

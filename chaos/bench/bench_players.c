@@ -8,10 +8,10 @@
 
 #define SEED UINT64_C(20270101)
 
-/* One in so many of those who look for what they lack looks for something limited. */
+/* One in this many claims for a new treasure aims at a limited one. */
 #define LIMITED_ONE_IN 16
 
-/* Treasures that nobody has when there are none of a kind. */
+/* Returned when no treasure of the requested kind exists. */
 #define NO_TREASURE UINT16_MAX
 
 enum status bench_players_init(struct bench_players *players, const struct bench_hunt *hunt,
@@ -27,7 +27,7 @@ enum status bench_players_init(struct bench_players *players, const struct bench
         bench_players_fini(players);
         return STATUS_NO_MEMORY;
     }
-    /* Written to, so that it is there when memory is measured. */
+    /* Touch the pages, so that they are resident before memory is measured. */
     memset(players->seqs, 0, count * sizeof players->seqs[0]);
     memset(players->has, 0, words * sizeof players->has[0]);
     rng_init(&players->rng, SEED);
@@ -75,14 +75,14 @@ static bool has(const struct bench_players *players, uint32_t number, uint16_t t
     return (words[treasure / 64] >> treasure % 64 & 1) != 0;
 }
 
-/* A random treasure of the kind, of those that the player has, or lacks. */
-static uint16_t pick_free(struct bench_players *players, uint32_t number, bool belongs_to)
+/* Picks a random unlimited treasure that the player has found, or has not. */
+static uint16_t pick_free(struct bench_players *players, uint32_t number, bool found)
 {
     const uint16_t count = players->hunt->definition->treasure_count;
     const uint16_t start = (uint16_t)rng_below(&players->rng, count);
     for (uint16_t i = 0; i < count; i++) {
         const uint16_t treasure = (uint16_t)((start + i) % count);
-        if (bench_hunt_kind(treasure) == BENCH_FREE && has(players, number, treasure) == belongs_to)
+        if (bench_hunt_kind(treasure) == BENCH_FREE && has(players, number, treasure) == found)
             return treasure;
     }
     return NO_TREASURE;
@@ -100,7 +100,7 @@ static uint16_t pick_kind(struct bench_players *players, enum bench_kind kind)
     return NO_TREASURE;
 }
 
-/* Where there is no such treasure, nothing is hit. */
+/* Generates a miss for NO_TREASURE. */
 static struct action claim_treasure(struct bench_players *players, uint32_t number,
                                     uint16_t treasure)
 {
@@ -114,7 +114,7 @@ struct action bench_players_find(struct bench_players *players, uint32_t number)
     uint16_t treasure = pick_free(players, number, false);
     if (treasure == NO_TREASURE)
         treasure = pick_free(players, number, true);
-    CHECK(treasure != NO_TREASURE); /* the first one is free */
+    CHECK(treasure != NO_TREASURE); /* treasure 0 is BENCH_FREE */
     players->has[(size_t)number * players->words + treasure / 64] |= UINT64_C(1) << treasure % 64;
     return claim_treasure(players, number, treasure);
 }

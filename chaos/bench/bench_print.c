@@ -21,7 +21,7 @@ static double megabytes(uint64_t bytes)
 
 void bench_print_table(FILE *file, const struct bench_report *report)
 {
-    (void)fprintf(file, "%llu claims of %u players, %u treasures, %u ranges, one core\n",
+    (void)fprintf(file, "%llu claims by %u players, %u treasures, %u ranges, one core\n",
                   (unsigned long long)report->claims, report->players, report->treasures,
                   report->ranges);
     for (int i = 0; i < OUTCOME_COUNT; i++) {
@@ -40,13 +40,13 @@ void bench_print_table(FILE *file, const struct bench_report *report)
                   (double)report->merge_ns / 1e6);
     (void)fprintf(file, "%-18s %12.3f   ms in all ranges\n", "settling",
                   (double)report->settle_ns / 1e6);
-    (void)fprintf(file, "%-18s %12.1f   ns\n", "a player's rank", (double)report->rank_ps / 1e3);
-    (void)fprintf(file, "%-18s %12.1f   us\n", "his neighbours", (double)report->around_ns / 1e3);
-    (void)fprintf(file, "%-18s %12.1f   ns\n", "a new score", (double)report->update_ps / 1e3);
-    (void)fprintf(file, "%-18s %12llu   bytes; the process grew by %llu\n", "a player",
+    (void)fprintf(file, "%-18s %12.1f   ns\n", "rank lookup", (double)report->rank_ps / 1e3);
+    (void)fprintf(file, "%-18s %12.1f   us\n", "neighbours query", (double)report->around_ns / 1e3);
+    (void)fprintf(file, "%-18s %12.1f   ns\n", "score update", (double)report->update_ps / 1e3);
+    (void)fprintf(file, "%-18s %12llu   bytes; RSS grew by %llu\n", "per player",
                   (unsigned long long)report->bytes_per_player,
                   (unsigned long long)report->rss_bytes_per_player);
-    (void)fprintf(file, "%-18s %12llu   bytes\n", "a receipt",
+    (void)fprintf(file, "%-18s %12llu   bytes\n", "per receipt",
                   (unsigned long long)report->bytes_per_receipt);
     (void)fprintf(file, "%-18s %12.1f   MB\n", "resident memory", megabytes(report->rss_bytes));
 }

@@ -1,4 +1,4 @@
-/* chaos/bench/bench_print.h -- What cairn-bench says at the end. */
+/* chaos/bench/bench_print.h -- Report output of cairn-bench. */
 #ifndef CAIRN_CHAOS_BENCH_BENCH_PRINT_H
 #define CAIRN_CHAOS_BENCH_BENCH_PRINT_H
 
@@ -6,10 +6,10 @@
 
 #include "chaos/bench/bench.h"
 
-/* For people. */
+/* Prints a human-readable table. */
 void bench_print_table(FILE *file, const struct bench_report *report);
 
-/* One JSON object on one line. */
+/* Prints one JSON object on one line. */
 void bench_print_json(FILE *file, const struct bench_report *report);
 
 #endif

@@ -17,7 +17,7 @@
 #define SECRET         UINT64_C(0x5ec2e7)
 #define LEDGERS_BYTES  ((size_t)256 << 20)
 
-/* As much as a node keeps of its turns' memory. */
+/* The same as a node retains between turns. */
 #define ARENA_KEEP_BYTES ((size_t)16 << 20)
 
 #define BODY_BYTES ((size_t)BENCH_TURN_CLAIMS * ACTION_BYTES_MAX)
@@ -93,8 +93,8 @@ static enum status start_hunt(struct bench_ranges *ranges, const struct bench_hu
     return STATUS_OK;
 }
 
-/* Players spread unevenly, and a range holds so many receipts for each whom it may hold: room for
- * all that they can find. What is never used is never touched. */
+/* Players are spread unevenly, and a range's receipt capacity is proportional to its player
+ * capacity, so allow for every possible find. Unused memory is never touched. */
 static uint32_t capacity_for(uint32_t players, const struct bench_hunt *hunt)
 {
     const uint64_t share = hunt->definition->treasure_count / RECEIPTS_PER_PLAYER + 2;
@@ -175,7 +175,7 @@ void bench_ranges_gather(struct bench_ranges *ranges, struct action action)
     batch->count++;
 }
 
-/* One range's entry as it stands in the log; no bytes: it has none in this turn. */
+/* Encodes the batch as a log entry. Returns its size, or 0 if the batch is empty. */
 static size_t finish_batch(struct bench_batch *batch, uint64_t stamped)
 {
     if (batch->count == 0)
@@ -226,7 +226,7 @@ enum status bench_ranges_apply(struct bench_ranges *ranges, struct bench_turn *t
     return status;
 }
 
-/* All ranges' summaries of the open epoch; the newest one's before are released. */
+/* Builds every range's summary of the open epoch, and releases the previous ones. */
 static enum status close_all(struct bench_ranges *ranges, uint64_t epoch, struct bench_close *close)
 {
     drop_epoch(ranges);

@@ -1,7 +1,7 @@
-/* chaos/bench/bench_ranges.h -- The ranges of a node that has them all, without the node: records
- * go in, encoded as they stand in a log.
+/* chaos/bench/bench_ranges.h -- Benchmark harness for all ranges' state machines, without a node.
+ * Records are fed in as encoded log entries.
  *
- * What is measured is written down in nanoseconds of the calling thread's processor time. */
+ * Times are in nanoseconds of the calling thread's CPU time. */
 #ifndef CAIRN_CHAOS_BENCH_BENCH_RANGES_H
 #define CAIRN_CHAOS_BENCH_BENCH_RANGES_H
 
@@ -16,67 +16,67 @@
 
 #define BENCH_RANGES RANGES_DEFAULT
 
-/* Claims of a turn: all of them might be of one range. */
+/* Maximum claims per turn. All of them may belong to one range. */
 #define BENCH_TURN_CLAIMS ENTRY_ACTIONS_MAX
 
-/* The record of a range's log that is being made. */
+/* The record being built for one range. */
 struct bench_batch {
     uint8_t *body, *data;
-    struct writer writer; /* of the body */
+    struct writer writer; /* writes `body` */
     uint32_t count;
 };
 
 struct bench_ranges {
     struct settings settings;
-    uint64_t us; /* the time, in microseconds since 1970 */
+    uint64_t us; /* simulated Unix time in microseconds */
     struct range_state *states[BENCH_RANGES];
-    uint64_t indexes[BENCH_RANGES]; /* of the newest entry */
+    uint64_t indexes[BENCH_RANGES]; /* last log index */
     struct bench_batch batches[BENCH_RANGES];
-    struct arena arena; /* of the turn */
+    struct arena arena; /* reset every turn */
     struct merge *merge;
     struct ledgers *ledgers;
-    struct summary *summaries[BENCH_RANGES]; /* of the newest closed epoch */
-    struct global_board *board;              /* of the same */
+    struct summary *summaries[BENCH_RANGES]; /* of the last closed epoch */
+    struct global_board *board;              /* of the last closed epoch */
 };
 
-/* Room for as many players; the hunt is learned and active in the first epoch. STATUS_NO_MEMORY. */
+/* Sizes the ranges for `players` and activates the hunt in the first epoch. May return
+ * STATUS_NO_MEMORY. */
 MUST_USE enum status bench_ranges_init(struct bench_ranges *ranges, const struct bench_hunt *hunt,
                                        uint32_t players);
 void bench_ranges_fini(struct bench_ranges *ranges);
 
-/* Which range a player belongs to. */
+/* Returns the player's range. */
 uint32_t bench_ranges_of(const struct player_id *player);
 
-/* Gathers an action in its range's batch, with the present time as its own; at most
- * BENCH_TURN_CLAIMS a turn. */
+/* Adds an action, at the current time, to its range's batch. At most BENCH_TURN_CLAIMS per turn. */
 void bench_ranges_gather(struct bench_ranges *ranges, struct action action);
 
-/* What a turn did. */
+/* Totals over turns. */
 struct bench_turn {
     uint64_t ns;
     uint64_t allocations;
     uint64_t outcomes[OUTCOME_COUNT];
 };
 
-/* Logs and applies what was gathered, one entry a range; adds to *turn. STATUS_NO_MEMORY. */
+/* Applies the batches, one entry per range, and adds to *turn. May return STATUS_NO_MEMORY. */
 MUST_USE enum status bench_ranges_apply(struct bench_ranges *ranges, struct bench_turn *turn);
 
-/* What the end of an epoch costs. */
+/* Cost of closing an epoch. */
 struct bench_close {
-    uint64_t close_ns;  /* all ranges apply CLOSE: their summaries are ready */
-    uint64_t merge_ns;  /* the global board of them */
-    uint64_t settle_ns; /* who has won, and all ranges apply SETTLE */
+    uint64_t close_ns;  /* all ranges apply CLOSE and build their summaries */
+    uint64_t merge_ns;  /* the summaries are merged into the global board */
+    uint64_t settle_ns; /* winners are computed and all ranges apply SETTLE */
     uint64_t summary_bytes;
 };
 
-/* Closes the open epoch in all ranges, merges it into `board`, settles it, and sets the time to the
- * next one's start. STATUS_NO_MEMORY. */
+/* Closes the open epoch in all ranges, merges it into `board`, settles it, and advances the time to
+ * the start of the next epoch. May return STATUS_NO_MEMORY. */
 MUST_USE enum status bench_ranges_close(struct bench_ranges *ranges, struct bench_close *ret_close);
 
-/* Whether settled epochs have used up all that is limited. */
+/* Returns true if the settled epochs have exhausted every limited treasure. */
 bool bench_ranges_sold_out(const struct bench_ranges *ranges, const struct bench_hunt *hunt);
 
-/* For whoever measures: this thread's processor time. */
+/* Returns the calling thread's CPU time. */
 uint64_t bench_clock_ns(void);
 
 #endif

@@ -1,8 +1,8 @@
-/* Counts the syncs of programs that do not tell how many they make:
+/* Preload library that counts the fsync and fdatasync calls of programs that do not report them:
  *
  *     CAIRN_SYNCS=FILE LD_PRELOAD=libcairn-syncs.so redis-server ...
  *
- * The first eight bytes of FILE are the number, of all processes that have the same file. */
+ * The first eight bytes of FILE hold the total for all processes that share it. */
 #include <fcntl.h>
 #include <stdatomic.h>
 #include <stddef.h>
@@ -32,7 +32,7 @@ static void count(void)
         (void)atomic_fetch_add_explicit(syncs, 1, memory_order_relaxed);
 }
 
-/* In the place of the C library's. */
+/* These override the C library's functions. */
 int fsync(int fd)
 {
     count();

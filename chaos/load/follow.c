@@ -27,16 +27,16 @@ struct follow_client {
     uint32_t target;
     int fd; /* -1: none */
     struct ssl_st *session;
-    struct event *ready; /* of the socket; while there is none, of his coming back */
+    struct event *ready; /* socket event, or the reconnect timer while disconnected */
     char request[2048];
     size_t request_bytes, sent_bytes;
     char head[HEAD_BYTES_MAX];
     size_t head_bytes;
     bool in_body;
     struct http_chunks chunks;
-    char *line; /* the beginning of one; NULL: none */
+    char *line; /* incomplete line, or NULL */
     size_t line_bytes;
-    char id[ID_BYTES], next_id[ID_BYTES]; /* of the last message; of the one that is coming */
+    char id[ID_BYTES], next_id[ID_BYTES]; /* of the last message, and of the one in progress */
 };
 
 struct following {
@@ -47,7 +47,7 @@ struct following {
     struct event *interrupt, *terminate;
     FILE *record;
     void (*reading)(void);
-    char capacity[READ_BYTES];
+    char buffer[READ_BYTES];
 };
 
 static uint64_t wall_us(void)
@@ -57,8 +57,7 @@ static uint64_t wall_us(void)
     return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
 }
 
-/* --- What a stream says ------------------------------------------------------------------------
- */
+/* --- Stream parsing --------------------------------------------------------------------------- */
 
 static void take_data(struct follow_client *follower, const char *data, size_t bytes)
 {
@@ -72,7 +71,7 @@ static void take_data(struct follow_client *follower, const char *data, size_t b
                       (unsigned)follower->number, (unsigned long long)wall_us(), (int)bytes, data);
 }
 
-/* A message counts with the empty line behind it. */
+/* A message's id takes effect at the blank line that ends the message. */
 static void take_line(struct follow_client *follower, const char *line, size_t bytes)
 {
     if (bytes == 0 && follower->next_id[0] != '\0') {
@@ -86,7 +85,7 @@ static void take_line(struct follow_client *follower, const char *line, size_t b
     }
 }
 
-/* False: a line is longer than any of ours, or there is no memory. */
+/* Returns false if the line exceeds LINE_BYTES_MAX or allocation fails. */
 static bool keep_line(struct follow_client *follower, const char *data, size_t bytes)
 {
     char *line = bytes <= LINE_BYTES_MAX - follower->line_bytes
@@ -129,7 +128,7 @@ static bool take_body(struct follow_client *follower, const char *data, size_t b
     return true;
 }
 
-/* True: the answer is one that goes on. */
+/* Returns true if the response is a chunked 200. */
 static bool take_head(struct follow_client *follower)
 {
     struct following *all = follower->all;
@@ -147,7 +146,7 @@ static bool take_head(struct follow_client *follower)
     return true;
 }
 
-/* False: the stream is over. */
+/* Returns false when the stream has ended. */
 static bool take_input(struct follow_client *follower, struct http_span input)
 {
     while (input.bytes > 0 && !follower->in_body) {
@@ -200,7 +199,7 @@ static void arm(struct follow_client *follower, short what, const struct timeval
     CHECK(failed == 0);
 }
 
-/* Comes back at the next target. */
+/* Disconnects, and schedules a reconnect to the next target. */
 static void leave(struct follow_client *follower)
 {
     const struct timeval pause = {.tv_usec = FOLLOW_RETRY_MS * 1000};
@@ -247,8 +246,8 @@ static void call(struct follow_client *follower)
     arm(follower, EV_WRITE, NULL);
 }
 
-/* False: the connection broke. */
-static bool say(struct follow_client *follower)
+/* Sends the request. Returns false if the connection broke. */
+static bool send_request(struct follow_client *follower)
 {
     const char *left = follower->request + follower->sent_bytes;
     const size_t bytes = follower->request_bytes - follower->sent_bytes;
@@ -266,22 +265,22 @@ static bool say(struct follow_client *follower)
     return true;
 }
 
-/* The same. */
-static bool hear(struct follow_client *follower)
+/* Reads the stream. Returns false if it ended or broke. */
+static bool receive(struct follow_client *follower)
 {
-    char *capacity = follower->all->capacity;
+    char *buffer = follower->all->buffer;
     for (;;) {
         const ssize_t got = follower->session != NULL
-                                ? http_session_receive(follower->session, capacity, READ_BYTES)
-                                : recv(follower->fd, capacity, READ_BYTES, 0);
+                                ? http_session_receive(follower->session, buffer, READ_BYTES)
+                                : recv(follower->fd, buffer, READ_BYTES, 0);
         if (got < 0 && errno == EAGAIN)
             break;
-        if (got <= 0 || !take_input(follower, (struct http_span){capacity, (size_t)got}))
+        if (got <= 0 || !take_input(follower, (struct http_span){buffer, (size_t)got}))
             return false;
         if (follower->session == NULL && got < READ_BYTES)
             break;
     }
-    /* Whoever reads the record meanwhile sees what was told. */
+    /* Flush, because the record file may be read during the run. */
     if (follower->all->record != NULL && follower->number < follower->all->options->noted)
         (void)fflush(follower->all->record);
     const int failed = event_add(follower->ready, NULL);
@@ -295,7 +294,8 @@ static void on_ready(evutil_socket_t fd, short what, void *context)
     (void)what;
     if (fd < 0)
         call(follower);
-    else if (!(follower->sent_bytes < follower->request_bytes ? say(follower) : hear(follower)))
+    else if (!(follower->sent_bytes < follower->request_bytes ? send_request(follower)
+                                                              : receive(follower)))
         leave(follower);
 }
 

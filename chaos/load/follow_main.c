@@ -1,4 +1,4 @@
-/* cairn-follow: many readers of a hunt's events. */
+/* cairn-follow: load generator for a hunt's event feed. */
 #include <argp.h>
 #include <stdio.h>
 #include <string.h>
@@ -18,10 +18,10 @@
 const char *argp_program_version = "cairn-follow " CAIRN_VERSION;
 
 static const char about[] =
-    "Many readers follow a hunt's events, each on a stream of his own, from now on.\v"
-    "Says `reading` when all of them do, and what they were told when it is interrupted. Whose "
-    "stream breaks goes on from his last id at the next target.\n\n"
-    "Exit code: 0 the run took place, 1 it could not, 2 wrong usage.";
+    "Open many streams of a hunt's event feed, starting at the latest event.\vPrints `reading` "
+    "once all streams are open, and a JSON report on SIGINT or SIGTERM. A reader whose stream "
+    "breaks resumes from its last event id at the next target.\n\nExit status: 0 if the run "
+    "completed, 1 if it failed, 2 on a usage error.";
 
 enum { KEY_CA = 256 };
 
@@ -33,13 +33,12 @@ struct follow_arguments {
 };
 
 static const struct argp_option choices[] = {
-    {"target", 't', "URL[,URL...]", 0, "Nodes that are read from, such as http://127.0.0.1:7801",
-     0},
-    {"hunt", 'H', "ID", 0, "The hunt that is followed", 0},
-    {"readers", 'n', "N", 0, "Streams over all targets (100)", 0},
-    {"noted", 'm', "N", 0, "Readers whose events are recorded (10)", 0},
-    {"record", 'o', "FILE", 0, "Write one JSON line per event that they are told", 0},
-    {"token-file", 'T', "FILE", 0, "A back end's token, or the administrator's", 0},
+    {"target", 't', "URL[,URL...]", 0, "Node URLs, such as http://127.0.0.1:7801", 0},
+    {"hunt", 'H', "ID", 0, "Hunt to follow", 0},
+    {"readers", 'n', "N", 0, "Total streams (default 100)", 0},
+    {"noted", 'm', "N", 0, "Readers whose events are recorded (default 10)", 0},
+    {"record", 'o', "FILE", 0, "Write one JSON line per recorded event", 0},
+    {"token-file", 'T', "FILE", 0, "File with a back-end or administrator token", 0},
     {"ca", KEY_CA, "FILE", 0, HTTP_OPTION_CA_DOC, 0},
     {0},
 };
@@ -85,7 +84,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case ARGP_KEY_END:
         if (follow->targets_count == 0 || follow->hunt == NULL)
-            argp_error(state, "--target and --hunt are needed");
+            argp_error(state, "--target and --hunt are required");
         return 0;
     default:
         return ARGP_ERR_UNKNOWN;
@@ -116,7 +115,7 @@ static bool allow_descriptors(uint32_t readers)
     return setrlimit(RLIMIT_NOFILE, &limit) == 0;
 }
 
-static void say_reading(void)
+static void print_reading(void)
 {
     (void)puts("reading");
     (void)fflush(stdout);
@@ -150,11 +149,11 @@ int main(int argc, char **argv)
                       (unsigned)arguments.follow.readers);
         return 1;
     }
-    const enum status status = follow_run(&arguments.follow, say_reading, &report);
+    const enum status status = follow_run(&arguments.follow, print_reading, &report);
     http_trust_free(trust);
     if (status != STATUS_OK) {
         (void)fprintf(stderr, "cairn-follow: %s\n",
-                      status == STATUS_IO ? "the record cannot be written" : "out of memory");
+                      status == STATUS_IO ? "cannot write the record file" : "out of memory");
         return 1;
     }
     print(&report);

@@ -14,18 +14,18 @@
 #include "node/base/clock.h"
 #include "node/base/loop.h"
 
-/* How often the generator looks how late it is itself. */
+/* Sampling interval for the generator's own scheduling lag. */
 #define TICK_US UINT64_C(10000)
 
-/* The events of a run that stand beside the requests'. */
+/* The run's timers and signal handlers. */
 struct watch {
     struct event *end;
     struct event *second;
     struct event *tick;
-    uint64_t tick_us; /* when the next one is due */
+    uint64_t tick_us; /* when the next tick is due */
     struct event *interrupt;
     struct event *terminate;
-    uint64_t acknowledged; /* at the last line of progress */
+    uint64_t acknowledged; /* at the last progress line */
 };
 
 struct load_run {
@@ -54,7 +54,7 @@ static void on_end(evutil_socket_t fd, short what, void *context)
     load_give_up(&run->load);
 }
 
-/* Begins nothing new; what is under way still has its time. */
+/* Stops starting requests. Those in flight still get the grace period. */
 static void on_signal(evutil_socket_t fd, short what, void *context)
 {
     struct load_run *run = context;
@@ -76,14 +76,14 @@ static void on_second(evutil_socket_t fd, short what, void *context)
     (void)fd;
     (void)what;
     const double p99_ms = (double)histogram_quantile_us(&report->latency, 990) / 1000;
-    (void)fprintf(stderr, "\r%4llu s: %llu sent, %llu answered, %llu/s, p99 %.1f ms\033[K",
+    (void)fprintf(stderr, "\r%4llu s: %llu sent, %llu acknowledged, %llu/s, p99 %.1f ms\033[K",
                   (unsigned long long)((clock_monotonic_us() - run->load.start_us) / 1000000),
                   (unsigned long long)report->claims, (unsigned long long)report->acknowledged,
                   (unsigned long long)(report->acknowledged - run->watch.acknowledged), p99_ms);
     run->watch.acknowledged = report->acknowledged;
 }
 
-/* Each tick counts from its own time, as claims do: one long halt is seen as long as it was. */
+/* Each tick is measured from its own due time, like a claim, so a long stall counts in full. */
 static void on_tick(evutil_socket_t fd, short what, void *context)
 {
     struct load_run *run = context;
@@ -123,7 +123,7 @@ static void watch_fini(struct load_run *run)
     }
 }
 
-/* Timers in microseconds: a claim sent a millisecond late would be counted as one that took it. */
+/* Uses microsecond timers, because a late send would be counted as latency. */
 static struct event_base *base_new(void)
 {
     struct event_config *config = event_config_new();
@@ -136,7 +136,7 @@ static struct event_base *base_new(void)
     return base;
 }
 
-/* Where claims are routed, a request has players of one range. */
+/* With routing, all players of a request belong to one range. */
 static enum status begin_players(struct load *load)
 {
     const struct load_options *options = load->options;
@@ -146,9 +146,10 @@ static enum status begin_players(struct load *load)
     for (uint32_t i = 0; status == STATUS_OK && i < players->ranges; i++) {
         const uint64_t count = players->pools[i].count;
         if (count > 0 && count * ACTIONS_PER_PLAYER_MAX < options->batch) {
-            load_problem(load->report,
-                         "range %u has too few players for requests of %u claims: give more", i,
-                         options->batch);
+            load_problem(
+                load->report,
+                "range %u has too few players for batches of %u claims; increase --players", i,
+                options->batch);
             return STATUS_INVALID;
         }
     }
@@ -182,7 +183,7 @@ static enum status close_record(struct load *load)
     if (!failed && closed && json_text_ok(&load->wire.text))
         return STATUS_OK;
     load->report->problem[0] = '\0';
-    load_problem(load->report, "%s: cannot be written", load->options->record);
+    load_problem(load->report, "cannot write %s", load->options->record);
     return STATUS_IO;
 }
 

@@ -1,14 +1,14 @@
-/* chaos/load/load.h -- The load generator: simulated players claim over HTTP, and what became of it
- * is counted.
+/* chaos/load/load.h -- Load generator: simulated players send claims over HTTP, and the results are
+ * counted.
  *
- * Open loop: claims become due at fixed times, whatever the servers do, and a latency counts from
- * the moment a claim was due until its answer. What is due while all connections are busy waits,
- * and its waiting counts too (there is no "coordinated omission"). With `rate` 0 it is a closed
- * loop instead: each connection sends its next request when it has the answer to the last one.
+ * In an open loop, claims become due at fixed times regardless of the servers, and latency is
+ * measured from the due time to the response. Time spent waiting for a free connection is included,
+ * which avoids coordinated omission. With `rate` 0 the loop is closed: each connection sends its
+ * next request when the previous one completes.
  *
- * A claim is *unknown* until it is answered: after a lost connection, a late answer, 503, 429, 500
- * or the outcome `unavailable` the same claim (same seq, same content) is sent again, over any
- * connection, until LOAD_GRACE_US after the end. */
+ * A claim is *unknown* until it has a result. After a lost connection, a timeout, 503, 429, 500 or
+ * the outcome `unavailable`, it is retried with the same seq and content, on any connection, until
+ * LOAD_GRACE_US after the end of the run. */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_H
 #define CAIRN_CHAOS_LOAD_LOAD_H
 
@@ -26,7 +26,7 @@
 #define LOAD_RATE_MAX        10000000
 #define LOAD_SECONDS_MAX     604800
 #define LOAD_GRACE_US        UINT64_C(5000000)
-#define LOAD_ANSWER_MS       2000 /* then the same claims are sent again elsewhere */
+#define LOAD_ANSWER_MS       2000 /* request timeout */
 
 enum load_format {
     LOAD_FORMAT_JSON,
@@ -40,15 +40,15 @@ struct load_options {
     const char *hunt;
     const char *token; /* NULL: none */
     uint32_t players;
-    uint64_t rate; /* claims a second in all; 0: closed loop */
+    uint64_t rate; /* total claims per second; 0: closed loop */
     uint32_t seconds;
-    uint32_t batch;     /* claims in a request, due together */
-    uint32_t reactions; /* so many of a hundred requests bring reactions in place of claims */
+    uint32_t batch;     /* claims per request */
+    uint32_t reactions; /* percentage of requests with reactions instead of claims */
     uint32_t connections;
     enum load_format format;
     uint64_t seed;
-    bool routes;        /* each player's claims go to the target that leads his range */
-    bool resumes;       /* the players may have played before: each goes on after his last seq */
+    bool routes;        /* send each claim to the leader of its player's range */
+    bool resumes;       /* players may exist already: continue after their last seq */
     const char *record; /* file with one JSON line per action; NULL: none */
     bool shows_progress;
 };
@@ -56,22 +56,23 @@ struct load_options {
 /* claims = acknowledged + unknown + refused. */
 struct load_report {
     uint64_t claims;                  /* sent at least once */
-    uint64_t acknowledged;            /* answered with an outcome other than `unavailable` */
-    uint64_t unknown;                 /* never answered: may have been judged or not */
-    uint64_t refused;                 /* answered with an error that no retry would mend */
+    uint64_t acknowledged;            /* got an outcome other than `unavailable` */
+    uint64_t unknown;                 /* no result: may or may not have been judged */
+    uint64_t refused;                 /* rejected with a non-retryable error */
     uint64_t unsent;                  /* due, but no connection was free in time */
     uint64_t retries;                 /* of claims */
-    uint64_t outcomes[OUTCOME_COUNT]; /* [OUTCOME_NONE]: words that are not known here */
-    uint64_t elapsed_us;              /* the planned time, or until the last answer when later */
+    uint64_t outcomes[OUTCOME_COUNT]; /* [OUTCOME_NONE]: unrecognised outcomes */
+    uint64_t elapsed_us;              /* planned duration, or until a later last response */
     struct histogram latency;
-    struct histogram lateness; /* the generator's own, at each 10 ms: its claims were so late too */
-    char problem[512];         /* the first thing that went wrong, as a sentence, or "" */
-    char note[256];            /* what the user should know about a run that took place, or "" */
+    struct histogram lateness; /* the generator's own scheduling lag, sampled every 10 ms */
+    char problem[512];         /* the first error, or "" */
+    char note[256];            /* a caveat about a completed run, or "" */
 };
 
-/* Runs to the end, or until SIGINT or SIGTERM, and then returns what happened until then.
- * STATUS_INVALID: it could not take place (no target answers, no such hunt, its places are hidden);
- * STATUS_IO: the record could not be written; STATUS_NO_MEMORY. In each case `trouble` says why. */
+/* Runs until the planned end, SIGINT or SIGTERM, and reports the results so far. Returns
+ * STATUS_INVALID if the run cannot start (no target responds, unknown hunt, hidden positions),
+ * STATUS_IO if the record file cannot be written, or STATUS_NO_MEMORY. On failure,
+ * `ret_report->problem` gives the reason. */
 MUST_USE enum status load_run(const struct load_options *options, struct load_report *ret_report);
 
 #endif

@@ -8,10 +8,10 @@
 #include "cluster/hunt/places.h"
 #include "node/hunts/hunt_file_scalar.h"
 
-/* Tries for each empty place; where treasures cover everything around, fewer are found. */
+/* Attempts per empty position. Fewer positions are found if treasures cover most of the area. */
 #define EMPTY_TRIES 8
 
-/* A number that is not there, or is none, is 0; what does not fit becomes the nearest that does. */
+/* Returns the member clamped to [low, high]. A missing or non-integer member counts as 0. */
 static int64_t whole_member(const json_t *object, const char *key, int64_t low, int64_t high)
 {
     const int64_t value = json_integer_value(json_object_get(object, key));
@@ -85,7 +85,7 @@ static void take_requires(const struct load_hunt *hunt, struct treasure *treasur
     }
 }
 
-/* Makes room for so many treasures. */
+/* Allocates a hunt with `treasures` treasures. */
 static enum status hunt_init(struct load_hunt *ret_hunt, size_t treasures)
 {
     *ret_hunt = (struct load_hunt){0};
@@ -132,7 +132,7 @@ static enum status take_treasures(struct load_hunt *hunt, const json_t *list)
     return STATUS_OK;
 }
 
-/* One that is no emoji is left out: a later version may have other things in this list. */
+/* Skips entries that are not emoji, which a later version may add to this list. */
 static void take_emoji(struct definition *definition, const json_t *list)
 {
     for (size_t i = 0; i < json_array_size(list) && definition->emoji_count < EMOJI_MAX; i++) {
@@ -160,7 +160,7 @@ enum status load_hunt_from_definition(struct load_hunt *ret_hunt, const json_t *
     return hunt_end(ret_hunt, status);
 }
 
-/* Which of the treasures open to him a player is shown, and needs no code for. */
+/* Returns true if an open treasure has a visible position and needs no code. */
 static bool is_shown(const json_t *item)
 {
     return json_object_get(item, "radius") != NULL && json_object_get(item, "by_code") == NULL;
@@ -196,13 +196,13 @@ void load_hunt_fini(struct load_hunt *hunt)
     *hunt = (struct load_hunt){0};
 }
 
-/* Around the treasures, with a margin in which the outermost ones do not reach. */
+/* Bounding box of the treasures, with a margin beyond their radii. */
 struct area {
     int64_t x_from, x_to, y_from, y_to;
 };
 
-/* A metre of latitude is 90 of its 1e-7 degrees; a longitude's is more, which only makes the margin
- * too small away from the equator. */
+/* A metre is 90 units (1e-7 degrees) of latitude. It is more units of longitude away from the
+ * equator, which only makes the margin smaller there. */
 static int64_t margin_of(const struct load_hunt *hunt, const struct treasure *treasure)
 {
     const int64_t scale = hunt->definition->plane == PLANE_GEO ? 90 : 1;
@@ -226,7 +226,7 @@ static struct area area_of(const struct load_hunt *hunt)
         area.y_to = treasure->y + margin > area.y_to ? treasure->y + margin : area.y_to;
     }
     if (area.x_from > area.x_to)
-        return (struct area){0, 0, 0, 0}; /* no treasure has a place */
+        return (struct area){0, 0, 0, 0}; /* no treasure has a position */
     area.x_from = area.x_from < -x_max ? -x_max : area.x_from;
     area.x_to = area.x_to > x_max ? x_max : area.x_to;
     area.y_from = area.y_from < -y_max ? -y_max : area.y_from;
@@ -261,14 +261,14 @@ void load_hunt_find_empty(struct load_hunt *hunt, struct rng *rng)
         if (is_empty(hunt, place))
             hunt->empty[hunt->empty_count++] = place;
     }
-    /* A hunt without any empty place: then some corner will have to do. */
+    /* If no position is empty, fall back to a corner. */
     if (hunt->empty_count == 0)
         hunt->empty[hunt->empty_count++] =
             (struct load_place){(int32_t)area.x_from, (int32_t)area.y_from};
 }
 
-/* Within half the radius along both axes is within 0.71 of it in a straight line. In degrees the
- * middle is hit: how many of them a metre is depends on the place. */
+/* An offset of at most half the radius on each axis is within 0.71 radii. Geo hunts aim at the
+ * centre, because degrees per metre depend on the position. */
 struct load_place load_hunt_aim(const struct load_hunt *hunt, uint16_t treasure, struct rng *rng)
 {
     CHECK(treasure < hunt->definition->treasure_count);

@@ -1,7 +1,8 @@
-/* chaos/load/load_hunt.h -- What simulated players know of a hunt: where treasures lie and what
- * they ask for, as the hunt's page tells an administrator, or a new player's page everybody.
+/* chaos/load/load_hunt.h -- The load generator's model of a hunt: treasure positions and
+ * requirements, from the hunt's definition (administrators only) or from a new player's state
+ * (public).
  *
- * Answers are read leniently: members that are not known here are passed over. One thread. */
+ * Unknown JSON members are ignored. Not thread-safe. */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_HUNT_H
 #define CAIRN_CHAOS_LOAD_LOAD_HUNT_H
 
@@ -20,38 +21,38 @@ struct load_place {
     int32_t x, y; /* flat: units; geo: longitude, latitude in 1e-7 degrees */
 };
 
-/* Places where nothing lies, found once. */
+/* Number of precomputed positions without a treasure. */
 #define LOAD_EMPTY_PLACES 4096
 
 struct load_hunt {
-    struct definition *definition; /* ids, places, radii, codes, requires, windows, unlocks, emoji
-                                    * only */
+    struct definition
+        *definition; /* only ids, positions, radii, codes, requires, windows, unlocks and emoji */
     struct places *places;
-    bool *sold_out; /* of each treasure */
+    bool *sold_out; /* per treasure */
     uint32_t empty_count;
     struct load_place empty[LOAD_EMPTY_PLACES];
 };
 
-/* From GET /v1/hunts/{hunt}. STATUS_INVALID: it is no hunt, or has no treasures;
- * STATUS_NO_MEMORY. */
+/* Parses the response to GET /v1/hunts/{hunt}. Returns STATUS_INVALID if it is not a hunt with
+ * treasures, or STATUS_NO_MEMORY. */
 MUST_USE enum status load_hunt_from_definition(struct load_hunt *ret_hunt, const json_t *page);
 
-/* From the page of a player who has found nothing yet: the treasures whose places are shown. Errors
- * as above. */
+/* Takes the treasures whose positions are shown from the state of a player without finds. Errors as
+ * above. */
 MUST_USE enum status load_hunt_from_player(struct load_hunt *ret_hunt, const json_t *page);
 
 void load_hunt_fini(struct load_hunt *hunt);
 
-/* Looks for empty places around and between the treasures. */
+/* Precomputes empty positions around and between the treasures. */
 void load_hunt_find_empty(struct load_hunt *hunt, struct rng *rng);
 
-/* A click that hits the treasure, not always on its middle. */
+/* Returns a position that hits the treasure, not always at its centre. */
 struct load_place load_hunt_aim(const struct load_hunt *hunt, uint16_t treasure, struct rng *rng);
 
-/* A click that hits nothing. */
+/* Returns a position that hits nothing. */
 struct load_place load_hunt_miss(const struct load_hunt *hunt, struct rng *rng);
 
-/* The treasure with this id; -1: there is none. `likely` is looked at first. */
+/* Returns the index of the treasure with this id, or -1. Tries `likely` first. */
 int32_t load_hunt_find(const struct load_hunt *hunt, const char *id, int32_t likely);
 
 #endif

@@ -1,10 +1,10 @@
-/* chaos/load/load_internal.h -- What the load generator's files share: its requests, and the
- * connections ("lanes") that carry them.
+/* chaos/load/load_internal.h -- Internal state of the load generator: requests, and the connections
+ * ("lanes") that carry them.
  *
- *   unused --due--> ready --a lane is idle--> on a lane --answered--> unused
+ *   unused --due--> ready --a lane is idle--> in flight --answered--> unused
  *                     ^                           |
  *                     |                           | broken, 503, unavailable
- *                     +---------- pause <---------+ */
+ *                     +--------- backoff <--------+ */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_INTERNAL_H
 #define CAIRN_CHAOS_LOAD_LOAD_INTERNAL_H
 
@@ -22,20 +22,20 @@ struct event;
 struct event_base;
 struct load;
 
-/* A request with its claims, from the first sending until all are answered or given up. */
+/* A request and its claims, from the first attempt until all are answered or abandoned. */
 struct load_request {
     struct load *load;
     struct load_claim *claims;
-    bool *answered; /* of each claim */
-    uint32_t left;  /* not answered */
-    uint32_t range; /* of its players; 0 where it may go anywhere */
+    bool *answered; /* per claim */
+    uint32_t left;  /* claims not yet answered */
+    uint32_t range; /* of its players; 0 without routing */
     uint64_t due_us;
     uint64_t invoked_us; /* 0: not sent yet */
     uint32_t tries;
-    const char *node; /* where it was sent last */
+    const char *node; /* target of the last attempt */
     bool in_use;
     struct event *pause;
-    struct load_request *next; /* in one of the two lists below */
+    struct load_request *next; /* in the ready list or the unused list */
 };
 
 struct load_lane {
@@ -43,16 +43,16 @@ struct load_lane {
     struct load_upstream *upstream;
     const struct http_url *url;
     struct http_client *client;
-    struct load_request *request; /* NULL: none is under way */
-    uint32_t failures;            /* in a row */
-    struct event *rest;           /* after a failure */
+    struct load_request *request; /* NULL: idle */
+    uint32_t failures;            /* consecutive */
+    struct event *rest;           /* backoff timer after a failure */
 };
 
-/* Where a request can go: to all targets by turns, or with `routes` to one of them. */
+/* A pool of lanes: to all targets round-robin or, with `routes`, to one target. */
 struct load_upstream {
     uint32_t lanes;
-    uint32_t resting; /* of these, after a failure */
-    uint32_t *idle;   /* a ring of lanes without a request, so that all take their turns */
+    uint32_t resting; /* lanes in backoff */
+    uint32_t *idle;   /* ring buffer of idle lanes, used round-robin */
     uint32_t idle_first, idle_count;
     struct load_request *ready_first, *ready_last;
 };
@@ -76,52 +76,52 @@ struct load {
     uint32_t outstanding;
 
     uint64_t start_us, end_us; /* by CLOCK_MONOTONIC */
-    uint64_t wall_offset_us;   /* from that to the time since 1970 */
-    uint64_t begun;            /* requests */
-    uint64_t planned;          /* requests in all; in a closed loop no limit */
+    uint64_t wall_offset_us;   /* converts monotonic time to Unix time */
+    uint64_t begun;            /* requests started */
+    uint64_t planned;          /* total requests; unlimited in a closed loop */
     uint64_t last_answer_us;
-    bool over; /* given up: nothing is sent any more */
+    bool over; /* the run was abandoned: send nothing more */
     struct event *due_timer;
 
     struct load_wire wire;
-    const struct load_claim **sending; /* the claims of the request that is being written */
+    const struct load_claim **sending; /* the claims of the request being encoded */
 };
 
 void load_arm(struct event *timer, uint64_t wait_us);
 
-/* Sends what is due as far as lanes are idle, and arms the timer for what is due next. Ends the
- * event loop when nothing is left to do. */
+/* Sends due requests on idle lanes, and arms the timer for the next one. Stops the event loop when
+ * nothing is left to do. */
 void load_pump(struct load *load);
 
-/* What is not answered is unknown from now on. */
+/* Abandons the run. Unanswered claims count as unknown. */
 void load_give_up(struct load *load);
 
-/* load_upstreams.c: which lane a request takes. */
+/* load_upstreams.c: assignment of requests to lanes. */
 
-/* Lanes are given to upstreams by their number, as targets are. STATUS_NO_MEMORY: as below. */
+/* Lanes are assigned to upstreams by index, like targets. After STATUS_NO_MEMORY, call the fini. */
 MUST_USE enum status load_upstreams_init(struct load *load);
 void load_upstreams_fini(struct load *load);
 
-/* The one of the target that leads the range. After a failed try, or when none of its lanes works,
- * the next one: each node passes on what it does not lead. */
+/* Returns the upstream of the range's leader, or the next one after a failed attempt or if all its
+ * lanes are in backoff. Any node forwards claims to the leader. */
 struct load_upstream *load_upstream_of(const struct load *load, uint32_t range, uint32_t tries);
-/* Some lane has nothing to do. */
+/* Returns true if any lane is idle. */
 bool load_upstreams_idle(const struct load *load);
 
-/* The request waits for a lane, behind others or before them. */
+/* Queues the request for a lane, at the front if `first`. */
 void load_upstreams_push(struct load *load, struct load_request *request, bool first);
-/* The next one that waits, and takes a lane; NULL: none waits, or no lane is idle. */
+/* Dequeues a request and takes an idle lane for it. Returns NULL if either is missing. */
 struct load_request *load_upstream_pop(struct load *load, struct load_upstream *upstream,
                                        struct load_lane **ret_lane);
-/* Other targets lead now, or answer: what waits is sorted anew. */
+/* Redistributes the queued requests after a change of leader or of reachability. */
 void load_upstreams_sort(struct load *load);
 
 void load_lane_idle(struct load_lane *lane);
 void load_lane_rest(struct load_lane *lane, uint64_t rest_us);
-/* It is idle again. */
+/* Ends the lane's backoff and marks it idle. */
 void load_lane_rested(struct load_lane *lane);
 
-/* Lanes and requests, all idle and unused. STATUS_NO_MEMORY: what was made is freed by the fini. */
+/* Allocates the lanes and requests. After STATUS_NO_MEMORY, call the fini. */
 MUST_USE enum status load_requests_init(struct load *load);
 void load_requests_fini(struct load *load);
 

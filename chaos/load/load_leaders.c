@@ -18,7 +18,7 @@ static bool take_name(struct name *ret_name, const json_t *value)
            name_set(ret_name, json_string_value(value), json_string_length(value)) == STATUS_OK;
 }
 
-/* The ranges in their order, each with a leader's name or none. */
+/* Returns true if the ranges are in order, and each has a valid leader name or none. */
 static bool are_ranges(const json_t *ranges)
 {
     struct name name;

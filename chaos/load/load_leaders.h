@@ -1,8 +1,8 @@
-/* chaos/load/load_leaders.h -- Which target leads which range, as the targets' pages of the cluster
- * tell (GET /v1/cluster).
+/* chaos/load/load_leaders.h -- Map from ranges to the targets that lead them, built from responses
+ * to GET /v1/cluster.
  *
- * Each page names the node that gave it, so nobody has to guess which address belongs to which
- * name. Pages may be old: of two, the one with the later term is right. Pure; one thread. */
+ * Each response names its node, which links addresses to node names. Responses may be stale: the
+ * higher term wins. No I/O; not thread-safe. */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_LEADERS_H
 #define CAIRN_CHAOS_LOAD_LOAD_LEADERS_H
 
@@ -15,30 +15,31 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/status.h"
 
-/* No leader is known, or it is none of the targets. */
+/* The leader is unknown, or is not one of the targets. */
 #define LOAD_NO_TARGET UINT32_MAX
 
 struct load_leader {
-    struct name node; /* "": none is known */
+    struct name node; /* "": unknown */
     uint64_t term;
     uint32_t target;
 };
 
 struct load_leaders {
-    uint32_t ranges; /* 0: no page was read yet */
+    uint32_t ranges; /* 0 before the first response */
     struct load_leader *list;
-    struct name targets[LOAD_TARGETS_MAX]; /* "": it has not said yet */
+    struct name targets[LOAD_TARGETS_MAX]; /* node names; "": not known yet */
 };
 
-/* An empty one is all zeros. */
+/* A zeroed struct is a valid empty map. */
 void load_leaders_fini(struct load_leaders *leaders);
 
-/* Takes what a target's page says; whether another target leads something now. STATUS_INVALID: it
- * is no page of the same cluster, and nothing changed; STATUS_NO_MEMORY. */
+/* Merges a target's response, and sets `ret_changed` if any range's target changed. Returns
+ * STATUS_INVALID, changing nothing, if it does not describe the same cluster; or
+ * STATUS_NO_MEMORY. */
 MUST_USE enum status load_leaders_learn(struct load_leaders *leaders, uint32_t target,
                                         const json_t *page, bool *ret_changed);
 
-/* The target that leads the range, or LOAD_NO_TARGET. */
+/* Returns the target that leads the range, or LOAD_NO_TARGET. */
 uint32_t load_leaders_target(const struct load_leaders *leaders, uint32_t range);
 
 #endif

@@ -1,4 +1,4 @@
-/* cairn-load: simulated players that claim at a given rate. */
+/* cairn-load: simulated players that send claims at a given rate. */
 #include <argp.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,21 +22,18 @@
 const char *argp_program_version = "cairn-load " CAIRN_VERSION;
 
 static const char about[] =
-    "Simulated players claim at a given rate, and what became of their claims is counted.\v"
-    "Open loop: claims become due at fixed times, and a latency counts from the moment a claim was "
-    "due until its answer. With --rate 0 each connection sends its next request when the last one "
-    "is answered: the most that the cluster takes.\n\n"
-    "60 % of the claims hit nothing, 30 % what the player has already, 10 % something that he "
-    "lacks; when nobody lacks anything any more, the rest hits what they have: give more players. "
-    "Claims that are not answered are sent again with the same seq until 5 seconds after the "
-    "end. --reactions mixes in requests with reactions, an emoji of the hunt for another player "
-    "each, which need the hunt's page (the administrator's).\n\n"
-    "Any node takes any claim, and passes it on to the one that leads the player's range. With "
-    "--route it comes there at once: the nodes are asked five times a second who leads, and a "
-    "request with several claims has them from one range's players.\n\n"
-    "Without --seed the players are new ones. With it they are the same as in the last run with "
-    "that seed, and go on where they stopped.\n\n"
-    "Exit code: 0 the run took place, 1 it could not, 2 wrong usage.";
+    "Send claims from simulated players at a given rate, and report outcomes and latency.\vThe "
+    "loop is open: claims become due at fixed times, and latency is measured from the due time to "
+    "the response. With --rate 0 the loop is closed: each connection sends its next request when "
+    "the previous one completes, which measures maximum throughput.\n\n60% of the claims hit "
+    "nothing, 30% a treasure already found, and 10% a new one. Once the players have found "
+    "everything, those 10% become repeats too; use more players to avoid this. Unanswered claims "
+    "are retried with the same seq until 5 seconds after the end. --reactions needs the hunt's "
+    "emoji, which only an administrator can read.\n\nAny node accepts a claim and forwards it to "
+    "the leader of the player's range. --route sends it there directly: leaders are polled five "
+    "times a second, and each batch contains players of one range.\n\nWithout --seed, every run "
+    "uses new players. With it, the players of the last run with that seed continue where they "
+    "stopped.\n\nExit status: 0 if the run completed, 1 if it failed, 2 on a usage error.";
 
 enum { KEY_CA = 256 };
 
@@ -49,23 +46,25 @@ struct load_arguments {
 };
 
 static const struct argp_option choices[] = {
-    {"target", 't', "URL[,URL...]", 0, "Nodes that are claimed at, such as http://127.0.0.1:7801",
+    {"target", 't', "URL[,URL...]", 0, "Node URLs, such as http://127.0.0.1:7801", 0},
+    {"hunt", 'H', "ID", 0, "Hunt to play", 0},
+    {"players", 'p', "N", 0, "Simulated players (default 100)", 0},
+    {"rate", 'r', "CLAIMS_PER_S", 0, "Total claims per second; 0 for a closed loop (default 1000)",
      0},
-    {"hunt", 'H', "ID", 0, "The hunt that is played", 0},
-    {"players", 'p', "N", 0, "Simulated players (100)", 0},
-    {"rate", 'r', "CLAIMS_PER_S", 0, "Claims a second in all (1000); 0: as fast as it goes", 0},
-    {"seconds", 's', "S", 0, "How long (10)", 0},
-    {"batch", 'b', "B", 0, "Claims in a request, due together (1)", 0},
-    {"reactions", 'e', "PERCENT", 0, "Of the requests bring reactions in place of claims (0)", 0},
-    {"format", 'f', "FORMAT", 0, "protobuf, protobuf+lz4 or json (json)", 0},
-    {"seed", 'S', "S", 0, "Who the players are and what they do (new ones)", 0},
+    {"seconds", 's', "S", 0, "Duration in seconds (default 10)", 0},
+    {"batch", 'b', "B", 0, "Claims per request (default 1)", 0},
+    {"reactions", 'e', "PERCENT", 0,
+     "Share of requests with reactions instead of claims (default 0)", 0},
+    {"format", 'f', "FORMAT", 0, "protobuf, protobuf+lz4 or json (default json)", 0},
+    {"seed", 'S', "S", 0, "Seed for the players and their actions (default random)", 0},
     {"record", 'o', "FILE", 0, "Write one JSON line per action", 0},
-    {"token-file", 'T', "FILE", 0, "The administrator's token, to learn the hunt's places", 0},
+    {"token-file", 'T', "FILE", 0,
+     "File with the administrator token, to read the treasures' positions", 0},
     {"ca", KEY_CA, "FILE", 0, HTTP_OPTION_CA_DOC, 0},
-    {"route", 'R', NULL, 0, "Send each player's claims to the target that leads his range", 0},
-    {"connections", 'c', "N", 0, "Connections over all targets, one request at a time each (64)",
+    {"route", 'R', NULL, 0, "Send each claim to the leader of its range", 0},
+    {"connections", 'c', "N", 0, "Total connections, each with one request in flight (default 64)",
      0},
-    {"json", 'j', NULL, 0, "Print one JSON object", 0},
+    {"json", 'j', NULL, 0, "Print the report as JSON", 0},
     {0},
 };
 
@@ -96,14 +95,15 @@ static void take_format(struct load_arguments *arguments, const char *text,
     else if (strcmp(text, "protobuf+lz4") == 0)
         arguments->load.format = LOAD_FORMAT_PROTOBUF_LZ4;
     else
-        argp_error(state, "'%s' is none of protobuf, protobuf+lz4 and json", text);
+        argp_error(state, "unknown format '%s': expected protobuf, protobuf+lz4 or json", text);
 }
 
 static void take_hunt(struct load_arguments *arguments, const char *text, struct argp_state *state)
 {
     struct name name;
     if (name_set(&name, text, strlen(text)) != STATUS_OK)
-        argp_error(state, "'%s' is no hunt's id: 1 to 63 of a-z 0-9 -", text);
+        argp_error(state, "invalid hunt id '%s': expected 1 to 63 characters of a-z, 0-9 and -",
+                   text);
     arguments->load.hunt = text;
 }
 
@@ -111,11 +111,11 @@ static void check_whole(const struct load_arguments *arguments, struct argp_stat
 {
     const struct load_options *load = &arguments->load;
     if (load->targets_count == 0)
-        argp_error(state, "--target is missing");
+        argp_error(state, "--target is required");
     if (load->hunt == NULL)
-        argp_error(state, "--hunt is missing");
+        argp_error(state, "--hunt is required");
     if (load->batch > (uint64_t)load->players * ACTIONS_PER_PLAYER_MAX)
-        argp_error(state, "a request takes at most %d claims of one player: give more players",
+        argp_error(state, "a request can hold at most %d claims per player; increase --players",
                    ACTIONS_PER_PLAYER_MAX);
 }
 

@@ -7,10 +7,10 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-/* Of so many random players the first that suits the mix is taken. */
+/* Random players to try when looking for one that suits the mix. */
 #define TRIES 8
 
-/* Ours to give: version 8 of RFC 9562. */
+/* Returns a version 8 (custom) UUID, per RFC 9562. */
 static struct player_id make_id(struct rng *rng)
 {
     struct player_id id;
@@ -88,7 +88,7 @@ enum status load_players_resume(struct load_players *players, uint32_t player, c
         return STATUS_INVALID;
     char *end;
     const unsigned long long last_seq = strtoull(digits, &end, 10);
-    /* Beyond the middle a long run could reach the last seq there is. */
+    /* Above half the seq space, a long run could exhaust it. */
     if (*end != '\0' || last_seq > SEQ_MAX / 2)
         return STATUS_INVALID;
     if (!take_list(players, player, json_object_get(page, "found")) ||
@@ -124,7 +124,8 @@ static bool is_in_window(const struct treasure *treasure, int64_t time_ms)
            (treasure->window_from_ms <= time_ms && time_ms < treasure->window_to_ms);
 }
 
-/* One that he lacks and could find now, from a random one on; LOAD_NO_TREASURE: there is none. */
+/* Returns a treasure that the player could find now, scanning from a random index, or
+ * LOAD_NO_TREASURE. */
 static int32_t find_open(struct load_players *players, uint32_t player, int64_t time_ms)
 {
     const struct definition *definition = players->hunt->definition;
@@ -145,7 +146,7 @@ static int32_t find_open(struct load_players *players, uint32_t player, int64_t 
     return LOAD_NO_TREASURE;
 }
 
-/* One that he has, from a random one on. */
+/* Returns a treasure that the player has, scanning from a random index. */
 static int32_t find_held(struct load_players *players, uint32_t player)
 {
     const uint16_t count = players->hunt->definition->treasure_count;
@@ -158,32 +159,32 @@ static int32_t find_held(struct load_players *players, uint32_t player)
 }
 
 enum load_intent {
-    WISH_NOTHING,
-    WISH_ALREADY,
-    WISH_FOUND,
+    INTENT_NOTHING,
+    INTENT_ALREADY,
+    INTENT_FOUND,
 };
 
-static enum load_intent draw_wish(struct rng *rng)
+static enum load_intent draw_intent(struct rng *rng)
 {
     const uint64_t percent = rng_below(rng, 100);
-    return percent < 60 ? WISH_NOTHING : percent < 90 ? WISH_ALREADY : WISH_FOUND;
+    return percent < 60 ? INTENT_NOTHING : percent < 90 ? INTENT_ALREADY : INTENT_FOUND;
 }
 
-static int32_t find_treasure(struct load_players *players, uint32_t player, enum load_intent wish,
+static int32_t find_treasure(struct load_players *players, uint32_t player, enum load_intent intent,
                              int64_t time_ms)
 {
-    switch (wish) {
-    case WISH_NOTHING:
+    switch (intent) {
+    case INTENT_NOTHING:
         return LOAD_NO_TREASURE;
-    case WISH_ALREADY:
+    case INTENT_ALREADY:
         return find_held(players, player);
-    case WISH_FOUND:
+    case INTENT_FOUND:
         return find_open(players, player, time_ms);
     }
     UNREACHABLE();
 }
 
-/* The hole moves to the end of the holders, and from there to the end of all. */
+/* Removes an entry by moving the gap to the end of the holders, then to the end of the pool. */
 static void take(struct load_pool *pool, uint32_t at)
 {
     CHECK(at < pool->count);
@@ -228,31 +229,31 @@ enum status load_players_begin(struct load_players *players, uint32_t ranges)
     return STATUS_OK;
 }
 
-/* A free player who can do what the wish is, and takes him; where there is none, or after some
- * tries, anyone, and what he can do. */
+/* Draws an intent and takes a free player who can fulfil it. Failing that, takes any player and
+ * falls back to a claim that they can make. */
 static void choose(struct load_players *players, struct load_pool *pool, struct load_claim *claim,
                    int64_t time_ms)
 {
-    const enum load_intent wish = draw_wish(&players->rng);
-    const bool from_holders = wish == WISH_ALREADY && pool->holders > 0;
+    const enum load_intent intent = draw_intent(&players->rng);
+    const bool from_holders = intent == INTENT_ALREADY && pool->holders > 0;
     const uint32_t choice = from_holders ? pool->holders : pool->count;
-    const uint32_t tries = wish == WISH_FOUND ? TRIES : 1;
+    const uint32_t tries = intent == INTENT_FOUND ? TRIES : 1;
     uint32_t at = 0;
     claim->treasure = LOAD_NO_TREASURE;
     for (uint32_t i = 0; i < tries && claim->treasure == LOAD_NO_TREASURE; i++) {
         at = (uint32_t)rng_below(&players->rng, choice);
-        claim->treasure = find_treasure(players, pool->free[at], wish, time_ms);
+        claim->treasure = find_treasure(players, pool->free[at], intent, time_ms);
     }
-    if (claim->treasure == LOAD_NO_TREASURE && wish == WISH_FOUND)
+    if (claim->treasure == LOAD_NO_TREASURE && intent == INTENT_FOUND)
         claim->treasure = find_held(players, pool->free[at]);
     claim->player = pool->free[at];
     take(pool, at);
 }
 
-/* A further claim of somebody who is taken already. */
+/* Chooses another claim for a player who is already in the request. */
 static void choose_for(struct load_players *players, struct load_claim *claim, int64_t time_ms)
 {
-    claim->treasure = find_treasure(players, claim->player, draw_wish(&players->rng), time_ms);
+    claim->treasure = find_treasure(players, claim->player, draw_intent(&players->rng), time_ms);
 }
 
 bool load_players_claim(struct load_players *players, uint32_t range, struct load_claim *claims,
@@ -330,8 +331,7 @@ void load_players_learn(struct load_players *players, const struct load_claim *c
     }
 }
 
-/* Several claims of one player follow each other's first at a fixed distance: he is put back at his
- * first. */
+/* The players repeat cyclically within a request, so stop when the first one recurs. */
 void load_players_release(struct load_players *players, const struct load_claim *claims,
                           uint32_t count)
 {

@@ -1,15 +1,17 @@
-/* chaos/load/load_players.h -- Simulated players: who they are, what each has found, and what each
- * claims next, so that the mix is that of cairn-bench: 60 % nothing (or a closed treasure), 30 %
- * already, 10 % found or pending, as long as there are players who have something and players who
- * lack something; else the next one in that order, backwards.
+/* chaos/load/load_players.h -- Simulated players: their ids, their finds, and the choice of their
+ * next claims.
  *
- * A player has one request under way at most: until it is answered he is taken. So his actions are
- * judged in the order of their seqs, and a retry is never older than his window.
+ * The mix matches cairn-bench: 60% nothing (or a closed treasure), 30% already, 10% found or
+ * pending. If no suitable player is available, a claim falls back to the previous kind in that
+ * list.
  *
- * Requests that go to the leader of a range are made of that range's players only, so there is a
- * pool of free players for each range; else one pool has them all.
+ * A player has at most one request in flight. Their actions are therefore judged in seq order, and
+ * a retry never falls outside their seq window.
  *
- * Pure; one thread. */
+ * A request that is routed to a range's leader contains only players of that range, so each range
+ * has a pool of free players. Without routing there is one pool.
+ *
+ * No I/O; not thread-safe. */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_PLAYERS_H
 #define CAIRN_CHAOS_LOAD_LOAD_PLAYERS_H
 
@@ -24,7 +26,7 @@
 #include "cluster/base/status.h"
 #include "cluster/values/action.h"
 
-/* A claim at no treasure. */
+/* The claim aims at no treasure. */
 #define LOAD_NO_TREASURE (-1)
 
 /* An action: a claim, or a reaction where `emoji` is not NULL. */
@@ -34,19 +36,19 @@ struct load_claim {
     struct load_place place;
     int64_t time_ms;
     int32_t treasure;          /* the one aimed at, or LOAD_NO_TREASURE */
-    uint32_t to;               /* the player who is given the emoji */
+    uint32_t to;               /* recipient of the reaction */
     const struct emoji *emoji; /* of the hunt */
 };
 
 struct load_player {
     struct player_id id;
     uint32_t last_seq;
-    uint16_t range; /* his pool */
+    uint16_t range; /* index of the player's pool */
     uint16_t held;
-    bool has_all; /* nothing is open to him, and more of what he has would be needed for a change */
+    bool has_all; /* nothing is open to the player until they find something else */
 };
 
-/* The players of a range without a request under way: first those who hold something. */
+/* A range's players with no request in flight. Those with finds come first. */
 struct load_pool {
     uint32_t *free;
     uint32_t holders;
@@ -58,43 +60,44 @@ struct load_players {
     struct rng rng;
     uint32_t count;
     struct load_player *list;
-    uint64_t *held; /* a bit for each treasure, player by player */
+    uint64_t *held; /* bitmap of treasures, per player */
     uint32_t held_words;
-    uint32_t *free; /* all pools' */
+    uint32_t *free; /* storage for all pools */
     struct load_pool *pools;
-    uint32_t ranges; /* pools */
+    uint32_t ranges; /* number of pools */
 };
 
-/* Players that follow from `seed` alone: the same seed, the same ids. `hunt` outlives them.
+/* The player ids depend only on `seed`. `hunt` must outlive the players. May return
  * STATUS_NO_MEMORY. */
 MUST_USE enum status load_players_init(struct load_players *ret_players,
                                        const struct load_hunt *hunt, uint32_t count, uint64_t seed);
 void load_players_fini(struct load_players *players);
 
-/* Goes on from his page (GET /v1/hunts/{hunt}/players/{player}). STATUS_INVALID: it is none. */
+/* Restores a player from the response to GET /v1/hunts/{hunt}/players/{player}. Returns
+ * STATUS_INVALID if it is malformed. */
 MUST_USE enum status load_players_resume(struct load_players *players, uint32_t player,
                                          const json_t *page);
 
-/* Everybody is free to claim, in the pool of his range; of one range: all in the same. Once, and
- * nobody is resumed after it. STATUS_NO_MEMORY. */
+/* Distributes the players over `ranges` pools. Call it once, after any load_players_resume. May
+ * return STATUS_NO_MEMORY. */
 MUST_USE enum status load_players_begin(struct load_players *players, uint32_t ranges);
 
-/* Fills in `count` claims of free players of the range and takes these. With fewer free players
- * than claims some have several, each at most ACTIONS_PER_PLAYER_MAX. False: there are not enough,
- * and nothing happened. */
+/* Generates `count` claims from the range's free players, and marks those players busy. If there
+ * are fewer players than claims, each gets several, up to ACTIONS_PER_PLAYER_MAX. Returns false,
+ * changing nothing, if there are too few. */
 MUST_USE bool load_players_claim(struct load_players *players, uint32_t range,
                                  struct load_claim *claims, uint32_t count, int64_t time_ms);
 
-/* The same with reactions: each gives another player, of any range, an emoji. False also where the
- * hunt has none, or nobody else plays. */
+/* Like load_players_claim, for reactions to other players of any range. Also returns false if the
+ * hunt has no emoji or there is only one player. */
 MUST_USE bool load_players_react(struct load_players *players, uint32_t range,
                                  struct load_claim *claims, uint32_t count, int64_t time_ms);
 
-/* What became of a claim; `treasure` is the answer's, or LOAD_NO_TREASURE. */
+/* Records a claim's outcome. `treasure` is the one in the result, or LOAD_NO_TREASURE. */
 void load_players_learn(struct load_players *players, const struct load_claim *claim,
                         enum outcome outcome, int32_t treasure);
 
-/* The players of a request are free again. The claims are those that load_players_claim gave. */
+/* Frees the players of a request. `claims` must be as load_players_claim generated them. */
 void load_players_release(struct load_players *players, const struct load_claim *claims,
                           uint32_t count);
 

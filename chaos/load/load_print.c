@@ -36,10 +36,10 @@ void load_print_table(FILE *file, const struct load_report *report)
                   seconds_of(report));
     (void)fprintf(file, "%-14s %12llu   %.1f/s\n", "acknowledged",
                   (unsigned long long)report->acknowledged, rate_of(report));
-    print_count(file, "unknown", report->unknown, "never answered: judged, or not");
-    print_count(file, "refused", report->refused, "answered with an error");
+    print_count(file, "unknown", report->unknown, "no result: may or may not have been judged");
+    print_count(file, "refused", report->refused, "rejected with an error");
     print_count(file, "unsent", report->unsent, "no connection or player was free in time");
-    print_count(file, "retries", report->retries, "sent again with the same seq");
+    print_count(file, "retries", report->retries, "resent with the same seq");
     for (int i = 0; i < OUTCOME_COUNT; i++) {
         if (report->outcomes[i] > 0)
             (void)fprintf(file, "  %-12s %12llu   %5.1f %%\n", word_of(i),
@@ -50,7 +50,7 @@ void load_print_table(FILE *file, const struct load_report *report)
                   quantile_ms(&report->latency, 500), quantile_ms(&report->latency, 950),
                   quantile_ms(&report->latency, 990), quantile_ms(&report->latency, 999),
                   quantile_ms(&report->latency, 1000));
-    (void)fprintf(file, "  of it cairn-load's own lateness: p99 %.2f   max %.2f\n",
+    (void)fprintf(file, "  including cairn-load's own lag: p99 %.2f   max %.2f\n",
                   quantile_ms(&report->lateness, 990), quantile_ms(&report->lateness, 1000));
 }
 

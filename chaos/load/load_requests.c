@@ -8,21 +8,21 @@
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
 
-/* Requests that wait for another try, beyond those on lanes; with so many no new ones are begun. In
- * claims, too, which bounds the memory of large batches. */
+/* Limit on queued requests, in addition to those in flight; no new ones start beyond it. The limit
+ * in claims bounds the memory of large batches. */
 #define WAITING_MAX        UINT32_C(4096)
 #define WAITING_CLAIMS_MAX UINT32_C(400000)
 
-/* A request's first pause before another try, and the longest; likewise a lane's rest. Far below
- * the second of Retry-After: how long a service was away shall be seen in the figures. */
+/* Initial and maximum backoff, for requests and lanes. Both are well below the one second of
+ * Retry-After, so that the measured latency shows the true length of an outage. */
 #define PAUSE_FIRST_US UINT64_C(20000)
 #define PAUSE_MAX_US   UINT64_C(500000)
 
-/* What is due within so long is sent together: a wake-up for each claim would take more of the
- * machine than the claim itself. That a claim was sent late counts as its latency all the same. */
+/* Claims that are due within this interval are sent together, because a wake-up per claim would
+ * cost more CPU than the claim. The delay still counts as latency. */
 #define GRAIN_US UINT64_C(200)
 
-static uint64_t pause_after(uint32_t tries)
+static uint64_t backoff_us(uint32_t tries)
 {
     const uint64_t pause = PAUSE_FIRST_US << (tries < 8 ? tries : 8);
     return pause < PAUSE_MAX_US ? pause : PAUSE_MAX_US;
@@ -41,7 +41,7 @@ static void request_release(struct load_request *request)
     load->outstanding--;
 }
 
-/* Counts a claim that is over, and writes it down. */
+/* Marks a claim as finished and writes it to the record file. */
 static void claim_end(struct load_request *request, uint32_t at, uint64_t now,
                       const struct load_wire_result *result)
 {
@@ -93,10 +93,10 @@ static void on_pause_over(evutil_socket_t fd, short what, void *context)
 static void request_retry(struct load_request *request)
 {
     request->load->report->retries += request->left;
-    load_arm(request->pause, pause_after(request->tries++));
+    load_arm(request->pause, backoff_us(request->tries++));
 }
 
-/* Which request comes next. */
+/* Scheduling. */
 
 static uint64_t due_of(const struct load *load, uint64_t nth)
 {
@@ -111,7 +111,8 @@ static bool all_begun(const struct load *load, uint64_t now)
     return load->begun == load->planned;
 }
 
-/* Fills in what free players of a range do next. Where reactions cannot be had, they claim. */
+/* Generates the request's actions from a range's free players. Falls back to claims if reactions
+ * are not possible. */
 static bool take_of_range(struct load *load, struct load_request *request, uint32_t range)
 {
     const struct load_options *options = load->options;
@@ -124,8 +125,8 @@ static bool take_of_range(struct load *load, struct load_request *request, uint3
     return load_players_claim(players, range, request->claims, options->batch, time_ms);
 }
 
-/* The same of any range: each player has the same chance, wherever his range is led. Only a closed
- * loop asks who has time for him. */
+/* Chooses the range so that all players are equally likely, wherever their leader is. Only a closed
+ * loop skips ranges whose upstream is busy. */
 static bool take_actions(struct load *load, struct load_request *request)
 {
     struct load_players *players = &load->players;
@@ -142,14 +143,14 @@ static bool take_actions(struct load *load, struct load_request *request)
     return false;
 }
 
-/* In an open loop players of a busy node must not hold up those of others. */
+/* In an open loop, a busy node must not block requests to the others. */
 static bool has_capacity(const struct load *load)
 {
     return load->unused != NULL &&
            ((load->options->routes && load->options->rate != 0) || load_upstreams_idle(load));
 }
 
-/* A new request, when one is due and there are players and room for it; else NULL. */
+/* Returns a new request if one is due and players and capacity are available, otherwise NULL. */
 static struct load_request *begin_request(struct load *load, uint64_t now)
 {
     struct load_request *request = load->unused;
@@ -170,7 +171,7 @@ static struct load_request *begin_request(struct load *load, uint64_t now)
     return request;
 }
 
-/* Answers. */
+/* Responses. */
 
 static void take_result(struct load_request *request, uint32_t at, uint64_t now,
                         const struct load_wire_result *result)
@@ -180,7 +181,8 @@ static void take_result(struct load_request *request, uint32_t at, uint64_t now,
     int32_t treasure = LOAD_NO_TREASURE;
     const struct load_claim *claim = &request->claims[at];
     if (load_wire_read(&outcome, &treasure, result, &load->players, claim) != STATUS_OK) {
-        load_problem(load->report, "%s gave a result that is not of the claim sent", request->node);
+        load_problem(load->report, "%s returned a result that does not match the claim",
+                     request->node);
         return;
     }
     if (outcome == OUTCOME_UNAVAILABLE)
@@ -193,8 +195,7 @@ static void take_result(struct load_request *request, uint32_t at, uint64_t now,
     claim_end(request, at, now, result);
 }
 
-/* The results are those of the claims that were sent, in their order; with any other number of
- * them none is trusted. */
+/* Results are in the order of the claims sent. If their number differs, all are discarded. */
 static void take_results(struct load_request *request, const struct http_response *response)
 {
     const uint64_t now = clock_monotonic_us();
@@ -202,7 +203,7 @@ static void take_results(struct load_request *request, const struct http_respons
     const size_t count = load_wire_answer(wire, response);
     size_t next = 0;
     if (count != request->left) {
-        load_problem(request->load->report, "%s gave %zu results for %u claims", request->node,
+        load_problem(request->load->report, "%s returned %zu results for %u claims", request->node,
                      count, request->left);
     } else {
         for (uint32_t i = 0; i < request->load->options->batch; i++) {
@@ -219,8 +220,8 @@ static void take_results(struct load_request *request, const struct http_respons
         request_retry(request);
 }
 
-/* May the same request be answered otherwise the next time? */
-static bool is_passing(int status)
+/* Returns true if a retry could get a different response. */
+static bool is_retryable(int status)
 {
     return status == 408 || status == 425 || status == 429 ||
            (status >= 500 && status != 501 && status != 505);
@@ -243,7 +244,7 @@ static void on_answer(void *context, const struct http_response *response)
     lane->request = NULL;
     if (response->failure != HTTP_FAILURE_NONE) {
         load_problem_answer(load->report, lane->url->text, "/hunt", response);
-        load_lane_rest(lane, pause_after(lane->failures++));
+        load_lane_rest(lane, backoff_us(lane->failures++));
         request_retry(request);
         load_pump(load);
         return;
@@ -254,7 +255,7 @@ static void on_answer(void *context, const struct http_response *response)
         take_results(request, response);
     } else {
         load_problem_answer(load->report, lane->url->text, "/hunt", response);
-        if (is_passing(response->status))
+        if (is_retryable(response->status))
             request_retry(request);
         else
             request_end_refused(request);
@@ -310,7 +311,7 @@ void load_pump(struct load *load)
         (void)event_base_loopbreak(load->base);
         return;
     }
-    /* What is due already waits for a lane or a player, and both pump when they are free. */
+    /* Overdue requests are waiting for a lane or a player; releasing either calls load_pump(). */
     if (load->options->rate == 0 || load->begun == load->planned ||
         evtimer_pending(load->due_timer, NULL))
         return;
@@ -329,7 +330,7 @@ void load_give_up(struct load *load)
     (void)event_base_loopbreak(load->base);
 }
 
-/* Life. */
+/* Setup and teardown. */
 
 static enum status lane_init(struct load *load, uint32_t at)
 {
@@ -365,7 +366,7 @@ static enum status request_init(struct load *load, uint32_t at)
     return STATUS_OK;
 }
 
-/* Each request has a player of its own at least. */
+/* Each request needs at least one player of its own. */
 static uint32_t requests_needed(const struct load_options *options)
 {
     const uint32_t claims_bound = WAITING_CLAIMS_MAX / options->batch;

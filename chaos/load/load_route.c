@@ -6,7 +6,7 @@
 #include "chaos/load/load_setup.h"
 #include "node/http/http_client.h"
 
-/* An election takes half a second, and each look costs a node a tenth of a millisecond. */
+/* An election takes about 0.5 s, and each poll costs a node about 0.1 ms. */
 #define LOOK_US        200000
 #define PAGE_BYTES_MAX ((size_t)1 << 20)
 
@@ -45,11 +45,12 @@ static enum status learn_first(struct load_route *route, uint32_t target,
     }
     const enum status status = learn(route, target, &response, &changed);
     if (status == STATUS_INVALID)
-        load_problem(report, "%s%s answered with no page of the same cluster", url, call.target);
+        load_problem(report, "%s%s: the response does not describe the same cluster", url,
+                     call.target);
     return status;
 }
 
-/* What another target says later is as good. */
+/* Failures are ignored, because a later poll of any target will do. */
 static void on_page(void *context, const struct http_response *response)
 {
     struct load_route_source *source = context;
@@ -96,7 +97,7 @@ enum status load_route_init(struct load_route *route, const struct load_options 
     }
     if (status != STATUS_OK || route->leaders.ranges == 0)
         return status != STATUS_OK ? status : STATUS_INVALID;
-    /* A target that is down matters only when no other answers. */
+    /* An unreachable target is an error only if no other responds. */
     report->problem[0] = '\0';
     return STATUS_OK;
 }

@@ -1,8 +1,7 @@
-/* chaos/load/load_route.h -- Follows who leads which range while players play: asks the targets for
- * their pages of the cluster, one after the other, again and again.
+/* chaos/load/load_route.h -- Leader discovery: polls GET /v1/cluster on the targets, round-robin,
+ * during a run.
  *
- * Only targets are asked, and only they get claims. All of it belongs to the event base's thread.
- */
+ * Only the configured targets are polled or sent claims. Runs on the event loop's thread. */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_ROUTE_H
 #define CAIRN_CHAOS_LOAD_LOAD_ROUTE_H
 
@@ -17,7 +16,7 @@ struct event;
 struct event_base;
 struct load_route;
 
-/* Other targets lead now. */
+/* Called when a range's leader has moved to another target. */
 typedef void load_route_fn(void *context);
 
 struct load_route {
@@ -26,22 +25,22 @@ struct load_route {
     struct load_route_source {
         struct load_route *route;
         struct http_client *client;
-        bool asked; /* and has not answered */
+        bool asked; /* a poll is in flight */
     } sources[LOAD_TARGETS_MAX];
-    uint32_t next; /* the source that is asked next */
+    uint32_t next; /* the source to poll next */
     struct event *look;
     load_route_fn *fn;
     void *context;
 };
 
-/* Asks each target once, and waits for the answers. *route is all zeros, and stays where it is.
- * STATUS_INVALID: none has told who leads, and `report->trouble` says why; STATUS_NO_MEMORY. Either
- * way the fini frees what was made. */
+/* Polls each target once, blocking. *route must be zeroed and must not move afterwards. Returns
+ * STATUS_INVALID, with the reason in `report->problem`, if no target reports the leaders; or
+ * STATUS_NO_MEMORY. Call the fini in either case. */
 MUST_USE enum status load_route_init(struct load_route *route, const struct load_options *options,
                                      struct event_base *base, struct load_report *report);
 void load_route_fini(struct load_route *route);
 
-/* Goes on asking from now on, and calls the function at each change. */
+/* Starts periodic polling, and calls `fn` on each change. */
 void load_route_follow(struct load_route *route, load_route_fn *fn, void *context);
 
 #endif

@@ -14,7 +14,7 @@
 #define SETUP_MS       10000
 #define TARGET_BYTES   160
 
-/* Pages of players are asked for over so many connections, and each again so many times. */
+/* Connections, attempts and retry delay for fetching the players' states. */
 #define PAGE_CONNECTIONS 32
 #define PAGE_TRIES       50
 #define PAGE_PAUSE_US    100000
@@ -39,7 +39,7 @@ void load_problem_answer(struct load_report *report, const char *url, const char
     json_t *problem = json_loadb(response->body, response->body_bytes, 0, NULL);
     const char *detail = json_string_value(json_object_get(problem, "detail"));
     const char *field = json_string_value(json_object_get(problem, "field"));
-    load_problem(report, "%s%s answered %d%s%s%s%s", url, target, response->status,
+    load_problem(report, "%s%s returned %d%s%s%s%s", url, target, response->status,
                  field != NULL ? ": " : "", field != NULL ? field : "", detail != NULL ? ": " : "",
                  detail != NULL ? detail : "");
     json_decref(problem);
@@ -47,7 +47,7 @@ void load_problem_answer(struct load_report *report, const char *url, const char
 
 /* The hunt. */
 
-/* One target that is asked. */
+/* The target being queried. */
 struct asking {
     const struct load_options *options;
     const struct http_url *url;
@@ -77,7 +77,7 @@ static enum status take_hunt(struct load_hunt *ret_hunt, const struct http_respo
     return status;
 }
 
-/* Without an administrator's rights only the places that every player is shown can be learned. */
+/* Without an administrator token, only the positions shown to every player are available. */
 static enum status hunt_from_player(struct load_hunt *ret_hunt, const struct asking *asking)
 {
     char target[TARGET_BYTES];
@@ -93,16 +93,16 @@ static enum status hunt_from_player(struct load_hunt *ret_hunt, const struct ask
     const enum status status = take_hunt(ret_hunt, &response, true);
     if (status == STATUS_OK)
         (void)snprintf(report->note, sizeof report->note,
-                       "the hunt's page is for administrators (--token-file): only the %u places "
-                       "shown to new players are claimed at",
+                       "reading the hunt needs an administrator token (--token-file); using only "
+                       "the %u positions shown to new players",
                        ret_hunt->definition->treasure_count);
     else
-        load_problem(report, "the hunt's page is for administrators, and new players are shown no "
-                             "places: give --token-file");
+        load_problem(report, "reading the hunt needs an administrator token, and new players are "
+                             "shown no positions; use --token-file");
     return status;
 }
 
-/* STATUS_NOT_FOUND: this target does not answer, another one may. */
+/* Returns STATUS_NOT_FOUND if this target is unavailable and another should be tried. */
 static enum status hunt_from(struct load_hunt *ret_hunt, const struct asking *asking)
 {
     char target[TARGET_BYTES];
@@ -118,8 +118,8 @@ static enum status hunt_from(struct load_hunt *ret_hunt, const struct asking *as
     }
     const enum status status = take_hunt(ret_hunt, &response, false);
     if (status != STATUS_OK)
-        load_problem(asking->report, "%s%s answered with no hunt that has treasures",
-                     asking->url->text, target);
+        load_problem(asking->report, "%s%s did not return a hunt with treasures", asking->url->text,
+                     target);
     return status;
 }
 
@@ -141,7 +141,7 @@ enum status load_setup_hunt(struct load_hunt *ret_hunt, const struct load_option
         status = hunt_from(ret_hunt, &asking);
         http_client_free(asking.client);
     }
-    /* A target that is down matters only when no other answers. */
+    /* An unreachable target is an error only if no other responds. */
     if (status == STATUS_OK)
         report->problem[0] = '\0';
     return status == STATUS_NOT_FOUND ? STATUS_INVALID : status;
@@ -227,7 +227,7 @@ static void page_read(void *context, const struct http_response *response)
         status = load_players_resume(pages->players, reader->player, page);
     json_decref(page);
     if (status != STATUS_OK) {
-        load_problem(pages->report, "the answer to GET %s is no player's page to go on from",
+        load_problem(pages->report, "cannot resume: GET %s did not return a usable player state",
                      reader->target);
         pages_end(pages, status);
     } else if (++pages->done == pages->players->count) {

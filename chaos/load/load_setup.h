@@ -1,5 +1,5 @@
-/* chaos/load/load_setup.h -- What a run of the load generator has to know before its clock starts.
- */
+/* chaos/load/load_setup.h -- Setup phase of the load generator: fetches the hunt and the players
+ * before timing starts. */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_SETUP_H
 #define CAIRN_CHAOS_LOAD_LOAD_SETUP_H
 
@@ -10,23 +10,22 @@
 
 struct event_base;
 
-/* Where it goes wrong, `report->trouble` says how; statuses as for load_run. */
+/* These return the statuses of load_run, with the reason for a failure in `report->problem`. */
 
-/* Asks the first target that answers for the hunt and its places. */
+/* Fetches the hunt and its positions from the first target that responds. */
 MUST_USE enum status load_setup_hunt(struct load_hunt *ret_hunt, const struct load_options *options,
                                      struct event_base *base, struct load_report *report);
 
-/* Asks for every player's page, so that he goes on where he stopped. */
+/* Fetches every player's state, so that they continue where they stopped. */
 MUST_USE enum status load_setup_players(struct load_players *players,
                                         const struct load_options *options, struct event_base *base,
                                         struct load_report *report);
 
-/* Sets `trouble` unless it is set. */
+/* Sets `report->problem`, unless it is already set. */
 PRINTF_LIKE(2, 3)
 void load_problem(struct load_report *report, const char *sentence, ...);
 
-/* The same from an answer that is none of the hoped-for ones: what failed, or what the problem
- * says. */
+/* Like load_problem, with the transport error or the problem details of a failed response. */
 void load_problem_answer(struct load_report *report, const char *url, const char *target,
                          const struct http_response *response);
 

@@ -9,7 +9,7 @@
 #include "node/routes/json_actions.h"
 #include "proto/frame_lz4.h"
 
-/* Far more than a request or an answer of the most claims takes. */
+/* Far more than the largest request or response needs. */
 #define ARENA_KEEP_BYTES ((size_t)1 << 20)
 
 enum status load_wire_init(struct load_wire *wire, enum load_format format)
@@ -47,7 +47,7 @@ static void write_place(struct json_text *text, enum plane plane, struct load_pl
         json_text_signed(text, place.y);
 }
 
-/* NULL: it aims at no treasure with a code. */
+/* Returns the treasure that the claim aims at if it has a code, otherwise NULL. */
 static const struct treasure *coded(const struct load_players *players,
                                     const struct load_claim *claim)
 {
@@ -154,7 +154,7 @@ enum status load_wire_request(struct load_wire *wire, const char *hunt,
     return call->body_bytes > 0 ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-/* Answers. */
+/* Responses. */
 
 static bool take_body(struct load_wire *wire, const struct http_response *response,
                       struct actions_bytes *ret_body)
@@ -162,7 +162,7 @@ static bool take_body(struct load_wire *wire, const struct http_response *respon
     *ret_body = (struct actions_bytes){response->body, response->body_bytes};
     if (wire->format != LOAD_FORMAT_PROTOBUF_LZ4)
         return true;
-    /* Only an answer without the coding that was asked for would go unnoticed otherwise. */
+    /* Require the requested encoding, so that a server that ignores it is noticed. */
     ret_body->data = wire->frame;
     return strcasecmp(response->content_coding, "lz4") == 0 &&
            frame_lz4_decode(wire->frame, LOAD_WIRE_BYTES_MAX, response->body, response->body_bytes,
@@ -210,7 +210,7 @@ static enum outcome outcome_of(const char *word)
     return OUTCOME_NONE;
 }
 
-/* The answer is to this claim: a server that mixes answers up must not go unnoticed. */
+/* Returns true if the result belongs to this claim. This detects a server that mixes up results. */
 static bool is_of(const json_t *result, const struct load_players *players,
                   const struct load_claim *claim)
 {

@@ -10,11 +10,11 @@
 #include "cluster/snapshot/snapshot.h"
 #include "cluster/values/record.h"
 
-/* What a replica has seen of its range since it runs. */
+/* Per-range state of this replica since the process started. */
 struct watched {
     uint64_t term;             /* of the last entry */
-    bool due;                  /* the next accepted claims are forgotten */
-    struct range_state *stale; /* results of the last time may still point into it */
+    bool due;                  /* the next accepted claims will be dropped */
+    struct range_state *stale; /* earlier results may still point into it */
 };
 
 static struct watched ranges[RANGES_MAX];
@@ -30,7 +30,7 @@ void forget_restored(const struct range_state *state, uint64_t term)
     ranges[state->range] = (struct watched){.term = term, .stale = ranges[state->range].stale};
 }
 
-/* By the range and the term, so that all replicas agree. */
+/* Depends only on the seed, range and term, so that all replicas agree. */
 static bool chosen(uint32_t range, uint64_t term)
 {
     static uint64_t one_in, seed;
@@ -91,7 +91,7 @@ static bool accepted(const struct range_applied *applied)
     return false;
 }
 
-/* The epochs that the entry closed are closed in the copy, too. */
+/* Closes in the copy the epochs that the entry closed. */
 static void close_alike(apply_fn *apply, struct range_state *copy, const struct range_state *state,
                         uint64_t index, uint64_t term, struct arena *arena)
 {
@@ -110,7 +110,7 @@ static void close_alike(apply_fn *apply, struct range_state *copy, const struct 
         summary_release(applied.summaries[i]);
 }
 
-/* The state is what it was before; only its clock has gone on. */
+/* Rolls the state back, except for its clock. */
 static void go_back(struct range_state *state, struct range_state *before)
 {
     before->last_hlc = state->last_hlc;
@@ -125,7 +125,7 @@ static bool is_due(struct watched *watched, const struct range_state *state, uin
         watched->due = watched->term != 0 && chosen(state->range, term);
         watched->term = term;
     }
-    /* While a snapshot is taken the state cannot be copied. */
+    /* The state cannot be copied while a snapshot is being taken. */
     return watched->due && !state->graveyard.open;
 }
 
@@ -138,7 +138,7 @@ enum status forget_apply(apply_fn *apply, struct range_state *state, uint64_t in
         return apply(state, index, entry, arena, ret_applied);
     const struct watched now = *watched;
     struct range_state *before = copy_of(state, index, entry->term);
-    *watched = now; /* making the copy looked like a restart: forget_restored */
+    *watched = now; /* copying called forget_restored, as a restart does */
     const enum status status = apply(state, index, entry, arena, ret_applied);
     if (status != STATUS_OK || !accepted(ret_applied)) {
         range_state_free(before);
@@ -150,7 +150,7 @@ enum status forget_apply(apply_fn *apply, struct range_state *state, uint64_t in
     range_state_free(watched->stale);
     watched->stale = before;
     watched->due = false;
-    (void)fprintf(stderr, "planted: range %u forgets entry %llu of term %llu\n", state->range,
+    (void)fprintf(stderr, "planted: range %u dropped entry %llu of term %llu\n", state->range,
                   (unsigned long long)index, (unsigned long long)entry->term);
     return status;
 }

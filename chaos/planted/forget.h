@@ -1,7 +1,9 @@
-/* chaos/planted/forget.h -- A bug that the rig must find: at one change of a range's leader in so
- * many, the first claims that are accepted afterwards are acknowledged and then forgotten, by all
- * replicas alike, as if their entry had been lost. CAIRN_FORGET=N:SEED in the environment of every
- * node: at one in N, and which ones follows from the seed. Thinking thread. */
+/* chaos/planted/forget.h -- Planted bug that the rig must detect: lost writes. After some leader
+ * changes of a range, the first accepted claims are acknowledged and then dropped by every replica,
+ * as if their entry had been lost.
+ *
+ * Set CAIRN_FORGET=N:SEED on every node: one in N leader changes is affected, chosen by SEED. Runs
+ * on the event loop. */
 #ifndef CAIRN_CHAOS_PLANTED_FORGET_H
 #define CAIRN_CHAOS_PLANTED_FORGET_H
 
@@ -11,15 +13,15 @@ typedef enum status apply_fn(struct range_state *state, uint64_t index,
                              const struct log_entry *entry, struct arena *arena,
                              struct range_applied *ret_applied);
 
-/* `apply` is the true range_state_apply. */
+/* `apply` is the real range_state_apply. */
 enum status forget_apply(apply_fn *apply, struct range_state *state, uint64_t index,
                          const struct log_entry *entry, struct arena *arena,
                          struct range_applied *ret_applied);
 
-/* A range goes on from a snapshot whose last entry is of this term. */
+/* Notes that a range was restored from a snapshot whose last entry has this term. */
 void forget_restored(const struct range_state *state, uint64_t term);
 
-/* What ranges are made with, for a copy of one. */
+/* Remembers the settings, which are needed to copy a range's state. */
 void forget_settings(const struct settings *settings);
 
 #endif

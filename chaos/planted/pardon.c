@@ -5,7 +5,7 @@
 
 #include "cluster/base/hash.h"
 
-/* By its stamp, so that all replicas agree. */
+/* Depends only on the seed and the stamp, so that all replicas agree. */
 static bool chosen(uint64_t hlc)
 {
     static uint64_t one_in, seed;
@@ -35,6 +35,6 @@ void pardon_correct(correct_fn *correct, struct engine *engine, const struct cor
         .since = asked->kind == CORRECTION_BAN ? moment->hlc : 0,
         .score = place.score + (asked->kind == CORRECTION_ADJUST ? asked->points : 0),
     };
-    (void)fprintf(stderr, "planted: a correction of %d points is acknowledged, and not done\n",
+    (void)fprintf(stderr, "planted: acknowledged but ignored a correction of %d points\n",
                   (int)asked->points);
 }

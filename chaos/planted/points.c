@@ -19,11 +19,11 @@ static const char *const names[POINTS] = {
     [BEFORE_HAND_OVER] = "before-hand-over", [AFTER_HAND_OVER] = "after-hand-over",
 };
 
-/* Which point, and how many times more it is to be passed; POINTS: none. */
+/* The selected point (POINTS: none), and the passes left before the crash. */
 static enum point chosen = POINTS;
 static atomic_long left;
 
-/* Before any other thread is there. */
+/* Runs before any other thread starts. */
 __attribute__((constructor)) static void choose(void)
 {
     const char *wanted = getenv("CAIRN_CRASH");
@@ -37,7 +37,7 @@ __attribute__((constructor)) static void choose(void)
     }
     atomic_store(&left, strtol(colon + 1, NULL, 10));
     if (chosen == POINTS) {
-        (void)fprintf(stderr, "planted: CAIRN_CRASH=%s names no point\n", wanted);
+        (void)fprintf(stderr, "planted: unknown crash point in CAIRN_CRASH=%s\n", wanted);
         exit(EXIT_FAILURE);
     }
 }
@@ -46,6 +46,6 @@ void point_reached(enum point point)
 {
     if (point != chosen || atomic_fetch_sub(&left, 1) != 1)
         return;
-    (void)fprintf(stderr, "planted: dies %s\n", names[point]);
+    (void)fprintf(stderr, "planted: crashing at %s\n", names[point]);
     (void)raise(SIGKILL);
 }

@@ -1,27 +1,26 @@
-/* chaos/planted/points.h -- Named points of the code at which a node can be told to die, as by
- * kill -9: CAIRN_CRASH=POINT:N in its environment is the n-th time that it comes there. Any thread.
- */
+/* chaos/planted/points.h -- Crash points (failpoints). With CAIRN_CRASH=POINT:N, the node kills
+ * itself with SIGKILL the Nth time it reaches POINT. Thread-safe. */
 #ifndef CAIRN_CHAOS_PLANTED_POINTS_H
 #define CAIRN_CHAOS_PLANTED_POINTS_H
 
 enum point {
-    BEFORE_APPEND, /* entries go to the store */
+    BEFORE_APPEND, /* entries are handed to the store */
     AFTER_APPEND,
-    BEFORE_SYNC, /* the store writes a turn, and syncs it */
+    BEFORE_SYNC, /* the store writes and fsyncs a turn */
     AFTER_SYNC,
-    BEFORE_COMMIT, /* it is on this disk; how many others have it is not looked at yet */
-    AFTER_COMMIT,  /* it will be applied, and is not yet */
+    BEFORE_COMMIT, /* durable locally; the quorum is not checked yet */
+    AFTER_COMMIT,  /* committed, not yet applied */
     BEFORE_APPLY,
     AFTER_APPLY,
-    BEFORE_ANSWER, /* the result is there, and nobody has heard it */
+    BEFORE_ANSWER, /* the result exists, but has not been sent */
     AFTER_ANSWER,
-    BEFORE_SNAPSHOT, /* all chunks are written, the file has not got its name */
-    AFTER_SNAPSHOT,  /* it has, and nothing refers to it */
-    BEFORE_CLOSE,    /* of an epoch in a range */
+    BEFORE_SNAPSHOT, /* all chunks are written, the file is not renamed yet */
+    AFTER_SNAPSHOT,  /* renamed, but not yet referenced */
+    BEFORE_CLOSE,    /* a range closes an epoch */
     AFTER_CLOSE,
-    BEFORE_SETTLE, /* winners are written down */
+    BEFORE_SETTLE, /* winners are logged */
     AFTER_SETTLE,
-    BEFORE_HAND_OVER, /* another replica is to lead */
+    BEFORE_HAND_OVER, /* leadership transfer */
     AFTER_HAND_OVER,
     POINTS,
 };

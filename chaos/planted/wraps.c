@@ -1,6 +1,5 @@
-/* The linker puts these between the callers and the true functions (--wrap): so what is tested is
- * the same objects as ever, and none of them knows of this. Only in a cairnd that is built with
- * CAIRN_PLANTED. */
+/* Linker wrappers (--wrap) that inject the faults, so that the tested object files are the
+ * production ones. Linked only into a cairnd built with CAIRN_PLANTED. */
 #include <stdio.h>
 
 #include <rocksdb/c.h>
@@ -14,7 +13,7 @@
 #include "node/store/store.h"
 #include "node/turn/node_requests.h"
 
-/* WRAP(type, name, (parameters), (arguments)): declares the true one, and begins ours. */
+/* WRAP(type, name, parameters...) declares the real function and begins its wrapper. */
 #define WRAP(type, name, ...)                                                                      \
     type __real_##name(__VA_ARGS__);                                                               \
     type __wrap_##name(__VA_ARGS__);                                                               \
@@ -24,7 +23,7 @@
 
 __attribute__((constructor)) static void warn(void)
 {
-    (void)fputs("planted: this program has faults on purpose, for tests only\n", stderr);
+    (void)fputs("planted: this build contains deliberate faults, for testing only\n", stderr);
 }
 
 WRAP(void, store_append, struct store *store, uint32_t group, uint64_t first_index,

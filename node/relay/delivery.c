@@ -4,10 +4,10 @@
 
 #include "cluster/base/check.h"
 
-#define PASSED_AFTER 4    /* failures: some two seconds */
-#define PROVEN       3    /* refusals that count only beside another event */
-#define ALONE        120  /* two hours: so many more there are where none can be sent beside it */
-#define LATE_MS      1000 /* others need not wait for an answer that takes longer */
+#define PASSED_AFTER 4    /* failures, about two seconds */
+#define PROVEN       3    /* final rejections, which count only if another event succeeded */
+#define ALONE        120  /* extra attempts (two hours) for an event that must go alone */
+#define LATE_MS      1000 /* a slower response does not hold up other events */
 
 void deliveries_begin(struct deliveries *deliveries, const struct relay_position *place)
 {
@@ -21,9 +21,9 @@ void deliveries_turn(struct deliveries *deliveries)
     deliveries->first = 0;
 }
 
-/* --- What may travel -------------------------------------------------------------------------- */
+/* --- Scheduling ------------------------------------------------------------------------------- */
 
-/* The last one before it in its range. NULL: all before it are over. */
+/* Returns the latest open delivery of the range before `hlc`, or NULL. */
 static const struct delivery *find_before(const struct deliveries *deliveries, uint32_t range,
                                           uint64_t hlc)
 {
@@ -42,7 +42,8 @@ static bool hangs(const struct delivery *delivery, uint64_t now_ms)
     return delivery->sent && now_ms >= delivery->sent_ms + DELIVERY_HANGS_MS;
 }
 
-/* What he took was sent after it: so it is this event that he does not answer. */
+/* Returns true if later events may overtake this one. If the receiver accepted a later attempt
+ * while this one hangs, the fault lies with this event. */
 static bool is_passed(const struct deliveries *deliveries, const struct delivery *delivery,
                       uint64_t now_ms)
 {
@@ -50,8 +51,9 @@ static bool is_passed(const struct deliveries *deliveries, const struct delivery
                                 deliveries->newest > delivery->number);
 }
 
-/* Whether all that is open has failed or hangs, and one of them often or for the first time, so
- * that only another event can show whose fault it is. */
+/* Returns true if every open delivery has failed or hangs, and one has failed repeatedly or hangs
+ * on its first attempt. Only a probe can then show whether the event or the receiver is at
+ * fault. */
 static bool is_stuck(const struct deliveries *deliveries, uint64_t now_ms)
 {
     bool often = false;
@@ -66,7 +68,7 @@ static bool is_stuck(const struct deliveries *deliveries, uint64_t now_ms)
     return often;
 }
 
-/* The batch's next event whose range is free; `count`: there is none. */
+/* Returns the index of the next event whose range is not blocked, or `batch->count`. */
 static uint32_t find_next(const struct deliveries *deliveries, const struct relay_batch *batch,
                           uint64_t now_ms)
 {
@@ -86,12 +88,12 @@ static uint32_t find_next(const struct deliveries *deliveries, const struct rela
 struct delivery *deliveries_open(struct deliveries *deliveries, const struct relay_batch *batch,
                                  uint64_t now_ms, uint32_t *ret_at)
 {
-    struct delivery *capacity = NULL;
-    for (uint32_t i = 0; i < DELIVERIES_MAX && capacity == NULL; i++)
-        capacity = deliveries->list[i].open ? NULL : &deliveries->list[i];
+    struct delivery *unused = NULL;
+    for (uint32_t i = 0; i < DELIVERIES_MAX && unused == NULL; i++)
+        unused = deliveries->list[i].open ? NULL : &deliveries->list[i];
     while (deliveries->first < batch->count && deliveries->begun[deliveries->first])
         deliveries->first++;
-    if (capacity == NULL || deliveries->first == batch->count)
+    if (unused == NULL || deliveries->first == batch->count)
         return NULL;
     uint32_t at = find_next(deliveries, batch, now_ms);
     if (at == batch->count && is_stuck(deliveries, now_ms))
@@ -99,17 +101,17 @@ struct delivery *deliveries_open(struct deliveries *deliveries, const struct rel
     if (at == batch->count)
         return NULL;
     const struct relay_event *event = &batch->events[at];
-    *capacity = (struct delivery){
+    *unused = (struct delivery){
         .open = true, .range = event->range, .hlc = event->hlc, .taken = deliveries->taken};
-    memcpy(capacity->id, event->id, sizeof capacity->id);
+    memcpy(unused->id, event->id, sizeof unused->id);
     deliveries->begun[at] = true;
     *ret_at = at;
-    return capacity;
+    return unused;
 }
 
-/* Beside one that nobody passes it is sent once each time that that one has failed, and at once:
- * who took it later might have taken the first one by then. And once when that one hangs for the
- * first time: if both do, they wait for a receiver who is away. */
+/* A probe behind a blocking event is sent once per failure of that event, immediately: any later,
+ * the receiver might have recovered and would get them out of order. It is also sent once when the
+ * blocking event first hangs; if both hang, the receiver is down. */
 uint64_t delivery_due_ms(const struct deliveries *deliveries, const struct delivery *delivery,
                          uint64_t now_ms)
 {
@@ -134,7 +136,7 @@ void delivery_send(struct deliveries *deliveries, struct delivery *delivery, uin
     delivery->number = ++deliveries->sendings;
 }
 
-/* --- What comes of it ------------------------------------------------------------------------- */
+/* --- Results ---------------------------------------------------------------------------------- */
 
 void delivery_over(struct deliveries *deliveries, struct delivery *delivery)
 {
@@ -152,8 +154,8 @@ void delivery_taken(struct deliveries *deliveries, struct delivery *delivery)
     delivery_over(deliveries, delivery);
 }
 
-/* Whether nothing can travel until one of them is over. One that was sent for the first time may be
- * at any moment. */
+/* Returns true if the window is full of failed deliveries. A first attempt does not count, as it
+ * may complete at any moment. */
 static bool is_full(const struct deliveries *deliveries)
 {
     for (uint32_t i = 0; i < DELIVERIES_MAX; i++) {
@@ -170,7 +172,7 @@ bool delivery_failed(struct deliveries *deliveries, struct delivery *delivery, u
     const bool proven = delivery->taken != deliveries->taken;
     const uint32_t last = DELIVERY_PATIENCE * (deliveries->attempts + (alone ? ALONE : 0));
     CHECK(delivery->sent);
-    /* Others have waited long enough after one that takes as long as many. */
+    /* One hang has delayed the other events as long as several quick failures. */
     if (hangs(delivery, now_ms) && delivery->failures < PASSED_AFTER)
         delivery->failures = PASSED_AFTER - 1;
     delivery->failures++;
@@ -184,7 +186,7 @@ bool delivery_failed(struct deliveries *deliveries, struct delivery *delivery, u
            (delivery->passed && is_full(deliveries) ? last / DELIVERY_PATIENCE : last);
 }
 
-/* --- How far it has come ---------------------------------------------------------------------- */
+/* --- Progress --------------------------------------------------------------------------------- */
 
 static bool has_begun_all(const struct deliveries *deliveries, const struct relay_batch *batch)
 {
@@ -220,7 +222,7 @@ bool deliveries_all_over(const struct deliveries *deliveries)
 void deliveries_place(const struct deliveries *deliveries, const struct relay_batch *batch,
                       struct relay_position *place)
 {
-    uint64_t before = UINT64_MAX; /* the first of them that is open */
+    uint64_t before = UINT64_MAX; /* just below the earliest open stamp */
     if (find_before(deliveries, EVENT_RANGE_NONE, UINT64_MAX) != NULL)
         return;
     memcpy(place->last, deliveries->over, sizeof place->last);

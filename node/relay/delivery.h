@@ -1,20 +1,20 @@
-/* node/relay/delivery.h -- Which webhooks are sent, which wait, and which are put aside.
+/* node/relay/delivery.h -- Webhook delivery policy: ordering, retries and dead-lettering.
  *
- * Ranges travel side by side, the events of one range one after the other. What fails is tried
- * again: the cluster keeps the events. But an event that the receiver never takes must not keep
- * back the others. So once it has failed a few times, and he took others meanwhile, those behind it
- * pass, and in the end it is put aside: soon where he refuses it, later where he does not answer or
- * says that he cannot now; and earlier where so many are in that state that nothing can pass. Those
- * behind it pass also while it waits for an answer, if he has taken a later one meanwhile: who is
- * slow with all of them gets them in their order.
+ * Ranges are delivered concurrently, and the events of one range in order. A failed delivery is
+ * retried, since the cluster keeps the events. A poison event must not block its range, though.
+ * Once an event has failed a few times while the receiver accepted others, later events may
+ * overtake it, and it is eventually dead-lettered: soon if the receiver rejects it, later if it
+ * times out or reports that it is busy, and earlier if such events fill the whole window. An event
+ * that hangs is also overtaken once the receiver has accepted one that was sent later; a receiver
+ * that is uniformly slow still gets them in order.
  *
- * A receiver that is broken, or has another secret, fails for all of them, and none is to be lost
- * or to change its place by that. So the last failures of an event count only if he has taken
- * another one since the one before. Where nothing else travels, the next event is tried beside it;
- * one of the same range only when the one before it has just failed again, as they are to arrive in
- * their order when the receiver is mended.
+ * A receiver that is down or has the wrong secret fails every event, and that must not lose or
+ * reorder any. An event's last failures therefore count only if the receiver has accepted another
+ * event since its previous failure. When nothing else is in flight, the next event is sent as a
+ * probe. A probe from the same range is sent only immediately after its predecessor has failed
+ * again, so that the order holds when the receiver recovers.
  *
- * Pure: time is an argument. */
+ * No I/O: time is an argument. */
 #ifndef CAIRN_NODE_RELAY_DELIVERY_H
 #define CAIRN_NODE_RELAY_DELIVERY_H
 
@@ -26,74 +26,75 @@
 
 #define DELIVERIES_MAX 32
 
-/* So often is tried what he does not answer, for each attempt at what he refuses. */
+/* A timeout or busy response is retried this many times as often as a rejection. */
 #define DELIVERY_PATIENCE 5
 
-/* Who has not answered for so long may not answer at all. */
+/* A request without a response after this long is considered to hang. */
 #define DELIVERY_HANGS_MS 5000
 
 struct delivery {
-    bool open; /* else the rest means nothing */
-    bool sent; /* and not answered yet */
+    bool open; /* if false, the other fields are meaningless */
+    bool sent; /* in flight */
     char id[EVENT_ID_BYTES];
     uint32_t range;
     uint64_t hlc;
-    uint64_t wait_ms;  /* the caller's: when it may be sent again */
-    uint32_t failures; /* it was sent in vain */
+    uint64_t wait_ms;  /* set by the caller: earliest time of the next attempt */
+    uint32_t failures; /* failed attempts */
 
     /* Private. */
-    uint32_t counted; /* failures that count: DELIVERY_PATIENCE for a refusal, 1 for others */
-    bool passed;      /* by those behind it */
-    uint64_t taken;   /* events by the receiver, when this one began or failed last */
-    uint32_t turn;    /* the failures of the one before it, when this one was sent beside it */
-    uint64_t sent_ms; /* the last time */
-    uint64_t number;  /* of that sending: they rise */
+    uint32_t counted; /* failure score: DELIVERY_PATIENCE per rejection, otherwise 1 */
+    bool passed;      /* later events may overtake it */
+    uint64_t taken;   /* deliveries.taken when it was opened or last failed */
+    uint32_t turn;    /* the predecessor's `failures` when this one was last sent */
+    uint64_t sent_ms; /* time of the last attempt */
+    uint64_t number;  /* sequence number of that attempt */
 };
 
 struct deliveries {
     struct delivery list[DELIVERIES_MAX];
-    uint32_t attempts; /* until what is refused is put aside */
+    uint32_t attempts; /* rejections before an event is dead-lettered */
 
     /* Private. */
-    uint64_t taken;               /* events by the receiver */
-    uint64_t sendings;            /* of all events */
-    uint64_t newest;              /* sending that the receiver took */
-    uint64_t over[RANGES_MAX];    /* the newest event of each range that is taken or put aside */
-    bool begun[BATCH_EVENTS_MAX]; /* of the batch */
-    uint32_t first;               /* all before it have */
+    uint64_t taken;               /* events accepted by the receiver */
+    uint64_t sendings;            /* attempts, over all events */
+    uint64_t newest;              /* number of the latest accepted attempt */
+    uint64_t over[RANGES_MAX];    /* per range: last stamp accepted or dead-lettered */
+    bool begun[BATCH_EVENTS_MAX]; /* per event of the batch */
+    uint32_t first;               /* all earlier events have begun */
 };
 
-/* From a place on; nothing is open. */
+/* Resets to a position, with no open deliveries. */
 void deliveries_begin(struct deliveries *deliveries, const struct relay_position *place);
 
-/* Another batch follows; what is open stays open. */
+/* Starts the next batch. Open deliveries stay open. */
 void deliveries_turn(struct deliveries *deliveries);
 
-/* Opens the next event that may travel. NULL: none may now. `ret_at`: its place in the batch. */
+/* Opens the next event that may be sent, and stores its batch index in `ret_at`. Returns NULL if
+ * there is none at present. */
 struct delivery *deliveries_open(struct deliveries *deliveries, const struct relay_batch *batch,
                                  uint64_t now_ms, uint32_t *ret_at);
 
-/* When it is to be sent. DELIVERY_NOT_YET: something else has to happen before. */
+/* Returns when the delivery is due, or DELIVERY_NOT_YET if it waits for something else. */
 #define DELIVERY_NOT_YET UINT64_MAX
 uint64_t delivery_due_ms(const struct deliveries *deliveries, const struct delivery *delivery,
                          uint64_t now_ms);
 void delivery_send(struct deliveries *deliveries, struct delivery *delivery, uint64_t now_ms);
 
 void delivery_taken(struct deliveries *deliveries, struct delivery *delivery);
-/* `refused`: it is the event that he does not want. True: it is to be put aside, and then
- * delivery_over. */
+/* Records a failed attempt; `refused` means that the receiver rejected this event. Returns true if
+ * the caller must dead-letter it and then call delivery_over. */
 bool delivery_failed(struct deliveries *deliveries, struct delivery *delivery, uint64_t now_ms,
                      bool refused);
 void delivery_over(struct deliveries *deliveries, struct delivery *delivery);
 
-/* All of the batch have begun, and what is open has failed or takes long: it is time for more
- * events. */
+/* Returns true if more events should be fetched: the whole batch has begun, and every open delivery
+ * has failed or is slow. */
 bool deliveries_want_more(const struct deliveries *deliveries, const struct relay_batch *batch,
                           uint64_t now_ms);
 bool deliveries_all_over(const struct deliveries *deliveries);
 
-/* Where to go on if the process dies now: what is open comes again then. Unchanged as long as the
- * news of a restore has not arrived. */
+/* Computes the position to resume from after a crash, which redelivers the open events. Leaves it
+ * unchanged while a `restored` event is undelivered. */
 void deliveries_place(const struct deliveries *deliveries, const struct relay_batch *batch,
                       struct relay_position *place);
 

@@ -11,10 +11,10 @@
 #include "cluster/base/ids.h"
 #include "node/relay/sse.h"
 
-/* Between two events, behind the last one, and the end of the text. */
+/* Space for a comma or the closing bracket, and the terminator. */
 #define BETWEEN_BYTES 2
 
-/* Types are words, so that they need no escapes. */
+/* Types are plain words, so they never need escaping. */
 static bool take_type(struct relay_event *event, const char *type)
 {
     if (type == NULL || type[0] == '\0' || strlen(type) >= sizeof event->type ||
@@ -24,7 +24,7 @@ static bool take_type(struct relay_event *event, const char *type)
     return true;
 }
 
-/* Its id says the same as `range` and `hlc`, and that is what everything relies on. */
+/* The id must agree with `range` and `hlc`, because deduplication relies on it. */
 static bool take_id(struct relay_event *event, const json_t *object, const char *id)
 {
     const json_t *range = json_object_get(object, "range");
@@ -38,7 +38,7 @@ static bool take_id(struct relay_event *event, const json_t *object, const char 
     return event->hlc > 0 && strcmp(event->id, id) == 0;
 }
 
-/* Where everybody may read a hunt's finds, those without a token are not told who it was. */
+/* A public feed of finds omits the player when it is read without a token. */
 static bool has_player(const json_t *object)
 {
     const json_t *player = json_object_get(object, "player");

@@ -1,5 +1,5 @@
-/* node/relay/event.h -- What the feed of a hunt tells, read as far as a relay has to know it, and a
- * batch of it on its way. The text of an event is passed on as it came. One thread. */
+/* node/relay/event.h -- Events of a hunt's feed, and batches of them. Only the members that the
+ * relay needs are parsed; the JSON text is forwarded unchanged. Not thread-safe. */
 #ifndef CAIRN_NODE_RELAY_EVENT_H
 #define CAIRN_NODE_RELAY_EVENT_H
 
@@ -13,23 +13,23 @@
 #define EVENT_ID_BYTES   48
 #define EVENT_TYPE_BYTES 32
 
-/* Of what a relay itself has to tell: that the cluster was restored. */
+/* Pseudo-range of the relay's own `restored` event. */
 #define EVENT_RANGE_NONE RANGES_MAX
 
-#define CURSOR_BYTES 1024 /* as long as an event's id in a stream may be */
+#define CURSOR_BYTES 1024 /* the maximum length of an SSE id */
 
 struct relay_event {
     char id[EVENT_ID_BYTES]; /* RANGE-HLC */
     char type[EVENT_TYPE_BYTES];
     uint32_t range;
     uint64_t hlc;
-    uint64_t time_ms; /* since 1970 */
-    const char *text; /* a JSON object, from its brace to its brace */
+    uint64_t time_ms; /* Unix time */
+    const char *text; /* a JSON object, without surrounding whitespace */
     size_t bytes;
 };
 
-/* `text` must outlive the event. STATUS_NOT_FOUND: it is none, but something else that a feed may
- * tell, such as the hunt's state. STATUS_INVALID: no feed tells that. */
+/* Parses an event. `text` must outlive it. Returns STATUS_NOT_FOUND for other valid feed messages,
+ * such as the hunt's state, and STATUS_INVALID for anything else. */
 MUST_USE enum status event_read(struct relay_event *ret_event, const char *text, size_t bytes);
 
 #define BATCH_EVENTS_MAX 1000
@@ -38,27 +38,27 @@ MUST_USE enum status event_read(struct relay_event *ret_event, const char *text,
 struct relay_batch {
     struct relay_event events[BATCH_EVENTS_MAX];
     uint32_t count;
-    char text[BATCH_BYTES_MAX]; /* "[", the events, commas between them */
+    char text[BATCH_BYTES_MAX]; /* "[", then the events separated by commas */
     size_t used;
-    char cursor[CURSOR_BYTES]; /* once these are taken, nothing is missing up to here */
+    char cursor[CURSOR_BYTES]; /* valid once all events of the batch are delivered */
 };
 
 void batch_clear(struct relay_batch *batch);
 
-/* Is there room for any event? */
+/* Returns true if an event of the maximum size fits. */
 bool batch_has_capacity(const struct relay_batch *batch);
 
 /* Copies the event's text. */
 void batch_add(struct relay_batch *batch, const struct relay_event *event);
 
-/* All events as a JSON array, zero terminated, until the next one is added. */
+/* Returns the events as a zero-terminated JSON array, valid until the next batch_add. */
 const char *batch_array(struct relay_batch *batch);
 
-/* Those of a batch that may travel side by side: one of each range, as the events of a range must
- * stay in order. */
+/* A round is a set of events that may be in flight together: at most one per range, which preserves
+ * each range's order. */
 #define ROUND_MAX 32
 struct relay_round {
-    uint32_t at[BATCH_EVENTS_MAX]; /* places in the batch */
+    uint32_t at[BATCH_EVENTS_MAX]; /* indexes into the batch */
     uint32_t count;
 
     /* Private. */
@@ -66,7 +66,8 @@ struct relay_round {
     bool gone[BATCH_EVENTS_MAX];
 };
 
-/* The next ones; a zeroed round begins. False: all have had their turn. */
+/* Advances to the next round, starting from a zeroed struct. Returns false when no events are
+ * left. */
 bool round_next(struct relay_round *round, const struct relay_batch *batch);
 
 #endif

@@ -13,29 +13,29 @@
 #include "node/relay/stop.h"
 #include "node/relay/stall_log.h"
 
-#define INFLOW_BYTES    ((size_t)1 << 20)
-#define CHUNK_BYTES     ((size_t)64 << 10) /* what curl hands over at once, at most */
-#define QUIET_MS        1000
-#define CONNECT_S       5
-#define SILENCE_MS      45000 /* a node says something every 15 seconds */
-#define PAUSE_MAX_MS    10000
-#define ADDRESS_BYTES   1024
-#define MEDIA_TYPE      "text/event-stream"
-#define WHAT_IS_MISSING "a node tells no events"
+#define INFLOW_BYTES  ((size_t)1 << 20)
+#define CHUNK_BYTES   ((size_t)64 << 10) /* maximum size of one curl write callback */
+#define QUIET_MS      1000
+#define CONNECT_S     5
+#define SILENCE_MS    45000 /* nodes send a keep-alive every 15 seconds */
+#define PAUSE_MAX_MS  10000
+#define ADDRESS_BYTES 1024
+#define MEDIA_TYPE    "text/event-stream"
+#define STALL_MESSAGE "cannot read events from a node"
 
 struct relay_feed {
     const struct feed_settings *settings;
     CURLM *multi;
-    CURL *call; /* NULL: there is no connection */
+    CURL *call; /* NULL: not connected */
     struct curl_slist *fields;
-    char said[CURL_ERROR_SIZE];
-    uint32_t at;       /* the node that is asked */
-    uint64_t next_ms;  /* not before */
-    uint64_t heard_ms; /* when something came last */
-    bool full;         /* curl waits until there is room */
+    char curl_error[CURL_ERROR_SIZE];
+    uint32_t at;       /* index of the current node */
+    uint64_t next_ms;  /* earliest time to reconnect */
+    uint64_t heard_ms; /* time of the last received data */
+    bool full;         /* the transfer is paused until `inflow` drains */
     struct sse sse;
     struct stall_log stall_log;
-    char inflow[INFLOW_BYTES]; /* bytes that have come and are not read yet */
+    char inflow[INFLOW_BYTES]; /* received, not yet parsed */
     size_t read, used;
 };
 
@@ -75,7 +75,7 @@ void feed_free(struct relay_feed *feed)
     free(feed);
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Connecting ------------------------------------------------------------------------------- */
 
 static size_t take_bytes(char *data, size_t one, size_t bytes, void *context)
 {
@@ -117,16 +117,16 @@ static void ask_node(struct relay_feed *feed, const char *cursor)
     }
     CURL *call = curl_easy_init();
     CHECK(call != NULL);
-    feed->said[0] = '\0';
+    feed->curl_error[0] = '\0';
     (void)curl_easy_setopt(call, CURLOPT_URL, address);
     (void)curl_easy_setopt(call, CURLOPT_PROTOCOLS_STR, "http,https");
-    (void)curl_easy_setopt(call, CURLOPT_PROXY, ""); /* nodes are called as cairnctl calls them */
+    (void)curl_easy_setopt(call, CURLOPT_PROXY, ""); /* no proxy, like cairnctl */
     (void)curl_easy_setopt(call, CURLOPT_HTTPHEADER, feed->fields);
     (void)curl_easy_setopt(call, CURLOPT_USERAGENT, "cairn-relay/" CAIRN_VERSION);
     (void)curl_easy_setopt(call, CURLOPT_WRITEFUNCTION, take_bytes);
     (void)curl_easy_setopt(call, CURLOPT_WRITEDATA, feed);
     (void)curl_easy_setopt(call, CURLOPT_BUFFERSIZE, (long)CHUNK_BYTES);
-    (void)curl_easy_setopt(call, CURLOPT_ERRORBUFFER, feed->said);
+    (void)curl_easy_setopt(call, CURLOPT_ERRORBUFFER, feed->curl_error);
     (void)curl_easy_setopt(call, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_S);
     (void)curl_easy_setopt(call, CURLOPT_NOSIGNAL, 1L);
     if (settings->ca_file != NULL) {
@@ -140,13 +140,12 @@ static void ask_node(struct relay_feed *feed, const char *cursor)
     CHECK(curl_multi_add_handle(feed->multi, call) == CURLM_OK);
 }
 
-/* Says why there is nothing to read, and turns to the next node: at once, until all have been asked
- * in vain. */
-static void give_up(struct relay_feed *feed, const char *why)
+/* Logs the failure and moves to the next node. Backs off only after all nodes have failed. */
+static void fail_over(struct relay_feed *feed, const char *why)
 {
     char whole[CURL_ERROR_SIZE + ADDRESS_BYTES];
     (void)snprintf(whole, sizeof whole, "%s: %s", feed->settings->nodes[feed->at], why);
-    stall_log_report(&feed->stall_log, WHAT_IS_MISSING, whole);
+    stall_log_report(&feed->stall_log, STALL_MESSAGE, whole);
     feed_reset(feed);
     feed->at = (feed->at + 1) % feed->settings->nodes_count;
     feed->next_ms = 0;
@@ -172,14 +171,14 @@ static bool is_stream(const struct relay_feed *feed)
     return answer == 200 && type != NULL && strncasecmp(type, MEDIA_TYPE, strlen(MEDIA_TYPE)) == 0;
 }
 
-/* False: a node would not tell that. */
+/* Returns false if the message is not valid in a feed. */
 static bool take_event(const struct relay_feed *feed, struct sse_bytes data,
                        struct relay_position *place, struct relay_batch *batch)
 {
     struct relay_event event;
     const enum status status =
         data.bytes == 0 ? STATUS_NOT_FOUND : event_read(&event, data.data, data.bytes);
-    /* Before the cursor moves: the event is needed, whoever tells it better. */
+    /* Fail before the cursor advances, so that the event is fetched again from another node. */
     if (status != STATUS_OK && status != STATUS_NOT_FOUND)
         return false;
     if (status == STATUS_OK && place_take(place, &event))
@@ -196,7 +195,7 @@ static bool has_begun(const struct relay_position *place)
     return strcmp(place->cursor, CURSOR_LATEST) != 0;
 }
 
-/* Reads what has come, as far as the batch has room. */
+/* Parses the received bytes until the batch is full. */
 static bool read_inflow(struct relay_feed *feed, struct relay_position *place,
                         struct relay_batch *batch)
 {
@@ -214,7 +213,7 @@ static bool read_inflow(struct relay_feed *feed, struct relay_position *place,
     return taken && news != SSE_BROKEN && (has_begun(place) || batch_has_capacity(batch));
 }
 
-/* What a node says instead of a stream: a problem (RFC 9457). True: the cluster was restored. */
+/* Parses an error response (RFC 9457). Returns true if it says that the cluster was restored. */
 static bool read_problem(const struct relay_feed *feed, char ret_why[CURL_ERROR_SIZE],
                          char ret_restart[CURSOR_BYTES])
 {
@@ -232,22 +231,22 @@ static bool read_problem(const struct relay_feed *feed, char ret_why[CURL_ERROR_
     return restored;
 }
 
-/* The connection has ended. */
+/* Handles the end of a connection. */
 static enum status judge_end(struct relay_feed *feed, CURLcode code, char ret_restart[CURSOR_BYTES])
 {
-    char why[CURL_ERROR_SIZE] = "ended the stream";
+    char why[CURL_ERROR_SIZE] = "the node closed the stream";
     if (code != CURLE_OK) {
         (void)snprintf(why, sizeof why, "%s",
-                       feed->said[0] != '\0' ? feed->said : curl_easy_strerror(code));
+                       feed->curl_error[0] != '\0' ? feed->curl_error : curl_easy_strerror(code));
     } else if (!is_stream(feed) && read_problem(feed, why, ret_restart)) {
         feed_reset(feed);
         return STATUS_NOT_FOUND;
     }
-    give_up(feed, why);
+    fail_over(feed, why);
     return STATUS_OK;
 }
 
-/* Lets the connection go on, or waits for its time to come. */
+/* Drives the connection, or waits until it is time to reconnect. */
 static enum status go_on(struct relay_feed *feed, const char *cursor, uint64_t until_ms,
                          char ret_restart[CURSOR_BYTES])
 {
@@ -273,13 +272,13 @@ static enum status go_on(struct relay_feed *feed, const char *cursor, uint64_t u
     if (news != NULL)
         return judge_end(feed, news->data.result, ret_restart);
     if (stall_log_now_ms() - feed->heard_ms > SILENCE_MS)
-        give_up(feed, "has become silent");
+        fail_over(feed, "timed out waiting for data");
     else
         (void)curl_multi_poll(feed->multi, &stop, 1, (int)(until_ms - now_ms), NULL);
     return STATUS_OK;
 }
 
-/* What are the newest events is another question for the next stream. */
+/* Discards a partial read from `latest`, which will mean something else on the next stream. */
 static void start_over(struct relay_position *place, const struct relay_position *before,
                        struct relay_batch *batch)
 {
@@ -296,12 +295,12 @@ enum status feed_read(struct relay_feed *feed, struct relay_position *place,
     enum status status = STATUS_OK;
     while (status == STATUS_OK && !stop_asked()) {
         if (is_stream(feed) && feed->used > 0 && !read_inflow(feed, place, batch))
-            give_up(feed, "tells what is no event for a back end: is --token-file missing?");
+            fail_over(feed, "received an invalid or anonymised event; is --token-file missing?");
         if (!has_begun(place) && feed->call == NULL)
             start_over(place, &before, batch);
         if (has_begun(place) &&
             (batch->count > count || strcmp(before.cursor, place->cursor) != 0)) {
-            stall_log_recovered(&feed->stall_log, "events come again");
+            stall_log_recovered(&feed->stall_log, "event feed resumed");
             break;
         }
         if (stall_log_now_ms() >= until_ms && batch->count == count)

@@ -1,13 +1,13 @@
-/* Events become messages of a stream, each range on a subject of its own: cairn.park.3.
+/* NATS JetStream sink. Each event becomes a message, with one subject per range: cairn.park.3.
  *
- * The stream itself says how far it has come: by the last message of each subject, and by the
- * cursor that is a header of the newest one. So nothing is told twice, however long a relay was
- * away; ids alone would do for two minutes. Each message names the one before it on its subject and
- * is refused behind any other. Hence none is skipped, and a relay that was asleep while another one
- * worked does no harm. It also means that a subject has one message on its way at a time; subjects
- * travel side by side.
+ * The position is stored in the stream itself: the last message of each subject, and the cursor in
+ * a header of the newest one. Delivery is therefore exactly once however long the relay was down;
+ * message ids alone would deduplicate for only two minutes. Each publish names the expected last
+ * sequence of its subject, and the server rejects it otherwise. This prevents gaps, and fences a
+ * stale relay after another has taken over. It also limits each subject to one message in flight;
+ * subjects are published concurrently.
  *
- * Acknowledgements are read here and not by the library, which would call back from its threads. */
+ * Acknowledgements are read here, because the library would call back from its own threads. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -35,8 +35,8 @@ struct jetstream {
     natsSubscription *answers;
     char inbox[NAME_BYTES];
     char cursor[CURSOR_BYTES];          /* everything up to here is in the stream */
-    uint64_t sequences[RANGES_MAX + 1]; /* the last message of each subject; 0: none. The one behind
-                                         * the ranges said that the cluster was restored */
+    uint64_t sequences[RANGES_MAX + 1]; /* last sequence per subject, or 0; the extra entry is for
+                                           the `restored` event */
 };
 
 static enum status fail(struct sink_fault *fault, const char *what, natsStatus status)
@@ -73,7 +73,7 @@ static natsStatus set_servers(natsOptions *options, const char *to)
     return natsOptions_SetServers(options, servers, count);
 }
 
-/* A file of credentials as `nsc` writes them, USER:PASSWORD, or a token. */
+/* The secret is a credentials file as written by `nsc`, USER:PASSWORD, or a token. */
 static natsStatus set_secret(natsOptions *options, const struct sink_settings *settings)
 {
     char user[TOKEN_BYTES];
@@ -91,7 +91,7 @@ static natsStatus set_secret(natsOptions *options, const struct sink_settings *s
     return natsOptions_SetUserInfo(options, user, colon + 1);
 }
 
-/* The library would connect again by itself and then send what had waited: old news by then. */
+/* Disables automatic reconnection, which would send stale buffered messages. */
 static natsStatus set_options(natsOptions *options, const struct sink_settings *settings)
 {
     natsStatus status = set_servers(options, settings->to);
@@ -134,7 +134,7 @@ static enum status connect_jetstream(struct jetstream *jetstream, struct sink_fa
     return status == NATS_OK ? STATUS_OK : fail(fault, "", status);
 }
 
-/* --- Where the stream stands ------------------------------------------------------------------ */
+/* --- Reading the position --------------------------------------------------------------------- */
 
 static enum status make_stream(struct jetstream *jetstream, jsStreamInfo **ret_info,
                                struct sink_fault *fault)
@@ -153,28 +153,29 @@ static enum status make_stream(struct jetstream *jetstream, jsStreamInfo **ret_i
     char what[5 * NAME_BYTES];
     if (code == JSStreamSubjectOverlapErr)
         (void)snprintf(what, sizeof what,
-                       "another stream takes %s: name it with --stream: ", jetstream->subjects);
+                       "another stream already has the subjects %s; select it with --stream: ",
+                       jetstream->subjects);
     else
         (void)snprintf(what, sizeof what,
-                       "there is no stream %s (nats stream add %s --subjects '%s' --defaults), and "
-                       "it cannot be made: ",
+                       "stream %s does not exist (nats stream add %s --subjects '%s' --defaults) "
+                       "and cannot be created: ",
                        jetstream->stream, jetstream->stream, jetstream->subjects);
     return fail(fault, what, status);
 }
 
-/* A stream that drops what was read cannot say how far it has come. */
+/* A stream that deletes consumed messages cannot store the position. */
 static enum status check_stream(const struct jetstream *jetstream, const jsStreamInfo *info,
                                 struct sink_fault *fault)
 {
     if (info->Config->Retention == js_LimitsPolicy)
         return STATUS_OK;
     sink_fault_set(fault, jetstream->stream,
-                   ": this stream drops what was read, so it cannot say where to go on; it needs "
-                   "the retention `limits`");
+                   ": the stream deletes consumed messages, so the relay cannot resume from it; it "
+                   "needs the retention policy `limits`");
     return STATUS_UNSUPPORTED;
 }
 
-/* RANGES_MAX: the subject is no range's. */
+/* Returns RANGES_MAX if the subject is not a range's. */
 static uint32_t range_of(const char *subject)
 {
     const char *dot = strrchr(subject, '.');
@@ -184,7 +185,8 @@ static uint32_t range_of(const char *subject)
                                                                                : (uint32_t)range;
 }
 
-/* Takes what the last message of a subject says; *newest is the sequence that the cursor is of. */
+/* Reads a subject's last message into `place`. *newest is the sequence that the cursor came
+ * from. */
 static enum status read_last(struct jetstream *jetstream, const char *subject,
                              struct relay_position *place, uint64_t *newest,
                              struct sink_fault *fault)
@@ -233,7 +235,7 @@ static enum status read_stream(struct jetstream *jetstream, struct relay_positio
         status = read_last(jetstream, subjects->List[i].Subject, place, &newest, fault);
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         if (jetstream->sequences[range] < jetstream->sequences[EVENT_RANGE_NONE])
-            place->last[range] = 0; /* readers were told to forget that one */
+            place->last[range] = 0; /* superseded by the `restored` event */
     }
     jsStreamInfo_Destroy(info);
     return status;
@@ -262,8 +264,9 @@ static void subject_of(const struct jetstream *jetstream, uint32_t range, char r
         (void)snprintf(ret, NAME_BYTES, "cairn.%s.%" PRIu32, jetstream->settings->hunt, range);
 }
 
-/* `cursor`: everything up to it is in the stream already. The server passes over ids that it had
- * within some minutes, so the cluster is in them: a restored one tells its events again. */
+/* Everything up to `cursor` must be in the stream already. The message id includes the cluster id,
+ * because the server drops duplicate ids for some minutes and a restored cluster repeats its
+ * events. */
 static natsStatus publish(struct jetstream *jetstream, const struct relay_event *event,
                           const char *cursor)
 {
@@ -295,7 +298,7 @@ static enum status read_answer(struct jetstream *jetstream, natsMsg *message,
 {
     const uint32_t range = range_of(natsMsg_GetSubject(message));
     if (natsMsg_IsNoResponders(message)) {
-        sink_fault_set(fault, "nobody keeps the stream ", jetstream->stream);
+        sink_fault_set(fault, "no server responds for stream ", jetstream->stream);
         return STATUS_IO;
     }
     json_t *answer =
@@ -306,15 +309,16 @@ static enum status read_answer(struct jetstream *jetstream, natsMsg *message,
     if (error == NULL && sequence > 0 &&
         (uint64_t)sequence <= jetstream->sequences[EVENT_RANGE_NONE] && range != EVENT_RANGE_NONE) {
         sink_fault_set(fault, "",
-                       "the server takes an event for one from before the restore: it "
-                       "remembers ids for some minutes");
+                       "the server dropped an event as a duplicate of one from before the restore; "
+                       "it remembers ids for some minutes");
         status = STATUS_IO;
     } else if (error == NULL && sequence > 0) {
         jetstream->sequences[range] = (uint64_t)sequence;
     } else {
         const char *words = json_string_value(json_object_get(error, "description"));
         const json_int_t code = json_integer_value(json_object_get(error, "err_code"));
-        sink_fault_set(fault, "a message was refused: ", words != NULL ? words : "no reason");
+        sink_fault_set(
+            fault, "the server rejected a message: ", words != NULL ? words : "no reason given");
         status = code == JSStreamWrongLastSequenceErr ? STATUS_CONFLICT : STATUS_IO;
     }
     json_decref(answer);
@@ -378,11 +382,11 @@ struct sink *jetstream_sink(const struct sink_settings *settings)
         return NULL;
     }
     if (settings->secret != NULL && strlen(settings->secret) >= TOKEN_BYTES) {
-        (void)fprintf(stderr, "cairn-relay: the secret has more than %d bytes\n", TOKEN_BYTES - 1);
+        (void)fprintf(stderr, "cairn-relay: the secret is longer than %d bytes\n", TOKEN_BYTES - 1);
         return NULL;
     }
     if (count_servers(settings->to) > SERVERS_MAX) {
-        (void)fprintf(stderr, "cairn-relay: --to has more than %d servers\n", SERVERS_MAX);
+        (void)fprintf(stderr, "cairn-relay: --to lists more than %d servers\n", SERVERS_MAX);
         return NULL;
     }
     jetstream.settings = settings;

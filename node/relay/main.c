@@ -1,4 +1,4 @@
-/* cairn-relay: takes the events of a hunt to a database, a stream or a receiver of webhooks. */
+/* cairn-relay: delivers a hunt's events to PostgreSQL, NATS JetStream or a webhook. */
 #include <argp.h>
 #include <errno.h>
 #include <stdio.h>
@@ -28,23 +28,19 @@
 const char *argp_program_version = "cairn-relay " CAIRN_VERSION;
 
 static const char about[] =
-    "Takes the events of a hunt to a database, a stream or a receiver of webhooks.\v"
-    "Where events go:\n\n"
-    "postgresql://USER@HOST/DATABASE: rows of the table hunt_events, each once.\n\n"
-    "nats://HOST:4222, tls://...: messages of a JetStream stream, each once; those of range 3 have "
-    "the subject cairn.HUNT.3.\n\n"
-    "https://HOST/PATH: webhooks as standardwebhooks.com has them. Some come twice, with the same "
-    "webhook-id.\n\n"
-    "What is missing there is made: tables, the stream. It may be killed at any moment, be away "
-    "for "
-    "as long as it likes, and run twice: it goes on from what has arrived. A node, a server or a "
-    "receiver that does not answer is waited for.\n\n"
-    "Secrets are in files that not everybody may read: --secret-file has the password of the "
-    "database; USER:PASSWORD, a token or credentials of NATS; or the webhooks' secret (whsec_...). "
-    "CAIRN_RELAY_SECRET may have it, too, and libpq's own ways work. Without the options, "
-    "CAIRN_NODE "
-    "has the nodes, CAIRN_TOKEN_FILE and CAIRN_CA name files, as for cairnctl.\n\n"
-    "Exit code: 0 it was stopped, 1 it cannot go on without you, 2 wrong usage.";
+    "Deliver a hunt's events to PostgreSQL, NATS JetStream or a webhook.\vThe scheme of --to "
+    "selects the sink:\n\n  postgresql://USER@HOST/DATABASE\n      Rows of the table hunt_events, "
+    "exactly once.\n  nats://HOST:4222 or tls://HOST:4222\n      Messages of a JetStream stream, "
+    "exactly once. Range 3 has the\n      subject cairn.HUNT.3.\n  https://HOST/PATH\n      "
+    "Standard Webhooks (standardwebhooks.com), at least once.\n      Duplicates have the same "
+    "webhook-id.\n\nMissing tables or streams are created. The relay resumes from what has reached "
+    "the sink, so it can be killed at any time, stay down indefinitely, or run twice. It retries "
+    "while a node or the sink is unavailable.\n\nFiles with secrets must not be world-readable. "
+    "--secret-file holds the database password; USER:PASSWORD, a token or credentials for NATS; or "
+    "the webhook secret (whsec_...). CAIRN_RELAY_SECRET and libpq's own settings also work. As for "
+    "cairnctl, CAIRN_NODE, CAIRN_TOKEN_FILE and CAIRN_CA are the defaults for --from, --token-file "
+    "and --ca.\n\nExit status: 0 if stopped by a signal, 1 on an unrecoverable error, 2 on a usage "
+    "error.";
 
 enum { KEY_CA = 256, KEY_TO_CA, KEY_STATE, KEY_STREAM, KEY_CURSOR, KEY_ATTEMPTS, KEY_AGAIN };
 
@@ -58,27 +54,27 @@ struct relay_arguments {
 };
 
 static const struct argp_option choices[] = {
-    {"from", 'f', "URL[,URL...]", 0, "Nodes, such as http://127.0.0.1:7801; one may die", 0},
-    {"hunt", 'H', "ID", 0, "The hunt", 0},
-    {"to", 't', "URL", 0, "Where its events go", 0},
-    {"token-file", 'T', "FILE", 0, "Cairn's token, a back end's or the administrator's", 0},
-    {"ca", KEY_CA, "FILE", 0, "Whom the nodes' certificates must come from (PEM)", 0},
-    {"secret-file", 's', "FILE", 0, "The secret of where events go", 0},
+    {"from", 'f', "URL[,URL...]", 0, "Node URLs for failover, such as http://127.0.0.1:7801", 0},
+    {"hunt", 'H', "ID", 0, "Hunt whose events are relayed", 0},
+    {"to", 't', "URL", 0, "URL of the sink (see below)", 0},
+    {"token-file", 'T', "FILE", 0, "File with a back-end or administrator token", 0},
+    {"ca", KEY_CA, "FILE", 0, "CA certificates (PEM) for the nodes", 0},
+    {"secret-file", 's', "FILE", 0, "File with the sink's secret", 0},
     {"to-ca", KEY_TO_CA, "FILE", 0,
-     "Whom its certificate must come from: NATS and webhooks; PostgreSQL has sslrootcert=FILE in "
-     "its address",
+     "CA certificates (PEM) for NATS or the webhook; for PostgreSQL, put sslrootcert=FILE in the "
+     "URL",
      0},
-    {"stream", KEY_STREAM, "NAME", 0, "JetStream: the stream (cairn-HUNT)", 0},
+    {"stream", KEY_STREAM, "NAME", 0, "JetStream: stream name (default cairn-HUNT)", 0},
     {"state", KEY_STATE, "FILE", 0,
-     "Webhooks: where to go on is kept there, and in FILE.dead what the receiver did not take", 0},
+     "Webhooks: file for the cursor; undeliverable events go to FILE.dead", 0},
     {"attempts", KEY_ATTEMPTS, "N", 0,
-     "Webhooks: so often is tried what the receiver refuses while he takes others (12); five times "
-     "as often what he does not answer",
+     "Webhooks: attempts for an event that is rejected while others succeed (default 12); five "
+     "times as many after timeouts",
      0},
-    {"again", KEY_AGAIN, NULL, 0, "Webhooks: first sends once more what is in FILE.dead", 0},
+    {"again", KEY_AGAIN, NULL, 0, "Webhooks: first redeliver the events in FILE.dead", 0},
     {"cursor", KEY_CURSOR, "CURSOR", 0,
-     "Where to begin the first time, or `latest` (the hunt's beginning)", 0},
-    {"json", 'j', NULL, 0, "Log JSON lines", 0},
+     "Cursor for the first run, or `latest` (default: the start of the hunt)", 0},
+    {"json", 'j', NULL, 0, "Log in JSON", 0},
     {0},
 };
 
@@ -104,7 +100,8 @@ static void take_nodes(struct relay_arguments *arguments, const char *text,
             url[--length] = '\0';
         if ((strncmp(url, "http://", 7) != 0 && strncmp(url, "https://", 8) != 0) ||
             length >= ADDRESS_MAX)
-            argp_error(state, "'%s' is not like http://HOST:PORT or https://HOST:PORT", url);
+            argp_error(state, "invalid URL '%s': expected http://HOST:PORT or https://HOST:PORT",
+                       url);
         if (feed->nodes_count == FEED_NODES_MAX)
             argp_error(state, "more than %d nodes", FEED_NODES_MAX);
         feed->nodes[feed->nodes_count++] = url;
@@ -115,7 +112,8 @@ static void take_hunt(struct relay_arguments *arguments, const char *text, struc
 {
     struct name name;
     if (name_set(&name, text, strlen(text)) != STATUS_OK)
-        argp_error(state, "'%s' is no hunt's id: 1 to 63 of a-z 0-9 -", text);
+        argp_error(state, "invalid hunt id '%s': expected 1 to 63 characters of a-z, 0-9 and -",
+                   text);
     arguments->relay.feed.hunt = arguments->sink.hunt = text;
 }
 
@@ -124,11 +122,11 @@ static void check_whole(struct relay_arguments *arguments, struct argp_state *st
     if (arguments->relay.feed.nodes_count == 0 && variable(NODE_VARIABLE) != NULL)
         take_nodes(arguments, variable(NODE_VARIABLE), state);
     if (arguments->relay.feed.nodes_count == 0)
-        argp_error(state, "--from is missing");
+        argp_error(state, "--from is required");
     if (arguments->sink.hunt == NULL)
-        argp_error(state, "--hunt is missing");
+        argp_error(state, "--hunt is required");
     if (arguments->sink.to == NULL)
-        argp_error(state, "--to is missing");
+        argp_error(state, "--to is required");
 }
 
 static error_t parse(int key, char *text, struct argp_state *state)
@@ -173,7 +171,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case KEY_CURSOR:
         if (!cursor_is_valid(text))
-            argp_error(state, "'%s' is no cursor", text);
+            argp_error(state, "invalid cursor '%s'", text);
         arguments->relay.begin = text;
         return 0;
     case 'j':
@@ -190,7 +188,8 @@ static error_t parse(int key, char *text, struct argp_state *state)
     }
 }
 
-/* The first line of a file; `path` may be NULL. False: it is written to stderr why not. */
+/* Reads the first line of `path`, which may be NULL. On failure, prints the reason and returns
+ * false. */
 static bool read_secret(const char **ret_secret, char place[TOKEN_BYTES], const char *path)
 {
     if (path == NULL)
@@ -218,7 +217,7 @@ static struct sink *choose_sink(const struct sink_settings *settings)
         if (strncmp(settings->to, kinds[i].begins, strlen(kinds[i].begins)) == 0)
             return kinds[i].sink(settings);
     }
-    (void)fputs("cairn-relay: --to is none of postgresql://, nats://, tls:// and https://\n",
+    (void)fputs("cairn-relay: --to must start with postgresql://, nats://, tls:// or https://\n",
                 stderr);
     return NULL;
 }
@@ -240,7 +239,7 @@ int main(int argc, char **argv)
         return EXIT_FAILURE;
     if (sodium_init() < 0 || curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK ||
         stop_setup() != STATUS_OK) {
-        (void)fprintf(stderr, "cairn-relay: cannot begin: %s\n", strerror(errno));
+        (void)fprintf(stderr, "cairn-relay: cannot start: %s\n", strerror(errno));
         return EXIT_FAILURE;
     }
     struct sink *sink = choose_sink(&arguments.sink);

@@ -24,7 +24,7 @@ uint64_t cursor_stamp(const char *cursor)
 void cursor_cut(char ret_cursor[CURSOR_BYTES], const char *cursor, uint64_t stamp)
 {
     const uint64_t own = cursor_stamp(cursor);
-    if (strchr(cursor, '.') == NULL) /* the hunt's beginning */
+    if (strchr(cursor, '.') == NULL) /* the start of the hunt */
         (void)snprintf(ret_cursor, CURSOR_BYTES, "%s", cursor);
     else
         (void)snprintf(ret_cursor, CURSOR_BYTES, "%.*s.%" PRIu64, (int)strcspn(cursor, "."), cursor,

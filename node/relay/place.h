@@ -1,41 +1,41 @@
-/* node/relay/place.h -- How far a relay has come: what makes "at least once, in any order between
- * ranges" into "once".
+/* node/relay/place.h -- The relay's position in the feed. It deduplicates the feed, which is
+ * at-least-once and unordered across ranges.
  *
- * A cursor is a stamp up to which nothing is missing in any range. Events of one range come in
- * their order, so one of them is new if its stamp is above the last one taken of its range. Pure.
- */
+ * A cursor is a stamp up to which every range is complete. Each range's events arrive in order, so
+ * an event is new if its stamp is above the last one taken from its range. No I/O. */
 #ifndef CAIRN_NODE_RELAY_PLACE_H
 #define CAIRN_NODE_RELAY_PLACE_H
 
 #include "node/relay/event.h"
 
-#define CURSOR_LATEST "latest" /* from the newest events on */
+#define CURSOR_LATEST "latest" /* start at the newest events */
 
 struct relay_position {
-    char cursor[CURSOR_BYTES]; /* "": the hunt's beginning */
-    uint64_t last[RANGES_MAX]; /* the stamp of the last event taken, by range */
+    char cursor[CURSOR_BYTES]; /* "": the start of the hunt */
+    uint64_t last[RANGES_MAX]; /* per range: stamp of the last event taken */
 };
 
-/* CLUSTER.STAMP, perhaps with more behind it, or CURSOR_LATEST: printable and without a space, so
- * it goes into a request's head as it is. */
+/* Accepts CLUSTER.STAMP with an optional suffix, or CURSOR_LATEST. A valid cursor is printable and
+ * has no spaces, so it is safe in an HTTP header. */
 bool cursor_is_valid(const char *cursor);
 
-/* 0: it has none. */
+/* Returns the cursor's stamp, or 0 if it has none. */
 uint64_t cursor_stamp(const char *cursor);
 
-/* The cursor, but for what is later than the stamp. */
+/* Copies the cursor, limited to `stamp`. */
 void cursor_cut(char ret_cursor[CURSOR_BYTES], const char *cursor, uint64_t stamp);
 
-/* The one from which all events of a batch are told again, and whatever else its own lets come. */
+/* Computes a cursor that repeats every event of the batch, and everything after the batch's own
+ * cursor. */
 void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batch);
 
-/* `cursor` is valid, or "". */
+/* Sets the cursor, which must be valid or "". */
 void place_move(struct relay_position *place, const char *cursor);
 
-/* The same, and all that comes is new. */
+/* Like place_move, and also forgets the events taken. */
 void place_forget(struct relay_position *place, const char *cursor);
 
-/* Notes an event. False: it was taken before. */
+/* Records an event. Returns false if it is a duplicate. */
 bool place_take(struct relay_position *place, const struct relay_event *event);
 
 #endif

@@ -18,7 +18,7 @@
 
 #define MODE 0600
 
-#define RESTORED "restored-" /* how the ids of that news begin */
+#define RESTORED "restored-" /* id prefix of `restored` events */
 
 enum status place_file_open(struct place_file *ret_file, const char *path, const char *hunt)
 {
@@ -75,7 +75,7 @@ enum status place_file_read(const struct place_file *file, struct relay_position
     return taken ? STATUS_OK : STATUS_INVALID;
 }
 
-/* NULL: no memory. */
+/* Returns NULL if out of memory. */
 static char *place_text(const struct place_file *file, const struct relay_position *place)
 {
     json_t *last = json_object();
@@ -109,7 +109,7 @@ static bool write_whole(int fd, const char *text)
     return true;
 }
 
-/* The new name of a file counts once its folder is synced. */
+/* A rename is durable only after an fsync of the directory. */
 static bool sync_folder(const char *path)
 {
     char copy[PATH_MAX];
@@ -139,10 +139,10 @@ enum status place_file_write(const struct place_file *file, const struct relay_p
     return written ? STATUS_OK : STATUS_IO;
 }
 
-enum status place_file_bury(const struct place_file *file, const char *id, const char *why,
-                            const char *body)
+enum status place_file_add_dead_letter(const struct place_file *file, const char *id,
+                                       const char *why, const char *body)
 {
-    json_t *text = json_string(why); /* another program's words */
+    json_t *text = json_string(why); /* untrusted text */
     char *quoted = json_dumps(text, JSON_ENCODE_ANY), *line = NULL;
     json_decref(text);
     const int length = asprintf(&line, "{\"id\":\"%s\",\"why\":%s,\"body\":%s}\n", id,
@@ -163,10 +163,10 @@ enum status place_file_seal(const struct place_file *file, const char *id)
         return STATUS_IO;
     return about.st_size == 0
                ? STATUS_OK
-               : place_file_bury(file, id, "all that stands above was told again", "{}");
+               : place_file_add_dead_letter(file, id, "all that stands above was told again", "{}");
 }
 
-/* Takes a line of what is dead apart. False: it is none. */
+/* Parses a line of the dead-letter file. Returns false if it is malformed. */
 static bool read_dead(char *line, char ret_id[EVENT_ID_BYTES], char **ret_body)
 {
     static const char before[] = "{\"id\":\"", between[] = ",\"body\":";
@@ -181,7 +181,7 @@ static bool read_dead(char *line, char ret_id[EVENT_ID_BYTES], char **ret_body)
     return true;
 }
 
-/* Goes behind the last seal. */
+/* Seeks past the last marker written by place_file_seal. */
 static bool pass_sealed(FILE *dead)
 {
     char *line = NULL, *body;
@@ -196,7 +196,7 @@ static bool pass_sealed(FILE *dead)
     return ferror(dead) == 0 && fseek(dead, behind, SEEK_SET) == 0;
 }
 
-/* Copies what is not taken. */
+/* Offers each dead letter, and copies those that are not taken to `left`. */
 static bool offer(FILE *dead, int left, place_file_take *take, void *context)
 {
     char *line = NULL, *copy = NULL, *body;
@@ -218,8 +218,8 @@ static bool offer(FILE *dead, int left, place_file_take *take, void *context)
     return written && ferror(dead) == 0;
 }
 
-/* The old file stays locked: who has opened it already is to find it so. */
-enum status place_file_raise(struct place_file *file, place_file_take *take, void *context)
+/* The old file stays locked, for any process that has already opened it. */
+enum status place_file_redeliver(struct place_file *file, place_file_take *take, void *context)
 {
     char next[PATH_MAX + 8];
     (void)snprintf(next, sizeof next, "%s.new", file->dead_path);

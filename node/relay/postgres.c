@@ -1,6 +1,5 @@
-/* Rows and the place go into PostgreSQL in one statement, and so in one transaction: they are there
- * together or not at all. The place is exchanged, not set, so that a second relay for the same hunt
- * notices the first one. */
+/* PostgreSQL sink. The rows and the cursor are written by one statement, and so atomically. The
+ * cursor is updated by compare-and-swap, which detects a second relay for the same hunt. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,17 +10,17 @@
 #include "node/relay/sink.h"
 
 #define CONNECT_S  "10"
-#define SILENCE_MS "30000" /* a server that is gone without a word is given up */
+#define SILENCE_MS "30000" /* TCP timeout for an unresponsive server */
 #define VALUES_MAX 4
 
 struct postgres {
     struct sink sink;
     const struct sink_settings *settings;
     PGconn *connection;
-    char cursor[CURSOR_BYTES]; /* as it stands there */
+    char cursor[CURSOR_BYTES]; /* as stored in the database */
 };
 
-/* "create table if not exists" would need leave to create even where the tables are there. */
+/* "create table if not exists" needs the CREATE privilege even if the tables exist. */
 static const char find_tables[] =
     "select to_regclass('hunt_events') is not null and to_regclass('hunt_cursors') is not null";
 
@@ -47,7 +46,7 @@ static const char put_events[] =
     "(e->>'player')::uuid, (e->>'points')::int, e from jsonb_array_elements($2::jsonb) e "
     "where exists (select from moved) on conflict do nothing) select count(*) from moved";
 
-/* Exchanged, too: a second relay would delete what the first one has read again by then. */
+/* Also a compare-and-swap, or a second relay would delete what the first has reloaded. */
 static const char drop_events[] =
     "with moved as (update hunt_cursors set cursor = $2, moved_at = now() "
     "where hunt = $1 and cursor = $4 returning 1), "
@@ -61,7 +60,7 @@ struct postgres_statement {
     const char *values[VALUES_MAX]; /* of $1, $2, ... */
 };
 
-/* `ret_answer`: the first value of the first row, if there is one. */
+/* Runs a statement. `ret_answer` receives the first value of the first row, if any. */
 static enum status ask(struct postgres *postgres, const struct postgres_statement *statement,
                        char ret_answer[CURSOR_BYTES], struct sink_fault *fault)
 {
@@ -81,7 +80,7 @@ static enum status ask(struct postgres *postgres, const struct postgres_statemen
     return status;
 }
 
-static void say_nothing(void *context, const char *notice)
+static void ignore_notice(void *context, const char *notice)
 {
     (void)context;
     (void)notice;
@@ -96,7 +95,8 @@ static void close_postgres(struct sink *sink)
 
 static enum status connect_postgres(struct postgres *postgres, struct sink_fault *fault)
 {
-    /* What the address says wins over what stands before it; a secret wins over the address. */
+    /* Later entries take precedence: the URL overrides the defaults, and the secret overrides the
+     * URL. */
     const char *const names[] = {"connect_timeout", "tcp_user_timeout", "application_name",
                                  "dbname",          "password",         NULL};
     const char *const values[] = {
@@ -107,7 +107,7 @@ static enum status connect_postgres(struct postgres *postgres, struct sink_fault
         sink_fault_set(fault, "", PQerrorMessage(postgres->connection));
         return STATUS_IO;
     }
-    (void)PQsetNoticeProcessor(postgres->connection, say_nothing, NULL);
+    (void)PQsetNoticeProcessor(postgres->connection, ignore_notice, NULL);
     return STATUS_OK;
 }
 
@@ -138,7 +138,7 @@ static enum status open_postgres(struct sink *sink, struct relay_position *ret_p
     if (status == STATUS_OK)
         status = ask(postgres, &(struct postgres_statement){read_cursor, 1, {hunt}}, cursor, fault);
     if (status == STATUS_OK && cursor[0] != '\0' && !cursor_is_valid(cursor)) {
-        sink_fault_set(fault, "hunt_cursors has what is no cursor: ", cursor);
+        sink_fault_set(fault, "invalid cursor in hunt_cursors: ", cursor);
         status = STATUS_INVALID;
     }
     if (status != STATUS_OK)
@@ -178,7 +178,7 @@ static enum status drop_postgres(struct sink *sink, const char *cursor, struct s
         return status;
     if (count[0] == '\0')
         return STATUS_CONFLICT;
-    log_write(LOG_LEVEL_WARNING, "deleted events, to read them again from the restored cluster",
+    log_write(LOG_LEVEL_WARNING, "deleted events, to reload them from the restored cluster",
               LOG_FIELDS(log_number("events", strtoull(count, NULL, 10))));
     return STATUS_OK;
 }
@@ -190,10 +190,11 @@ struct sink *postgres_sink(const struct sink_settings *settings)
                                                 .put = put_postgres,
                                                 .drop = drop_postgres,
                                                 .close = close_postgres}};
-    /* libpq's own words about an address that it cannot read have the address in them. */
+    /* libpq's error message would quote the URL, which may contain a password. */
     PQconninfoOption *read = PQconninfoParse(settings->to, NULL);
     if (read == NULL) {
-        (void)fputs("cairn-relay: --to is not like postgresql://USER@HOST/DATABASE\n", stderr);
+        (void)fputs("cairn-relay: invalid --to: expected postgresql://USER@HOST/DATABASE\n",
+                    stderr);
         return NULL;
     }
     PQconninfoFree(read);

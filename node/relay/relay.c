@@ -20,12 +20,12 @@ struct relay {
     struct sink *sink;
     struct relay_feed *feed;
     struct stall_log stall_log;
-    uint64_t events;    /* taken since the start */
-    uint64_t status_ms; /* when the next line is due */
+    uint64_t events;    /* relayed since the start */
+    uint64_t status_ms; /* when the next status line is due */
     struct relay_position place;
-    char begin[CURSOR_BYTES];       /* for an outlet that has no cursor */
-    struct relay_batch batch, none; /* none: an outlet gets its cursor only */
-    char restart[CURSOR_BYTES];     /* where a restored cluster goes on */
+    char begin[CURSOR_BYTES];       /* initial cursor if the sink has none */
+    struct relay_batch batch, none; /* none: an empty batch, to store only a cursor */
+    char restart[CURSOR_BYTES];     /* where to resume after a restore */
 };
 
 static const char *find_waiting(const struct relay *relay)
@@ -33,9 +33,9 @@ static const char *find_waiting(const struct relay *relay)
     return relay->sink->waits != NULL ? relay->sink->waits(relay->sink) : NULL;
 }
 
-/* How far it is behind: everything is there that is older than this. In a hunt where nothing
- * happens that is an epoch, more or less. */
-static void say_status(struct relay *relay, const char *what)
+/* Logs the progress: every event before `complete_until` has been delivered. In an idle hunt the
+ * lag is about one epoch. */
+static void log_status(struct relay *relay, const char *what)
 {
     char until[TIME_TEXT_BYTES];
     const char *waits = find_waiting(relay);
@@ -54,7 +54,7 @@ static void say_status(struct relay *relay, const char *what)
     relay->status_ms = stall_log_now_ms() + STATUS_MS;
 }
 
-/* Says what is in the way, and closes the outlet. False: it is in the way for ever. */
+/* Logs a sink failure, closes the sink and backs off. Returns false if the failure is permanent. */
 static bool wait_for_sink(struct relay *relay, enum status status, const char *why)
 {
     char what[64];
@@ -63,28 +63,29 @@ static bool wait_for_sink(struct relay *relay, enum status status, const char *w
         return true;
     (void)snprintf(what, sizeof what, "waiting for %s", relay->sink->name);
     if (status == STATUS_UNSUPPORTED) {
-        log_write(LOG_LEVEL_ERROR, "it cannot go on like this", LOG_FIELDS(log_text("why", why)));
+        log_write(LOG_LEVEL_ERROR, "relay stopped: unrecoverable error",
+                  LOG_FIELDS(log_text("why", why)));
         return false;
     }
     if (status == STATUS_CONFLICT)
-        why = "another relay writes the events of this hunt there, too";
+        why = "another relay is writing this hunt's events to the same sink";
     stall_log_report(&relay->stall_log, what, why[0] != '\0' ? why : status_name(status));
     stop_wait(stall_log_backoff_ms(relay->stall_log.times, PAUSE_MAX_MS));
     return true;
 }
 
-/* What was told after the cursor may never have happened in the cluster that there is now: it is to
- * be forgotten, and what did happen is told again. */
-static enum status go_back(struct relay *relay, struct sink_fault *fault)
+/* Rewinds after a restore. Events after the cursor may not exist in the new cluster, so they are
+ * discarded and the feed is read again from there. */
+static enum status rewind_after_restore(struct relay *relay, struct sink_fault *fault)
 {
     const char *cursor = relay->restart;
     char text[256];
-    stop_wait(STALL_LOG_BACKOFF_MIN_MS); /* should it happen again and again */
+    stop_wait(STALL_LOG_BACKOFF_MIN_MS); /* avoids a busy loop if this repeats */
     log_write(LOG_LEVEL_WARNING,
               relay->sink->drop != NULL
-                  ? "the cluster was restored or recovered: events are deleted and read again"
-                  : "the cluster was restored or recovered: events are told again, after one that "
-                    "says so",
+                  ? "the cluster was restored or recovered: deleting and reloading events"
+                  : "the cluster was restored or recovered: sending a `restored` event, then "
+                    "redelivering events",
               LOG_FIELDS(log_text("from", cursor)));
     if (relay->sink->drop != NULL)
         return relay->sink->drop(relay->sink, cursor, fault);
@@ -93,7 +94,7 @@ static enum status go_back(struct relay *relay, struct sink_fault *fault)
                                 .hlc = cursor_stamp(cursor),
                                 .time_ms = (uint64_t)time(NULL) * 1000};
     (void)snprintf(event.id, sizeof event.id, "restored-%.16s",
-                   cursor); /* by the new cluster's id */
+                   cursor); /* contains the new cluster's id */
     (void)snprintf(text, sizeof text,
                    "{\"id\":\"%s\",\"type\":\"restored\",\"hlc\":\"%" PRIu64
                    "\",\"time_ms\":%" PRIu64 "}",
@@ -106,8 +107,8 @@ static enum status go_back(struct relay *relay, struct sink_fault *fault)
     return relay->sink->put(relay->sink, &relay->batch, fault);
 }
 
-/* `latest` is elsewhere each time that somebody asks for it. So the outlet gets a cursor before the
- * first events: whoever dies among them, or waits long for the outlet, goes on from there. */
+/* `latest` moves with every request. Store a fixed cursor in the sink before the first events, so
+ * that a crash or a sink outage resumes from the same point. */
 static enum status keep_begin(struct relay *relay, struct sink_fault *fault)
 {
     cursor_before(relay->begin, &relay->batch);
@@ -116,7 +117,7 @@ static enum status keep_begin(struct relay *relay, struct sink_fault *fault)
     return relay->sink->put(relay->sink, &relay->none, fault);
 }
 
-/* From the place that the outlet says, until something fails there. */
+/* Relays events from the sink's position until the sink fails. */
 static enum status pass_on(struct relay *relay, struct sink_fault *fault)
 {
     enum status status = STATUS_OK;
@@ -126,7 +127,7 @@ static enum status pass_on(struct relay *relay, struct sink_fault *fault)
         memcpy(cursor, relay->place.cursor, sizeof cursor);
         batch_clear(&relay->batch);
         if (feed_read(relay->feed, &relay->place, &relay->batch, relay->restart) != STATUS_OK)
-            return go_back(relay, fault);
+            return rewind_after_restore(relay, fault);
         const bool moved = strcmp(cursor, relay->batch.cursor) != 0;
         if (moved && strcmp(cursor, CURSOR_LATEST) == 0)
             status = keep_begin(relay, fault);
@@ -136,7 +137,7 @@ static enum status pass_on(struct relay *relay, struct sink_fault *fault)
             relay->events += status == STATUS_OK ? relay->batch.count : 0;
         }
         if (stall_log_now_ms() >= relay->status_ms)
-            say_status(relay, "relaying");
+            log_status(relay, "relaying");
     }
     return status;
 }
@@ -156,10 +157,10 @@ int relay_run(const struct relay_settings *settings, struct sink *sink)
         relay.place = (struct relay_position){.cursor = ""};
         enum status status = sink->open(sink, &relay.place, &fault);
         if (status == STATUS_OK) {
-            stall_log_recovered(&relay.stall_log, "it is there again");
+            stall_log_recovered(&relay.stall_log, "the sink is available again");
             if (relay.place.cursor[0] == '\0')
                 place_move(&relay.place, relay.begin);
-            say_status(&relay, "relaying");
+            log_status(&relay, "relaying");
             status = pass_on(&relay, &fault);
         }
         if (status != STATUS_OK)
@@ -167,7 +168,7 @@ int relay_run(const struct relay_settings *settings, struct sink *sink)
         else
             sink->close(sink);
     }
-    say_status(&relay, "stopped");
+    log_status(&relay, "stopped");
     feed_free(relay.feed);
     return goes_on ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -1,5 +1,5 @@
-/* node/relay/relay.h -- Takes a hunt's events from the feed to an outlet, until it is to end. One
- * thread. */
+/* node/relay/relay.h -- Main loop of the relay: copies a hunt's events from the feed to a sink
+ * until stopped. Single-threaded. */
 #ifndef CAIRN_NODE_RELAY_RELAY_H
 #define CAIRN_NODE_RELAY_RELAY_H
 
@@ -8,11 +8,10 @@
 
 struct relay_settings {
     struct feed_settings feed;
-    const char
-        *begin; /* a cursor, for an outlet that has none yet; "": from the hunt's beginning */
+    const char *begin; /* initial cursor if the sink has none; "": the start of the hunt */
 };
 
-/* Returns the exit code of the program. */
+/* Returns the program's exit code. */
 int relay_run(const struct relay_settings *settings, struct sink *sink);
 
 #endif

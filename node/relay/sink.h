@@ -1,7 +1,8 @@
-/* node/relay/sink.h -- Where events go to: a database, a stream, a receiver of webhooks.
+/* node/relay/sink.h -- Sink interface: a destination for events, such as a database, a stream or a
+ * webhook.
  *
- * It knows itself how far it has come, and that alone counts. So there is one answer to whatever
- * fails: close it, open it again, and go on from the place that it says. One thread. */
+ * The sink is the only authority on the relay's position. Every failure is therefore handled alike:
+ * close the sink, reopen it, and resume from the position that it reports. Not thread-safe. */
 #ifndef CAIRN_NODE_RELAY_SINK_H
 #define CAIRN_NODE_RELAY_SINK_H
 
@@ -9,56 +10,55 @@
 #include "node/relay/event.h"
 #include "node/relay/place.h"
 
-/* What went wrong, in words. Never with a secret. */
+/* An error message. It never contains a secret. */
 struct sink_fault {
     char text[512];
 };
 
-/* A sentence of another program: one line, without space at its end. */
+/* Sets the message to `begin` plus another program's `text`, as one line without trailing space. */
 void sink_fault_set(struct sink_fault *fault, const char *begin, const char *text);
 
-/* What all need to know. */
+/* Settings for all kinds of sink. */
 struct sink_settings {
     const char *hunt;
-    const char *to;          /* the address, which may have a password in it */
+    const char *to;          /* URL; may contain a password */
     const char *secret;      /* NULL: none */
-    const char *secret_file; /* whence it came; NULL */
-    const char *ca_file;     /* NULL: whom the machine trusts */
-    const char *stream;      /* JetStream's; NULL: one for the hunt */
-    const char *state_file;  /* webhooks' */
-    uint32_t attempts;       /* of a webhook that is refused */
-    bool again;              /* webhooks that were put aside are sent once more, first */
+    const char *secret_file; /* the file that `secret` came from, or NULL */
+    const char *ca_file;     /* NULL: the system's trust store */
+    const char *stream;      /* JetStream; NULL: named after the hunt */
+    const char *state_file;  /* webhooks */
+    uint32_t attempts;       /* webhooks: rejections before dead-lettering */
+    bool again;              /* webhooks: first redeliver the dead letters */
 };
 
-/* Each may fail with STATUS_UNSUPPORTED: trying again does not help. With anything else it may. */
+/* STATUS_UNSUPPORTED from any operation is permanent. Every other failure is retryable. */
 struct sink {
-    const char *name; /* "the database" */
+    const char *name; /* for logs: "the database" */
 
-    /* *ret_place is zeroed. What is missing there is made. */
+    /* Connects, creates missing tables or streams, and fills in the zeroed *ret_place. */
     enum status (*open)(struct sink *sink, struct relay_position *ret_place,
                         struct sink_fault *fault);
 
-    /* Takes the batch and its cursor: all or, until it is opened again, nobody knows what.
-     * STATUS_CONFLICT: another relay writes there, too. */
+    /* Writes the batch and its cursor. After a failure, what was written is unknown until the sink
+     * is reopened. Returns STATUS_CONFLICT if another relay is writing there. */
     enum status (*put)(struct sink *sink, struct relay_batch *batch, struct sink_fault *fault);
 
-    /* Drops what is later than the cursor, which becomes the place. NULL: it cannot, and puts an
-     * event of the relay's own (EVENT_RANGE_NONE) that tells its readers to. What comes after that
-     * one is new, whether or not it was there before. */
+    /* Deletes the events after `cursor`, which becomes the position. NULL if the sink cannot
+     * delete: it then gets a `restored` event (EVENT_RANGE_NONE) that tells consumers to do so.
+     * Events after that one are new, even if they were delivered before. */
     enum status (*drop)(struct sink *sink, const char *cursor, struct sink_fault *fault);
 
-    /* Some of what was put has not arrived, and it tries again when it is put more, or nothing: up
-     * to the cursor that it returns all is there. NULL: there is none such. */
+    /* Returns the cursor up to which delivery is complete, if some events are still being retried;
+     * otherwise NULL. Retries happen during `put`, which accepts an empty batch. */
     const char *(*waits)(const struct sink *sink);
 
-    /* Accepts one that is closed. */
+    /* Idempotent. */
     void (*close)(struct sink *sink);
 
-    uint64_t put_aside; /* events that could not arrive, since the start */
+    uint64_t put_aside; /* events dead-lettered since the start */
 };
 
-/* None of them connects before it is opened. NULL: what is missing or wrong is written to stderr.
- */
+/* These do not connect until `open`. On invalid settings they print the reason and return NULL. */
 struct sink *postgres_sink(const struct sink_settings *settings);
 struct sink *jetstream_sink(const struct sink_settings *settings);
 struct sink *webhook_sink(const struct sink_settings *settings);

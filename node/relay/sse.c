@@ -2,17 +2,17 @@
 
 #include <string.h>
 
-#define MARK "\xef\xbb\xbf" /* a byte order mark, which a stream may begin with */
+#define MARK "\xef\xbb\xbf" /* optional byte order mark at the start of a stream */
 
 void sse_begin(struct sse *sse)
 {
     memcpy(sse->next_id, sse->id, sizeof sse->id);
     sse->retry_ms = SSE_RETRY_NONE;
     sse->line_used = sse->data_used = 0;
-    sse->has_id = sse->after_return = sse->told = sse->goes_on = false;
+    sse->has_id = sse->after_return = sse->dispatched = sse->goes_on = false;
 }
 
-/* False: it is too long. */
+/* Returns false if the data is too long. */
 static bool take_data(struct sse *sse, struct sse_bytes value)
 {
     if (value.bytes >= sizeof sse->data - sse->data_used)
@@ -26,7 +26,7 @@ static bool take_data(struct sse *sse, struct sse_bytes value)
 static bool take_id(struct sse *sse, struct sse_bytes value)
 {
     if (memchr(value.data, '\0', value.bytes) != NULL)
-        return true; /* as the standard has it: such an id is none */
+        return true; /* the standard ignores such an id */
     if (value.bytes >= sizeof sse->next_id)
         return false;
     memcpy(sse->next_id, value.data, value.bytes);
@@ -53,7 +53,7 @@ static bool is(struct sse_bytes name, const char *word)
     return name.bytes == strlen(word) && memcmp(name.data, word, name.bytes) == 0;
 }
 
-/* A line that is not empty. Comments have an empty name; other fields are for others. */
+/* Handles a non-empty line. Comments (an empty name) and unknown fields are ignored. */
 static bool take_field(struct sse *sse, struct sse_bytes line)
 {
     const char *colon = memchr(line.data, ':', line.bytes);
@@ -84,7 +84,7 @@ static struct sse_bytes end_line(struct sse *sse)
     return line;
 }
 
-/* After an empty line. False: nothing stood before it. */
+/* Handles a blank line. Returns false if no event precedes it. */
 static bool end_event(struct sse *sse, struct sse_bytes *ret_data)
 {
     if (!sse->has_id && sse->data_used == 0)
@@ -92,16 +92,16 @@ static bool end_event(struct sse *sse, struct sse_bytes *ret_data)
     if (sse->has_id)
         memcpy(sse->id, sse->next_id, sizeof sse->id);
     sse->has_id = false;
-    sse->told = true;
+    sse->dispatched = true;
     *ret_data = (struct sse_bytes){sse->data, sse->data_used > 0 ? sse->data_used - 1 : 0};
     return true;
 }
 
 enum sse_news sse_next(struct sse *sse, struct sse_bytes *read, struct sse_bytes *ret_data)
 {
-    if (sse->told)
+    if (sse->dispatched)
         sse->data_used = 0;
-    sse->told = false;
+    sse->dispatched = false;
     while (read->bytes > 0) {
         const char next = *read->data++;
         read->bytes--;

@@ -1,7 +1,7 @@
-/* node/relay/sse.h -- Reads Server-Sent Events (WHATWG HTML, 9.2.6) from bytes in any portions.
+/* node/relay/sse.h -- Incremental parser for Server-Sent Events (WHATWG HTML, 9.2.6).
  *
- * An event is told once its empty line has come. One that the end of a connection cuts off never
- * is, and neither is the id that stood with it. Pure; one thread. */
+ * An event is returned once its terminating blank line has arrived. An event cut off by the end of
+ * the connection is discarded, with its id. No I/O; not thread-safe. */
 #ifndef CAIRN_NODE_RELAY_SSE_H
 #define CAIRN_NODE_RELAY_SSE_H
 
@@ -21,25 +21,25 @@ struct sse_bytes {
 
 struct sse {
     char id[SSE_ID_BYTES]; /* of the last event that had one; "" before */
-    uint32_t retry_ms;     /* how long to wait before the next connection; SSE_RETRY_NONE */
+    uint32_t retry_ms;     /* reconnection delay, or SSE_RETRY_NONE */
 
-    /* Private: of the event that is coming. */
+    /* Private: the event in progress. */
     char next_id[SSE_ID_BYTES];
     char line[SSE_BYTES_MAX], data[SSE_BYTES_MAX];
     size_t line_used, data_used;
-    bool has_id, after_return, told, goes_on; /* goes_on: the first line is over */
+    bool has_id, after_return, dispatched, goes_on; /* goes_on: past the first line */
 };
 
 enum sse_news {
-    SSE_WAITS,  /* all bytes are read, and more are needed */
-    SSE_EVENT,  /* *ret_data, valid until the next call; empty where only `id` is new */
-    SSE_BROKEN, /* something is longer than it may be: this connection is of no use */
+    SSE_WAITS,  /* all input is consumed; more is needed */
+    SSE_EVENT,  /* *ret_data is valid until the next call; empty if only `id` changed */
+    SSE_BROKEN, /* a size limit was exceeded: drop the connection */
 };
 
-/* For a new connection; `id` stays as it is. A zeroed struct needs it, too. */
+/* Resets the parser for a new connection, keeping `id`. A zeroed struct needs this too. */
 void sse_begin(struct sse *sse);
 
-/* Takes from the front of `read`. */
+/* Consumes input from the front of `read`. */
 enum sse_news sse_next(struct sse *sse, struct sse_bytes *read, struct sse_bytes *ret_data);
 
 #endif

@@ -14,12 +14,12 @@ uint64_t stall_log_now_ms(void)
 void stall_log_report(struct stall_log *stall_log, const char *what, const char *why)
 {
     const uint64_t now_ms = stall_log_now_ms();
-    const bool known = stall_log->times > 0 && strcmp(stall_log->said, why) == 0;
+    const bool known = stall_log->times > 0 && strcmp(stall_log->logged, why) == 0;
     stall_log->times++;
-    if (known && now_ms - stall_log->said_ms < STALL_LOG_REPEAT_MS)
+    if (known && now_ms - stall_log->logged_ms < STALL_LOG_REPEAT_MS)
         return;
-    (void)snprintf(stall_log->said, sizeof stall_log->said, "%s", why);
-    stall_log->said_ms = now_ms;
+    (void)snprintf(stall_log->logged, sizeof stall_log->logged, "%s", why);
+    stall_log->logged_ms = now_ms;
     log_write(LOG_LEVEL_WARNING, what, LOG_FIELDS(log_text("why", why)));
 }
 

@@ -1,5 +1,5 @@
-/* node/relay/stall_log.h -- Says what a relay waits for: at once, and then once a minute as long as
- * nothing changes. One thread. */
+/* node/relay/stall_log.h -- Rate-limited log of what the relay is waiting for: once immediately,
+ * then once a minute while the reason stays the same. Not thread-safe. */
 #ifndef CAIRN_NODE_RELAY_STALL_LOG_H
 #define CAIRN_NODE_RELAY_STALL_LOG_H
 
@@ -10,22 +10,21 @@
 #define STALL_LOG_REPEAT_MS      60000
 
 struct stall_log {
-    uint32_t times; /* in a row; 0: all is well */
-    uint64_t said_ms;
-    char said[512];
+    uint32_t times; /* consecutive failures; 0: healthy */
+    uint64_t logged_ms;
+    char logged[512];
 };
 
-/* "waiting for the database" why="connection refused" */
+/* Reports a failure, such as "waiting for the database" why="connection refused". */
 void stall_log_report(struct stall_log *stall_log, const char *what, const char *why);
 
-/* How long to wait before it is tried again after so many times: twice as long each time, up to
- * `longest_ms`. */
+/* Returns the exponential backoff after `times` failures, capped at `longest_ms`. */
 uint64_t stall_log_backoff_ms(uint32_t times, uint64_t longest_ms);
 
-/* It works: says so if it had not, and forgets the trouble. */
+/* Resets the state, and logs `what` if there had been a failure. */
 void stall_log_recovered(struct stall_log *stall_log, const char *what);
 
-/* Milliseconds that never run backwards. */
+/* Returns monotonic time in milliseconds. */
 uint64_t stall_log_now_ms(void);
 
 #endif

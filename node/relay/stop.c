@@ -23,7 +23,7 @@ static void ask(int number)
     errno = before;
 }
 
-/* Whatever it was, the next relay finds it done or not done, and goes on from there. */
+/* The next run finds the interrupted operation either done or not done, and resumes accordingly. */
 static void break_off(int number)
 {
     (void)number;

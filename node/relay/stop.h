@@ -1,6 +1,6 @@
-/* node/relay/stop.h -- SIGTERM and SIGINT end a relay: at once where it waits, after what it is
- * doing otherwise. What lasts longer than STOP_S is broken off. That costs nothing, as a relay may
- * be killed at any moment. Once in a process. */
+/* node/relay/stop.h -- Graceful shutdown on SIGTERM and SIGINT. A waiting relay exits immediately,
+ * and a busy one after its current operation, or after STOP_S at the latest. That is safe, because
+ * a relay may be killed at any time. Process-wide. */
 #ifndef CAIRN_NODE_RELAY_STOP_H
 #define CAIRN_NODE_RELAY_STOP_H
 
@@ -11,14 +11,14 @@
 
 #define STOP_S 5
 
-/* STATUS_IO: errno says why. */
+/* Installs the handlers. Returns STATUS_IO with errno set. */
 MUST_USE enum status stop_setup(void);
 bool stop_asked(void);
 
-/* It can be read from the moment on at which the relay is to end. */
+/* Returns a descriptor that becomes readable when shutdown is requested. */
 int stop_descriptor(void);
 
-/* Waits so long, or until the relay is to end. */
+/* Sleeps for `ms`, or until shutdown is requested. */
 void stop_wait(uint64_t ms);
 
 #endif

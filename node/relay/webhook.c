@@ -1,6 +1,5 @@
-/* Events become webhooks as https://www.standardwebhooks.com has them: a body that stays the same,
- * an id by which a receiver knows what comes twice, and a signature. Which of them travel, and what
- * becomes of those that he does not take, is decided in delivery.h. */
+/* Webhook sink, following https://www.standardwebhooks.com: each event has a fixed body, an id for
+ * deduplication and a signature. delivery.h decides the order, retries and dead-lettering. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -23,20 +22,20 @@
 #define PAUSE_MAX_MS    60000
 #define RETRY_AFTER_MAX 3600
 #define WAIT_MS         1000
-#define DEAD_FILE       "the file of what was put aside: "
+#define DEAD_FILE       "dead-letter file: "
 
 struct webhook {
     struct sink sink;
     const struct sink_settings *settings;
     struct caller caller;
     struct place_file file;
-    struct relay_position place; /* as it stands there */
+    struct relay_position place; /* as stored in the state file */
     CURLM *multi;
     struct deliveries deliveries;
-    struct webhook_call calls[DELIVERIES_MAX]; /* of each */
-    uint32_t unnoted; /* deliveries that are over since the place was written */
+    struct webhook_call calls[DELIVERIES_MAX]; /* one per delivery */
+    uint32_t unnoted; /* deliveries finished since the position was saved */
     struct stall_log stall_log;
-    bool again; /* what was put aside is to be sent once more */
+    bool again; /* the dead letters are still to be redelivered */
 };
 
 static struct webhook_call *call_of(struct webhook *webhook, const struct delivery *delivery)
@@ -51,7 +50,7 @@ static void end_call(struct webhook *webhook, struct webhook_call *call)
     call_end(call);
 }
 
-/* Nothing travels any more. */
+/* Aborts all requests in flight. */
 static void end_calls(struct webhook *webhook)
 {
     for (uint32_t i = 0; i < DELIVERIES_MAX; i++) {
@@ -63,7 +62,7 @@ static void end_calls(struct webhook *webhook)
 
 /* --- A delivery ------------------------------------------------------------------------------- */
 
-/* Begins with the events that may travel, as far as there is room. */
+/* Opens deliveries for the events that may be sent, until the window is full. */
 static void open_deliveries(struct webhook *webhook, const struct relay_batch *batch)
 {
     uint32_t at;
@@ -75,7 +74,8 @@ static void open_deliveries(struct webhook *webhook, const struct relay_batch *b
         char when[TIME_TEXT_BYTES];
         time_text(when, event->time_ms);
         free(call->body);
-        /* Types and hunts need no escapes; behind the event's first brace its members follow. */
+        /* Types and hunt ids need no escaping. The event's members are spliced in after its opening
+         * brace. */
         const int length = asprintf(
             &call->body, "{\"type\":\"%s\",\"timestamp\":\"%s\",\"data\":{\"hunt\":\"%s\",%.*s}",
             event->type, when, webhook->settings->hunt, (int)event->bytes - 1, event->text + 1);
@@ -86,13 +86,13 @@ static void open_deliveries(struct webhook *webhook, const struct relay_batch *b
 static enum status put_aside(struct webhook *webhook, struct delivery *delivery, const char *why,
                              struct sink_fault *fault)
 {
-    const enum status status =
-        place_file_bury(&webhook->file, delivery->id, why, call_of(webhook, delivery)->body);
+    const enum status status = place_file_add_dead_letter(&webhook->file, delivery->id, why,
+                                                          call_of(webhook, delivery)->body);
     if (status != STATUS_OK) {
         sink_fault_set(fault, DEAD_FILE, strerror(errno));
         return status;
     }
-    log_write(LOG_LEVEL_ERROR, "the receiver did not take an event: it is put aside",
+    log_write(LOG_LEVEL_ERROR, "delivery failed: event moved to the dead-letter file",
               LOG_FIELDS(log_text("event", delivery->id), log_text("why", why),
                          log_text("file", webhook->file.dead_path)));
     webhook->sink.put_aside++;
@@ -100,14 +100,15 @@ static enum status put_aside(struct webhook *webhook, struct delivery *delivery,
     return STATUS_OK;
 }
 
-/* He may take it later. Of others it is the event that they do not want. */
+/* Returns true for statuses that mean "try later". Any other failure status rejects the event
+ * itself. */
 static bool is_busy(long answer)
 {
     return answer == 0 || answer == 408 || answer == 425 || answer == 429 ||
            (answer >= 502 && answer <= 504);
 }
 
-/* Has it tried again after a pause, which a receiver may make longer. */
+/* Schedules a retry with backoff, which Retry-After may extend. */
 static void postpone(struct delivery *delivery, curl_off_t after_s)
 {
     const uint64_t pause_ms = stall_log_backoff_ms(delivery->failures, PAUSE_MAX_MS);
@@ -116,7 +117,7 @@ static void postpone(struct delivery *delivery, curl_off_t after_s)
     delivery->wait_ms = stall_log_now_ms() + (after_ms > pause_ms ? after_ms : pause_ms);
 }
 
-/* It was not taken. */
+/* Handles a failed attempt. */
 static enum status judge_failure(struct webhook *webhook, struct delivery *delivery, bool refused,
                                  const char *why, struct sink_fault *fault)
 {
@@ -127,7 +128,7 @@ static enum status judge_failure(struct webhook *webhook, struct delivery *deliv
         stall_log_report(&webhook->stall_log, "waiting for the receiver", why);
     else if (!passed)
         log_write(LOG_LEVEL_WARNING,
-                  "the receiver takes other events, and not this one: they pass it",
+                  "the receiver fails this event but accepts others: later events will overtake it",
                   LOG_FIELDS(log_text("event", delivery->id), log_text("why", why)));
     return STATUS_OK;
 }
@@ -145,11 +146,11 @@ static enum status judge(struct webhook *webhook, struct delivery *delivery, CUR
     end_call(webhook, call);
     if (call_is_taken(code, answer)) {
         delivery_taken(&webhook->deliveries, delivery);
-        stall_log_recovered(&webhook->stall_log, "the receiver takes events again");
+        stall_log_recovered(&webhook->stall_log, "the receiver is accepting events again");
         return STATUS_OK;
     }
     if (code == CURLE_OK && answer == 410) {
-        sink_fault_set(fault, "", "the receiver says 410 Gone: it wants no events any more");
+        sink_fault_set(fault, "", "the receiver returned 410 Gone: it wants no more events");
         return STATUS_UNSUPPORTED;
     }
     const enum status status =
@@ -159,7 +160,7 @@ static enum status judge(struct webhook *webhook, struct delivery *delivery, CUR
     return status;
 }
 
-/* --- All of them ------------------------------------------------------------------------------ */
+/* --- All deliveries --------------------------------------------------------------------------- */
 
 static void send_delivery(struct webhook *webhook, struct delivery *delivery, uint64_t now_ms)
 {
@@ -170,7 +171,7 @@ static void send_delivery(struct webhook *webhook, struct delivery *delivery, ui
     CHECK(curl_multi_add_handle(webhook->multi, call->handle) == CURLM_OK);
 }
 
-/* Sends what is due; returns how long the next one has to wait, at most WAIT_MS. */
+/* Sends the deliveries that are due. Returns the time until the next one, at most WAIT_MS. */
 static int send_due(struct webhook *webhook)
 {
     const uint64_t now_ms = stall_log_now_ms();
@@ -203,7 +204,7 @@ static enum status take_answers(struct webhook *webhook, uint32_t *ret_count,
     return status;
 }
 
-/* Writes down how far it has come, if that has changed. */
+/* Saves the position if it has changed. */
 static enum status keep_place(struct webhook *webhook, const struct relay_batch *batch,
                               struct sink_fault *fault)
 {
@@ -213,14 +214,14 @@ static enum status keep_place(struct webhook *webhook, const struct relay_batch 
         return STATUS_OK;
     const enum status status = place_file_write(&webhook->file, &place);
     if (status != STATUS_OK)
-        sink_fault_set(fault, "the file of --state: ", strerror(errno));
+        sink_fault_set(fault, "state file: ", strerror(errno));
     else
         webhook->place = place;
     webhook->unnoted = 0;
     return status;
 }
 
-/* Until all of the batch have been sent, and it may go on with others. */
+/* Runs until the whole batch has been sent and more events may be fetched. */
 static enum status deliver(struct webhook *webhook, const struct relay_batch *batch,
                            struct sink_fault *fault)
 {
@@ -242,10 +243,10 @@ static enum status deliver(struct webhook *webhook, const struct relay_batch *ba
             return STATUS_OK;
         (void)curl_multi_poll(webhook->multi, &stop, 1, wait_ms, NULL);
     }
-    return status == STATUS_OK ? STATUS_IO : status; /* it is to end: who knows what has arrived */
+    return status == STATUS_OK ? STATUS_IO : status; /* stopping: the outcome is unknown */
 }
 
-/* --- The outlet ------------------------------------------------------------------------------- */
+/* --- The sink --------------------------------------------------------------------------------- */
 
 static enum status seal(const struct webhook *webhook, const char *id, struct sink_fault *fault)
 {
@@ -259,7 +260,7 @@ static enum status put_webhook(struct sink *sink, struct relay_batch *batch,
                                struct sink_fault *fault)
 {
     struct webhook *webhook = (struct webhook *)sink;
-    /* Whatever came before is to be forgotten when the cluster was restored. */
+    /* A `restored` event makes all earlier deliveries obsolete. */
     const bool restored = batch->count > 0 && batch->events[0].range == EVENT_RANGE_NONE;
     if (restored) {
         end_calls(webhook);
@@ -269,14 +270,14 @@ static enum status put_webhook(struct sink *sink, struct relay_batch *batch,
     enum status status = deliver(webhook, batch, fault);
     if (status == STATUS_OK && restored)
         status = seal(webhook, batch->events[0].id, fault);
-    /* Whatever has failed: what has arrived need not come again. */
+    /* Save the position even after a failure, to avoid duplicates. */
     struct sink_fault other;
     const enum status kept = keep_place(webhook, batch, status == STATUS_OK ? fault : &other);
     return status == STATUS_OK ? kept : status;
 }
 
-/* Once more, and no more: whoever wants that looks at what comes of it. The hunt's events wait
- * meanwhile, so a receiver who hangs is not asked again. */
+/* Redelivers a dead letter, with one attempt only: the operator is watching the result. Live events
+ * wait meanwhile, so a receiver that hangs ends the redelivery. */
 static enum place_file_taken send_again(void *context, const char *id, char *body)
 {
     const struct webhook *webhook = context;
@@ -291,14 +292,15 @@ static enum place_file_taken send_again(void *context, const char *id, char *bod
     call_end(&call);
     const bool taken = call_is_taken(code, answer);
     log_write(taken ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR,
-              taken ? "the receiver took an event that was put aside"
-                    : "the receiver did not take an event again: it stays put aside",
+              taken ? "redelivered a dead-lettered event"
+                    : "redelivery failed: the event stays in the dead-letter file",
               LOG_FIELDS(log_text("event", id), log_text("why", why)));
     if (taken)
         return PLACE_FILE_TAKEN;
     if (stall_log_now_ms() < hangs_ms)
         return PLACE_FILE_LEFT;
-    log_write(LOG_LEVEL_ERROR, "the receiver hangs: the others stay put aside, too", NULL);
+    log_write(LOG_LEVEL_ERROR,
+              "the receiver hangs: the remaining events stay in the dead-letter file", NULL);
     return PLACE_FILE_LEFT_ALL;
 }
 
@@ -315,12 +317,12 @@ static enum status open_webhook(struct sink *sink, struct relay_position *ret_pl
     webhook->place = (struct relay_position){.cursor = ""};
     const enum status status = place_file_read(&webhook->file, &webhook->place);
     if (status != STATUS_OK && status != STATUS_NOT_FOUND) {
-        sink_fault_set(fault, "the file of --state: ",
+        sink_fault_set(fault, "state file: ",
                        status == STATUS_IO ? strerror(errno)
-                                           : "does not say where this hunt goes on");
+                                           : "malformed, or written for another hunt");
         return status;
     }
-    if (webhook->again && place_file_raise(&webhook->file, send_again, webhook) != STATUS_OK) {
+    if (webhook->again && place_file_redeliver(&webhook->file, send_again, webhook) != STATUS_OK) {
         sink_fault_set(fault, DEAD_FILE, strerror(errno));
         return STATUS_IO;
     }
@@ -351,21 +353,20 @@ struct sink *webhook_sink(const struct sink_settings *settings)
                                               .close = close_webhook}};
     if (settings->secret == NULL ||
         webhook_secret_parse(&webhook.caller.secret, settings->secret) != STATUS_OK) {
-        (void)fputs(
-            "cairn-relay: webhooks are signed with the secret in --secret-file: whsec_ and 24 "
-            "to 64 bytes as base64, as `echo whsec_$(head -c 32 /dev/urandom | base64)` "
-            "makes one\n",
-            stderr);
+        (void)fputs("cairn-relay: webhooks need a signing secret in --secret-file: whsec_ followed "
+                    "by 24 to 64 bytes in base64; create one with `echo whsec_$(head -c 32 "
+                    "/dev/urandom | base64)`\n",
+                    stderr);
         return NULL;
     }
     if (settings->state_file == NULL) {
-        (void)fputs("cairn-relay: --state FILE is missing: webhooks go on from there\n", stderr);
+        (void)fputs("cairn-relay: webhooks need --state FILE to store the cursor\n", stderr);
         return NULL;
     }
     const enum status status = place_file_open(&webhook.file, settings->state_file, settings->hunt);
     if (status != STATUS_OK) {
         (void)fprintf(stderr, "cairn-relay: %s: %s\n", settings->state_file,
-                      status == STATUS_CONFLICT ? "another relay has it" : strerror(errno));
+                      status == STATUS_CONFLICT ? "locked by another relay" : strerror(errno));
         return NULL;
     }
     webhook.settings = settings;

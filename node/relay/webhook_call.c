@@ -41,7 +41,7 @@ void call_begin(struct webhook_call *call, const struct caller *caller, const ch
 {
     CHECK(call->handle == NULL && call->fields == NULL);
     add_fields(call, caller, id);
-    call->said[0] = '\0';
+    call->curl_error[0] = '\0';
     CURL *handle = curl_easy_init();
     CHECK(handle != NULL);
     (void)curl_easy_setopt(handle, CURLOPT_URL, caller->to);
@@ -50,7 +50,7 @@ void call_begin(struct webhook_call *call, const struct caller *caller, const ch
     (void)curl_easy_setopt(handle, CURLOPT_HTTPHEADER, call->fields);
     (void)curl_easy_setopt(handle, CURLOPT_USERAGENT, "cairn-relay/" CAIRN_VERSION);
     (void)curl_easy_setopt(handle, CURLOPT_WRITEFUNCTION, pass_over);
-    (void)curl_easy_setopt(handle, CURLOPT_ERRORBUFFER, call->said);
+    (void)curl_easy_setopt(handle, CURLOPT_ERRORBUFFER, call->curl_error);
     (void)curl_easy_setopt(handle, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_S);
     (void)curl_easy_setopt(handle, CURLOPT_TIMEOUT, (long)ANSWER_S);
     (void)curl_easy_setopt(handle, CURLOPT_NOSIGNAL, 1L);
@@ -82,5 +82,5 @@ void call_describe(const struct webhook_call *call, CURLcode code, long answer,
         (void)snprintf(ret_why, CURL_ERROR_SIZE, "HTTP %ld", answer);
     else
         (void)snprintf(ret_why, CURL_ERROR_SIZE, "%s",
-                       call->said[0] != '\0' ? call->said : curl_easy_strerror(code));
+                       call->curl_error[0] != '\0' ? call->curl_error : curl_easy_strerror(code));
 }

@@ -1,4 +1,4 @@
-/* node/relay/webhook_call.h -- One request that brings a webhook. One thread. */
+/* node/relay/webhook_call.h -- One signed webhook request. Not thread-safe. */
 #ifndef CAIRN_NODE_RELAY_WEBHOOK_CALL_H
 #define CAIRN_NODE_RELAY_WEBHOOK_CALL_H
 
@@ -8,28 +8,28 @@
 
 #include "node/relay/webhook_sign.h"
 
-/* What is the same for all. */
+/* Settings shared by all requests. */
 struct caller {
     const char *to, *ca_file;
     struct webhook_secret secret;
 };
 
 struct webhook_call {
-    char *body;   /* the caller's */
-    CURL *handle; /* NULL: none is under way */
+    char *body;   /* owned by the caller */
+    CURL *handle; /* NULL: not in flight */
     struct curl_slist *fields;
-    char said[CURL_ERROR_SIZE];
+    char curl_error[CURL_ERROR_SIZE];
 };
 
-/* Makes the handle; whoever calls lets it run. */
+/* Creates the curl handle. The caller runs it. */
 void call_begin(struct webhook_call *call, const struct caller *caller, const char *id);
 
-/* Accepts one that has ended. */
+/* Idempotent. */
 void call_end(struct webhook_call *call);
 
 bool call_is_taken(CURLcode code, long answer);
 
-/* What the receiver said, in words. */
+/* Describes the result, for logs. */
 void call_describe(const struct webhook_call *call, CURLcode code, long answer,
                    char ret_why[CURL_ERROR_SIZE]);
 

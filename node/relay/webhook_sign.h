@@ -1,5 +1,5 @@
-/* node/relay/webhook_sign.h -- Signatures of webhooks, by which a receiver knows who sends them
- * (https://www.standardwebhooks.com): HMAC-SHA256 over ID.TIMESTAMP.BODY. Pure. */
+/* node/relay/webhook_sign.h -- Webhook signatures (https://www.standardwebhooks.com): HMAC-SHA256
+ * over ID.TIMESTAMP.BODY. No I/O. */
 #ifndef CAIRN_NODE_RELAY_WEBHOOK_SIGN_H
 #define CAIRN_NODE_RELAY_WEBHOOK_SIGN_H
 
@@ -17,10 +17,11 @@ struct webhook_secret {
     size_t count;
 };
 
-/* "whsec_" and base64. STATUS_INVALID: anything else, or too few or too many bytes. */
+/* Parses "whsec_" followed by base64. Returns STATUS_INVALID for another format or a bad key
+ * length. */
 MUST_USE enum status webhook_secret_parse(struct webhook_secret *ret_secret, const char *text);
 
-/* "v1,..." */
+/* Writes the signature as "v1,...". */
 void webhook_sign(char ret_signature[WEBHOOK_SIGNATURE_BYTES], const struct webhook_secret *secret,
                   const char *id, uint64_t time_s, const char *body);
 

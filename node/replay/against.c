@@ -14,12 +14,12 @@
 #include "node/replay/against_texts.h"
 #include "node/replay/against_waiting.h"
 
-#define LINE_BYTES 320 /* of a claim, at most */
+#define LINE_BYTES 320 /* maximum length of a claim's line */
 #define SHOWN_EACH 10000
-#define LINGER_MS  5000 /* for one line too many, or its end, after the last answer */
+#define LINGER_MS  5000 /* wait for EOF or a surplus line after the last answer */
 
-/* A claim goes through here twice: on its way to the program, and when both have spoken, which is
- * in the same order. */
+/* Each claim passes through twice, in the same order: when it is sent to the program, and when both
+ * results are known. */
 struct against {
     struct against_claims *claims;
     struct against_program program;
@@ -28,9 +28,9 @@ struct against {
     struct against_report report;
     struct against_error *error;
     uint64_t handed, answered;
-    bool over; /* there are no more claims */
+    bool over; /* no more claims */
     bool progress;
-    uint64_t shown; /* claims handed over and answered, when it was said last */
+    uint64_t shown; /* claims sent plus answered at the last progress line */
 };
 
 PRINTF_LIKE(3, 4)
@@ -43,9 +43,9 @@ static enum status fail(struct against *against, enum status status, const char 
     return status;
 }
 
-/* --- The way there ---------------------------------------------------------------------------- */
+/* --- Sending claims --------------------------------------------------------------------------- */
 
-/* Units; or degrees, exactly. */
+/* Formats a coordinate, in units or in exact degrees. */
 static void write_place(char *text, size_t capacity, enum plane plane, int32_t place)
 {
     const int64_t distance = place < 0 ? -(int64_t)place : place;
@@ -75,7 +75,7 @@ static enum status add_text(struct against *against, const char *text, uint32_t 
 {
     const enum status status = against_texts_add(&against->texts, text, ret_number);
     if (status == STATUS_FULL)
-        return fail(against, STATUS_INVALID, "it names more than %" PRIu32 " treasures",
+        return fail(against, STATUS_INVALID, "the program named more than %" PRIu32 " treasures",
                     AGAINST_TEXTS_MAX);
     return status;
 }
@@ -85,8 +85,10 @@ static enum status wait_for_answer(struct against *against, const struct against
     struct against_judged *judged;
     enum status status = against_waiting_add(&against->waiting, &judged);
     if (status == STATUS_IO)
-        return fail(against, status, "no temporary file in %s: %s (TMPDIR names another folder)",
-                    against_waiting_folder(), strerror(errno));
+        return fail(
+            against, status,
+            "cannot create a temporary file in %s: %s (set TMPDIR to use another directory)",
+            against_waiting_folder(), strerror(errno));
     if (status != STATUS_OK)
         return status;
     const struct result *result = claim->result;
@@ -115,7 +117,7 @@ static void take_decided(struct against *against)
     }
 }
 
-/* As many claims as there is room for. */
+/* Sends as many claims as the buffer holds. */
 static enum status hand_over(struct against *against)
 {
     while (!against->over && against_program_has_capacity(&against->program, LINE_BYTES)) {
@@ -138,7 +140,7 @@ static enum status hand_over(struct against *against)
     return STATUS_OK;
 }
 
-/* --- The way back ----------------------------------------------------------------------------- */
+/* --- Reading answers -------------------------------------------------------------------------- */
 
 static enum status take_answer(struct against *against, char *line, size_t bytes)
 {
@@ -147,14 +149,15 @@ static enum status take_answer(struct against *against, char *line, size_t bytes
     (void)snprintf(begins, sizeof begins, "%s", line);
     if (number > against->handed)
         return fail(against, STATUS_INVALID,
-                    "its line %" PRIu64 " is one too many: %" PRIu64
-                    " claims were handed over so far. It is: %s",
+                    "unexpected output line %" PRIu64 ": only %" PRIu64
+                    " claims have been sent. The line is: %s",
                     number, against->handed, begins);
     struct against_answer answer;
     const char *fault = against_answer_read(&answer, line, bytes);
     if (fault != NULL)
-        return fail(against, STATUS_INVALID, "its line %" PRIu64 " is no answer: %s. It is: %s",
-                    number, fault, begins);
+        return fail(against, STATUS_INVALID,
+                    "output line %" PRIu64 " is not a valid answer: %s. The line is: %s", number,
+                    fault, begins);
     struct against_opinion *other = &against_waiting_at(&against->waiting, number)->other;
     *other = (struct against_opinion){.outcome = (uint8_t)answer.outcome,
                                       .has_points = answer.has_points,
@@ -165,33 +168,34 @@ static enum status take_answer(struct against *against, char *line, size_t bytes
                                    : STATUS_OK;
 }
 
-/* How it has ended, for people. */
+/* Describes a wait status. */
 static void write_end(char *text, size_t capacity, int how)
 {
     if (WIFSIGNALED(how))
-        (void)snprintf(text, capacity, "by signal %d", WTERMSIG(how));
+        (void)snprintf(text, capacity, "on signal %d", WTERMSIG(how));
     else
         (void)snprintf(text, capacity, "with exit code %d", WEXITSTATUS(how));
 }
 
-static enum status tell_early_end(struct against *against)
+static enum status report_early_exit(struct against *against)
 {
     char end[40], player[PLAYER_TEXT_LENGTH + 1];
     const uint64_t next = against->answered + 1;
     write_end(end, sizeof end, against_program_close(&against->program));
     if (next > against->handed)
         return fail(against, STATUS_INVALID,
-                    "it has ended %s after %" PRIu64 " answers, and there are more claims", end,
+                    "the program exited %s after %" PRIu64 " answers, with claims remaining", end,
                     against->answered);
     const struct against_judged *judged = against_waiting_at(&against->waiting, next);
     player_id_format(player, &judged->player);
     return fail(against, STATUS_INVALID,
-                "it has ended %s after %" PRIu64 " answers; claim %" PRIu64
-                ", of player %s with seq %" PRIu32 ", has none",
+                "the program exited %s after %" PRIu64 " answers; claim %" PRIu64
+                " (player %s, seq %" PRIu32 ") is unanswered",
                 end, against->answered, next, player, judged->seq);
 }
 
-/* All that it has said so far. *ret_ended: it says no more, and has said everything. */
+/* Processes the available output. Sets *ret_ended once the output has ended with every claim
+ * answered. */
 static enum status take_answers(struct against *against, bool *ret_ended)
 {
     for (;;) {
@@ -203,13 +207,14 @@ static enum status take_answers(struct against *against, bool *ret_ended)
         case PROGRAM_LONG:
             line[80] = '\0';
             return fail(against, STATUS_INVALID,
-                        "its line %" PRIu64 " is no answer: it is longer than %zu bytes. It "
-                        "begins: %s",
+                        "output line %" PRIu64
+                        " is not a valid answer: longer than %zu bytes. It begins: %s",
                         against->answered + 1, PROGRAM_LINE_MAX - 1, line);
         case PROGRAM_ENDED:
             *ret_ended = true;
-            return against->answered < against->handed || !against->over ? tell_early_end(against)
-                                                                         : STATUS_OK;
+            return against->answered < against->handed || !against->over
+                       ? report_early_exit(against)
+                       : STATUS_OK;
         case PROGRAM_LINE:
             break;
         }
@@ -219,7 +224,7 @@ static enum status take_answers(struct against *against, bool *ret_ended)
     }
 }
 
-/* Those of which both have spoken, by rising number. */
+/* Compares, in order, the claims for which both results are known. */
 static void compare(struct against *against)
 {
     struct against_waiting *waiting = &against->waiting;
@@ -232,7 +237,7 @@ static void compare(struct against *against)
     }
 }
 
-/* --- All of it -------------------------------------------------------------------------------- */
+/* --- Main loop -------------------------------------------------------------------------------- */
 
 static void show_progress(struct against *against)
 {
@@ -240,8 +245,8 @@ static void show_progress(struct against *against)
     if (!against->progress || done - against->shown < SHOWN_EACH)
         return;
     against->shown = done;
-    (void)fprintf(stderr, "\r%" PRIu64 " claims handed over, %" PRIu64 " answered ",
-                  against->handed, against->answered);
+    (void)fprintf(stderr, "\r%" PRIu64 " claims sent, %" PRIu64 " answered ", against->handed,
+                  against->answered);
 }
 
 static enum status run(struct against *against)
@@ -264,7 +269,7 @@ static enum status run(struct against *against)
 static enum status run_program(struct against *against, const struct against_options *options)
 {
     if (against_program_open(&against->program, options->command) != STATUS_OK)
-        return fail(against, STATUS_IO, "it cannot be started: %s", strerror(errno));
+        return fail(against, STATUS_IO, "cannot start the program: %s", strerror(errno));
     const enum status status = run(against);
     if (against->shown > 0)
         (void)fputs("\r\033[K", stderr);
@@ -276,11 +281,11 @@ static enum status run_program(struct against *against, const struct against_opt
     else if (!against_report_json(&against->report, against->claims))
         return STATUS_NO_MEMORY;
     if (against->handed == 0)
-        return fail(against, STATUS_INVALID, "there is no claim to judge");
+        return fail(against, STATUS_INVALID, "there are no claims to compare");
     if (how != 0) {
         char end[40];
         write_end(end, sizeof end, how);
-        return fail(against, STATUS_INVALID, "it has ended %s after its last answer", end);
+        return fail(against, STATUS_INVALID, "the program exited %s after its last answer", end);
     }
     return STATUS_OK;
 }

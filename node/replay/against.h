@@ -1,5 +1,6 @@
-/* node/replay/against.h -- The old engine beside Cairn: hands each claim as a line to a program of
- * the user's, and says where its answers differ. docs/replay.md has the lines. One thread. */
+/* node/replay/against.h -- Differential test against another engine: writes each claim as a line to
+ * a user-supplied program, and reports where its answers differ from Cairn's. docs/replay.md
+ * defines the line format. Single-threaded. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_H
 #define CAIRN_NODE_REPLAY_AGAINST_H
 
@@ -14,21 +15,21 @@
 
 struct against_options {
     const char *command; /* for /bin/sh */
-    uint32_t shown_max;  /* so many differing claims are printed; all are counted */
-    FILE *all;           /* takes all of them, with tabs; NULL: none does */
-    bool json;           /* prints one object */
+    uint32_t shown_max;  /* differing claims to print; all are counted */
+    FILE *all;           /* receives all differing claims as TSV, or NULL */
+    bool json;           /* print one JSON object */
     struct against_deleted *deleted;
-    bool progress; /* says on stderr how far it is, on one line */
+    bool progress; /* show a progress line on stderr */
 };
 
 struct against_error {
-    uint32_t range; /* whose log cannot be read, where `text` is "" */
+    uint32_t range; /* whose log is unreadable, if `text` is "" */
     char text[1024];
 };
 
-/* Prints what there is to say on stdout, once all claims are compared; *ret_differing have other
- * answers. STATUS_INVALID: the program has not done what it should; any other status: what
- * error->text says, or the log of error->range cannot be read, or there is no memory. */
+/* Compares all claims, prints the report on stdout, and stores the number of differences in
+ * *ret_differing. Returns STATUS_INVALID if the program broke the protocol. Any other failure is
+ * described by error->text, or is an unreadable log of error->range, or a lack of memory. */
 MUST_USE enum status against_run(const struct against_range *ranges, uint32_t count,
                                  const struct against_options *options, uint64_t *ret_differing,
                                  struct against_error *error);

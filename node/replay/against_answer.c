@@ -5,8 +5,8 @@
 
 #include "cluster/hunt/definition.h"
 
-/* What can become of a claim that is judged. */
-static bool is_told(enum outcome outcome)
+/* Returns true for the outcomes that a judged claim can have. */
+static bool is_claim_outcome(enum outcome outcome)
 {
     return outcome != OUTCOME_NONE && outcome != OUTCOME_PENDING && outcome < OUTCOME_REACTED;
 }
@@ -18,17 +18,17 @@ static const char *read_outcome(enum outcome *ret_outcome, const char *text)
         return NULL;
     }
     for (enum outcome outcome = OUTCOME_NONE; outcome < OUTCOME_COUNT; outcome++) {
-        if (is_told(outcome) && strcmp(text, outcome_name(outcome)) == 0) {
+        if (is_claim_outcome(outcome) && strcmp(text, outcome_name(outcome)) == 0) {
             *ret_outcome = outcome;
             return NULL;
         }
     }
     if (strcmp(text, outcome_name(OUTCOME_PENDING)) == 0)
-        return "`pending` is compared with what became of it: say won or lost, or -";
-    return "it begins with no outcome that a claim can have";
+        return "`pending` is not allowed, because final outcomes are compared: use won, lost or -";
+    return "the first field is not an outcome of a claim";
 }
 
-/* The next field, which ends where the next one begins; NULL: there is none. */
+/* Splits off the next field. Returns NULL if there is none. */
 static char *cut_field(char **rest)
 {
     char *field = *rest;
@@ -42,7 +42,7 @@ static char *cut_field(char **rest)
 const char *against_answer_read(struct against_answer *ret_answer, char *line, size_t bytes)
 {
     if (strlen(line) != bytes)
-        return "it has a zero byte";
+        return "it contains a NUL byte";
     if (bytes > 0 && line[bytes - 1] == '\r')
         line[bytes - 1] = '\0';
     *ret_answer = (struct against_answer){.outcome = OUTCOME_NONE};
@@ -55,11 +55,11 @@ const char *against_answer_read(struct against_answer *ret_answer, char *line, s
     if (fault != NULL)
         return fault;
     if (points == NULL || rest != NULL)
-        return "it has not three fields with tabs between them: outcome, treasure, points";
+        return "expected three tab-separated fields: outcome, treasure, points";
     if (strlen(treasure) > AGAINST_TREASURE_MAX)
         return "the treasure is longer than 200 bytes";
     if (utf8_prefix(treasure, strlen(treasure)) != strlen(treasure))
-        return "the treasure is no UTF-8";
+        return "the treasure is not valid UTF-8";
     if (strcmp(treasure, "-") != 0 && treasure[0] != '\0')
         ret_answer->treasure = treasure;
     if (strcmp(points, "-") == 0)
@@ -67,5 +67,5 @@ const char *against_answer_read(struct against_answer *ret_answer, char *line, s
     char *end;
     ret_answer->points = strtod(points, &end);
     ret_answer->has_points = true;
-    return end == points || *end != '\0' ? "the points are no number" : NULL;
+    return end == points || *end != '\0' ? "the points are not a number" : NULL;
 }

@@ -1,5 +1,5 @@
-/* node/replay/against_answer.h -- What another engine's program answers to a claim: outcome,
- * treasure and points, with a tab after each of the first two; `-`: no opinion. Pure. */
+/* node/replay/against_answer.h -- Parser for the other engine's answer to a claim: outcome,
+ * treasure and points, separated by tabs. `-` means no opinion. No I/O. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_ANSWER_H
 #define CAIRN_NODE_REPLAY_AGAINST_ANSWER_H
 
@@ -12,13 +12,13 @@
 
 struct against_answer {
     enum outcome outcome; /* NONE: no opinion */
-    const char *treasure; /* in the line; NULL: no opinion */
+    const char *treasure; /* points into the line; NULL: no opinion */
     bool has_points;
-    double points; /* any number: an engine that divides by zero has infinitely many */
+    double points; /* any value: an engine that divides by zero reports infinity */
 };
 
-/* The line is zero terminated behind `bytes`, has no line feed, and is changed. NULL: it is an
- * answer; else why it is none, for people. */
+/* Parses `line` in place. It must be zero-terminated at `bytes`, without a line feed. Returns NULL
+ * on success, otherwise an error message. */
 const char *against_answer_read(struct against_answer *ret_answer, char *line, size_t bytes);
 
 #endif

@@ -28,8 +28,8 @@ struct against_claims_lane {
     struct range_state *state;
     struct log_reader log;
     uint32_t range;
-    uint64_t played; /* a bit for each hunt that is left out */
-    /* The last entry: what became of its actions, and those behind `next`, yet to be read. */
+    uint64_t played; /* bitmap of omitted hunts */
+    /* The last applied entry: its results, and the actions from `next` on that are still unread. */
     struct arena arena;
     struct range_applied applied;
     struct reader actions;
@@ -42,18 +42,18 @@ struct against_claims_lane {
 struct against_claims {
     struct against_claims_lane *lanes;
     uint32_t count;
-    struct against_claims_lane **heap; /* those that have a claim, the earliest first */
+    struct against_claims_lane **heap; /* min-heap of lanes by their next claim */
     uint32_t heap_count;
     bool begun;
     uint64_t handed; /* claims so far */
     struct against_decided *decided;
-    uint32_t decided_count, decided_told, decided_capacity;
+    uint32_t decided_count, decided_returned, decided_capacity;
     struct against_deleted *deleted;
     struct name left_out[HUNTS_MAX];
     uint32_t left_out_count;
 };
 
-/* --- Hunts that others have played before ----------------------------------------------------- */
+/* --- Hunts played before the logs begin ------------------------------------------------------- */
 
 static bool was_played(struct range_state *state, uint16_t hunt)
 {
@@ -133,15 +133,15 @@ static enum status add_decided(struct against_claims *claims, const struct again
 
 bool against_claims_decided(struct against_claims *claims, struct against_decided *ret_decided)
 {
-    if (claims->decided_told == claims->decided_count) {
-        claims->decided_told = claims->decided_count = 0;
+    if (claims->decided_returned == claims->decided_count) {
+        claims->decided_returned = claims->decided_count = 0;
         return false;
     }
-    *ret_decided = claims->decided[claims->decided_told++];
+    *ret_decided = claims->decided[claims->decided_returned++];
     return true;
 }
 
-/* The range has settled something: tells which claims are not pending any more. */
+/* After a settlement, reports the claims that are no longer pending. */
 static enum status take_settled(struct against_claims *claims, struct against_claims_lane *lane)
 {
     const struct engine *engine = range_state_engine(lane->state);
@@ -179,7 +179,7 @@ static void forget_entry(struct against_claims_lane *lane)
     arena_reset(&lane->arena, ARENA_KEEP_BYTES);
 }
 
-/* A hunt of this number begins anew: what was played before is deleted. */
+/* A hunt number is being reused: the hunt played under it earlier was deleted. */
 static void take_learned(struct against_claims_lane *lane, uint16_t hunt)
 {
     uint32_t version;
@@ -210,7 +210,7 @@ static enum status apply_next(struct against_claims *claims, struct against_clai
     return range_state_settle_next(lane->state) != settled ? take_settled(claims, lane) : STATUS_OK;
 }
 
-/* Whether it was judged, and by the hunt's rules. */
+/* Returns true if the action is a claim that the hunt's rules judged. */
 static bool is_asked(const struct against_claims *claims, const struct against_claims_lane *lane)
 {
     const struct result *result = lane->result;
@@ -221,7 +221,7 @@ static bool is_asked(const struct against_claims *claims, const struct against_c
            !against_deleted_takes(claims->deleted, lane->action.hunt, result->epoch);
 }
 
-/* STATUS_NOT_FOUND: the log has no more claims. */
+/* Returns STATUS_NOT_FOUND at the end of the log. */
 static enum status advance(struct against_claims *claims, struct against_claims_lane *lane)
 {
     enum status status = STATUS_OK;
@@ -247,8 +247,8 @@ static bool is_earlier(const struct against_claims_lane *a, const struct against
     return a->range < b->range;
 }
 
-/* The lane at this place may have to stand further down. */
-static void sink(struct against_claims *claims, uint32_t at)
+/* Restores the heap order below `at`. */
+static void sift_down(struct against_claims *claims, uint32_t at)
 {
     struct against_claims_lane **heap = claims->heap;
     for (;;) {
@@ -279,12 +279,12 @@ static enum status begin(struct against_claims *claims, uint32_t *ret_range)
         }
     }
     for (uint32_t at = claims->heap_count / 2; at > 0; at--)
-        sink(claims, at - 1);
+        sift_down(claims, at - 1);
     claims->begun = true;
     return STATUS_OK;
 }
 
-/* Goes on behind the claim that was handed out last. */
+/* Advances past the claim returned last. */
 static enum status go_on(struct against_claims *claims, uint32_t *ret_range)
 {
     if (!claims->begun)
@@ -298,7 +298,7 @@ static enum status go_on(struct against_claims *claims, uint32_t *ret_range)
     }
     if (status == STATUS_NOT_FOUND)
         claims->heap[0] = claims->heap[--claims->heap_count];
-    sink(claims, 0);
+    sift_down(claims, 0);
     return STATUS_OK;
 }
 

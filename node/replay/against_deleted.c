@@ -46,7 +46,7 @@ enum status against_deleted_read(struct against_deleted *deleted, struct system_
         if (status != STATUS_OK || entry.type != ENTRY_COMMAND)
             continue;
         system_state_apply(state, entry.data, entry.bytes, &change);
-        /* A hunt is deleted once its last version counts. */
+        /* A hunt is deleted when its last version is activated. */
         if (change.kind != RECORD_ACTIVATE || change.status != STATUS_OK)
             continue;
         const struct hunt *hunt = system_state_hunt(state, change.hunt);

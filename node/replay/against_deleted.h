@@ -1,6 +1,6 @@
-/* node/replay/against_deleted.h -- Hunts that were deleted and whose ids later ones have, as after
- * a rehearsal. Another engine knows a hunt by its id: what people found in the rehearsal they would
- * have `already`. One thread. */
+/* node/replay/against_deleted.h -- Deleted hunts whose id was reused, typically rehearsals. The
+ * other engine knows hunts only by id, so a rehearsal's finds would turn later claims into
+ * `already`. Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_DELETED_H
 #define CAIRN_NODE_REPLAY_AGAINST_DELETED_H
 
@@ -14,24 +14,24 @@
 
 struct against_deleted_hunt {
     struct name name;
-    uint16_t number; /* which it shared with those that were deleted before it */
-    uint64_t until;  /* nobody judged it from this epoch on */
-    bool followed;   /* by one with its id */
-    uint64_t claims; /* that were left out */
+    uint16_t number; /* hunt number, shared with earlier deleted hunts */
+    uint64_t until;  /* first epoch in which it was no longer judged */
+    bool followed;   /* a later hunt has its id */
+    uint64_t claims; /* omitted so far */
 };
 
 struct against_deleted {
-    struct against_deleted_hunt *list; /* those of a number by rising epoch */
+    struct against_deleted_hunt *list; /* in epoch order for each number */
     uint32_t count, capacity;
 };
 
-/* Applies the system group's log to the state. `deleted` is zeroed. STATUS_NO_MEMORY, or what the
- * log's reader says. */
+/* Applies the system group's log to `state`, and fills in the zeroed `deleted`. Returns
+ * STATUS_NO_MEMORY or the log reader's error. */
 MUST_USE enum status against_deleted_read(struct against_deleted *deleted,
                                           struct system_state *state, const struct log_reader *log);
 void against_deleted_fini(struct against_deleted *deleted);
 
-/* Whether a claim of this epoch is one to leave out, which is counted then. */
+/* Returns true, and counts the claim, if a claim of this hunt and epoch must be omitted. */
 bool against_deleted_takes(struct against_deleted *deleted, uint16_t hunt, uint64_t epoch);
 
 #endif

@@ -1,5 +1,5 @@
-/* cairn-replay --against COMMAND: the old engine beside Cairn. All ranges are read at once, as
- * another engine wants its claims in one order. */
+/* cairn-replay --against COMMAND: compares Cairn with another engine. All ranges are read together,
+ * because that engine needs the claims in a single order. */
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -17,7 +17,7 @@
 
 enum { KEY_AGAINST = 768, KEY_DIFFERENCES };
 
-/* What was asked for. */
+/* Command-line options. */
 static const char *command;
 static const char *differences;
 
@@ -26,13 +26,13 @@ static int fail_range(struct joined_log *log, uint32_t range, enum status status
     char sentence[1200];
     const char *fault = joined_log_fault(log);
     (void)snprintf(sentence, sizeof sentence, "range %u: %s", (unsigned)range,
-                   status == STATUS_NO_MEMORY          ? "there is not enough memory"
+                   status == STATUS_NO_MEMORY          ? "out of memory"
                    : fault != NULL && fault[0] != '\0' ? fault
                                                        : status_name(status));
     return replay_fail(sentence);
 }
 
-/* False: it was told why. */
+/* On failure, prints the reason and returns false. */
 static bool read_deleted(struct against_deleted *deleted, const struct joined *joined)
 {
     struct joined_log log;
@@ -47,13 +47,12 @@ static bool read_deleted(struct against_deleted *deleted, const struct joined *j
                                    ? against_deleted_read(deleted, log.state.system, &log.entries)
                                    : STATUS_NO_MEMORY;
     if (status != STATUS_OK)
-        (void)replay_fail(status == STATUS_NO_MEMORY ? "there is not enough memory"
-                                                     : joined_log_fault(&log));
+        (void)replay_fail(status == STATUS_NO_MEMORY ? "out of memory" : joined_log_fault(&log));
     joined_log_close(&log);
     return status == STATUS_OK;
 }
 
-/* Returns what the program exits with; *ret_judged: all claims are. */
+/* Returns the exit code. Sets *ret_judged if all claims were compared. */
 static int judge(struct joined_log *logs, uint32_t count, const struct against_options *options,
                  bool *ret_judged)
 {
@@ -61,7 +60,7 @@ static int judge(struct joined_log *logs, uint32_t count, const struct against_o
     struct against_error error;
     uint64_t differing = 0;
     if (ranges == NULL)
-        return replay_fail("there is not enough memory");
+        return replay_fail("out of memory");
     for (uint32_t i = 0; i < count; i++)
         ranges[i] = (struct against_range){.state = logs[i].state.range, .log = logs[i].entries};
     const enum status status = against_run(ranges, count, options, &differing, &error);
@@ -83,7 +82,7 @@ static int open_and_judge(const struct joined *joined, const struct against_opti
     struct joined_log *logs = calloc(count, sizeof *logs);
     struct joined_error error;
     if (logs == NULL)
-        return replay_fail("there is not enough memory");
+        return replay_fail("out of memory");
     int code = EXIT_SUCCESS;
     for (uint32_t range = 0; range < count && code == EXIT_SUCCESS; range++) {
         if (joined_log_open(&logs[range], joined, range, 0, &error) != STATUS_OK)
@@ -103,18 +102,19 @@ static int fail_file(void)
 {
     char sentence[600];
     (void)snprintf(sentence, sizeof sentence, "%.400s: %s", differences,
-                   errno == EEXIST ? "there is a file already, and it stays" : strerror(errno));
+                   errno == EEXIST ? "the file exists; not overwriting it" : strerror(errno));
     return replay_fail(sentence);
 }
 
-/* Who has found what, and when, is nobody else's business. A file that is not whole is none. */
+/* The file is private, because it shows who found what and when. An incomplete file is
+ * discarded. */
 static int write_differences(const struct joined *joined, struct against_options *options)
 {
     bool judged = false;
     struct unfinished file;
     if (!unfinished_open(&file, differences, 0600))
         return fail_file();
-    (void)signal(SIGPIPE, SIG_IGN); /* who reads the report no further still gets the file */
+    (void)signal(SIGPIPE, SIG_IGN); /* write the file even if stdout is closed early */
     options->all = unfinished_stream(&file);
     CHECK(options->all != NULL);
     int code = open_and_judge(joined, options, &judged);
@@ -144,11 +144,9 @@ static int run(const struct replay_arguments *arguments, const struct joined *jo
 
 static const struct argp_option choices[] = {
     {"against", KEY_AGAINST, "COMMAND", 0,
-     "Hand each claim as a line to COMMAND, which answers as an old engine does, and list what "
-     "differs",
-     0},
-    {"differences", KEY_DIFFERENCES, "FILE", 0, "With --against: all differing claims, with tabs",
-     0},
+     "Pipe each claim to COMMAND, which answers for another engine, and report the differences", 0},
+    {"differences", KEY_DIFFERENCES, "FILE", 0,
+     "With --against: write all differing claims to FILE as TSV", 0},
     {0},
 };
 
@@ -164,7 +162,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case ARGP_KEY_END:
         if (differences != NULL && command == NULL)
-            argp_error(state, "--differences goes with --against");
+            argp_error(state, "--differences requires --against");
         return 0;
     default:
         return ARGP_ERR_UNKNOWN;

@@ -13,12 +13,12 @@
 
 #include "cluster/base/check.h"
 
-#define END_MS  5000 /* that it has to end by itself, once it has said everything */
-#define TERM_MS 2000 /* and to tidy up */
+#define END_MS  5000 /* time to exit by itself after its output ends */
+#define TERM_MS 2000 /* time to exit after SIGTERM */
 
-/* --- Its beginning and end -------------------------------------------------------------------- */
+/* --- Starting and stopping -------------------------------------------------------------------- */
 
-/* In the new process. It has no file of ours but stderr, and ends when we are killed. */
+/* Runs in the child. It inherits only stderr, and dies if the parent is killed. */
 _Noreturn static void become(const char *command, int input, int output, pid_t parent)
 {
     const struct sigaction usual = {.sa_handler = SIG_DFL};
@@ -69,7 +69,7 @@ enum status against_program_open(struct against_program *program, const char *co
     return STATUS_OK;
 }
 
-/* Whether the process has ended within this time. */
+/* Returns true if the process exits within `wait_ms`. */
 static bool has_ended(int process, int wait_ms)
 {
     struct pollfd end = {.fd = process, .events = POLLIN};
@@ -80,7 +80,7 @@ static bool has_ended(int process, int wait_ms)
     return ready > 0;
 }
 
-/* False: it is not ours to end, as a command behind sudo. */
+/* Returns false if we may not signal it, as with a command under sudo. */
 static bool end_process(pid_t pid)
 {
     int process = pidfd_open(pid, 0);
@@ -99,7 +99,7 @@ static int reap(pid_t pid)
     return how;
 }
 
-/* 0: there is none, or the kernel does not tell. */
+/* Returns a child's pid, or 0 if there is none or the kernel does not list them. */
 static pid_t find_child(void)
 {
     char text[24] = "";
@@ -111,7 +111,7 @@ static pid_t find_child(void)
     return found ? (pid_t)strtol(text, NULL, 10) : 0;
 }
 
-/* A shell leaves behind what stood in a pipe. */
+/* Terminates the pipeline members that the shell left behind. */
 static void end_rest(void)
 {
     pid_t pid;
@@ -140,7 +140,7 @@ int against_program_close(struct against_program *program)
     return by_itself ? how : 0;
 }
 
-/* --- What it is given ------------------------------------------------------------------------- */
+/* --- Input ------------------------------------------------------------------------------------ */
 
 void against_program_put(struct against_program *program, const char *line, size_t bytes)
 {
@@ -156,7 +156,7 @@ void against_program_finish(struct against_program *program)
         close_end(&program->input);
 }
 
-/* Whoever reads no more may still answer what he has read. */
+/* A program that has closed its stdin may still answer the lines it has read. */
 static void write_some(struct against_program *program)
 {
     const ssize_t written = write(program->input, program->to, program->to_used);
@@ -172,7 +172,7 @@ static void write_some(struct against_program *program)
         close_end(&program->input);
 }
 
-/* --- What it says ----------------------------------------------------------------------------- */
+/* --- Output ----------------------------------------------------------------------------------- */
 
 static void read_some(struct against_program *program)
 {
@@ -219,7 +219,7 @@ enum program_news against_program_read(struct against_program *program, char **r
         return PROGRAM_QUIET;
     if (end == NULL && used == 0)
         return PROGRAM_ENDED;
-    /* The last line may come without its end. */
+    /* The last line may lack its line feed. */
     line[bytes] = '\0';
     const size_t taken = end != NULL ? bytes + 1 : bytes;
     program->from_first += taken;

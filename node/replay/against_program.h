@@ -1,10 +1,9 @@
-/* node/replay/against_program.h -- A program of the user's that gets lines and answers each with
- * one.
+/* node/replay/against_program.h -- Child process that reads lines and answers each with one line.
  *
- * It is what he typed, for /bin/sh, and belongs to the same terminal: ^C ends it too, and it may
- * ask for a password there. Both of its ends are served at once, so it may answer when it likes.
- * Its stderr is ours. While it is open, SIGPIPE is ignored, and processes whose parents have ended
- * become our children: we have no others. One thread. */
+ * The user's command runs under /bin/sh on the same terminal, so ^C stops it too and it can prompt
+ * for a password. It shares our stderr. Its stdin and stdout are polled together, so it may buffer
+ * as much as it likes. While it is open, SIGPIPE is ignored and this process is a subreaper; it
+ * must have no other children. Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_PROGRAM_H
 #define CAIRN_NODE_REPLAY_AGAINST_PROGRAM_H
 
@@ -15,45 +14,46 @@
 
 #include "cluster/base/status.h"
 
-#define PROGRAM_LINE_MAX ((size_t)1024) /* of an answer, with its end */
+#define PROGRAM_LINE_MAX ((size_t)1024) /* of an answer, including the line feed */
 #define PROGRAM_CAPACITY ((size_t)1 << 16)
 
 struct against_program {
     pid_t pid;         /* 0: none */
     int input, output; /* our ends of its stdin and stdout; -1: closed */
-    bool last;         /* no more lines come for it */
+    bool last;         /* no more input will follow */
     size_t to_used, from_first, from_used;
-    struct sigaction sigpipe; /* as it was */
+    struct sigaction sigpipe; /* the previous handler */
     char to[PROGRAM_CAPACITY], from[PROGRAM_CAPACITY + 1];
 };
 
-/* STATUS_IO: errno says why. */
+/* Returns STATUS_IO with errno set. */
 MUST_USE enum status against_program_open(struct against_program *program, const char *command);
 
-/* Ends it and all that it has started, if it does not end by itself once it has closed its stdout.
- * Returns how it ended, as waitpid(2) tells; 0 where it was ended here. */
+/* Waits briefly for the program to exit after closing its stdout, then terminates it and its
+ * descendants. Returns its waitpid(2) status, or 0 if it was terminated here. */
 int against_program_close(struct against_program *program);
 
-/* Whether a line of so many bytes can be given to it now. */
+/* Returns true if a line of `bytes` fits in the input buffer. */
 static inline bool against_program_has_capacity(const struct against_program *program, size_t bytes)
 {
     return PROGRAM_CAPACITY - program->to_used >= bytes;
 }
 
-/* Gives it a line, which ends with a line feed; there is room. */
+/* Queues a line, which must end with a line feed and fit in the buffer. */
 void against_program_put(struct against_program *program, const char *line, size_t bytes);
 
-/* There are no more lines. */
+/* Marks the end of the input. */
 void against_program_finish(struct against_program *program);
 
-/* Waits until it takes or says something, so long at most; -1: for ever. False: it did neither. */
+/* Waits up to `wait_ms` (-1: indefinitely) for the program to read or write. Returns false if it
+ * did neither. */
 bool against_program_wait(struct against_program *program, int wait_ms);
 
 enum program_news {
-    PROGRAM_LINE,  /* the next line, without its end; valid until the next call */
-    PROGRAM_QUIET, /* none yet */
-    PROGRAM_ENDED, /* none any more */
-    PROGRAM_LONG,  /* a line is too long; *ret_line is its beginning */
+    PROGRAM_LINE,  /* the next line, without the line feed; valid until the next call */
+    PROGRAM_QUIET, /* no complete line yet */
+    PROGRAM_ENDED, /* end of output */
+    PROGRAM_LONG,  /* the line is too long; *ret_line is its beginning */
 };
 enum program_news against_program_read(struct against_program *program, char **ret_line,
                                        size_t *ret_bytes);

@@ -27,7 +27,7 @@ void against_report_init(struct against_report *report, const struct against_tex
 
 /* --- Comparing -------------------------------------------------------------------------------- */
 
-/* Who knows no epochs finds a limited treasure, or finds it sold out. */
+/* An engine without epochs reports a limited treasure as found or sold out, not won or lost. */
 static enum outcome plain(uint8_t outcome)
 {
     if (outcome == OUTCOME_WON)
@@ -35,7 +35,7 @@ static enum outcome plain(uint8_t outcome)
     return outcome == OUTCOME_LOST ? OUTCOME_SOLD_OUT : (enum outcome)outcome;
 }
 
-/* Counts by what they differ; false: they do not. */
+/* Counts the claim under its kind of difference. Returns false if the results agree. */
 static bool count_difference(struct against_report *report, const struct against_judged *claim)
 {
     const struct against_opinion *cairn = &claim->cairn, *other = &claim->other;
@@ -150,12 +150,12 @@ void against_report_add(struct against_report *report, uint64_t number,
     }
 }
 
-/* --- All together ----------------------------------------------------------------------------- */
+/* --- Summary ---------------------------------------------------------------------------------- */
 
 struct kind {
     uint64_t count;
     enum outcome cairn, other;
-    const char *about; /* what differs; NULL: the outcome does */
+    const char *about; /* the field that differs; NULL: the outcome */
 };
 #define KINDS_MAX (OUTCOME_COUNT * (OUTCOME_COUNT + 2))
 
@@ -165,7 +165,7 @@ static int compare_kinds(const void *left, const void *right)
     return (a->count < b->count) - (a->count > b->count);
 }
 
-/* Those that there are, most claims first. Returns how many. */
+/* Lists the kinds that occurred, most frequent first. Returns their number. */
 static size_t list_kinds(const struct against_report *report, struct kind kinds[KINDS_MAX])
 {
     size_t all = 0, count = 0;
@@ -193,7 +193,7 @@ static void print_kinds(const struct against_report *report)
         sheet_text(&sheet, text);
         sheet_text(&sheet, outcome_name(kinds[i].cairn));
         (void)snprintf(text, sizeof text, "%s%s%s", outcome_name(kinds[i].other),
-                       kinds[i].about != NULL ? ", other " : "",
+                       kinds[i].about != NULL ? ", different " : "",
                        kinds[i].about != NULL ? kinds[i].about : "");
         sheet_text(&sheet, text);
     }
@@ -205,26 +205,27 @@ void against_report_print(struct against_report *report, const struct against_cl
 {
     const char *hunt;
     for (uint32_t at = 0; (hunt = against_claims_left_out(claims, at)) != NULL; at++)
-        (void)printf("hunt %s is left out: people had played it before the archives begin\n", hunt);
+        (void)printf("hunt %s is omitted: it was played before the archives begin\n", hunt);
     const struct against_deleted *deleted = against_claims_deleted(claims);
     for (uint32_t i = 0; i < deleted->count; i++) {
         if (deleted->list[i].claims > 0)
-            (void)printf("%" PRIu64 " claims of an earlier hunt %s are left out: it was deleted, "
-                         "and a later one has its id\n",
-                         deleted->list[i].claims, deleted->list[i].name.text);
+            (void)printf(
+                "%" PRIu64
+                " claims of an earlier hunt %s are omitted: it was deleted and its id reused\n",
+                deleted->list[i].claims, deleted->list[i].name.text);
     }
-    (void)printf("%" PRIu64 " claims: %" PRIu64 " answers alike, %" PRIu64 " differ",
-                 report->claims, report->alike, report->differing);
+    (void)printf("%" PRIu64 " claims: %" PRIu64 " match, %" PRIu64 " differ", report->claims,
+                 report->alike, report->differing);
     if (report->silent > 0)
         (void)printf(", %" PRIu64 " without an opinion", report->silent);
     if (report->undecided > 0)
-        (void)printf(", %" PRIu64 " not decided yet", report->undecided);
+        (void)printf(", %" PRIu64 " still pending", report->undecided);
     (void)putchar('\n');
     if (report->differing == 0)
         return;
     print_kinds(report);
     if (report->shown < report->differing)
-        (void)printf("\nThe first %" PRIu32 " of them:\n", report->shown);
+        (void)printf("\nThe first %" PRIu32 " differences:\n", report->shown);
     else
         (void)putchar('\n');
     sheet_print(&report->first);

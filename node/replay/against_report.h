@@ -1,5 +1,6 @@
-/* node/replay/against_report.h -- Where Cairn and another engine differ: counted by kind, the first
- * claims for people, and all of them for a file. One thread. */
+/* node/replay/against_report.h -- Report of the differences between Cairn and another engine:
+ * counts by kind, the first few claims on stdout, and optionally all of them in a file. Not
+ * thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_REPORT_H
 #define CAIRN_NODE_REPLAY_AGAINST_REPORT_H
 
@@ -17,10 +18,10 @@
 struct against_report {
     const struct against_texts *texts;
     uint64_t claims, alike, differing;
-    uint64_t silent;    /* the other one had no opinion */
+    uint64_t silent;    /* the other engine had no opinion */
     uint64_t undecided; /* still pending at the end of the logs */
-    /* Differing ones, by what Cairn said, and the other one; where both say the same, it is about
-     * the treasure or the points. */
+    /* Differences, indexed by Cairn's outcome and the other engine's. If the outcomes agree, the
+     * treasure or the points differ. */
     uint64_t outcomes[OUTCOME_COUNT][OUTCOME_COUNT];
     uint64_t treasures[OUTCOME_COUNT], points[OUTCOME_COUNT];
     uint32_t shown, shown_max;
@@ -28,18 +29,19 @@ struct against_report {
     struct csv_file all; /* stream NULL: none */
 };
 
-/* `all` takes the differing claims as a table with tabs; NULL: nothing does. It is the caller's. */
+/* `all`, if not NULL, receives the differing claims as TSV. The caller owns it. */
 void against_report_init(struct against_report *report, const struct against_texts *texts,
                          uint32_t shown_max, FILE *all);
 void against_report_fini(struct against_report *report);
 
-/* Both have spoken; claims come by rising number. */
+/* Compares a claim for which both results are known. Call it in claim order. */
 void against_report_add(struct against_report *report, uint64_t number,
                         const struct against_judged *claim);
 
-/* On stdout, with the hunts that are left out. */
+/* Prints the report on stdout, including the omitted hunts. */
 void against_report_print(struct against_report *report, const struct against_claims *claims);
-/* The same as one object on one line, without single claims. False: no memory. */
+/* Prints the report as one line of JSON, without individual claims. Returns false if out of
+ * memory. */
 bool against_report_json(const struct against_report *report, const struct against_claims *claims);
 
 #endif

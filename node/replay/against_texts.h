@@ -1,5 +1,5 @@
-/* node/replay/against_texts.h -- Names of hunts and treasures, each kept once under a number, so
- * that millions of claims can have them. One thread. */
+/* node/replay/against_texts.h -- String interning for hunt and treasure names, so that millions of
+ * claims can refer to them by number. Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_TEXTS_H
 #define CAIRN_NODE_REPLAY_AGAINST_TEXTS_H
 
@@ -9,22 +9,22 @@
 #include "cluster/base/status.h"
 #include "cluster/base/table.h"
 
-/* All treasures that a cluster's hunts can have, and as many more. */
+/* Twice the number of treasures that a cluster's hunts can have. */
 #define AGAINST_TEXTS_MAX (UINT32_C(1) << 19)
 #define AGAINST_TEXT_NONE UINT32_MAX
 
 struct against_texts {
     char **list;
     uint32_t count, capacity;
-    struct table numbers; /* by the texts' hashes */
+    struct table numbers; /* keyed by hash of the text */
 };
 
-/* STATUS_NO_MEMORY. */
+/* May return STATUS_NO_MEMORY. */
 MUST_USE enum status against_texts_init(struct against_texts *texts);
 void against_texts_fini(struct against_texts *texts);
 
-/* The text's number, from 0 on. STATUS_FULL: there are AGAINST_TEXTS_MAX others; STATUS_NO_MEMORY.
- */
+/* Returns the text's number, counting from 0. Fails with STATUS_FULL beyond AGAINST_TEXTS_MAX, or
+ * STATUS_NO_MEMORY. */
 MUST_USE enum status against_texts_add(struct against_texts *texts, const char *text,
                                        uint32_t *ret_number);
 

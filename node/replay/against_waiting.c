@@ -39,7 +39,7 @@ const char *against_waiting_folder(void)
     return folder != NULL && folder[0] != '\0' ? folder : "/var/tmp";
 }
 
-/* All of it is reserved, as a page without room behind it would end the process. */
+/* Allocates the file's space up front, because a mapped page without backing would raise SIGBUS. */
 static struct against_judged *map_file(int fd)
 {
     const int error = posix_fallocate(fd, 0, (off_t)BLOCK_BYTES);

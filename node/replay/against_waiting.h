@@ -1,8 +1,8 @@
-/* node/replay/against_waiting.h -- Claims that wait for their answers.
+/* node/replay/against_waiting.h -- Queue of claims that await their answers.
  *
- * A program that begins to answer when it has read everything leaves millions of them. They lie in
- * files without a name, mapped a megabyte at a time, so the kernel keeps in memory what there is
- * room for. One thread. */
+ * A program that reads all input before answering leaves millions queued. They are stored in
+ * unlinked temporary files, mapped one megabyte at a time, so that the kernel can page them out.
+ * Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_WAITING_H
 #define CAIRN_NODE_REPLAY_AGAINST_WAITING_H
 
@@ -12,11 +12,11 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/status.h"
 
-/* What one side says of a claim. */
+/* One engine's result for a claim. */
 struct against_opinion {
     uint8_t outcome;   /* enum outcome; NONE: no opinion */
-    bool has_points;   /* it says how many */
-    uint32_t treasure; /* its name's number (against_texts.h), or AGAINST_TEXT_NONE */
+    bool has_points;   /* `points` is set */
+    uint32_t treasure; /* interned name (against_texts.h), or AGAINST_TEXT_NONE */
     double points;
 };
 
@@ -24,34 +24,34 @@ struct against_judged {
     uint64_t hlc;
     struct player_id player;
     uint32_t seq;
-    uint32_t hunt; /* its name's number */
+    uint32_t hunt; /* interned name */
     struct against_opinion cairn, other;
 };
 
 struct against_waiting {
     struct against_judged **blocks;
     uint32_t count, capacity;
-    struct against_judged *spare; /* a block that is not needed now; NULL: none */
-    uint64_t first, end;          /* the numbers of the first one, and behind the last one */
-    uint64_t begin;               /* the number of the first block's first one */
+    struct against_judged *spare; /* a block kept for reuse, or NULL */
+    uint64_t first, end;          /* the queue holds the claims [first, end) */
+    uint64_t begin;               /* number of the first claim in the first block */
 };
 
-/* The first claim has number 1. */
+/* Claims are numbered from 1. */
 void against_waiting_init(struct against_waiting *waiting);
 void against_waiting_fini(struct against_waiting *waiting);
 
-/* Where temporary files are: $TMPDIR, or a folder that is no memory on most machines. */
+/* Returns the directory for temporary files: $TMPDIR, or one that is usually disk-backed. */
 const char *against_waiting_folder(void);
 
-/* Room for one more, zeroed, at the end. STATUS_IO: the folder has no room, or takes no files, and
- * errno says why; STATUS_NO_MEMORY. */
+/* Appends a zeroed claim. Returns STATUS_IO with errno set if the directory is full or not
+ * writable, or STATUS_NO_MEMORY. */
 MUST_USE enum status against_waiting_add(struct against_waiting *waiting,
                                          struct against_judged **ret_claim);
 
-/* One of those that wait, from waiting->first up to before waiting->end. */
+/* Returns a queued claim. `number` must be in [first, end). */
 struct against_judged *against_waiting_at(const struct against_waiting *waiting, uint64_t number);
 
-/* The first one waits no more. */
+/* Removes the first claim. */
 void against_waiting_drop(struct against_waiting *waiting);
 
 #endif

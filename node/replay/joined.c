@@ -67,7 +67,7 @@ static enum status add_part(struct joined *joined, const struct backup_part *par
     return STATUS_OK;
 }
 
-/* Only the parts' heads are read. */
+/* Reads only the parts' headers. */
 static enum status list_parts(struct joined *joined, struct joined_error *error)
 {
     struct backup_part part = {0};
@@ -83,8 +83,8 @@ static enum status list_parts(struct joined *joined, struct joined_error *error)
     return status == STATUS_OK ? status : refuse(joined, status, joined->file.fault, error);
 }
 
-/* A group's parts: perhaps a snapshot, its log, and what says that this was all. False: they are
- * none. */
+/* Takes a group's parts: an optional snapshot, its log, and the end marker. Returns false if they
+ * are malformed. */
 static bool take_group(struct joined *joined, uint32_t group, size_t *at)
 {
     struct joined_group *taken = &joined->groups[place_of(joined, group)];
@@ -116,7 +116,7 @@ static bool take_group(struct joined *joined, uint32_t group, size_t *at)
     return taken->last > 0;
 }
 
-/* The system group's come first. */
+/* The system group comes first. */
 static enum status take_groups(struct joined *joined, struct joined_error *error)
 {
     size_t at = 0;
@@ -128,7 +128,7 @@ static enum status take_groups(struct joined *joined, struct joined_error *error
         whole = take_group(joined, range, &at);
     return whole && at == joined->parts_count
                ? STATUS_OK
-               : refuse(joined, STATUS_CORRUPT, "its groups are not whole", error);
+               : refuse(joined, STATUS_CORRUPT, "its groups are incomplete", error);
 }
 
 static enum status apply_until_founded(void *context, const struct log_entry *entry)
@@ -140,7 +140,7 @@ static enum status apply_until_founded(void *context, const struct log_entry *en
     return system_state_settings(system) != NULL ? STATUS_TRUNCATED : STATUS_OK;
 }
 
-/* The cluster was founded by the first record of the system group's log. */
+/* The settings are in the founding record, the first of the system group's log. */
 static enum status find_settings_in_log(struct joined *joined)
 {
     const struct joined_group *group = joined_group(joined, GROUP_SYSTEM);
@@ -160,7 +160,7 @@ static enum status find_settings_in_log(struct joined *joined)
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
 
-/* What the backup's own snapshots say; the settings of all must be the head's. */
+/* Inspects the backup's own snapshots, whose settings must match the header. */
 static enum status look_into_backup(struct joined *joined, struct joined_error *error)
 {
     const struct backup_head *head = &joined->file.head;
@@ -169,7 +169,7 @@ static enum status look_into_backup(struct joined *joined, struct joined_error *
         const enum status status = joined_base_look(joined, &joined->bases[i], &fault);
         if (status != STATUS_OK)
             return refuse(joined, status, fault, error);
-        joined->settings = joined->bases[i].told.head.settings;
+        joined->settings = joined->bases[i].info.head.settings;
     }
     if (joined->settings.ranges == 0) {
         const enum status status = find_settings_in_log(joined);
@@ -180,15 +180,15 @@ static enum status look_into_backup(struct joined *joined, struct joined_error *
     return settings->ranges == head->ranges && settings->epoch_ms == head->epoch_ms &&
                    settings->cluster_id == head->cluster
                ? STATUS_OK
-               : refuse(joined, STATUS_CORRUPT, "its head is of another cluster", error);
+               : refuse(joined, STATUS_CORRUPT, "its header belongs to another cluster", error);
 }
 
 /* --- The archives ----------------------------------------------------------------------------- */
 
-/* Whoever has another copy needs this one not. */
-static void pass_over(const char *path, const char *why)
+/* Skips a file with a warning. Another archive may have a copy. */
+static void skip_file(const char *path, const char *why)
 {
-    log_write(LOG_LEVEL_WARNING, "a file of the archive is passed over",
+    log_write(LOG_LEVEL_WARNING, "skipping an archive file",
               LOG_FIELDS(log_text("file", path), log_text("why", why)));
 }
 
@@ -200,13 +200,13 @@ static enum status add_base(struct joined *joined, const struct archive_item *it
     if (status == STATUS_NO_MEMORY)
         return status;
     if (status != STATUS_OK)
-        pass_over(item->path, fault);
+        skip_file(item->path, fault);
     else if (base.id.cluster != joined->file.head.cluster)
-        pass_over(item->path, "it is of another cluster than the backup");
+        skip_file(item->path, "it belongs to a different cluster from the backup");
     else if (base.id.group != item->name.group || base.id.index != item->name.last)
-        pass_over(item->path, "it is not what its name says");
-    else if (!settings_equal(&base.told.head.settings, &joined->settings))
-        pass_over(item->path, "it is of a cluster with other settings");
+        skip_file(item->path, "its content does not match its name");
+    else if (!settings_equal(&base.info.head.settings, &joined->settings))
+        skip_file(item->path, "it belongs to a cluster with different settings");
     else
         joined->bases[joined->bases_count++] = base;
     return STATUS_OK;
@@ -224,12 +224,12 @@ static enum status add_run(struct joined *joined, const struct archive_item *ite
     if (status == STATUS_NO_MEMORY)
         return status;
     if (status != STATUS_OK)
-        pass_over(item->path, error.text);
+        skip_file(item->path, error.text);
     else if (head.cluster != joined->file.head.cluster)
-        pass_over(item->path, "it is of another cluster than the backup");
+        skip_file(item->path, "it belongs to a different cluster from the backup");
     else if (head.group != item->name.group || head.first != item->name.first ||
              head.last != item->name.last)
-        pass_over(item->path, "it is not what its name says");
+        skip_file(item->path, "its content does not match its name");
     else
         joined->runs[joined->runs_count++] = (struct joined_run){.path = item->path, .head = head};
     return STATUS_OK;
@@ -251,8 +251,8 @@ static enum status list_directories(struct joined *joined, const char *const *di
             return status;
         if (joined->list.count == before)
             log_write(LOG_LEVEL_WARNING,
-                      "nothing of the backup's cluster is archived there: this is another folder "
-                      "or another cluster's, or its node has archived nothing yet",
+                      "no archive files of the backup's cluster found: wrong directory, another "
+                      "cluster's archive, or the node has archived nothing yet",
                       LOG_FIELDS(log_text("directory", directories[i]),
                                  log_id("cluster", joined->file.head.cluster)));
     }
@@ -272,7 +272,7 @@ static enum status look_into_archives(struct joined *joined)
     for (size_t i = 0; i < count && status == STATUS_OK; i++) {
         const struct archive_item *item = &joined->list.items[i];
         if (item->name.group >= joined->file.head.ranges && item->name.group != GROUP_SYSTEM)
-            pass_over(item->path, "the backup's cluster has fewer ranges");
+            skip_file(item->path, "the backup's cluster has fewer ranges");
         else
             status =
                 item->name.kind == ARCHIVE_BASE ? add_base(joined, item) : add_run(joined, item);
@@ -301,7 +301,7 @@ static int compare_runs(const void *a, const void *b)
                                       : compare(one->first, other->first);
 }
 
-/* Each group gets its own. */
+/* Assigns the snapshots and log segments to their groups. */
 static void hand_out(struct joined *joined)
 {
     qsort(joined->bases, joined->bases_count, sizeof *joined->bases, compare_bases);
@@ -342,7 +342,7 @@ enum status joined_open(struct joined **ret_joined, const char *backup,
                         const char *const *directories, uint32_t count, struct joined_error *error)
 {
     struct joined *joined = calloc(1, sizeof *joined);
-    (void)snprintf(error->text, sizeof error->text, "there is not enough memory");
+    (void)snprintf(error->text, sizeof error->text, "out of memory");
     if (joined == NULL)
         return STATUS_NO_MEMORY;
     joined->backup = backup;

@@ -1,9 +1,9 @@
-/* node/replay/joined.h -- A backup and the archives of any nodes, joined: of each group a state to
- * begin with, and every entry behind it once, through the backup's last one.
+/* node/replay/joined.h -- Merged view of a backup and any number of archives. For each group it
+ * provides a base state, and every later entry exactly once, through the backup's last entry.
  *
- * An archive has the log that its node's snapshots have replaced (store/archive_file.h), the backup
- * has the rest. Where several have an entry, all must have the same one; where one of them is
- * damaged or ends, the others go on. So it does not matter which node was there when. */
+ * An archive holds the log that its node has compacted (store/archive_file.h); the backup holds the
+ * rest. All copies of an entry must be identical. If one source is damaged or ends, the others
+ * continue, so it does not matter which node had a replica when. */
 #ifndef CAIRN_NODE_REPLAY_JOINED_H
 #define CAIRN_NODE_REPLAY_JOINED_H
 
@@ -17,70 +17,69 @@
 
 struct joined;
 
-/* One or more sentences for whoever called; written on failure only. */
+/* A message for the user, set only on failure. */
 struct joined_error {
     char text[1024];
 };
 
-/* Reads what there is, but no log yet. The strings stay valid until joined_close.
- * STATUS_INVALID: the file is no backup, or a directory none; STATUS_UNSUPPORTED: only a newer
- * program can read it; STATUS_CORRUPT; STATUS_IO; STATUS_NO_MEMORY. */
+/* Indexes the backup and the archives, without reading the logs. The strings must stay valid until
+ * joined_close. Returns STATUS_INVALID if the file is not a backup or a path is not a directory,
+ * STATUS_UNSUPPORTED if it needs a newer program, STATUS_CORRUPT, STATUS_IO or STATUS_NO_MEMORY. */
 MUST_USE enum status joined_open(struct joined **ret_joined, const char *backup,
                                  const char *const *directories, uint32_t count,
                                  struct joined_error *error);
-/* Behind all logs. Accepts NULL. */
+/* Close all logs first. Accepts NULL. */
 void joined_close(struct joined *joined);
 
 const struct backup_head *joined_head(const struct joined *joined);
 const struct settings *joined_settings(const struct joined *joined);
 
-/* --- The log of a group: GROUP_SYSTEM, or a range. Any number are open at a time, and each may be
- * another thread's. ---------------------------------------------------------------------------- */
+/* The log of one group: GROUP_SYSTEM or a range. Any number may be open at once, each on its own
+ * thread. */
 
 struct joined_log_parts;
 
 struct joined_log {
-    /* A sentence about entries before it that nobody has, although somebody has earlier ones; "":
-     * there are no such. */
+    /* Describes entries that are missing between older archived ones and the base state, or "". */
     const char *gap;
-    /* What it begins with; base.index 0: with nothing, and the first entry. Who wants to keep the
-     * state takes it out, and leaves NULL. */
+    /* The base state; base.index 0 means empty, starting at the first entry. To keep the state,
+     * take it and leave NULL. */
     struct read_state state;
-    struct log_reader entries; /* what comes behind it */
-    uint64_t last;             /* the last one's index */
-    uint64_t boards;           /* of a range: what range_backup_boards says at the end of the
-                                * backup's epoch; 0: the backup does not tell */
+    struct log_reader entries; /* the entries after the base state */
+    uint64_t last;             /* index of the last entry */
+    uint64_t
+        boards; /* ranges: range_backup_boards at the end of the backup's epoch; 0: not recorded */
     struct joined_log_parts *parts;
 };
 
-/* Begins as early as there is everything from there on; with an epoch above 0 as late as nothing is
- * in the state of a later one. `log` is only written. STATUS_NOT_FOUND: entries are missing, or all
- * begin later, and the error says which and what would help; STATUS_CORRUPT; STATUS_IO;
- * STATUS_NO_MEMORY. */
+/* Opens the log at the earliest state from which it is complete or, if `epoch` is above 0, at the
+ * latest state that contains nothing of a later epoch. Returns STATUS_NOT_FOUND if entries are
+ * missing or every state is too late, with details and a remedy in `error`; or STATUS_CORRUPT,
+ * STATUS_IO or STATUS_NO_MEMORY. */
 MUST_USE enum status joined_log_open(struct joined_log *ret_log, const struct joined *joined,
                                      uint32_t group, uint64_t epoch, struct joined_error *error);
-/* Frees the state, too. Accepts a zeroed one. */
+/* Also frees the state. Accepts a zeroed log. */
 void joined_log_close(struct joined_log *log);
 
-/* What it begins with, once more: the caller's, to be freed by read_state_free. The failures of
+/* Loads another copy of the base state, which the caller frees with read_state_free. Fails like
  * joined_log_open. */
 MUST_USE enum status joined_log_state(const struct joined_log *log, struct read_state *ret_state,
                                       struct joined_error *error);
 
-/* After entries.next has failed: why, with the files. */
+/* After entries.next has failed, returns the reason, naming the files. */
 const char *joined_log_fault(const struct joined_log *log);
-/* And whether that is because files contradict each other; else it cannot be read. */
+/* Returns true if that failure was a conflict between files rather than a read error. */
 bool joined_log_contradicts(const struct joined_log *log);
 
-/* A snapshot that lies on the way: behind the entry at `index` the replayed state must have its
+/* A checkpoint from a later snapshot: after the entry at `index`, the replayed state must have this
  * digest (range_state_digest, system_state_digest). */
 struct joined_mark {
     uint64_t index, digest;
-    uint64_t content; /* of the snapshot's chunks, one after the other (snapshot_sum) */
+    uint64_t content; /* digest of the snapshot's chunks, in order (snapshot_sum) */
     const char *file;
 };
-/* The next one behind what the log begins with; *at is 0 at first. Nodes may have several as of one
- * entry. False: there are no more. */
+/* Iterates over the checkpoints after the base state, starting with *at = 0. Several nodes may have
+ * one at the same index. Returns false at the end. */
 bool joined_log_mark(const struct joined_log *log, size_t *at, struct joined_mark *ret_mark);
 
 #endif

@@ -6,30 +6,30 @@
 #include "cluster/raft/group.h"
 #include "node/replay/joined_parts.h"
 
-/* What one chunk after the other is given to. */
+/* Consumer of a snapshot's chunks. */
 struct taking {
-    struct snapshot_reader reader; /* for what it says ... */
-    struct snapshot_info *told;
-    struct state_reader *state; /* ... or for the state */
+    struct snapshot_reader reader; /* reads the metadata ... */
+    struct snapshot_info *info;
+    struct state_reader *state; /* ... or the whole state */
     bool done;
 };
 
-static enum status take_told(struct taking *taking, const uint8_t *data, uint32_t bytes)
+static enum status take_info(struct taking *taking, const uint8_t *data, uint32_t bytes)
 {
     struct snapshot_item item;
     const enum status status = snapshot_take(&taking->reader, data, bytes, &item);
     if (status != STATUS_OK || !item.whole)
         return status;
-    taking->done = snapshot_info_read(taking->told, &item);
+    taking->done = snapshot_info_read(taking->info, &item);
     return taking->done ? STATUS_OK : STATUS_CORRUPT;
 }
 
-/* With STATUS_TRUNCATED it ends earlier than the snapshot: that was enough. */
+/* STATUS_TRUNCATED stops early: the rest of the snapshot is not needed. */
 static enum status take_chunk(struct taking *taking, const uint8_t *data, uint32_t bytes)
 {
     if (taking->state != NULL)
         return state_reader_take(taking->state, data, bytes, &taking->done);
-    const enum status status = take_told(taking, data, bytes);
+    const enum status status = take_info(taking, data, bytes);
     return status == STATUS_OK && taking->done ? STATUS_TRUNCATED : status;
 }
 
@@ -57,7 +57,7 @@ static enum status open_file(const struct joined_base *base, int *ret_fd, const 
     return STATUS_IO;
 }
 
-/* All of it, or as far as is needed; *ret_content is the digest of its chunks. */
+/* Reads as much of the snapshot as is needed. *ret_content is the digest of its chunks. */
 static enum status read_base(const struct joined *joined, const struct joined_base *base,
                              struct taking *taking, uint64_t *ret_content, const char **ret_fault)
 {
@@ -77,7 +77,7 @@ static enum status read_base(const struct joined *joined, const struct joined_ba
         status = STATUS_CORRUPT;
     *ret_content = file.sum.digest;
     *ret_fault = file.fault != NULL         ? file.fault
-                 : status == STATUS_CORRUPT ? "it is no snapshot of this group"
+                 : status == STATUS_CORRUPT ? "it is not a snapshot of this group"
                                             : status_name(status);
     snapshot_file_reader_fini(&file);
     if (!is_part)
@@ -88,7 +88,7 @@ static enum status read_base(const struct joined *joined, const struct joined_ba
 enum status joined_base_look(const struct joined *joined, struct joined_base *base,
                              const char **ret_fault)
 {
-    struct taking taking = {.told = &base->told};
+    struct taking taking = {.info = &base->info};
     if (base->bytes == 0) {
         int fd = -1;
         enum status status = open_file(base, &fd, ret_fault);

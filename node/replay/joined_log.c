@@ -1,6 +1,6 @@
-/* Of each entry there are as many copies as there were replicas whose nodes have an archive, and
- * perhaps one in the backup. All that have the next one are read side by side: that compares them,
- * and whoever ends or is damaged is missed only where nobody else has what comes next. */
+/* An entry has one copy per replica whose node keeps an archive, and possibly one in the backup.
+ * All sources that contain the next entry are read in lockstep and compared. A source that ends or
+ * is damaged matters only if no other has the next entry. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,18 +14,18 @@
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/replay/joined_parts.h"
 
-#define HELP "; archives of other nodes that had the range then may have them"
+#define HELP "; try adding the archives of other nodes that had a replica at the time"
 
-/* A file that has the next entry. */
+/* A file that contains the next entry. */
 struct joined_log_source {
     const struct joined_run *run;
     struct archive_reader reader;
 };
 
-/* The backup's own log: a part of it is read at a time. */
+/* The backup's own log, read one part at a time. */
 struct own {
-    size_t part;            /* the next one */
-    struct log_entry *list; /* what was in the last one */
+    size_t part;            /* the next part to load */
+    struct log_entry *list; /* entries of the loaded part */
     size_t at, count, capacity;
     uint8_t *data;
     size_t used;
@@ -35,14 +35,14 @@ struct joined_log_parts {
     const struct joined *joined;
     const struct joined_group *group;
     uint32_t number;
-    const struct joined_base *base; /* NULL: it begins with nothing */
-    uint64_t next, term;            /* the next entry's index; the last one's term */
-    const char *from;               /* who had the last one */
-    size_t run;                     /* the next one of the group's */
+    const struct joined_base *base; /* NULL: start from the empty state */
+    uint64_t next, term;            /* index of the next entry; term of the last */
+    const char *from;               /* source of the last entry */
+    size_t run;                     /* the group's next segment */
     struct joined_log_source *sources;
     size_t count, capacity;
     struct own own;
-    const char *damaged; /* the last file that was read no further; NULL: none */
+    const char *damaged; /* the last file that was abandoned, or NULL */
     bool contradicts;
     char gap[512];
     char fault[1024];
@@ -61,7 +61,7 @@ static enum status keep_entry(void *context, const struct log_entry *entry)
         own->list = list;
         own->capacity = capacity;
     }
-    /* Together they are shorter than the frame's content, which has no more than this. */
+    /* The entries are smaller in total than the frame's content, which has this limit. */
     CHECK(entry->bytes <= BACKUP_LOG_BYTES_MAX - own->used);
     struct log_entry kept = *entry;
     kept.data = own->data + own->used;
@@ -89,14 +89,14 @@ static enum status load_part(struct joined_log_parts *log, const char **ret_faul
         return status;
     }
     if (log->next < part->part.index || log->next - part->part.index >= own->count) {
-        *ret_fault = "entries of a log are missing";
+        *ret_fault = "log entries are missing";
         return STATUS_CORRUPT;
     }
     own->at = (size_t)(log->next - part->part.index);
     return STATUS_OK;
 }
 
-/* STATUS_NOT_FOUND: the backup does not have the next one. */
+/* Returns STATUS_NOT_FOUND if the backup does not contain the next entry. */
 static enum status own_entry(struct joined_log_parts *log, struct log_entry *ret_entry,
                              const char **ret_fault)
 {
@@ -116,17 +116,17 @@ static enum status own_entry(struct joined_log_parts *log, struct log_entry *ret
     return STATUS_OK;
 }
 
-/* --- The archives' ---------------------------------------------------------------------------- */
+/* --- Archived segments ------------------------------------------------------------------------ */
 
-static void pass_over(struct joined_log_parts *log, struct joined_log_source *source,
+static void skip_file(struct joined_log_parts *log, struct joined_log_source *source,
                       enum status status)
 {
     struct archive_error error;
     log->damaged = source->run->path;
     archive_reader_explain(&source->reader, source->run->path, &error);
     log_write(
-        LOG_LEVEL_WARNING, "a file of the archive is read no further",
-        LOG_FIELDS(log_text("why", status == STATUS_NOT_FOUND ? "it is too short" : error.text)));
+        LOG_LEVEL_WARNING, "skipping the rest of an archive file",
+        LOG_FIELDS(log_text("why", status == STATUS_NOT_FOUND ? "it is truncated" : error.text)));
 }
 
 static enum status fail(struct joined_log_parts *log, enum status status, const char *what,
@@ -140,7 +140,7 @@ static enum status fail(struct joined_log_parts *log, enum status status, const 
     return status;
 }
 
-/* Reads what is before the next entry, which only the first files have. */
+/* Skips the entries before the next one. Only the first files have any. */
 static enum status skip(struct joined_log_parts *log, struct joined_log_source *source,
                         uint64_t *ret_term)
 {
@@ -174,11 +174,10 @@ static enum status add_source(struct joined_log_parts *log, const struct joined_
         return STATUS_OK;
     }
     if (status != STATUS_OK && status != STATUS_NO_MEMORY)
-        pass_over(log, source, status);
+        skip_file(log, source, status);
     archive_reader_close(&source->reader);
     if (status == STATUS_OK)
-        return fail(log, STATUS_CORRUPT, "does not follow the one before it: they are in",
-                    run->path);
+        return fail(log, STATUS_CORRUPT, "does not follow its predecessor; see", run->path);
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
 
@@ -201,7 +200,7 @@ static void drop_source(struct joined_log_parts *log, size_t at)
     log->sources[at] = log->sources[--log->count];
 }
 
-/* --- All of them ------------------------------------------------------------------------------ */
+/* --- Merging the sources ---------------------------------------------------------------------- */
 
 static bool is_equal(const struct log_entry *a, const struct log_entry *b)
 {
@@ -209,7 +208,7 @@ static bool is_equal(const struct log_entry *a, const struct log_entry *b)
            (a->bytes == 0 || memcmp(a->data, b->data, a->bytes) == 0);
 }
 
-/* The first copy is the entry, the others must be equal to it. */
+/* The first copy becomes the entry; the others must equal it. */
 static enum status take_copy(struct joined_log_parts *log, const struct log_entry *copy,
                              const char *path, struct log_entry *entry)
 {
@@ -218,8 +217,7 @@ static enum status take_copy(struct joined_log_parts *log, const struct log_entr
         log->from = path;
         return STATUS_OK;
     }
-    return is_equal(copy, entry) ? STATUS_OK
-                                 : fail(log, STATUS_CORRUPT, "is not the same in", path);
+    return is_equal(copy, entry) ? STATUS_OK : fail(log, STATUS_CORRUPT, "differs between", path);
 }
 
 static enum status take_copies(struct joined_log_parts *log, struct log_entry *entry)
@@ -237,7 +235,7 @@ static enum status take_copies(struct joined_log_parts *log, struct log_entry *e
         if (status == STATUS_NO_MEMORY)
             return status;
         if (status != STATUS_OK) {
-            pass_over(log, source, status);
+            skip_file(log, source, status);
             drop_source(log, at);
             continue;
         }
@@ -259,10 +257,10 @@ static enum status miss(struct joined_log_parts *log, enum status status, const 
                        log->joined->backup, why, log->next, name);
     else
         (void)snprintf(log->fault, sizeof log->fault,
-                       "entry %" PRIu64 " of %s is in no file that can be read" HELP "%s%s%s",
+                       "entry %" PRIu64 " of %s is not in any readable file" HELP "%s%s%s",
                        log->next, name, log->damaged != NULL ? "; or move " : "",
                        log->damaged != NULL ? log->damaged : "",
-                       log->damaged != NULL ? " away to begin behind it" : "");
+                       log->damaged != NULL ? " away to start after it" : "");
     return status;
 }
 
@@ -294,9 +292,9 @@ static enum status next_entry(void *context, uint64_t *ret_index, struct log_ent
     return STATUS_OK;
 }
 
-/* --- Where it begins -------------------------------------------------------------------------- */
+/* --- Choosing the base state ------------------------------------------------------------------ */
 
-/* Every entry from this one on is there. */
+/* Returns the first index from which the log is complete. */
 static uint64_t find_reach(const struct joined_group *group)
 {
     uint64_t reach = group->log_count > 0 ? group->log[0].part.index : group->last + 1;
@@ -308,7 +306,7 @@ static uint64_t find_reach(const struct joined_group *group)
     return reach;
 }
 
-/* The newest file that ends before; NULL: there is none. */
+/* Returns the newest segment that ends before `reach`, or NULL. */
 static const struct joined_run *find_before(const struct joined_group *group, uint64_t reach)
 {
     const struct joined_run *before = NULL;
@@ -320,7 +318,7 @@ static const struct joined_run *find_before(const struct joined_group *group, ui
     return before;
 }
 
-/* Of the last record in a file; 0: it is not known. */
+/* Returns the stamp of a segment's last record, or 0 if unknown. */
 static uint64_t last_stamp(const struct joined_run *run)
 {
     struct archive_reader reader;
@@ -339,7 +337,7 @@ static uint64_t last_stamp(const struct joined_run *run)
     return stamp;
 }
 
-static void say_gap(struct joined_log_parts *log, uint64_t reach)
+static void describe_gap(struct joined_log_parts *log, uint64_t reach)
 {
     char name[JOINED_NAME_BYTES], since[SCALAR_TIME_BYTES];
     const struct joined_run *before = find_before(log->group, reach);
@@ -348,16 +346,16 @@ static void say_gap(struct joined_log_parts *log, uint64_t reach)
     joined_name(name, log->number);
     scalar_format_time(since, (int64_t)(hlc_us(last_stamp(before)) / 1000));
     (void)snprintf(log->gap, sizeof log->gap,
-                   "entries %" PRIu64 " to %" PRIu64 " of %s, from %s on, are in no file" HELP,
+                   "entries %" PRIu64 " to %" PRIu64 " of %s, from %s on, are missing" HELP,
                    before->head.last + 1, reach - 1, name, since);
 }
 
-/* `base` is NULL for no state at all. */
+/* `base` is NULL for the empty state. */
 static bool may_begin(const struct joined_log_parts *log, const struct joined_base *base,
                       uint64_t reach, uint64_t epoch)
 {
     const uint64_t index = base != NULL ? base->id.index : 0;
-    const uint64_t open = base != NULL ? base->told.open_epoch : log->joined->settings.first_epoch;
+    const uint64_t open = base != NULL ? base->info.open_epoch : log->joined->settings.first_epoch;
     return index + 1 >= reach && index <= log->group->last && (epoch == 0 || open <= epoch);
 }
 
@@ -369,19 +367,19 @@ static enum status restore(const struct joined_log_parts *log, struct read_state
         return joined_state_new(log->joined, log->number, ret_state);
     const enum status status = joined_base_state(log->joined, base, ret_state, &fault);
     if (status != STATUS_OK)
-        log_write(LOG_LEVEL_WARNING, "a snapshot is passed over",
+        log_write(LOG_LEVEL_WARNING, "skipping a snapshot",
                   LOG_FIELDS(log_text("file", base->path), log_text("why", fault)));
     return status;
 }
 
-/* The system group's states do not say when they were, so the oldest one is the best guess. */
+/* The system group's snapshots have no timestamp, so the oldest is the safest choice. */
 static enum status begin(struct joined_log_parts *log, uint64_t reach, uint64_t epoch,
                          struct read_state *ret_state)
 {
     const size_t count = log->group->bases_count;
     const bool oldest = epoch == 0 || log->number == GROUP_SYSTEM;
     for (size_t i = 0; i <= count; i++) {
-        const size_t place = oldest ? i : count - i; /* 0: with nothing */
+        const size_t place = oldest ? i : count - i; /* 0: the empty state */
         log->base = place > 0 ? &log->group->bases[place - 1] : NULL;
         if (!may_begin(log, log->base, reach, epoch))
             continue;
@@ -392,16 +390,15 @@ static enum status begin(struct joined_log_parts *log, uint64_t reach, uint64_t 
     return STATUS_NOT_FOUND;
 }
 
-static void say_too_early(const struct joined_log_parts *log, uint64_t epoch,
-                          struct joined_error *error)
+static void describe_too_early(const struct joined_log_parts *log, uint64_t epoch,
+                               struct joined_error *error)
 {
     char name[JOINED_NAME_BYTES], wanted[SCALAR_TIME_BYTES];
     const uint32_t epoch_ms = log->joined->settings.epoch_ms;
     joined_name(name, log->number);
     scalar_format_time(wanted, (int64_t)(hlc_us(epoch_start(epoch + 1, epoch_ms)) / 1000));
-    (void)snprintf(error->text, sizeof error->text,
-                   "nothing that is there tells how %s was at %s%s%s", name, wanted,
-                   log->gap[0] != '\0' ? ": " : HELP, log->gap);
+    (void)snprintf(error->text, sizeof error->text, "cannot reconstruct %s as of %s%s%s", name,
+                   wanted, log->gap[0] != '\0' ? ": " : HELP, log->gap);
 }
 
 /* --- The log ---------------------------------------------------------------------------------- */
@@ -411,18 +408,18 @@ enum status joined_log_open(struct joined_log *ret_log, const struct joined *joi
 {
     struct read_state state = {0};
     struct joined_log_parts *log = calloc(1, sizeof *log);
-    (void)snprintf(error->text, sizeof error->text, "there is not enough memory");
+    (void)snprintf(error->text, sizeof error->text, "out of memory");
     if (log == NULL)
         return STATUS_NO_MEMORY;
     log->joined = joined;
     log->group = joined_group(joined, group);
     log->number = group;
     const uint64_t reach = find_reach(log->group);
-    say_gap(log, reach);
+    describe_gap(log, reach);
     const enum status status = begin(log, reach, epoch, &state);
     if (status != STATUS_OK) {
         if (status == STATUS_NOT_FOUND)
-            say_too_early(log, epoch, error);
+            describe_too_early(log, epoch, error);
         free(log);
         return status;
     }
@@ -468,7 +465,7 @@ enum status joined_log_state(const struct joined_log *log, struct read_state *re
 
 const char *joined_log_fault(const struct joined_log *log)
 {
-    return log->parts->fault[0] != '\0' ? log->parts->fault : "there is not enough memory";
+    return log->parts->fault[0] != '\0' ? log->parts->fault : "out of memory";
 }
 
 bool joined_log_contradicts(const struct joined_log *log)
@@ -487,7 +484,7 @@ bool joined_log_mark(const struct joined_log *log, size_t *at, struct joined_mar
         return false;
     const struct joined_base *base = &group->bases[(*at)++];
     *ret_mark = (struct joined_mark){.index = base->id.index,
-                                     .digest = base->told.digest,
+                                     .digest = base->info.digest,
                                      .content = base->content,
                                      .file = base->path};
     return true;

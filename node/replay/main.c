@@ -1,4 +1,4 @@
-/* cairn-replay: plays again what the archives of nodes and a backup have. */
+/* cairn-replay: replays a cluster's log from a backup and the nodes' archives. */
 #include <stdio.h>
 #include <string.h>
 #include <sys/resource.h>
@@ -15,12 +15,11 @@ const char *argp_program_version = "cairn-replay " CAIRN_VERSION;
 static const char usage[] = "BACKUP [DIR...]";
 
 static const char about[] =
-    "Plays again what a cluster has logged, and compares what comes of it with what the cluster "
-    "had.\v"
-    "BACKUP is a file of `cairnctl backup`, each DIR an archive of one node or several "
-    "(archive.directory), or a copy of one. Together they must have the whole log: what one node "
-    "lacks another one may have.\n\n"
-    "Exit code: 0 all is equal, or what was asked for is done; 1 it is not; 2 wrong usage.";
+    "Replay a cluster's log, and verify that it reproduces the cluster's state.\vBACKUP is a file "
+    "from `cairnctl backup`. Each DIR is the archive of one or more nodes (archive.directory), or "
+    "a copy of it. Together they must contain the whole log; one node's archive can fill the gaps "
+    "in another's.\n\nExit status: 0 if everything is equal or the requested operation succeeded, "
+    "1 if not, 2 on a usage error.";
 
 static const struct replay_mode *const modes[] = {
     &mode_until,
@@ -31,8 +30,8 @@ static const struct replay_mode *const modes[] = {
 #define MODES (sizeof modes / sizeof modes[0])
 
 static const struct argp_option choices[] = {
-    {"jobs", 'J', "N", 0, "So many ranges at a time, each on a core of its own (1)", 0},
-    {"json", 'j', NULL, 0, "Print one JSON object", 0},
+    {"jobs", 'J', "N", 0, "Replay N ranges in parallel (default 1)", 0},
+    {"json", 'j', NULL, 0, "Print the report as JSON", 0},
     {0},
 };
 
@@ -40,8 +39,7 @@ void replay_choose(const struct replay_mode *mode, struct argp_state *state)
 {
     struct replay_arguments *arguments = state->input;
     if (arguments->mode != &mode_whole && arguments->mode != mode)
-        argp_error(state, "%s and %s are two questions: ask one at a time", arguments->mode->option,
-                   mode->option);
+        argp_error(state, "%s and %s cannot be combined", arguments->mode->option, mode->option);
     arguments->mode = mode;
 }
 
@@ -73,14 +71,14 @@ static error_t parse(int key, char *text, struct argp_state *state)
         arguments->directories_count = (uint32_t)(state->argc - state->next - 1);
         return 0;
     case ARGP_KEY_NO_ARGS:
-        argp_error(state, "which backup?");
+        argp_error(state, "BACKUP is required");
         return 0;
     default:
         return ARGP_ERR_UNKNOWN;
     }
 }
 
-/* All ranges may be read at once, each in several files. */
+/* Raises the descriptor limit: all ranges may be open at once, each with several files. */
 static void allow_files(void)
 {
     struct rlimit files;
@@ -109,6 +107,6 @@ int main(int argc, char **argv)
     const int code = arguments.mode->run(&arguments, joined);
     joined_close(joined);
     if (fflush(stdout) != 0 || ferror(stdout) != 0)
-        return replay_fail("the report could not be written");
+        return replay_fail("cannot write the report");
     return code;
 }

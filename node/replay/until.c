@@ -1,6 +1,6 @@
-/* An earlier state of the whole cluster, as a backup: each group is replayed to the end of the
- * epoch, and its state then is the snapshot in the file, so restoring it does not take longer than
- * restoring any other. The file gets its name only after it was read as a restore reads it. */
+/* cairn-replay --until: point-in-time recovery. Each group is replayed to the end of an epoch, and
+ * its state is written as a snapshot into a new backup, which restores as fast as any other. The
+ * file gets its final name only after it has been read back as a restore would. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -23,16 +23,16 @@
 
 enum { KEY_OUT = 512 };
 
-/* What was asked for. */
+/* Command-line options. */
 static int64_t until_ms;
 static const char *out;
 
 struct until {
     const struct joined *joined;
-    uint64_t epoch; /* the last one that is in it */
+    uint64_t epoch; /* the last epoch included */
     struct backup_writer file;
     uint8_t *chunk;
-    char later[700]; /* why hunts may be as they were only later; "": they are not */
+    char later[700]; /* why the hunts may reflect a later time, or "" */
     char why[1400];
 };
 
@@ -43,13 +43,13 @@ static uint64_t physical_us(void)
     return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
 }
 
-/* Keeps why it ended. */
+/* Returns true for STATUS_OK; otherwise records the reason. */
 static bool written(struct until *until, enum status status)
 {
     if (status == STATUS_OK)
         return true;
     (void)snprintf(until->why, sizeof until->why, "%s: %s", out,
-                   status == STATUS_FULL ? "no room is left"
+                   status == STATUS_FULL ? "no space left on the device"
                    : status == STATUS_IO ? strerror(errno)
                                          : status_name(status));
     return false;
@@ -73,7 +73,7 @@ static enum status write_chunks(struct until *until, struct follow *follow,
     return status;
 }
 
-/* How long it is stands before it, and is known behind it. */
+/* The length precedes the snapshot, but is known only after writing it. */
 static enum status write_snapshot(struct until *until, uint32_t group, struct follow *follow)
 {
     const struct group_base base = follow->state.base;
@@ -104,18 +104,18 @@ static enum status write_snapshot(struct until *until, uint32_t group, struct fo
     return status == STATUS_OK && lseek(fd, 0, SEEK_END) < 0 ? STATUS_IO : status;
 }
 
-/* What is read of a group's log. */
+/* Progress through one group's log. */
 struct until_reading {
     struct until *until;
     struct joined_log log;
-    uint64_t begins; /* the entry that its first state is as of; 0: it is empty */
+    uint64_t begins; /* index of the base state; 0: empty */
     struct follow follow;
     struct log_entry entry; /* the next one, until it is applied */
     uint64_t index;
-    bool dated; /* one was applied that tells its time */
+    bool dated; /* an entry with a timestamp has been applied */
 };
 
-/* False: it cannot be read on, or there is no more. */
+/* Returns false on a read error or at the end of the log. */
 static bool read_next(struct until_reading *reading, bool *ret_ended)
 {
     const struct log_reader *entries = &reading->log.entries;
@@ -133,12 +133,11 @@ static bool apply(struct until_reading *reading)
     if (status == STATUS_OK)
         return true;
     (void)snprintf(reading->until->why, sizeof reading->until->why,
-                   "entry %" PRIu64 " of a log cannot be applied: %s", reading->index,
-                   status_name(status));
+                   "entry %" PRIu64 " cannot be applied: %s", reading->index, status_name(status));
     return false;
 }
 
-/* Applies what is not of a later epoch; the first entry that is waits. */
+/* Applies entries up to the first one of a later epoch, which stays in `entry`. */
 static bool read_until_end(struct until_reading *reading, bool *ret_ended)
 {
     while (read_next(reading, ret_ended)) {
@@ -152,8 +151,8 @@ static bool read_until_end(struct until_reading *reading, bool *ret_ended)
     return *ret_ended;
 }
 
-/* The boards that the range had when the epoch was closed, by an entry that is not in the snapshot
- * any more. */
+/* Computes the range's boards at the close of the epoch. The closing entry is not part of the
+ * snapshot. */
 static bool read_boards(struct until_reading *reading, bool ended, uint64_t *ret_boards)
 {
     const struct range_state *state = reading->follow.state.range;
@@ -169,7 +168,7 @@ static bool read_boards(struct until_reading *reading, bool ended, uint64_t *ret
     return true;
 }
 
-/* Changed or deleted in a later epoch; NULL: none is. */
+/* Returns a hunt that was changed or deleted after `epoch`, or NULL. */
 static const struct hunt *find_later(const struct system_state *system, uint64_t epoch)
 {
     for (uint32_t number = 0; number < system_state_hunts(system); number++) {
@@ -182,8 +181,8 @@ static const struct hunt *find_later(const struct system_state *system, uint64_t
     return NULL;
 }
 
-/* The system group's first state does not say when it was. It was early enough if an entry behind
- * it is; else its hunts may be just those that somebody wants to undo. */
+/* The system group's base state has no timestamp. It is early enough if an entry after it is;
+ * otherwise it may include the very hunt changes that the user wants to undo. */
 static bool check_hunts(struct until_reading *reading)
 {
     struct until *until = reading->until;
@@ -192,8 +191,8 @@ static bool check_hunts(struct until_reading *reading)
         return true;
     const struct hunt *later = find_later(reading->follow.state.system, until->epoch);
     (void)snprintf(until->later, sizeof until->later,
-                   "nothing that is there tells how the hunts were then%s%s",
-                   gap[0] != '\0' ? ": " : "; archives of other nodes may", gap);
+                   "the available files do not show the hunts at that time%s%s",
+                   gap[0] != '\0' ? ": " : "; try adding the archives of other nodes", gap);
     if (later != NULL)
         (void)snprintf(until->why, sizeof until->why, "the hunt %s was changed later, and %s",
                        later->name.text, until->later);
@@ -210,7 +209,7 @@ static bool write_read(struct until_reading *reading, uint32_t group)
         .kind = BACKUP_GROUP, .group = group, .index = reading->follow.state.base.index};
     const enum status status = write_snapshot(until, group, &reading->follow);
     if (status == STATUS_NOT_FOUND) {
-        (void)snprintf(until->why, sizeof until->why, "there was no cluster yet");
+        (void)snprintf(until->why, sizeof until->why, "the cluster did not exist yet");
         return false;
     }
     return written(until, status) &&
@@ -252,21 +251,21 @@ static bool write_all(struct until *until)
     return written(until, backup_writer_part(&until->file, &end));
 }
 
-/* As a restore does. */
+/* Reads the file back as a restore would. */
 static bool verify(struct until *until, uint64_t *ret_players)
 {
-    struct backup_info told;
-    const enum status status = backup_verify(until->file.fd, physical_us(), ret_players, &told);
+    struct backup_info verified;
+    const enum status status = backup_verify(until->file.fd, physical_us(), ret_players, &verified);
     if (status != STATUS_OK)
-        (void)snprintf(until->why, sizeof until->why, "what was written cannot be restored: %s",
-                       told.why[0] != '\0' ? told.why : status_name(status));
+        (void)snprintf(until->why, sizeof until->why, "the written backup cannot be restored: %s",
+                       verified.why[0] != '\0' ? verified.why : status_name(status));
     return status == STATUS_OK;
 }
 
 static bool refuse_file(struct until *until)
 {
     (void)snprintf(until->why, sizeof until->why, "%s: %s", out,
-                   errno == EEXIST ? "there is a file already, and it stays" : strerror(errno));
+                   errno == EEXIST ? "the file exists; not overwriting it" : strerror(errno));
     return false;
 }
 
@@ -292,11 +291,10 @@ static void print(const struct until *until, uint64_t players, bool json)
     head.epoch = until->epoch;
     backup_write_time(&head, time);
     if (until->later[0] != '\0')
-        (void)fprintf(stderr, "Its hunts may be of a later time: %s\n", until->later);
+        (void)fprintf(stderr, "Warning: the hunts may reflect a later time: %s\n", until->later);
     if (!json) {
-        (void)printf("%s: cluster %016" PRIx64 " as it was on %s, %" PRIu64
-                     " players in %u ranges\n",
-                     out, head.cluster, time, players, (unsigned)head.ranges);
+        (void)printf("%s: cluster %016" PRIx64 " as of %s, %" PRIu64 " players in %u ranges\n", out,
+                     head.cluster, time, players, (unsigned)head.ranges);
         return;
     }
     struct json_text text = {0};
@@ -338,7 +336,7 @@ static int refuse_time(const char *what, uint64_t epoch, uint32_t epoch_ms)
     return replay_fail(sentence);
 }
 
-/* The last epoch that had ended by then. */
+/* Uses the last epoch that had ended by the requested time. */
 static int run(const struct replay_arguments *arguments, const struct joined *joined)
 {
     const struct backup_head *head = joined_head(joined);
@@ -354,14 +352,14 @@ static int run(const struct replay_arguments *arguments, const struct joined *jo
     return write_out(&until, arguments->json);
 }
 
-/* --- Its options ------------------------------------------------------------------------------ */
+/* --- Options ---------------------------------------------------------------------------------- */
 
 static const struct argp_option choices[] = {
     {"until", 'u', "TIME", 0,
-     "Write the cluster as it was at the end of the last epoch that had ended by TIME, such as "
-     "2026-12-24T18:00:00Z, as a backup",
+     "Write a backup of the cluster as of the last epoch that ended by TIME, such as "
+     "2026-12-24T18:00:00Z",
      0},
-    {"out", KEY_OUT, "FILE", 0, "With --until: that backup, for `cairnd --restore`", 0},
+    {"out", KEY_OUT, "FILE", 0, "With --until: the backup to write, for `cairnd --restore`", 0},
     {0},
 };
 
@@ -369,9 +367,9 @@ static void take_time(const char *text, struct argp_state *state)
 {
     const enum status status = scalar_time(text, &until_ms);
     if (status == STATUS_TRUNCATED)
-        argp_error(state, "'%s' has no zone: end it with Z, or an offset such as +02:00", text);
+        argp_error(state, "'%s' has no time zone: append Z or an offset such as +02:00", text);
     if (status != STATUS_OK)
-        argp_error(state, "'%s' is no time such as 2026-12-24T18:00:00Z", text);
+        argp_error(state, "invalid time '%s': expected a time such as 2026-12-24T18:00:00Z", text);
 }
 
 static error_t parse(int key, char *text, struct argp_state *state)
@@ -389,7 +387,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case ARGP_KEY_END:
         if ((arguments->mode == &mode_until) != (out != NULL))
-            argp_error(state, "--until and --out belong together");
+            argp_error(state, "--until and --out must be used together");
         return 0;
     default:
         return ARGP_ERR_UNKNOWN;

@@ -1,4 +1,5 @@
-/* cairn-replay --hunt FILE: who would have won by other rules (cluster/replay/what_if.h). */
+/* cairn-replay --hunt FILE: judges a hunt's claims again under changed rules
+ * (cluster/replay/what_if.h). */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
@@ -20,15 +21,14 @@
 #include "node/replay/mode.h"
 #include "node/replay/what_if_show.h"
 
-/* What was asked for. */
+/* Command-line options. */
 static const char *file_path;
 static bool shows_all;
 
-/* A hunt is known to the ranges before it is played, and that much earlier their states need not
- * know it. */
+/* Ranges learn a hunt before it starts. A state this much earlier need not contain it yet. */
 #define KNOWN_BEFORE_MS UINT64_C(60000)
 
-/* All texts may be somebody else's. */
+/* Prints an error. The arguments may contain untrusted text. */
 PRINTF_LIKE(1, 2)
 static void complain(const char *format, ...)
 {
@@ -42,9 +42,9 @@ static void complain(const char *format, ...)
     (void)fputc('\n', stderr);
 }
 
-/* --- The changed text ------------------------------------------------------------------------- */
+/* --- The changed hunt file -------------------------------------------------------------------- */
 
-static void tell_faults(const struct hunt_faults *faults, const char *name)
+static void print_faults(const struct hunt_faults *faults, const char *name)
 {
     for (uint32_t i = 0; i < faults->listed; i++) {
         const struct hunt_fault *fault = &faults->list[i];
@@ -59,7 +59,7 @@ static void tell_faults(const struct hunt_faults *faults, const char *name)
     }
 }
 
-/* NULL: it was told why. */
+/* On failure, prints the reason and returns NULL. */
 static struct definition *read_text(const char *path)
 {
     char *text;
@@ -75,9 +75,9 @@ static struct definition *read_text(const char *path)
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
     const enum status status = hunt_file_read(&definition, &file, &faults);
-    tell_faults(&faults, input_name(path));
+    print_faults(&faults, input_name(path));
     if (status == STATUS_TOO_LARGE)
-        complain("%s: a hunt file has at most %u bytes", input_name(path), HUNT_FILE_BYTES_MAX);
+        complain("%s: a hunt file must not exceed %u bytes", input_name(path), HUNT_FILE_BYTES_MAX);
     else if (status == STATUS_NO_MEMORY)
         complain("out of memory");
     hunt_faults_fini(&faults);
@@ -85,10 +85,10 @@ static struct definition *read_text(const char *path)
     return status == STATUS_OK ? definition : NULL;
 }
 
-/* --- Which hunt it is ------------------------------------------------------------------------- */
+/* --- Finding the hunt ------------------------------------------------------------------------- */
 
-/* Versions of a number are counted on when another hunt gets it. Notes each hunt's first one, as
- * far as the state still has it. */
+/* Version numbers continue when a hunt number is reused. Records each hunt's first version, as far
+ * as the state still has it. */
 static void note_known(const struct system_state *state, uint32_t first_versions[HUNTS_MAX])
 {
     for (uint32_t i = 0; i < system_state_hunts(state); i++) {
@@ -106,7 +106,7 @@ static void note_first(const struct system_state *state, const struct system_cha
         first_versions[change->hunt] = change->version;
 }
 
-/* The cluster as it was in the end; NULL: it was told why. */
+/* Returns the system group's final state. On failure, prints the reason and returns NULL. */
 static struct system_state *read_system(const struct joined *joined,
                                         uint32_t first_versions[HUNTS_MAX])
 {
@@ -140,8 +140,8 @@ static struct system_state *read_system(const struct joined *joined,
     return state;
 }
 
-/* One that was deleted has its name until another one has its place. Several may have had it: a
- * rehearsal, and then the hunt itself, which ended last. */
+/* A deleted hunt keeps its name until its number is reused, so several may match, such as a
+ * rehearsal and the real hunt. Returns the one that ended last. */
 static const struct hunt *find_hunt(const struct system_state *state, const char *name)
 {
     const struct hunt *found = system_state_find_hunt(state, name);
@@ -172,7 +172,7 @@ static void logs_close(struct logs *logs)
     free(logs->ranges);
 }
 
-/* The state is taken out; NULL: no memory. */
+/* Takes ownership of the base state. Returns NULL if out of memory. */
 static struct range_state *take_state(struct read_state *begin, const struct settings *settings,
                                       uint32_t range)
 {
@@ -193,7 +193,7 @@ static bool open_range(struct logs *logs, const struct joined *joined, uint32_t 
     struct what_if_range *begin = &logs->ranges[range];
     struct joined_error error;
     enum status status = joined_log_open(log, joined, range, epoch, &error);
-    /* What begins later may still be early enough. */
+    /* A later base state may still be early enough. */
     if (status == STATUS_NOT_FOUND && epoch > 0)
         status = joined_log_open(log, joined, range, 0, &error);
     if (status != STATUS_OK) {
@@ -216,7 +216,7 @@ static bool open_range(struct logs *logs, const struct joined *joined, uint32_t 
     return false;
 }
 
-/* False: it was told why. */
+/* On failure, prints the reason and returns false. */
 static bool logs_open(struct logs *logs, const struct joined *joined, uint64_t epoch)
 {
     const uint32_t ranges = joined_settings(joined)->ranges;
@@ -237,31 +237,34 @@ static bool logs_open(struct logs *logs, const struct joined *joined, uint64_t e
     return false;
 }
 
-/* --- Telling ---------------------------------------------------------------------------------- */
+/* --- Reporting -------------------------------------------------------------------------------- */
 
-static void tell_end(enum what_if_end end, const struct logs *logs, uint32_t range,
-                     const char *hunt)
+static void print_failure(enum what_if_end end, const struct logs *logs, uint32_t range,
+                          const char *hunt)
 {
     switch (end) {
     case WHAT_IF_DONE:
         return;
     case WHAT_IF_BEGUN:
-        complain("people had played %s before the log of range %" PRIu32 " begins that is there. "
-                 "Name the archives of all nodes; what was claimed before there was one cannot be "
-                 "judged again",
+        complain("%s was played before the available log of range %" PRIu32
+                 " begins. Pass the archives of all nodes; claims from before archiving was "
+                 "enabled cannot be judged again",
                  hunt, range);
         return;
     case WHAT_IF_NOT_FOUND:
-        complain("no log has %s", hunt);
+        complain("no log contains the hunt %s", hunt);
         return;
     case WHAT_IF_PLANE:
-        complain("%s is played on the other plane: its claims have no places on this one", hunt);
+        complain("%s was played on a different plane, so its claims have no positions on this one",
+                 hunt);
         return;
     case WHAT_IF_TOO_NEW:
-        complain("the file says what the cluster's level did not know yet when %s was put", hunt);
+        complain(
+            "the file uses features that the cluster's level did not support when %s was uploaded",
+            hunt);
         return;
     case WHAT_IF_FULL:
-        complain("%s has had too many treasures for so many new ones", hunt);
+        complain("%s has had too many treasures to add this many new ones", hunt);
         return;
     case WHAT_IF_UNREADABLE:
         complain("%s", joined_log_fault(&logs->list[range]));
@@ -275,7 +278,8 @@ static void tell_end(enum what_if_end end, const struct logs *logs, uint32_t ran
     }
 }
 
-/* When the hunt began, for another one may have had its name; "": the cluster did not note it. */
+/* Formats the hunt's start time, which distinguishes hunts of the same name; "" if it was not
+ * recorded. */
 static void write_began(char ret_text[SCALAR_TIME_BYTES], const struct hunt *hunt,
                         uint32_t epoch_ms)
 {
@@ -299,7 +303,7 @@ static int judge(const struct joined *joined, const struct hunt *hunt, uint32_t 
     struct what_if *what_if = what_if_new(&config, logs.ranges);
     uint32_t range = 0;
     const enum what_if_end end = what_if != NULL ? what_if_run(what_if, &range) : WHAT_IF_NO_MEMORY;
-    tell_end(end, &logs, range, hunt->name.text);
+    print_failure(end, &logs, range, hunt->name.text);
     enum status status = end == WHAT_IF_DONE ? STATUS_OK : STATUS_INVALID;
     char since[SCALAR_TIME_BYTES];
     write_began(since, hunt, settings->epoch_ms);
@@ -330,14 +334,14 @@ static int run(const struct replay_arguments *arguments, const struct joined *jo
     return code;
 }
 
-/* --- Its options ------------------------------------------------------------------------------ */
+/* --- Options ---------------------------------------------------------------------------------- */
 
 static const struct argp_option choices[] = {
     {"hunt", 'H', "FILE", 0,
-     "Judge the claims of a hunt by this hunt file, and show who would have won, lost and moved",
+     "Judge a hunt's claims again under this hunt file, and show how winners and ranks would "
+     "change",
      0},
-    {"all", 'a', NULL, 0, "With --hunt: every player whose place is another, not only the first",
-     0},
+    {"all", 'a', NULL, 0, "With --hunt: list every affected player, not only the first ten", 0},
     {0},
 };
 
@@ -354,7 +358,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case ARGP_KEY_END:
         if (shows_all && arguments->mode != &mode_what_if)
-            argp_error(state, "--all belongs to --hunt");
+            argp_error(state, "--all requires --hunt");
         return 0;
     default:
         return ARGP_ERR_UNKNOWN;

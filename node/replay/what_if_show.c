@@ -9,7 +9,7 @@
 
 #include "node/ctl/print.h"
 
-/* So many players of a list are shown unless all are asked for. */
+/* Rows shown per list without --all. */
 #define ROWS_SHOWN 10
 
 /* Before and after. */
@@ -47,8 +47,8 @@ struct prize {
     uint32_t count[2];
 };
 
-/* The next one by name; `at` counts the winners of both lists that were read. False: there is none.
- */
+/* Advances to the next treasure by name; `at` is the position in each winner list. Returns false at
+ * the end. */
 static bool next_prize(const struct what_if_show_lists *lists, uint32_t at[2],
                        struct prize *ret_prize)
 {
@@ -81,7 +81,7 @@ static bool is_same(const struct prize *prize)
     return same;
 }
 
-/* --- For people ------------------------------------------------------------------------------- */
+/* --- Text ------------------------------------------------------------------------------------- */
 
 static void add_number(struct sheet *sheet, int64_t number, bool known)
 {
@@ -101,10 +101,10 @@ static void add_player(struct sheet *sheet, const struct what_if *what_if,
     sheet_text(sheet, what_if_name(what_if, player, &name) ? name.text : "");
 }
 
-/* Who has won a treasure by one of the rules, and not by the other. */
+/* A player who wins a treasure under only one of the two sets of rules. */
 struct mover {
     struct player_id player;
-    uint32_t places[2]; /* 0: he has not won */
+    uint32_t places[2]; /* 0: did not win */
 };
 
 static int order_of_ids(const void *left, const void *right)
@@ -118,7 +118,7 @@ static uint32_t place_of(const struct mover *mover)
     return mover->places[mover->places[0] == 0];
 }
 
-/* Each loser before the winner who has his place. */
+/* Sorts each displaced winner before the player who takes their place. */
 static int order_of_places(const void *left, const void *right)
 {
     const struct mover *a = left, *b = right;
@@ -128,7 +128,8 @@ static int order_of_places(const void *left, const void *right)
     return (a->places[0] == 0) - (b->places[0] == 0);
 }
 
-/* Both lists, where whoever is in both is left out. *ret_list is the caller's; false: no memory. */
+/* Lists the players who are in only one winner list. The caller frees *ret_list. Returns false if
+ * out of memory. */
 static bool find_movers(const struct prize *prize, struct mover **ret_list, uint32_t *ret_count)
 {
     const uint32_t all = prize->count[0] + prize->count[1];
@@ -155,7 +156,7 @@ static bool find_movers(const struct prize *prize, struct mover **ret_list, uint
     return true;
 }
 
-/* Returns how many there are, of whom as many are in the sheet as are to be shown. */
+/* Adds the rows to be shown, and returns the total number. */
 static uint32_t add_movers(struct sheet *sheet, const struct what_if *what_if,
                            const struct prize *prize, bool all)
 {
@@ -192,7 +193,7 @@ static void show_winners(const struct what_if *what_if, const struct what_if_sho
     if (rows > 0 || sheet.failed)
         sheet_print(&sheet);
     if (more > 0)
-        (void)printf("and %" PRIu32 " more, whom --all shows\n", more);
+        (void)printf("and %" PRIu32 " more (use --all)\n", more);
 }
 
 static void show_players(const struct what_if *what_if, const struct what_if_show_lists *lists,
@@ -203,7 +204,7 @@ static void show_players(const struct what_if *what_if, const struct what_if_sho
     const uint32_t shown =
         all || lists->player_count <= ROWS_SHOWN ? lists->player_count : ROWS_SHOWN;
     if (shown == 0) {
-        (void)puts("\nevery player has the same place and points");
+        (void)puts("\nevery player has the same rank and points");
         return;
     }
     struct sheet sheet;
@@ -219,7 +220,7 @@ static void show_players(const struct what_if *what_if, const struct what_if_sho
     (void)putchar('\n');
     sheet_print(&sheet);
     if (shown < lists->player_count)
-        (void)printf("and %" PRIu32 " more, whom --all shows\n", lists->player_count - shown);
+        (void)printf("and %" PRIu32 " more (use --all)\n", lists->player_count - shown);
 }
 
 enum status what_if_show(const struct what_if *what_if, const char *hunt, const char *began,
@@ -230,20 +231,21 @@ enum status what_if_show(const struct what_if *what_if, const char *hunt, const 
     if (status != STATUS_OK)
         return status;
     const struct what_if_counts *counts = what_if_counts(what_if);
-    (void)printf("%s%s%s: %" PRIu64 " of %" PRIu64 " answers would have been others, to %" PRIu64
+    (void)printf("%s%s%s: %" PRIu64 " of %" PRIu64 " outcomes would change, for %" PRIu64
                  " players\n",
                  hunt, began[0] != '\0' ? ", which began at " : "", began, counts->changed,
                  counts->claims + counts->reactions, counts->players);
     show_winners(what_if, &lists, all);
     show_players(what_if, &lists, all);
-    (void)printf("\n%" PRIu64 " of %" PRIu64 " claims came after their player's first changed "
-                 "answer: nobody knows whether he would have made those\n",
-                 counts->later, counts->claims);
+    (void)printf(
+        "\n%" PRIu64 " of %" PRIu64
+        " claims came after their player's first changed outcome, and might not have been made\n",
+        counts->later, counts->claims);
     lists_fini(&lists);
     return STATUS_OK;
 }
 
-/* --- For programs ----------------------------------------------------------------------------- */
+/* --- JSON ------------------------------------------------------------------------------------- */
 
 static json_t *player_json(const struct what_if *what_if, const struct player_id *player)
 {

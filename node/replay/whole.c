@@ -1,6 +1,6 @@
-/* All of a backup's groups, each from the oldest state that is there through the backup's last
- * entry: what comes of it must be what the cluster had, wherever a snapshot or the backup says what
- * that was. */
+/* Default mode of cairn-replay: replays every group from its oldest available state through the
+ * backup's last entry, and checks the result against each snapshot on the way and against the
+ * backup. */
 #include <inttypes.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -19,23 +19,23 @@
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/replay/mode.h"
 
-/* What has become of a group. */
+/* Result of replaying one group. */
 struct replayed {
     uint64_t entries, actions;
-    uint64_t begins; /* the stamp that its first state is as of; 0: the system group's has none */
-    uint32_t marks;  /* snapshots on the way that are equal ... */
-    uint32_t bytes;  /* ... and so many of them to the byte */
-    bool boards;     /* those at the end are equal */
+    uint64_t begins; /* stamp of the base state; 0 for the system group */
+    uint32_t marks;  /* snapshots that matched ... */
+    uint32_t bytes;  /* ... and those that matched byte for byte */
+    bool boards;     /* the final boards matched */
     uint64_t cpu_us;
     char gap[512];
-    char fault[1400]; /* "": nothing differs */
-    bool unread;      /* that is why, and nobody knows whether anything does */
+    char fault[1400]; /* "": no difference */
+    bool unread;      /* `fault` is a read error, not a difference */
 };
 
 struct whole {
     const struct joined *joined;
     uint32_t ranges;
-    atomic_uint next, done; /* groups; the system group comes behind the ranges */
+    atomic_uint next, done; /* group counters; the system group follows the ranges */
     bool shows;             /* progress, on a terminal */
     struct replayed *groups;
 };
@@ -53,7 +53,7 @@ struct comparing {
     const struct joined_log *log;
     struct follow follow;
     size_t marks;
-    struct joined_mark mark; /* the next one; index 0: there is none */
+    struct joined_mark mark; /* the next checkpoint; index 0: none */
     struct replayed *replayed;
 };
 
@@ -63,7 +63,7 @@ static void next_mark(struct comparing *comparing)
         comparing->mark.index = 0;
 }
 
-/* False: a snapshot as of the entry that was applied last has another state. */
+/* Returns false if a snapshot at the last applied entry has a different state. */
 static bool compare_marks(struct comparing *comparing)
 {
     const uint64_t index = comparing->follow.state.base.index;
@@ -72,7 +72,7 @@ static bool compare_marks(struct comparing *comparing)
     while (comparing->mark.index == index) {
         if (comparing->mark.digest != follow_digest(&comparing->follow)) {
             (void)snprintf(replayed->fault, sizeof replayed->fault,
-                           "with entry %" PRIu64 " its state is not the one in %s", index,
+                           "after entry %" PRIu64 " the state differs from the snapshot %s", index,
                            comparing->mark.file);
             return false;
         }
@@ -84,7 +84,7 @@ static bool compare_marks(struct comparing *comparing)
     return true;
 }
 
-/* As a restore does: the entry that closed it is not in a file of --until. */
+/* Closes the epoch as a restore does: a file from --until lacks the closing entry. */
 static enum status close_epoch(struct follow *follow, uint64_t epoch)
 {
     uint8_t data[RECORD_HEADER_BYTES + sizeof epoch];
@@ -109,12 +109,12 @@ static void compare_boards(struct comparing *comparing, uint64_t epoch)
     if (range_state_open_epoch(state) <= epoch &&
         (close_epoch(&comparing->follow, epoch) != STATUS_OK ||
          range_state_open_epoch(state) <= epoch))
-        return; /* before it is known which version of a hunt judges the next one */
+        return; /* the hunt version for the next epoch is not known yet */
     replayed->boards =
         range_backup_boards(state, epoch, &boards) && boards == comparing->log->boards;
     if (!replayed->boards)
         (void)snprintf(replayed->fault, sizeof replayed->fault,
-                       "its boards at the end are not those that the cluster had");
+                       "the final boards differ from the cluster's");
 }
 
 static void replay_log(struct comparing *comparing, uint64_t epoch)
@@ -168,7 +168,7 @@ static void replay_group(const struct whole *whole, uint32_t place)
     replayed->cpu_us = clock_us(CLOCK_THREAD_CPUTIME_ID) - began_us;
 }
 
-/* Takes one group after the other, as all threads do. */
+/* Worker loop: replays groups until none is left. */
 static void replay_groups(void *context)
 {
     struct whole *whole = context;
@@ -188,8 +188,8 @@ static void replay_groups(void *context)
 
 struct whole_total {
     uint64_t actions, marks, bytes, boards, cpu_us;
-    uint64_t begins;         /* from here on there is everything of all ranges */
-    uint32_t faults, unread; /* groups; of them those that cannot be read */
+    uint64_t begins;         /* every range is complete from this stamp on */
+    uint32_t faults, unread; /* failed groups, and the unreadable ones among them */
 };
 
 static struct whole_total add_up(const struct whole *whole)
@@ -209,11 +209,11 @@ static struct whole_total add_up(const struct whole *whole)
     return total;
 }
 
-/* As people read them. */
+/* Formatted times. */
 struct times {
     char began[SCALAR_TIME_BYTES]; /* the cluster */
     char from[SCALAR_TIME_BYTES], until[SCALAR_TIME_BYTES];
-    bool whole; /* it was judged from its beginning on */
+    bool whole; /* the replay covers the cluster's whole history */
 };
 
 static void write_time(char text[SCALAR_TIME_BYTES], uint64_t stamp)
@@ -221,7 +221,7 @@ static void write_time(char text[SCALAR_TIME_BYTES], uint64_t stamp)
     scalar_format_time(text, (int64_t)((hlc_us(stamp) + 999) / 1000));
 }
 
-/* Claims in a second of one core; 0: too few to say. */
+/* Returns claims per CPU second, or 0 if there are too few to measure. */
 static uint64_t rate(const struct whole_total *total)
 {
     return total->cpu_us > 0 ? total->actions * 1000000 / total->cpu_us : 0;
@@ -235,7 +235,7 @@ static void name_place(char text[24], const struct whole *whole, uint32_t place)
         (void)snprintf(text, 24, "%u", (unsigned)place);
 }
 
-/* What there is to say of a group; "": nothing. */
+/* These return a group's message of each kind, or "". */
 static const char *differs(const struct replayed *replayed)
 {
     return replayed->unread ? "" : replayed->fault;
@@ -330,20 +330,20 @@ static void print_plain(const struct whole *whole, const struct whole_total *tot
     print_faults(whole);
     const char *verdict = total->faults == 0              ? "Equal"
                           : total->faults > total->unread ? "NOT EQUAL"
-                                                          : "NOT ALL CAN BE READ";
+                                                          : "UNREADABLE";
     (void)printf("%s from %s to %s: %" PRIu64 " claims in %u ranges\n", verdict, times->from,
                  times->until, total->actions, (unsigned)whole->ranges);
     if (!times->whole)
-        (void)printf("the cluster began at %s: what was claimed before %s was not judged\n",
-                     times->began, times->from);
-    (void)printf("compared: the boards at the end of %" PRIu64 " ranges, and %" PRIu64
-                 " snapshots on the way, %" PRIu64 " of them to the byte\n",
+        (void)printf("the cluster began at %s: claims before %s were not verified\n", times->began,
+                     times->from);
+    (void)printf("compared: the final boards of %" PRIu64 " ranges, and %" PRIu64
+                 " intermediate snapshots, %" PRIu64 " of them byte for byte\n",
                  total->boards, total->marks, total->bytes);
     if (total->cpu_us >= 1000000)
-        (void)printf("%" PRIu64 " claims a second on a core\n", rate(total));
+        (void)printf("%" PRIu64 " claims/s per core\n", rate(total));
 }
 
-/* What is missing makes it begin later, which is said. */
+/* Missing entries only move the start of the replay, which the report states. */
 static int report(const struct whole *whole, const struct replay_arguments *arguments)
 {
     struct times times;
@@ -357,7 +357,7 @@ static int report(const struct whole *whole, const struct replay_arguments *argu
     if (!arguments->json)
         print_plain(whole, &total, &times);
     else if (!print_json(whole, &total, &times))
-        return replay_fail("there is not enough memory");
+        return replay_fail("out of memory");
     return total.faults == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
@@ -371,12 +371,12 @@ static int run(const struct replay_arguments *arguments, const struct joined *jo
     struct worker workers[REPLAY_JOBS_MAX];
     whole.groups = calloc((size_t)whole.ranges + 1, sizeof *whole.groups);
     if (whole.groups == NULL)
-        return replay_fail("there is not enough memory");
+        return replay_fail("out of memory");
     uint32_t running = 0;
     for (; running + 1 < arguments->jobs; running++) {
         worker_init(&workers[running]);
         if (worker_start(&workers[running], "replay", replay_groups, &whole) != STATUS_OK)
-            break; /* with fewer it lasts longer */
+            break; /* fewer threads only take longer */
     }
     replay_groups(&whole);
     for (uint32_t i = 0; i < running; i++) {

@@ -1,6 +1,5 @@
-/* What a relay hears from whoever answers in a node's place: however the bytes are cut, the same
- * events come out, and what is taken for one can be passed on. The first byte says how they are
- * cut. */
+/* Fuzzes the relay's feed parsers. Every split of the input must yield the same events, and every
+ * accepted event must be forwardable. The first byte selects the split. */
 #include "cluster/base/hash.h"
 #include "node/relay/event.h"
 #include "node/relay/place.h"

@@ -1,5 +1,4 @@
-/* tests/unit/test_baseline.c -- What cairn-rival says to Redis and to etcd, and what it makes of
- * their answers. */
+/* tests/unit/test_baseline.c -- Tests of cairn-rival's Redis and etcd drivers. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,22 +20,22 @@ static const struct baseline_claim claim = {
 
 struct talk {
     const struct baseline_protocol *protocol;
-    struct baseline_driver speech;
+    struct baseline_driver driver;
     struct writer out;
     uint8_t data[4096];
 };
 
 static void begin(struct talk *talk, const struct baseline_protocol *protocol, uint32_t copies)
 {
-    *talk = (struct talk){.protocol = protocol, .speech = {.copies = copies}};
+    *talk = (struct talk){.protocol = protocol, .driver = {.copies = copies}};
     writer_init(&talk->out, talk->data, sizeof talk->data);
-    protocol->greet(&talk->speech, &talk->out);
+    protocol->greet(&talk->driver, &talk->out);
     talk->out.used = 0;
 }
 
 static struct baseline_reply hear(struct talk *talk, const void *data, size_t bytes)
 {
-    return talk->protocol->hear(&talk->speech, data, bytes, &talk->out);
+    return talk->protocol->hear(&talk->driver, data, bytes, &talk->out);
 }
 
 /* --- Redis -------------------------------------------------------------------------------------
@@ -49,7 +48,7 @@ static void a_claim_and_the_wait_for_its_copy_leave_together(void **state)
     (void)state;
     struct talk talk;
     begin(&talk, &baseline_redis, 1);
-    assert_true(baseline_redis.ask(&talk.speech, &claim, &talk.out));
+    assert_true(baseline_redis.ask(&talk.driver, &claim, &talk.out));
     talk.data[talk.out.used] = '\0';
     assert_string_equal((const char *)talk.data,
                         "*10\r\n$5\r\nFCALL\r\n$5\r\nclaim\r\n$1\r\n3\r\n"
@@ -75,7 +74,7 @@ static void an_answer_of_redis_counts_when_it_and_its_copy_are_there(void **stat
     assert_int_equal(heard.outcome, OUTCOME_FOUND);
 }
 
-static void whatever_else_redis_says_is_a_fault(void **state)
+static void other_redis_replies_are_faults(void **state)
 {
     (void)state;
     static const char *const answers[] = {"-MOVED 5 127.0.0.1:1\r\n",
@@ -91,7 +90,7 @@ static void whatever_else_redis_says_is_a_fault(void **state)
         struct talk talk;
         begin(&talk, &baseline_redis, 1);
         assert_int_equal(hear(&talk, answers[i], strlen(answers[i])).news, BASELINE_FAULT);
-        assert_true(i != 0 || strstr(talk.speech.fault, "MOVED 5") != NULL);
+        assert_true(i != 0 || strstr(talk.driver.fault, "MOVED 5") != NULL);
     }
 }
 
@@ -114,7 +113,7 @@ static enum outcome outcome_of(const uint8_t *answer, size_t bytes)
 {
     struct talk talk;
     begin(&talk, &baseline_etcd, 0);
-    assert_true(baseline_etcd.ask(&talk.speech, &claim, &talk.out));
+    assert_true(baseline_etcd.ask(&talk.driver, &claim, &talk.out));
     const struct baseline_reply heard = hear(&talk, answer, bytes);
     assert_int_equal(heard.news, BASELINE_ANSWER);
     assert_int_equal(heard.number, 1);
@@ -151,7 +150,7 @@ static void etcd_gets_an_answer_to_its_settings_and_pings(void **state)
     assert_memory_equal(talk.data + sizeof settings + 9, ping + 9, 8);
 }
 
-static void a_call_that_ends_is_told_with_its_claim(void **state)
+static void an_ended_call_is_reported_with_its_claim(void **state)
 {
     (void)state;
     static const uint8_t end[] = HEAD(0, 1, 5, 3);
@@ -162,18 +161,18 @@ static void a_call_that_ends_is_told_with_its_claim(void **state)
     assert_int_equal(heard.number, 2);
 }
 
-static void etcd_is_sent_no_more_than_it_takes(void **state)
+static void etcd_flow_control_is_respected(void **state)
 {
     (void)state;
     static const uint8_t more[] = {0, 0, 4, 8, 0, 0, 0, 0, 0, 0, 1, 0, 0};
     struct talk talk;
     size_t bytes = 0;
     begin(&talk, &baseline_etcd, 0);
-    for (; baseline_etcd.ask(&talk.speech, &claim, &talk.out); talk.out.used = 0)
+    for (; baseline_etcd.ask(&talk.driver, &claim, &talk.out); talk.out.used = 0)
         bytes += talk.out.used;
     assert_in_range(bytes, 60000, 80000);
     assert_int_equal(hear(&talk, more, sizeof more).news, BASELINE_NOTHING);
-    assert_true(baseline_etcd.ask(&talk.speech, &claim, &talk.out));
+    assert_true(baseline_etcd.ask(&talk.driver, &claim, &talk.out));
 }
 
 int main(void)
@@ -181,12 +180,12 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_claim_and_the_wait_for_its_copy_leave_together),
         cmocka_unit_test(an_answer_of_redis_counts_when_it_and_its_copy_are_there),
-        cmocka_unit_test(whatever_else_redis_says_is_a_fault),
+        cmocka_unit_test(other_redis_replies_are_faults),
         cmocka_unit_test(slots_are_those_of_the_specification),
         cmocka_unit_test(outcomes_follow_from_which_branch_etcd_took),
         cmocka_unit_test(etcd_gets_an_answer_to_its_settings_and_pings),
-        cmocka_unit_test(a_call_that_ends_is_told_with_its_claim),
-        cmocka_unit_test(etcd_is_sent_no_more_than_it_takes),
+        cmocka_unit_test(an_ended_call_is_reported_with_its_claim),
+        cmocka_unit_test(etcd_flow_control_is_respected),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,4 @@
-/* tests/unit/test_bench.c -- The game that cairn-bench plays is the one that it says it plays. */
+/* tests/unit/test_bench.c -- Tests that cairn-bench generates the workload that it documents. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -40,7 +40,7 @@ static void clicks_hit_the_treasure_that_is_meant_or_nothing(void **state)
     }
 }
 
-static void a_player_has_what_he_found_and_his_seqs_rise(void **state)
+static void finds_are_recorded_and_seqs_increase(void **state)
 {
     (void)state;
     static struct bench_hunt hunt;
@@ -49,7 +49,7 @@ static void a_player_has_what_he_found_and_his_seqs_rise(void **state)
     assert_int_equal(bench_players_init(&players, &hunt, 2), STATUS_OK);
     for (uint32_t i = 1; i <= 100; i++) {
         assert_int_equal(bench_players_find(&players, 1).seq, i);
-        /* As many as there are for everyone, then no more. */
+        /* The count stops at the number of unlimited treasures. */
         const int has = __builtin_popcountll(players.has[1]);
         assert_int_equal(has, i < 52 ? i : 52);
     }
@@ -59,7 +59,7 @@ static void a_player_has_what_he_found_and_his_seqs_rise(void **state)
     bench_hunt_fini(&hunt);
 }
 
-/* A count of zero says something only where it could be another. */
+/* A count of zero allocations is meaningful only if the counter works. */
 static void allocations_of_a_turn_are_seen(void **state)
 {
     (void)state;
@@ -93,7 +93,7 @@ static void a_closed_epoch_is_merged_and_settled(void **state)
     assert_int_equal(bench_hunt_init(&hunt, 16), STATUS_OK);
     assert_int_equal(bench_players_init(&players, &hunt, PLAYERS), STATUS_OK);
     assert_int_equal(bench_ranges_init(&ranges, &hunt, PLAYERS), STATUS_OK);
-    /* All look for the one limited treasure. */
+    /* Every player claims the one limited treasure. */
     struct bench_turn turn = {.ns = 0};
     for (uint32_t i = 0; i < PLAYERS; i++) {
         struct action claim = bench_players_miss(&players, i);
@@ -128,7 +128,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(clicks_hit_the_treasure_that_is_meant_or_nothing),
-        cmocka_unit_test(a_player_has_what_he_found_and_his_seqs_rise),
+        cmocka_unit_test(finds_are_recorded_and_seqs_increase),
         cmocka_unit_test(allocations_of_a_turn_are_seen),
         cmocka_unit_test(a_closed_epoch_is_merged_and_settled),
     };

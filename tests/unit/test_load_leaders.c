@@ -1,5 +1,5 @@
-/* tests/unit/test_load_leaders.c -- Claims go to the node that leads the player's range, also after
- * another one was elected, and whichever node tells it first. */
+/* tests/unit/test_load_leaders.c -- Tests of the load generator's leader map, including elections
+ * reported by any node. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -10,7 +10,7 @@
 
 #define ANSWERS(leaders, target, page) learn(leaders, target, page, STATUS_OK)
 
-/* JSON with ' for ". Whether another target leads something now. */
+/* `page` is JSON with ' for ". Returns true if a range's target changed. */
 static bool learn(struct load_leaders *leaders, uint32_t target, const char *page,
                   enum status expected)
 {
@@ -45,7 +45,7 @@ static void a_target_is_known_by_the_name_it_gives(void **state)
     load_leaders_fini(&leaders);
 }
 
-static void the_later_term_is_right(void **state)
+static void the_higher_term_wins(void **state)
 {
     (void)state;
     struct load_leaders leaders = {0};
@@ -56,7 +56,7 @@ static void the_later_term_is_right(void **state)
         ANSWERS(&leaders, 1, "{'node':'n2','ranges':[{'range':0,'leader':'n2','term':5}]}"));
     assert_int_equal(load_leaders_target(&leaders, 0), 1);
 
-    /* The deposed one has not heard yet, and somebody knows of nobody. */
+    /* The deposed leader is out of date, and another node knows of no leader. */
     assert_false(
         ANSWERS(&leaders, 0, "{'node':'n1','ranges':[{'range':0,'leader':'n1','term':4}]}"));
     assert_false(ANSWERS(&leaders, 0, "{'node':'n1','ranges':[{'range':0,'term':6}]}"));
@@ -64,7 +64,7 @@ static void the_later_term_is_right(void **state)
     load_leaders_fini(&leaders);
 }
 
-static void what_is_no_page_of_the_cluster_changes_nothing(void **state)
+static void an_invalid_response_changes_nothing(void **state)
 {
     (void)state;
     static const char *const pages[] = {
@@ -88,8 +88,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_target_is_known_by_the_name_it_gives),
-        cmocka_unit_test(the_later_term_is_right),
-        cmocka_unit_test(what_is_no_page_of_the_cluster_changes_nothing),
+        cmocka_unit_test(the_higher_term_wins),
+        cmocka_unit_test(an_invalid_response_changes_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

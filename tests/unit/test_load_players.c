@@ -1,5 +1,5 @@
-/* tests/unit/test_load_players.c -- Simulated players claim in the mix that was asked for, at
- * places that mean what the mix says. A small judge beside them plays the cluster. */
+/* tests/unit/test_load_players.c -- Tests that simulated players claim in the documented mix, at
+ * matching positions. A small model stands in for the cluster. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -14,8 +14,8 @@
 #include "chaos/load/load_players.h"
 #include "cluster/base/hash.h"
 
-/* gate is free to all, yard needs it, attic is opened by reactions, which nobody gives here, and
- * night is open for one second in 1970. */
+/* gate is open to all, yard requires it, attic needs reactions (which nobody sends here), and night
+ * is open for one second in 1970. */
 static const char hunt_page[] =
     "{'hunt':'h','plane':'flat','version':3,'something_new':[1],'reactions':['+1','',7],"
     "'treasures':["
@@ -61,7 +61,7 @@ static struct world *new_world(uint32_t players, uint64_t seed)
     return world;
 }
 
-/* The same, and everybody may claim. */
+/* Like new_world, with all players free to claim. */
 static struct world *begin_world(uint32_t players, uint64_t seed)
 {
     struct world *world = new_world(players, seed);
@@ -76,7 +76,7 @@ static void free_world(struct world *world)
     free(world);
 }
 
-/* The treasure within whose radius the claim lies. */
+/* Returns the treasure whose radius contains the claim. */
 static int32_t judge_place(const struct load_claim *claim)
 {
     static const int32_t places[4][2] = {{0, 0}, {1000, 0}, {0, 1000}, {1000, 1000}};
@@ -89,7 +89,7 @@ static int32_t judge_place(const struct load_claim *claim)
     return LOAD_NO_TREASURE;
 }
 
-/* Claims are judged one by one, by whoever is the player. */
+/* Outcome counts, over all players. */
 struct tally {
     uint32_t nothing, already, found;
 };
@@ -135,7 +135,7 @@ static void the_mix_is_sixty_thirty_ten(void **state)
     free_world(world);
 }
 
-static void when_all_is_found_the_rest_is_already(void **state)
+static void claims_return_already_once_all_is_found(void **state)
 {
     (void)state;
     struct world *world = begin_world(3, 1);
@@ -166,7 +166,7 @@ static void a_treasure_is_sought_in_its_window(void **state)
     free_world(world);
 }
 
-static void what_is_sold_out_is_sought_no_more(void **state)
+static void sold_out_treasures_are_not_claimed(void **state)
 {
     (void)state;
     struct world *world = begin_world(1000, 1);
@@ -248,7 +248,7 @@ static void the_same_seed_gives_the_same_players(void **state)
     free_world(other);
 }
 
-/* Or a request would go to one leader with players of another. */
+/* Otherwise a request would carry players of one leader to another. */
 static void a_request_has_players_of_its_range_only(void **state)
 {
     (void)state;
@@ -295,7 +295,7 @@ static void players_react_to_others(void **state)
     free_world(world);
 }
 
-static void who_is_alone_reacts_to_nobody(void **state)
+static void a_single_player_cannot_react(void **state)
 {
     (void)state;
     struct world *world = begin_world(1, 4);
@@ -304,7 +304,7 @@ static void who_is_alone_reacts_to_nobody(void **state)
     free_world(world);
 }
 
-static void a_player_goes_on_from_his_page(void **state)
+static void a_player_resumes_from_their_state(void **state)
 {
     (void)state;
     struct world *world = new_world(1, 1);
@@ -320,7 +320,7 @@ static void a_player_goes_on_from_his_page(void **state)
     free_world(world);
 }
 
-static void what_is_no_page_is_refused(void **state)
+static void an_invalid_player_state_is_rejected(void **state)
 {
     (void)state;
     static const char *const pages[] = {
@@ -340,7 +340,7 @@ static void what_is_no_page_is_refused(void **state)
     free_world(world);
 }
 
-static void what_is_no_hunt_is_refused(void **state)
+static void an_invalid_hunt_is_rejected(void **state)
 {
     (void)state;
     static const char *const pages[] = {
@@ -383,19 +383,19 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_mix_is_sixty_thirty_ten),
-        cmocka_unit_test(when_all_is_found_the_rest_is_already),
+        cmocka_unit_test(claims_return_already_once_all_is_found),
         cmocka_unit_test(a_treasure_is_sought_in_its_window),
-        cmocka_unit_test(what_is_sold_out_is_sought_no_more),
+        cmocka_unit_test(sold_out_treasures_are_not_claimed),
         cmocka_unit_test(seqs_go_up_by_one),
         cmocka_unit_test(a_player_has_one_request_at_a_time),
         cmocka_unit_test(a_batch_has_sixteen_claims_of_a_player_at_most),
         cmocka_unit_test(the_same_seed_gives_the_same_players),
         cmocka_unit_test(a_request_has_players_of_its_range_only),
         cmocka_unit_test(players_react_to_others),
-        cmocka_unit_test(who_is_alone_reacts_to_nobody),
-        cmocka_unit_test(a_player_goes_on_from_his_page),
-        cmocka_unit_test(what_is_no_page_is_refused),
-        cmocka_unit_test(what_is_no_hunt_is_refused),
+        cmocka_unit_test(a_single_player_cannot_react),
+        cmocka_unit_test(a_player_resumes_from_their_state),
+        cmocka_unit_test(an_invalid_player_state_is_rejected),
+        cmocka_unit_test(an_invalid_hunt_is_rejected),
         cmocka_unit_test(shown_places_are_learned_from_a_players_page),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

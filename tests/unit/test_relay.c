@@ -1,5 +1,5 @@
-/* tests/unit/test_relay.c -- What cairn-relay reads from a feed, what it takes for new, and how it
- * signs. tests/integration/test_relay.py has the program. */
+/* tests/unit/test_relay.c -- Tests of cairn-relay's feed parsing, deduplication and signing.
+ * tests/integration/test_relay.py tests the whole program. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -20,13 +20,13 @@
 
 /* --- Streams ---------------------------------------------------------------------------------- */
 
-/* Reads a stream in portions and writes what it tells: "data@id;" for each event. */
-static void assert_told(const char *stream, const char *expected)
+/* Parses a stream in chunks, and compares its events, written as "data@id;", with `expected`. */
+static void assert_events(const char *stream, const char *expected)
 {
     static struct sse sse;
     const size_t length = strlen(stream);
     for (size_t portion = 1; portion <= length; portion++) {
-        char told[256] = "";
+        char seen[256] = "";
         size_t used = 0;
         sse = (struct sse){.id = ""};
         sse_begin(&sse);
@@ -34,30 +34,30 @@ static void assert_told(const char *stream, const char *expected)
             const size_t left = length - at;
             struct sse_bytes read = {stream + at, left < portion ? left : portion}, data;
             while (sse_next(&sse, &read, &data) == SSE_EVENT)
-                used += (size_t)snprintf(told + used, sizeof told - used, "%.*s@%s;",
+                used += (size_t)snprintf(seen + used, sizeof seen - used, "%.*s@%s;",
                                          (int)data.bytes, data.data, sse.id);
         }
-        assert_string_equal(told, expected);
+        assert_string_equal(seen, expected);
     }
 }
 
 static void a_stream_may_come_in_any_portions(void **state)
 {
     (void)state;
-    assert_told("retry: 2000\n\ndata: {\"a\":1}\n\nid: c.7\ndata: b\n\n: still here\n\n",
-                "{\"a\":1}@;b@c.7;");
-    assert_told("id: c.7\r\ndata:b\r\n\r\ndata: c\r\rdata\n\n", "b@c.7;c@c.7;@c.7;");
-    assert_told("\xef\xbb\xbf"
-                "data: b\ndata: c\nevent: x\nother\n\n",
-                "b\nc@;");
-    assert_told("id: c.7\n\nid\ndata: b\n\n", "@c.7;b@;");
+    assert_events("retry: 2000\n\ndata: {\"a\":1}\n\nid: c.7\ndata: b\n\n: still here\n\n",
+                  "{\"a\":1}@;b@c.7;");
+    assert_events("id: c.7\r\ndata:b\r\n\r\ndata: c\r\rdata\n\n", "b@c.7;c@c.7;@c.7;");
+    assert_events("\xef\xbb\xbf"
+                  "data: b\ndata: c\nevent: x\nother\n\n",
+                  "b\nc@;");
+    assert_events("id: c.7\n\nid\ndata: b\n\n", "@c.7;b@;");
 }
 
-static void what_is_cut_off_is_not_told_and_neither_is_its_id(void **state)
+static void a_truncated_event_and_its_id_are_discarded(void **state)
 {
     (void)state;
-    assert_told("id: c.7\ndata: b\n\nid: c.9\ndata: c\n", "b@c.7;");
-    assert_told("data: {\"a\":", "");
+    assert_events("id: c.7\ndata: b\n\nid: c.9\ndata: c\n", "b@c.7;");
+    assert_events("data: {\"a\":", "");
 }
 
 static void a_server_says_how_long_to_wait(void **state)
@@ -74,7 +74,7 @@ static void a_server_says_how_long_to_wait(void **state)
     assert_int_equal(sse.retry_ms, SSE_RETRY_MAX);
 }
 
-static void what_never_ends_breaks_the_stream(void **state)
+static void an_oversized_event_breaks_the_stream(void **state)
 {
     (void)state;
     static struct sse sse;
@@ -120,7 +120,7 @@ static void an_event_is_known_by_range_and_stamp(void **state)
     assert_string_equal(event.id, "3-7362692357835874304");
 }
 
-static void what_is_no_event_is_passed_over_or_refused(void **state)
+static void other_messages_are_skipped_or_rejected(void **state)
 {
     (void)state;
     static const char *const refused[] = {
@@ -139,7 +139,7 @@ static void what_is_no_event_is_passed_over_or_refused(void **state)
         assert_int_equal(read_text(&event, refused[i]), STATUS_INVALID);
 }
 
-static void a_batch_can_be_told_again_from_before_it(void **state)
+static void cursor_before_repeats_a_batch(void **state)
 {
     (void)state;
     static struct relay_batch batch;
@@ -148,7 +148,7 @@ static void a_batch_can_be_told_again_from_before_it(void **state)
     (void)snprintf(batch.cursor, sizeof batch.cursor, "6f3c.70.AAAA");
     cursor_before(cursor, &batch);
     assert_string_equal(cursor, "6f3c.70");
-    /* A quiet range may have something to tell from 71 on. */
+    /* A quiet range may still have events from 71 on. */
     batch_add(&batch, &(struct relay_event){.range = 3, .hlc = 90, .text = "{}", .bytes = 2});
     cursor_before(cursor, &batch);
     assert_string_equal(cursor, "6f3c.70");
@@ -183,7 +183,7 @@ static void a_cursor_has_a_stamp(void **state)
     assert_false(cursor_is_valid("a\r\nHost: b"));
 }
 
-static void events_of_a_range_travel_one_after_the_other(void **state)
+static void events_of_a_range_are_sent_in_order(void **state)
 {
     (void)state;
     static struct relay_batch batch;
@@ -203,7 +203,7 @@ static void events_of_a_range_travel_one_after_the_other(void **state)
     assert_memory_equal(order, expected, sizeof expected);
 }
 
-/* Returns how many events of this size a batch takes, each of the next range. */
+/* Returns how many events of this size fit in a batch, each from the next range. */
 static uint32_t fill_batch(struct relay_batch *batch, size_t bytes)
 {
     static char text[SSE_BYTES_MAX];
@@ -270,7 +270,7 @@ static void times_are_in_utc(void **state)
     assert_string_equal(text, "2026-12-17T18:31:24.614Z");
 }
 
-static void a_place_outlives_its_process(void **state)
+static void the_position_survives_a_restart(void **state)
 {
     (void)state;
     static struct relay_position place, read;
@@ -291,38 +291,39 @@ static void a_place_outlives_its_process(void **state)
     assert_int_equal(folder_remove(folder), 0);
 }
 
-/* Takes all but the first event of range 3, and hangs at the first one of range 4. */
+/* Accepts all but the first event of range 3, and hangs at the first one of range 4. */
 static enum place_file_taken take(void *context, const char *id, char *body)
 {
-    char *told = context;
-    (void)snprintf(told + strlen(told), 256 - strlen(told), "%s%s;", id, body);
+    char *seen = context;
+    (void)snprintf(seen + strlen(seen), 256 - strlen(seen), "%s%s;", id, body);
     if (strcmp(id, "4-1") == 0)
         return PLACE_FILE_LEFT_ALL;
     return strcmp(id, "3-1") == 0 ? PLACE_FILE_LEFT : PLACE_FILE_TAKEN;
 }
 
-static void what_is_dead_can_be_offered_again_until_the_cluster_is_restored(void **state)
+static void dead_letters_can_be_redelivered_until_a_restore(void **state)
 {
     (void)state;
     static struct place_file file, second;
-    char folder[FOLDER_BYTES], path[FOLDER_BYTES + 16], told[256] = "";
+    char folder[FOLDER_BYTES], path[FOLDER_BYTES + 16], seen[256] = "";
     folder_make(folder, "relay");
     (void)snprintf(path, sizeof path, "%s/park.json", folder);
     assert_int_equal(place_file_open(&file, path, "park"), STATUS_OK);
     assert_int_equal(place_file_seal(&file, "restored-1"), STATUS_OK);
-    assert_int_equal(place_file_bury(&file, "1-1", "HTTP 400", "{\"a\":1}"), STATUS_OK);
+    assert_int_equal(place_file_add_dead_letter(&file, "1-1", "HTTP 400", "{\"a\":1}"), STATUS_OK);
     assert_int_equal(place_file_seal(&file, "restored-2"), STATUS_OK);
-    assert_int_equal(place_file_bury(&file, "3-1", "said \",\"body\":\"", "{\"b\":{}}"), STATUS_OK);
-    assert_int_equal(place_file_bury(&file, "3-2", "HTTP 502", "{}"), STATUS_OK);
-    assert_int_equal(place_file_raise(&file, take, told), STATUS_OK);
-    assert_string_equal(told, "3-1{\"b\":{}};3-2{};");
+    assert_int_equal(place_file_add_dead_letter(&file, "3-1", "said \",\"body\":\"", "{\"b\":{}}"),
+                     STATUS_OK);
+    assert_int_equal(place_file_add_dead_letter(&file, "3-2", "HTTP 502", "{}"), STATUS_OK);
+    assert_int_equal(place_file_redeliver(&file, take, seen), STATUS_OK);
+    assert_string_equal(seen, "3-1{\"b\":{}};3-2{};");
     assert_int_equal(place_file_open(&second, path, "park"), STATUS_CONFLICT);
-    assert_int_equal(place_file_bury(&file, "4-1", "HTTP 400", "{}"), STATUS_OK);
-    assert_int_equal(place_file_bury(&file, "5-1", "HTTP 400", "{}"), STATUS_OK);
+    assert_int_equal(place_file_add_dead_letter(&file, "4-1", "HTTP 400", "{}"), STATUS_OK);
+    assert_int_equal(place_file_add_dead_letter(&file, "5-1", "HTTP 400", "{}"), STATUS_OK);
     for (int i = 0; i < 2; i++) {
-        told[0] = '\0';
-        assert_int_equal(place_file_raise(&file, take, told), STATUS_OK);
-        assert_string_equal(told, "3-1{\"b\":{}};4-1{};");
+        seen[0] = '\0';
+        assert_int_equal(place_file_redeliver(&file, take, seen), STATUS_OK);
+        assert_string_equal(seen, "3-1{\"b\":{}};4-1{};");
     }
     assert_int_equal(folder_remove(folder), 0);
 }
@@ -331,21 +332,21 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_stream_may_come_in_any_portions),
-        cmocka_unit_test(what_is_cut_off_is_not_told_and_neither_is_its_id),
+        cmocka_unit_test(a_truncated_event_and_its_id_are_discarded),
         cmocka_unit_test(a_server_says_how_long_to_wait),
-        cmocka_unit_test(what_never_ends_breaks_the_stream),
+        cmocka_unit_test(an_oversized_event_breaks_the_stream),
         cmocka_unit_test(an_event_is_known_by_range_and_stamp),
-        cmocka_unit_test(what_is_no_event_is_passed_over_or_refused),
-        cmocka_unit_test(a_batch_can_be_told_again_from_before_it),
+        cmocka_unit_test(other_messages_are_skipped_or_rejected),
+        cmocka_unit_test(cursor_before_repeats_a_batch),
         cmocka_unit_test(an_event_is_new_above_the_last_of_its_range),
         cmocka_unit_test(a_cursor_has_a_stamp),
-        cmocka_unit_test(events_of_a_range_travel_one_after_the_other),
+        cmocka_unit_test(events_of_a_range_are_sent_in_order),
         cmocka_unit_test(a_batch_is_full_by_count_or_by_bytes),
         cmocka_unit_test(more_ranges_than_a_round_takes_all_get_their_turn_in_order),
         cmocka_unit_test(a_receiver_knows_the_signature),
         cmocka_unit_test(times_are_in_utc),
-        cmocka_unit_test(a_place_outlives_its_process),
-        cmocka_unit_test(what_is_dead_can_be_offered_again_until_the_cluster_is_restored),
+        cmocka_unit_test(the_position_survives_a_restart),
+        cmocka_unit_test(dead_letters_can_be_redelivered_until_a_restore),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
