@@ -21,7 +21,7 @@ static double megabytes(uint64_t bytes)
 
 void bench_print_table(FILE *file, const struct bench_report *report)
 {
-    (void)fprintf(file, "%llu claims by %u players, %u treasures, %u ranges, one core\n",
+    (void)fprintf(file, "%llu claims of %u players, %u treasures, %u ranges, one core\n",
                   (unsigned long long)report->claims, report->players, report->treasures,
                   report->ranges);
     for (int i = 0; i < OUTCOME_COUNT; i++) {

@@ -12,7 +12,7 @@
 
 #define TARGETS_MAX 64
 
-/* Descriptors beyond those of the streams. */
+/* Descriptors needed in addition to the streams. */
 #define DESCRIPTORS_SPARE 64
 
 const char *argp_program_version = "cairn-follow " CAIRN_VERSION;
@@ -52,7 +52,8 @@ static void take_targets(struct follow_arguments *arguments, char *text, struct 
             argp_error(state, "more than %d targets", TARGETS_MAX);
         if (http_url_parse(&arguments->targets[arguments->follow.targets_count++], url) !=
             STATUS_OK)
-            argp_error(state, "'%s' is not like http://HOST:PORT or https://HOST:PORT", url);
+            argp_error(state, "invalid URL '%s': expected http://HOST:PORT or https://HOST:PORT",
+                       url);
     }
 }
 
@@ -145,7 +146,8 @@ int main(int argc, char **argv)
     if (!read_token(&arguments))
         return 1;
     if (!allow_descriptors(arguments.follow.readers)) {
-        (void)fprintf(stderr, "cairn-follow: no leave for %u streams (ulimit -n)\n",
+        (void)fprintf(stderr,
+                      "cairn-follow: the descriptor limit is too low for %u streams (ulimit -n)\n",
                       (unsigned)arguments.follow.readers);
         return 1;
     }

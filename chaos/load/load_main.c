@@ -16,7 +16,7 @@
 #include "node/http/http_option.h"
 #include "node/http/http_trust.h"
 
-/* Descriptors beyond those of the connections. */
+/* Descriptors needed in addition to the connections. */
 #define DESCRIPTORS_SPARE 64
 
 const char *argp_program_version = "cairn-load " CAIRN_VERSION;
@@ -79,9 +79,10 @@ static void take_targets(struct load_arguments *arguments, char *text, struct ar
         const enum status status =
             http_url_parse(&arguments->targets[arguments->load.targets_count++], url);
         if (status == STATUS_NOT_FOUND)
-            argp_failure(state, 1, 0, "nobody knows the host of '%s'", url);
+            argp_failure(state, 1, 0, "cannot resolve the host of '%s'", url);
         else if (status != STATUS_OK)
-            argp_error(state, "'%s' is not like http://HOST:PORT or https://HOST:PORT", url);
+            argp_error(state, "invalid URL '%s': expected http://HOST:PORT or https://HOST:PORT",
+                       url);
     }
 }
 
@@ -228,8 +229,9 @@ int main(int argc, char **argv)
     if (!read_token(&arguments))
         return 1;
     if (!allow_descriptors(arguments.load.connections)) {
-        (void)fprintf(stderr, "cairn-load: no leave for %u connections (ulimit -n)\n",
-                      arguments.load.connections);
+        (void)fprintf(
+            stderr, "cairn-load: the descriptor limit is too low for %u connections (ulimit -n)\n",
+            arguments.load.connections);
         return 1;
     }
     arguments.load.shows_progress = !arguments.json && isatty(STDERR_FILENO) != 0;

@@ -46,6 +46,6 @@ void point_reached(enum point point)
 {
     if (point != chosen || atomic_fetch_sub(&left, 1) != 1)
         return;
-    (void)fprintf(stderr, "planted: crashing at %s\n", names[point]);
+    (void)fprintf(stderr, "planted: dies %s\n", names[point]);
     (void)raise(SIGKILL);
 }

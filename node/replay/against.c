@@ -174,7 +174,7 @@ static void write_end(char *text, size_t capacity, int how)
     if (WIFSIGNALED(how))
         (void)snprintf(text, capacity, "on signal %d", WTERMSIG(how));
     else
-        (void)snprintf(text, capacity, "with exit code %d", WEXITSTATUS(how));
+        (void)snprintf(text, capacity, "with code %d", WEXITSTATUS(how));
 }
 
 static enum status report_early_exit(struct against *against)

@@ -1,5 +1,5 @@
-/* tests/unit/test_against.c -- Another engine's program beside Cairn: which claims it gets, when it
- * may answer, and what is said of its answers. */
+/* tests/unit/test_against.c -- Tests of cairn-replay --against: which claims the other engine gets,
+ * when it may answer, and how its answers are reported. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -37,7 +37,7 @@
 struct memory_log {
     struct log_entry *entries;
     size_t count, capacity, at;
-    bool damaged; /* behind the last one */
+    bool damaged; /* after the last entry */
 };
 
 struct lab {
@@ -57,7 +57,7 @@ static enum status next_entry(void *context, uint64_t *ret_index, struct log_ent
     return STATUS_OK;
 }
 
-/* `us`: since the first epoch began. */
+/* `us` counts from the start of the first epoch. */
 static void add(struct lab *lab, uint32_t range, uint64_t us, struct record *record)
 {
     struct memory_log *log = &lab->logs[range];
@@ -76,7 +76,7 @@ static void add(struct lab *lab, uint32_t range, uint64_t us, struct record *rec
         .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
 }
 
-/* Treasure i lies at (100 i, 0) and brings 10 + i points; the last one is for one player only. */
+/* Treasure i is at (100 i, 0) and is worth 10 + i points. The last one has a supply of 1. */
 static void add_hunt(struct lab *lab, uint32_t range, enum plane plane)
 {
     struct definition *definition = definition_new(TREASURES);
@@ -176,7 +176,7 @@ static void play_one(struct lab *lab, uint32_t range, uint64_t us, struct action
     play(lab, range, us, &action, 1);
 }
 
-/* The first epoch is over, and has one winner: `player` with seq 1, who is of range `winning`. */
+/* Settles the first epoch with one winner: `player`, of range `winning`, with seq 1. */
 static void settle(struct lab *lab, uint32_t range, uint32_t winning, uint32_t player)
 {
     struct record close = {.kind = RECORD_CLOSE, .epoch = FIRST};
@@ -203,7 +203,7 @@ static void settle(struct lab *lab, uint32_t range, uint32_t winning, uint32_t p
 
 /* --- Programs --------------------------------------------------------------------------------- */
 
-struct said {
+struct output {
     enum status status;
     uint64_t differing;
     struct against_error error;
@@ -219,27 +219,27 @@ static void read_back(FILE *file, char text[TEXT_BYTES])
     assert_int_equal(fclose(file), 0);
 }
 
-/* Runs a program beside the ranges; `said` is the caller's to free. */
-static struct said *run(struct lab *lab, const char *command)
+/* Runs a program against the ranges. The caller frees the result. */
+static struct output *run(struct lab *lab, const char *command)
 {
-    struct said *said = calloc(1, sizeof *said);
+    struct output *output = calloc(1, sizeof *output);
     FILE *printed = tmpfile(), *table = tmpfile();
-    assert_true(said != NULL && printed != NULL && table != NULL);
+    assert_true(output != NULL && printed != NULL && table != NULL);
     (void)fflush(stdout);
     const int before = dup(STDOUT_FILENO);
     assert_true(before >= 0 && dup2(fileno(printed), STDOUT_FILENO) >= 0);
     const struct against_options options = {
         .command = command, .shown_max = 2, .all = table, .deleted = &lab->deleted};
-    said->status = against_run(lab->ranges, RANGES, &options, &said->differing, &said->error);
+    output->status = against_run(lab->ranges, RANGES, &options, &output->differing, &output->error);
     (void)fflush(stdout);
     assert_true(dup2(before, STDOUT_FILENO) >= 0);
     (void)close(before);
-    read_back(printed, said->printed);
-    read_back(table, said->table);
-    return said;
+    read_back(printed, output->printed);
+    read_back(table, output->table);
+    return output;
 }
 
-static void assert_says(const char *text, const char *expected)
+static void assert_contains(const char *text, const char *expected)
 {
     if (strstr(text, expected) == NULL)
         fail_msg("'%s' is missing in:\n%s", expected, text);
@@ -273,11 +273,11 @@ static void claims_of_all_ranges_come_by_rising_stamp(void **state)
     (void)state;
     struct lab lab;
     lab_init(&lab);
-    /* The n-th of an entry has its stamp plus n, and 4096 stamps are a microsecond. */
-    struct action crowd[8];
+    /* The nth action of an entry has the entry's stamp plus n; 4096 stamps make a microsecond. */
+    struct action actions[8];
     for (uint32_t i = 0; i < 8; i++)
-        crowd[i] = click(10 + i, 1, 0);
-    play(&lab, 0, 50, crowd, 8);
+        actions[i] = click(10 + i, 1, 0);
+    play(&lab, 0, 50, actions, 8);
     play_one(&lab, 1, 50, click(20, 1, 0));
     play_one(&lab, 1, 51, click(21, 1, 0));
     play_one(&lab, 2, 49, click(30, 1, 0));
@@ -298,7 +298,7 @@ static void claims_of_all_ranges_come_by_rising_stamp(void **state)
     lab_fini(&lab);
 }
 
-static void what_was_not_judged_is_left_out(void **state)
+static void unjudged_actions_are_omitted(void **state)
 {
     (void)state;
     struct lab lab;
@@ -308,7 +308,7 @@ static void what_was_not_judged_is_left_out(void **state)
     reaction.to = player_of(2);
     reaction.emoji = (struct emoji){.length = 1, .text = "f"};
     play_one(&lab, 0, 10, click(1, 1, 0));
-    play_one(&lab, 0, 11, click(1, 1, 0));   /* sent again */
+    play_one(&lab, 0, 11, click(1, 1, 0));   /* a retry */
     play_one(&lab, 0, 12, click(1, 1, 100)); /* a conflict */
     play_one(&lab, 0, 13, reaction);
     const struct correction correction = {
@@ -317,7 +317,7 @@ static void what_was_not_judged_is_left_out(void **state)
     struct record ban;
     correction_write(&correction, body, &ban);
     add(&lab, 0, 14, &ban);
-    play_one(&lab, 0, 15, click(1, 3, 100)); /* while he is banned */
+    play_one(&lab, 0, 15, click(1, 3, 100)); /* while banned */
     play_one(&lab, 0, 16, click(2, 1, 0));
     struct against_claims *claims = against_claims_new(lab.ranges, RANGES, &none);
     assert_non_null(claims);
@@ -328,7 +328,7 @@ static void what_was_not_judged_is_left_out(void **state)
     lab_fini(&lab);
 }
 
-/* The other engine knows nothing of what was found before the logs begin. */
+/* The other engine does not know what was found before the logs begin. */
 static void hunts_that_were_played_before_are_left_out(void **state)
 {
     (void)state;
@@ -343,17 +343,16 @@ static void hunts_that_were_played_before_are_left_out(void **state)
     against_claims_free(claims);
 
     play_one(&lab, 0, 20, click(2, 1, 0));
-    struct said *said = run(&lab, "cat");
-    assert_int_equal(said->status, STATUS_INVALID);
-    assert_string_equal(said->error.text, "there is no claim to judge");
-    assert_string_equal(said->printed,
-                        "hunt harbour is left out: people had played it before the archives begin\n"
-                        "0 claims: 0 answers alike, 0 differ\n");
-    free(said);
+    struct output *output = run(&lab, "cat");
+    assert_int_equal(output->status, STATUS_INVALID);
+    assert_string_equal(output->error.text, "there are no claims to compare");
+    assert_string_equal(output->printed, "hunt harbour is omitted: it was played before the "
+                                         "archives begin\n0 claims: 0 match, 0 differ\n");
+    free(output);
     lab_fini(&lab);
 }
 
-/* The other engine would take both for one hunt. */
+/* The other engine would treat both as one hunt. */
 static void a_rehearsal_is_left_out_where_a_later_hunt_has_its_id(void **state)
 {
     (void)state;
@@ -368,16 +367,16 @@ static void a_rehearsal_is_left_out_where_a_later_hunt_has_its_id(void **state)
         {.name = {"harbour"}, .number = HUNT, .until = FIRST + 2},
     };
     lab.deleted = (struct against_deleted){.list = hunts, .count = 3};
-    struct said *said = run(&lab, "sed 's/.*/found\\tt0\\t10/'");
-    assert_int_equal(said->status, STATUS_OK);
-    assert_string_equal(said->printed, "2 claims of an earlier hunt harbour are left out: it was "
-                                       "deleted, and a later one has its id\n"
-                                       "1 claims: 1 answers alike, 0 differ\n");
-    free(said);
+    struct output *output = run(&lab, "sed 's/.*/found\\tt0\\t10/'");
+    assert_int_equal(output->status, STATUS_OK);
+    assert_string_equal(output->printed,
+                        "2 claims of an earlier hunt harbour are omitted: it was deleted and its "
+                        "id reused\n1 claims: 1 match, 0 differ\n");
+    free(output);
     lab_fini(&lab);
 }
 
-/* --- What the program gets, and says ---------------------------------------------------------- */
+/* --- The program's input and output ----------------------------------------------------------- */
 
 static void a_claim_is_a_line_of_nine_fields(void **state)
 {
@@ -390,22 +389,22 @@ static void a_claim_is_a_line_of_nine_fields(void **state)
     assert_int_equal(code_set(&coded.code, "frog", 4), STATUS_OK);
     play_one(&lab, 0, 10, placed);
     play_one(&lab, 1, 20, coded);
-    struct said *said = run(&lab, "tr '\\t' ' '");
-    assert_int_equal(said->status, STATUS_INVALID);
-    assert_says(said->error.text,
-                "claim 1790000000000010 c0000107-0000-0000-0000-000000000000 7 -13.3777000 ");
-    free(said);
+    struct output *output = run(&lab, "tr '\\t' ' '");
+    assert_int_equal(output->status, STATUS_INVALID);
+    assert_contains(output->error.text,
+                    "claim 1790000000000010 c0000107-0000-0000-0000-000000000000 7 -13.3777000 ");
+    free(output);
     lab_fini(&lab);
 
     lab_init_on(&lab, PLANE_GEO);
     play_one(&lab, 1, 20, coded);
-    said = run(&lab, "cut -f 5-");
-    assert_says(said->error.text, "-\t-\t1790000000000\tharbour\tFROG");
-    free(said);
+    output = run(&lab, "cut -f 5-");
+    assert_contains(output->error.text, "-\t-\t1790000000000\tharbour\tFROG");
+    free(output);
     lab_fini(&lab);
 }
 
-/* One of two wins, which is known an epoch later only. */
+/* One of two players wins, which is known only an epoch later. */
 static void pending_claims_count_as_what_became_of_them(void **state)
 {
     (void)state;
@@ -418,16 +417,16 @@ static void pending_claims_count_as_what_became_of_them(void **state)
         settle(&lab, range, 0, 1);
     play_one(&lab, 2, 2 * EPOCH_US, click(4, 1, 0));
     play_one(&lab, 2, 3 * EPOCH_US, click(5, 1, 0));
-    struct said *said = run(&lab, "sed 's/.*/won\\tt8\\t18/'");
-    assert_int_equal(said->status, STATUS_OK);
-    assert_says(said->printed, "5 claims: 1 answers alike, 4 differ\n");
-    assert_says(said->printed, "     3  found  found, other treasure\n"
-                               "     1  lost   won\n");
-    assert_says(said->printed, "\nThe first 2 of them:\n");
-    assert_says(said->table,
-                "\"harbour\"\t\"c0000207-0000-0000-0000-000000000000\"\t1\t\"lost\"\t\"t8\""
-                "\t0\t\"won\"\t\"t8\"\t18\r\n");
-    free(said);
+    struct output *output = run(&lab, "sed 's/.*/won\\tt8\\t18/'");
+    assert_int_equal(output->status, STATUS_OK);
+    assert_contains(output->printed, "5 claims: 1 match, 4 differ\n");
+    assert_contains(output->printed,
+                    "     3  found  found, different treasure\n     1  lost   won\n");
+    assert_contains(output->printed, "\nThe first 2 differences:\n");
+    assert_contains(output->table,
+                    "\"harbour\"\t\"c0000207-0000-0000-0000-000000000000\"\t1\t\"lost\"\t\"t8\""
+                    "\t0\t\"won\"\t\"t8\"\t18\r\n");
+    free(output);
     lab_fini(&lab);
 }
 
@@ -439,15 +438,15 @@ static void a_claim_that_is_not_settled_yet_says_nothing(void **state)
     play_one(&lab, 0, 10, click(1, 1, 100 * GOLD));
     play_one(&lab, 0, 20, click(2, 1, 0));
     play_one(&lab, 0, 30, click(3, 1, 0));
-    struct said *said = run(&lab, "sed 's/.*000207.*/-/; s/^claim.*/found\\t-\\t10.0/'");
-    assert_int_equal(said->status, STATUS_OK);
-    assert_string_equal(said->printed, "3 claims: 1 answers alike, 0 differ, 1 without an opinion, "
-                                       "1 not decided yet\n");
-    free(said);
+    struct output *output = run(&lab, "sed 's/.*000207.*/-/; s/^claim.*/found\\t-\\t10.0/'");
+    assert_int_equal(output->status, STATUS_OK);
+    assert_string_equal(output->printed,
+                        "3 claims: 1 match, 0 differ, 1 without an opinion, 1 still pending\n");
+    free(output);
     lab_fini(&lab);
 }
 
-/* More than pipes and a few blocks of what waits can hold. */
+/* More claims than the pipes and a few queue blocks hold. */
 static void a_program_may_answer_when_it_has_read_everything(void **state)
 {
     (void)state;
@@ -460,50 +459,53 @@ static void a_program_may_answer_when_it_has_read_everything(void **state)
             actions[n] = click(i % 700, 1 + i / 700 * COUNT + n, 50);
         play(&lab, i % RANGES, 100 * i, actions, COUNT);
     }
-    struct said *said = run(&lab, "tac | sed 's/.*/nothing\\t-\\t0/'");
-    assert_int_equal(said->status, STATUS_OK);
-    assert_string_equal(said->printed, "40000 claims: 40000 answers alike, 0 differ\n");
-    free(said);
+    struct output *output = run(&lab, "tac | sed 's/.*/nothing\\t-\\t0/'");
+    assert_int_equal(output->status, STATUS_OK);
+    assert_string_equal(output->printed, "40000 claims: 40000 match, 0 differ\n");
+    free(output);
     lab_fini(&lab);
 }
 
-static void what_a_program_does_wrong_is_named(void **state)
+static void protocol_errors_are_reported(void **state)
 {
     (void)state;
     static const struct {
         const char *command, *says;
     } wrongs[] = {
-        {"exit 3", "it has ended with exit code 3 after 0 answers; claim 1, of player "
-                   "c0000007-0000-0000-0000-000000000000 with seq 1, has none"},
-        {"head -n 2 | sed 's/.*/-/'", "with exit code 0 after 2 answers; claim 3, of player"},
-        {"head -n 1; kill -9 $$", "its line 1 is no answer"},
-        {"kill -9 $$", "by signal 9 after 0 answers"},
-        {"sed 's/.*/-/'; echo -", "its line 5 is one too many: 4 claims were handed over"},
-        {"sed 's/.*/-/'; exit 4", "with exit code 4 after its last answer"},
-        {"sed 's/.*/-/; 3s/.*/hello/'", "its line 3 is no answer: it begins with no outcome"},
-        {"sed 's/.*/found frog 1/'", "its line 1 is no answer: it begins with no outcome"},
-        {"sed 's/.*/found/'", "its line 1 is no answer: it has not three fields"},
-        {"sed 's/.*/found\\ta\\t1\\t2/'", "it has not three fields"},
-        {"sed 's/.*/found\\ta\\tmany/'", "the points are no number. It is: found"},
-        {"sed 's/.*/pending\\ta\\t1/'", "say won or lost"},
+        {"exit 3", "the program exited with code 3 after 0 answers; claim 1 (player "
+                   "c0000007-0000-0000-0000-000000000000, seq 1) is unanswered"},
+        {"head -n 2 | sed 's/.*/-/'", "with code 0 after 2 answers; claim 3 (player"},
+        {"head -n 1; kill -9 $$", "output line 1 is not a valid answer"},
+        {"kill -9 $$", "on signal 9 after 0 answers"},
+        {"sed 's/.*/-/'; echo -", "unexpected output line 5: only 4 claims have been sent"},
+        {"sed 's/.*/-/'; exit 4", "with code 4 after its last answer"},
+        {"sed 's/.*/-/; 3s/.*/hello/'",
+         "output line 3 is not a valid answer: the first field is not an outcome"},
+        {"sed 's/.*/found frog 1/'",
+         "output line 1 is not a valid answer: the first field is not an outcome"},
+        {"sed 's/.*/found/'",
+         "output line 1 is not a valid answer: expected three tab-separated fields"},
+        {"sed 's/.*/found\\ta\\t1\\t2/'", "expected three tab-separated fields"},
+        {"sed 's/.*/found\\ta\\tmany/'", "the points are not a number. The line is: found"},
+        {"sed 's/.*/pending\\ta\\t1/'", "use won, lost or -"},
         {"tr '\\n' ' ' | head -c 2000; cat /dev/zero | head -c 3000 | tr '\\0' x",
-         "it is longer than 1023 bytes"},
+         "longer than 1023 bytes"},
     };
     for (size_t i = 0; i < sizeof wrongs / sizeof wrongs[0]; i++) {
         struct lab lab;
         lab_init(&lab);
         for (uint32_t player = 0; player < 4; player++)
             play_one(&lab, 0, 10 + player, click(player, 1, 0));
-        struct said *said = run(&lab, wrongs[i].command);
-        assert_int_equal(said->status, STATUS_INVALID);
-        assert_says(said->error.text, wrongs[i].says);
-        free(said);
+        struct output *output = run(&lab, wrongs[i].command);
+        assert_int_equal(output->status, STATUS_INVALID);
+        assert_contains(output->error.text, wrongs[i].says);
+        free(output);
         lab_fini(&lab);
     }
 }
 
-/* Here the shell waits for a process that waits for nothing. */
-static void all_of_a_program_ends(void **state)
+/* The shell waits for a process that never reads its input. */
+static void descendants_are_terminated(void **state)
 {
     (void)state;
     struct lab lab;
@@ -514,32 +516,32 @@ static void all_of_a_program_ends(void **state)
                    "sh -c 'echo $$ >%s && echo wrong && exec sleep 600' | cat", path);
     lab_init(&lab);
     play_one(&lab, 0, 10, click(1, 1, 0));
-    struct said *said = run(&lab, command);
-    assert_says(said->error.text, "its line 1 is no answer");
+    struct output *output = run(&lab, command);
+    assert_contains(output->error.text, "output line 1 is not a valid answer");
     FILE *note = fopen(path, "re");
     assert_non_null(note);
     assert_non_null(fgets(text, sizeof text, note));
     assert_int_equal(fclose(note), 0);
     assert_int_equal(kill((pid_t)strtol(text, NULL, 10), 0), -1);
     assert_int_equal(folder_remove(folder), 0);
-    free(said);
+    free(output);
     lab_fini(&lab);
 }
 
-static void what_a_program_names_stays_text(void **state)
+static void program_output_is_escaped(void **state)
 {
     (void)state;
     struct lab lab;
     lab_init(&lab);
     play_one(&lab, 0, 10, click(1, 1, 0));
-    struct said *said = run(&lab, "sed 's/.*/found\\t=1+1\\x1b[2J\\t10/'");
-    assert_says(said->printed, "found =1+1?[2J 10\n");
-    assert_says(said->table, "\t\"'=1+1\x1b[2J\"\t10\r\n");
-    free(said);
+    struct output *output = run(&lab, "sed 's/.*/found\\t=1+1\\x1b[2J\\t10/'");
+    assert_contains(output->printed, "found =1+1?[2J 10\n");
+    assert_contains(output->table, "\t\"'=1+1\x1b[2J\"\t10\r\n");
+    free(output);
     lab_fini(&lab);
 }
 
-static void a_folder_without_room_is_named(void **state)
+static void an_unusable_tmpdir_is_reported(void **state)
 {
     (void)state;
     struct lab lab;
@@ -548,12 +550,12 @@ static void a_folder_without_room_is_named(void **state)
     lab_init(&lab);
     play_one(&lab, 0, 10, click(1, 1, 0));
     assert_int_equal(setenv("TMPDIR", "/nowhere", 1), 0);
-    struct said *said = run(&lab, "cat");
-    assert_int_equal(said->status, STATUS_IO);
-    assert_says(said->error.text, "no temporary file in /nowhere: No such file");
+    struct output *output = run(&lab, "cat");
+    assert_int_equal(output->status, STATUS_IO);
+    assert_contains(output->error.text, "cannot create a temporary file in /nowhere: No such file");
     assert_int_equal(kept != NULL ? setenv("TMPDIR", kept, 1) : unsetenv("TMPDIR"), 0);
     free(kept);
-    free(said);
+    free(output);
     lab_fini(&lab);
 }
 
@@ -565,12 +567,12 @@ static void a_log_that_cannot_be_read_is_named(void **state)
     for (uint32_t range = 0; range < RANGES; range++)
         play_one(&lab, range, 10, click(range, 1, 0));
     lab.logs[1].damaged = true;
-    struct said *said = run(&lab, "sed 's/.*/-/'");
-    assert_int_equal(said->status, STATUS_CORRUPT);
-    assert_int_equal(said->error.range, 1);
-    assert_string_equal(said->error.text, "");
-    assert_string_equal(said->printed, "");
-    free(said);
+    struct output *output = run(&lab, "sed 's/.*/-/'");
+    assert_int_equal(output->status, STATUS_CORRUPT);
+    assert_int_equal(output->error.range, 1);
+    assert_string_equal(output->error.text, "");
+    assert_string_equal(output->printed, "");
+    free(output);
     lab_fini(&lab);
 }
 
@@ -588,15 +590,16 @@ static bool is_installed(const char *program)
     return false;
 }
 
-/* They give a claim five seconds, and keep the deadline in 32 bits (against/old.lua). */
+/* The old engines allow a claim five seconds, and store the deadline in 32 bits
+ * (against/old.lua). */
 static bool overflows(uint64_t began_ms, uint64_t t_us, int64_t time_ms)
 {
     const uint64_t limit = UINT64_C(1) << 31;
     return t_us / 1000 - began_ms < limit && (uint64_t)time_ms + 5000 - began_ms >= limit;
 }
 
-/* Everybody claims each place once, within a minute; some phones are slow, and some stand beside
- * it. Returns the claims whose deadline overflows, in the words of the table. */
+/* Every player claims each position once within a minute; some phones are slow, and some miss.
+ * Returns the claims whose deadline overflows, in the format of list_named. */
 static char *play_over_the_limit(struct lab *lab, uint64_t began_ms, uint32_t *ret_count)
 {
     struct rng rng;
@@ -625,7 +628,7 @@ static char *play_over_the_limit(struct lab *lab, uint64_t began_ms, uint32_t *r
     return expected;
 }
 
-/* Player and seq of each line of the table. */
+/* Lists the player and seq of each row of the table. */
 static void list_named(const char *table, char named[TEXT_BYTES])
 {
     size_t used = 0;
@@ -653,16 +656,16 @@ static void assert_names_what_overflows(const char *command)
     assert_non_null(named);
     (void)snprintf(text, sizeof text, "%" PRIu64, began_ms);
     assert_int_equal(setenv("HUNT_BEGAN_MS", text, 1), 0);
-    struct said *said = run(&lab, command);
-    assert_string_equal(said->error.text, "");
-    (void)snprintf(text, sizeof text, "%d claims: %" PRIu32 " answers alike, %" PRIu32 " differ\n",
+    struct output *output = run(&lab, command);
+    assert_string_equal(output->error.text, "");
+    (void)snprintf(text, sizeof text, "%d claims: %" PRIu32 " match, %" PRIu32 " differ\n",
                    PLAYERS * GOLD, PLAYERS * GOLD - count, count);
-    assert_says(said->printed, text);
-    list_named(said->table, named);
+    assert_contains(output->printed, text);
+    list_named(output->table, named);
     assert_string_equal(named, expected);
     free(named);
     free(expected);
-    free(said);
+    free(output);
     lab_fini(&lab);
 }
 
@@ -674,7 +677,7 @@ static void a_lua_engine_whose_deadlines_overflow_is_found_out(void **state)
     assert_names_what_overflows("lua5.1 docs/clients/against.lua tests/unit/against/old.lua judge");
 }
 
-static void so_is_its_bytecode(void **state)
+static void overflows_are_found_in_lua_bytecode(void **state)
 {
     (void)state;
     if (!is_installed("luac5.1"))
@@ -684,7 +687,7 @@ static void so_is_its_bytecode(void **state)
                                 "lua5.1 docs/clients/against.lua \"$file\" judge");
 }
 
-static void so_is_a_script_in_redis(void **state)
+static void overflows_are_found_in_a_redis_script(void **state)
 {
     (void)state;
     if (!is_installed("redis-check-rdb") || !is_installed("python3"))
@@ -732,23 +735,23 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(claims_of_all_ranges_come_by_rising_stamp),
-        cmocka_unit_test(what_was_not_judged_is_left_out),
+        cmocka_unit_test(unjudged_actions_are_omitted),
         cmocka_unit_test(hunts_that_were_played_before_are_left_out),
         cmocka_unit_test(a_rehearsal_is_left_out_where_a_later_hunt_has_its_id),
         cmocka_unit_test(a_claim_is_a_line_of_nine_fields),
         cmocka_unit_test(pending_claims_count_as_what_became_of_them),
         cmocka_unit_test(a_claim_that_is_not_settled_yet_says_nothing),
         cmocka_unit_test(a_program_may_answer_when_it_has_read_everything),
-        cmocka_unit_test(what_a_program_does_wrong_is_named),
+        cmocka_unit_test(protocol_errors_are_reported),
         cmocka_unit_test(waiting_claims_may_fill_several_blocks),
         cmocka_unit_test(names_beyond_the_limit_are_rejected),
-        cmocka_unit_test(all_of_a_program_ends),
-        cmocka_unit_test(what_a_program_names_stays_text),
-        cmocka_unit_test(a_folder_without_room_is_named),
+        cmocka_unit_test(descendants_are_terminated),
+        cmocka_unit_test(program_output_is_escaped),
+        cmocka_unit_test(an_unusable_tmpdir_is_reported),
         cmocka_unit_test(a_log_that_cannot_be_read_is_named),
         cmocka_unit_test(a_lua_engine_whose_deadlines_overflow_is_found_out),
-        cmocka_unit_test(so_is_its_bytecode),
-        cmocka_unit_test(so_is_a_script_in_redis),
+        cmocka_unit_test(overflows_are_found_in_lua_bytecode),
+        cmocka_unit_test(overflows_are_found_in_a_redis_script),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/unit/test_joined.c -- Logs out of a backup and archives: whatever files there are, what can
- * be read is read once and in order, and what cannot is named. */
+/* tests/unit/test_joined.c -- Tests of merging a backup with archives: every readable entry is
+ * returned once and in order, and anything unreadable is reported. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -43,7 +43,7 @@ static const struct settings settings = {
     .players_max = 20,
 };
 
-/* A log that was played: entry i has index i + 1. */
+/* A reference log. Entry i has index i + 1. */
 struct history {
     struct log_entry entries[ENTRIES];
     uint8_t data[ENTRIES][REPLICA_SET_BYTES_MAX + 2 * ACTION_BYTES_MAX];
@@ -78,7 +78,7 @@ static void put_record(struct history *history, uint32_t at, uint64_t term,
         .term = term, .type = ENTRY_COMMAND, .data = history->data[at], .bytes = (uint32_t)bytes};
 }
 
-/* Five entries an epoch: claims in a hunt that is not there have an answer, too. */
+/* Five entries per epoch. Claims for an unknown hunt also get a result. */
 static void play_range(struct history *history, struct rng *rng)
 {
     uint8_t body[ACTION_BYTES_MAX];
@@ -117,7 +117,7 @@ static void play_system(struct history *history)
                &(struct record){.kind = RECORD_FOUND, .body = body, .body_bytes = writer.used});
 }
 
-/* The range's state with entry `index`. */
+/* Builds the range's state as of entry `index`. */
 static void follow_through(struct follow *follow, uint64_t index)
 {
     struct read_state state = {.settings = settings, .range = range_state_new(&settings, 0, 3)};
@@ -143,7 +143,7 @@ static int make_file(char path[PATH_BYTES], uint64_t cluster, uint64_t node,
     return fd;
 }
 
-/* A node's file with the entries from the first to the last. */
+/* Writes a node's archive file with the entries `first` to `last`. */
 static void write_run(char path[PATH_BYTES], uint64_t node, uint64_t first, uint64_t last)
 {
     const struct archive_name name = {.kind = ARCHIVE_LOG, .first = first, .last = last};
@@ -168,7 +168,7 @@ static void write_run(char path[PATH_BYTES], uint64_t node, uint64_t first, uint
     assert_int_equal(0, close(fd));
 }
 
-/* *ret_bytes: of the file. */
+/* *ret_bytes is the file's size. */
 static void write_snapshot(int fd, uint64_t node, uint64_t index, uint64_t *ret_bytes)
 {
     static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
@@ -231,7 +231,7 @@ static void write_end(struct backup_writer *writer, uint32_t group, uint64_t las
     assert_int_equal(STATUS_OK, backup_writer_part(writer, &end));
 }
 
-/* The range's snapshot, 0 for none, and its log behind it in pieces. */
+/* Writes a backup with the range's snapshot (0: none) and the log after it, in several parts. */
 static void write_backup(uint64_t snapshot)
 {
     struct backup_writer writer;
@@ -310,7 +310,7 @@ static struct joined_log open_log(const struct joined *joined, uint64_t epoch)
     return log;
 }
 
-/* Every entry behind the state, as it was played. Returns what ended it. */
+/* Checks every entry after the base state against the reference. Returns the final status. */
 static enum status read_log(const struct joined_log *log)
 {
     struct log_entry entry;
@@ -349,7 +349,7 @@ static void without_archives_the_backup_is_all(void **state)
     }
 }
 
-/* What three nodes have left, at random, against a plain list of who has what. */
+/* Random archives of three nodes, checked against a simple model of which entries exist. */
 static void any_files_are_joined_as_far_as_they_reach(void **state)
 {
     (void)state;
@@ -380,10 +380,10 @@ static void any_files_are_joined_as_far_as_they_reach(void **state)
         uint64_t reach = ENTRIES;
         while (reach > 0 && has[reach])
             reach--;
-        uint64_t oldest = reach; /* the oldest state with all behind it */
+        uint64_t oldest = reach; /* the oldest state with a complete log after it */
         while (!based[oldest])
             oldest++;
-        bool gap = false; /* somebody has what is before the first that is missing */
+        bool gap = false; /* some entry exists before the missing ones */
         for (uint64_t index = 1; index < reach; index++)
             gap |= has[index];
         struct joined *joined = join();
@@ -397,8 +397,8 @@ static void any_files_are_joined_as_far_as_they_reach(void **state)
     }
 }
 
-/* Snapshots on the way say what the state is there. */
-static void states_that_lie_on_the_way_are_those_that_come_of_it(void **state)
+/* The replayed state must match each intermediate snapshot. */
+static void intermediate_snapshots_match_the_replay(void **state)
 {
     (void)state;
     char path[PATH_BYTES];
@@ -441,7 +441,7 @@ static void the_newest_state_that_is_early_enough_is_found(void **state)
     empty_archives();
     write_backup(50);
     write_run(path, 11, 11, 50);
-    write_base(path, 11, 10); /* has begun the second epoch */
+    write_base(path, 11, 10); /* already in the second epoch */
     write_base(path, 12, 30);
     struct joined *joined = join();
     log = open_log(joined, FIRST_EPOCH + 4);
@@ -452,7 +452,7 @@ static void the_newest_state_that_is_early_enough_is_found(void **state)
     assert_int_equal(STATUS_NOT_FOUND, read_log(&log));
     joined_log_close(&log);
     assert_int_equal(STATUS_NOT_FOUND, joined_log_open(&log, joined, 0, FIRST_EPOCH, &error));
-    assert_non_null(strstr(error.text, "nothing that is there tells how range 0 was at 2026-"));
+    assert_non_null(strstr(error.text, "cannot reconstruct range 0 as of 2026-"));
     joined_close(joined);
 }
 
@@ -471,7 +471,7 @@ static void flip_in_the_middle(const char *path)
 static void a_damaged_file_is_missed_only_where_nobody_else_has_it(void **state)
 {
     (void)state;
-    char one[PATH_BYTES], other[PATH_BYTES], said[4096];
+    char one[PATH_BYTES], other[PATH_BYTES], logged[4096];
     struct capture capture;
     empty_archives();
     write_backup(50);
@@ -483,12 +483,12 @@ static void a_damaged_file_is_missed_only_where_nobody_else_has_it(void **state)
         struct joined_log log = open_log(joined, 0);
         capture_begin(&capture);
         const enum status status = read_log(&log);
-        capture_end(&capture, said, sizeof said);
-        assert_non_null(strstr(said, one));
+        capture_end(&capture, logged, sizeof logged);
+        assert_non_null(strstr(logged, one));
         assert_int_equal(damaged == 1 ? STATUS_NOT_FOUND : STATUS_CORRUPT, status);
         if (damaged == 2) {
-            assert_non_null(strstr(joined_log_fault(&log), "is in no file that can be read"));
-            assert_non_null(strstr(joined_log_fault(&log), " away to begin behind it"));
+            assert_non_null(strstr(joined_log_fault(&log), "is not in any readable file"));
+            assert_non_null(strstr(joined_log_fault(&log), " away to start after it"));
             assert_false(joined_log_contradicts(&log));
         }
         joined_log_close(&log);
@@ -497,7 +497,7 @@ static void a_damaged_file_is_missed_only_where_nobody_else_has_it(void **state)
     }
 }
 
-/* Somebody has changed a claim, and made the checksums anew. */
+/* A claim was tampered with, and the checksums recomputed. */
 static void files_that_do_not_agree_are_named(void **state)
 {
     (void)state;
@@ -512,18 +512,18 @@ static void files_that_do_not_agree_are_named(void **state)
     struct joined_log log = open_log(joined, 0);
     assert_int_equal(STATUS_CORRUPT, read_log(&log));
     assert_true(joined_log_contradicts(&log));
-    assert_non_null(strstr(joined_log_fault(&log), "entry 21 of range 0 is not the same in "));
+    assert_non_null(strstr(joined_log_fault(&log), "entry 21 of range 0 differs between "));
     assert_non_null(strstr(joined_log_fault(&log), one));
     assert_non_null(strstr(joined_log_fault(&log), other));
     joined_log_close(&log);
     joined_close(joined);
 }
 
-/* A file that lies in the directory itself may be anybody's. */
+/* A file directly in the directory may belong to any cluster. */
 static void files_of_other_clusters_are_passed_over(void **state)
 {
     (void)state;
-    char path[PATH_BYTES], moved[PATH_BYTES + 64], said[4096];
+    char path[PATH_BYTES], moved[PATH_BYTES + 64], logged[4096];
     struct capture capture;
     empty_archives();
     write_backup(50);
@@ -540,15 +540,15 @@ static void files_of_other_clusters_are_passed_over(void **state)
     assert_int_equal(0, close(fd));
     capture_begin(&capture);
     struct joined *joined = join();
-    capture_end(&capture, said, sizeof said);
-    assert_non_null(strstr(said, "passed over"));
+    capture_end(&capture, logged, sizeof logged);
+    assert_non_null(strstr(logged, "skipping an archive file"));
     struct joined_log log = open_log(joined, 0);
     assert_int_equal(50, log.state.base.index);
     joined_log_close(&log);
     joined_close(joined);
 }
 
-static void what_is_no_backup_is_refused(void **state)
+static void an_invalid_backup_is_rejected(void **state)
 {
     (void)state;
     struct joined *joined = NULL;
@@ -571,12 +571,12 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(without_archives_the_backup_is_all),
         cmocka_unit_test(any_files_are_joined_as_far_as_they_reach),
-        cmocka_unit_test(states_that_lie_on_the_way_are_those_that_come_of_it),
+        cmocka_unit_test(intermediate_snapshots_match_the_replay),
         cmocka_unit_test(the_newest_state_that_is_early_enough_is_found),
         cmocka_unit_test(a_damaged_file_is_missed_only_where_nobody_else_has_it),
         cmocka_unit_test(files_that_do_not_agree_are_named),
         cmocka_unit_test(files_of_other_clusters_are_passed_over),
-        cmocka_unit_test(what_is_no_backup_is_refused),
+        cmocka_unit_test(an_invalid_backup_is_rejected),
     };
     return cmocka_run_group_tests(tests, make_fixture, remove_fixture);
 }
