@@ -7,72 +7,72 @@ from pathlib import Path
 
 CHANGEABLE = ("seconds", "rate", "players", "aged")  # of a scenario
 BUGS = ("forget", "pardon")  # that the judge must find
-ENDS = ("Exit code: 0 every promise held, 1 one was broken or the run proves little, 2 wrong usage, "
-        "3 the run could not take place, 77 it proves little since this machine was busy with other "
-        "things, or its clock was set meanwhile: run it again.")
+ENDS = ("Exit code: 0 if every check passed, 1 if one failed or the run was inconclusive, 2 on a usage error, "
+        "3 if the run could not be carried out, 77 if it was inconclusive because this machine was "
+        "overloaded or its clock was stepped (run it again).")
 
 
 def version() -> str:
     project = Path(__file__).resolve().parents[2] / "CMakeLists.txt"
     found = re.search(r"project\(cairn VERSION (\S+)", project.read_text(encoding="utf-8"))
-    return found[1] if found else "of an unknown version"
+    return found[1] if found else "(unknown version)"
 
 
 def add_run(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("scenario", type=Path, help="a file, as in chaos/scenarios")
+    parser.add_argument("scenario", type=Path, help="scenario file, such as those in chaos/scenarios")
     parser.add_argument("--target", metavar="URL[,URL...]",
-                        help="play on this cluster, which is somebody's, and break nothing")
+                        help="play against this existing cluster, without injecting faults")
     parser.add_argument("--ca", type=Path,
-                        help="for a target that is https://: whom its certificate must come from (PEM)")
+                        help="CA certificates (PEM) for an https:// target")
     parser.add_argument("--hunt", default="chaos",
-                        help="what the hunt is called there; it must be a new one, and stays (chaos)")
-    parser.add_argument("--token-file", type=Path, help="the administrator's token there")
-    parser.add_argument("--json", action="store_true", help="print the verdict only, as JSON")
+                        help="id of the hunt to create on the target; it is not deleted afterwards (default: chaos)")
+    parser.add_argument("--token-file", type=Path, help="file with the target's administrator token")
+    parser.add_argument("--json", action="store_true", help="print only the verdict, as JSON")
     parser.add_argument("--seeds", type=int, default=1, metavar="N",
-                        help="so many runs, with the seeds that follow --seed; a row for each")
+                        help="number of runs, with consecutive seeds from --seed; prints a row for each")
     parser.add_argument("--redis", action="store_true",
-                        help="break a Redis Cluster, with a script that judges claims, instead of Cairn")
+                        help="test a Redis Cluster, with a script that judges claims, instead of Cairn")
     parser.add_argument("--archive", action="store_true",
-                        help="nodes keep archives, and the run leaves a backup: cairn-replay takes both")
+                        help="keep the nodes' archives and a final backup, for cairn-replay")
     parser.add_argument("--pardon", type=int, metavar="N",
-                        help="another one: of N things that an organiser does to players one is acknowledged, "
-                             "and not done")
+                        help="plant a bug that the judge must find: one ban, unban or adjustment in N "
+                             "is acknowledged but not applied")
     parser.add_argument("--forget", type=int, metavar="N",
-                        help="a bug that must be found: at one change of a range's leader in N, claims "
-                             "are acknowledged and forgotten (a cairnd of the preset `planted`)")
+                        help="plant a bug that the judge must find: one leader change in N loses "
+                             "acknowledged claims (needs a cairnd built with the preset `planted`)")
 
 
 def add_common(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--seed", type=int,
-                        help="which faults come when, and who plays what (the time)")
+                        help="seed for the fault schedule and the workload (default: the current time)")
     parser.add_argument("--parallel", type=int, default=1, metavar="N",
-                        help="so many runs at a time; their own lateness says how many fit (1)")
+                        help="concurrent runs; the reported lag shows whether the machine keeps up (default: 1)")
     for name in CHANGEABLE:
-        parser.add_argument(f"--{name}", metavar="N", help=f"instead of the file's `{name}`")
+        parser.add_argument(f"--{name}", metavar="N", help=f"override the scenario's `{name}`")
     parser.add_argument("--bin", type=Path, default=Path(sys.argv[0]).parent,
-                        help="where cairnd and cairn-load are (beside this program)")
+                        help="directory of cairnd and cairn-load (default: that of this program)")
     parser.add_argument("--out", type=Path, default=Path("build/chaos"),
-                        help="where the folder SCENARIO-SEED is made (build/chaos)")
+                        help="parent of the output directory SCENARIO-SEED (default: build/chaos)")
     parser.add_argument("--earlier", type=Path,
-                        help="cairnd of the first release, to be upgraded (where tests build it)")
+                        help="cairnd of release 0.1.0, for upgrades (default: the one that the tests build)")
 
 
 def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="cairn-chaos", epilog=ENDS,
-        description="Breaks a cluster of its own while simulated players play, and judges what is left.")
+        description="Start a cluster, inject faults while simulated players play, and check the recorded history.")
     parser.add_argument("--version", action="version", version=f"%(prog)s {version()}")
     commands = parser.add_subparsers(dest="command", required=True)
-    run = commands.add_parser("run", help="run a scenario, and judge it")
+    run = commands.add_parser("run", help="run a scenario and check its history")
     add_run(run)
-    every = commands.add_parser("all", help="run all scenarios of a folder, and print a table")
+    every = commands.add_parser("all", help="run every scenario in a directory and print a table")
     every.add_argument("folder", type=Path)
     for one in (run, every):
         add_common(one)
-    again = commands.add_parser("judge", help="judge a folder again")
+    again = commands.add_parser("judge", help="check a recorded run again")
     again.add_argument("folder", type=Path)
     again.add_argument("--json", action="store_true")
-    seen = commands.add_parser("faults", help="which kinds of faults had an effect that was seen")
+    seen = commands.add_parser("faults", help="list the kinds of fault and their observed effects")
     seen.add_argument("folder", type=Path, nargs="?", default=Path("build/chaos"),
-                      help="where runs have left their folders (build/chaos)")
+                      help="directory of recorded runs (default: build/chaos)")
     return parser.parse_args()

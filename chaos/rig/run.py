@@ -57,7 +57,7 @@ class Run:
             shutil.rmtree(folder)
         folder.mkdir(parents=True)
         self.say(f"{self.scenario.name}, seed {self.options.seed}: {where}; "
-                 f"all that happens is in {folder}")
+                 f"output in {folder}")
 
     def _leave(self, game: Game, more: dict[str, Any]) -> None:
         """What the judge reads."""
@@ -137,7 +137,7 @@ class Run:
         steps = self.scenario.plan(self.options.seed, MIX)
         strange = {step.kind for step in steps} - ALIKE
         if strange:
-            raise Failure(f"only {', '.join(sorted(ALIKE))} can be done to Redis, not "
+            raise Failure(f"only {', '.join(sorted(ALIKE))} can be injected into Redis, not "
                           f"{', '.join(sorted(strange))}")
         settings = {**self.scenario.settings, "nodes": 2 * DOORS, "reactions": 0, "organiser": 0, "aged": 0}
         self._begin(f"a Redis Cluster of {settings['nodes']} nodes")
@@ -153,16 +153,16 @@ class Run:
         servers = [Server(f"n{at}", host, token_file) for at, host in enumerate(hosts, 1)]
         for server in servers:
             if server.page("/v1/cluster") is None:
-                raise Failure(f"{server.url} shows no cluster")
+                raise Failure(f"{server.url} did not return the cluster's state")
         view = servers[0].page("/v1/cluster")
         settings = {**self.scenario.settings, "epoch_ms": view["epoch_ms"],
                     "ranges": len(view["ranges"]), "nodes": len(servers), "aged": 0}
         if servers[0].page(f"/v1/hunts/{hunt}") is not None:
-            raise Failure(f"there is a hunt {hunt}, whose players are not known here: give --hunt "
+            raise Failure(f"the hunt {hunt} already exists, and the judge needs a new one: give --hunt "
                           "another name")
-        self._begin(f"the hunt {hunt} is played at {', '.join(hosts)}")
+        self._begin(f"playing the hunt {hunt} at {', '.join(hosts)}")
         game = self._game(servers, hunt, settings)
         game.put_hunt(hunt, settings["seconds"], new=True)
         game.play(lambda: None, lambda: None)
         self._leave(game, {"faults": [], "fallen": [], "exits": {}, "system": CAIRN, "title":
-                           "Played on a cluster that was there; nothing was broken on purpose"})
+                           "Played on an existing cluster, without faults"})

@@ -90,11 +90,11 @@ def read_times(words: list[str]) -> dict[str, tuple[float, float]]:
     for name, value in zip(words[::2], words[1::2]):
         low, _, high = value.partition("..")
         if name not in ("from", "until", "every", "for") or name in times:
-            raise ValueError(f"'{name}' is none of from, until, every, for, or is there twice")
+            raise ValueError(f"'{name}' is repeated, or is not one of from, until, every, for")
         try:
             times[name] = (float(low), float(high or low))
         except ValueError:
-            raise ValueError(f"'{name} {value}' is no time: 3, 0.5 or 2..4") from None
+            raise ValueError(f"'{name} {value}' is not a time: expected a value such as 3, 0.5 or 2..4") from None
         if not 0 <= times[name][0] <= times[name][1] or (name == "every" and times[name][0] < 0.5):
             raise ValueError(f"'{name} {value}' is out of bounds")
     if "from" not in times:
@@ -110,7 +110,7 @@ def take_line(scenario: Scenario, number: int, words: list[str], kinds: list[str
     elif words[0] in (*kinds, RANDOM):
         nodes = [f"n{at + 1}" for at in range(NODES_MAX)]
         if len(words) < 2 or words[1] not in (*WHOM, *nodes):
-            raise ValueError(f"{words[0]} hits one of {', '.join(WHOM)}, n1, n2 ...")
+            raise ValueError(f"{words[0]} needs a target: one of {', '.join(WHOM)}, n1, n2 ...")
         scenario.lines.append(Line(number, words[0], words[1], read_times(words[2:])))
     else:
         raise ValueError(f"'{words[0]}' is neither a setting ({', '.join(SETTINGS)}) nor a fault "

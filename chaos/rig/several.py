@@ -47,7 +47,7 @@ def run_one(job: Job, options: list[str]) -> Ended:
 def run(jobs: list[Job], options: list[str], parallel: int) -> list[int]:
     """Their exit codes. options: those of `run`, for each."""
     width = max(len(job.name) for job in jobs)
-    print(f"{'run':{width}} {'ended':14}{'late':>6}  (the rig itself, ms at worst)", flush=True)
+    print(f"{'run':{width}} {'result':14}{'lag':>6}  (the rig's own, max in ms)", flush=True)
     ended = []
     with ThreadPoolExecutor(parallel) as pool:
         for one in pool.map(lambda job: run_one(job, options), jobs):

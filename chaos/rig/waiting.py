@@ -14,6 +14,6 @@ def wait_for(what: str, condition: Callable[[], T], seconds: float = WAIT_S) -> 
     until = time.monotonic() + seconds
     while not (value := condition()):
         if time.monotonic() > until:
-            raise Failure(f"gave up waiting for {what} after {seconds:.0f} s")
+            raise Failure(f"timed out waiting for {what} after {seconds:.0f} s")
         time.sleep(LOOK_S)
     return value

@@ -336,7 +336,7 @@ class Judge(unittest.TestCase):
         made.evidence.run["faults"][0]["effect"] = ""
         verdict = judge(made.evidence)
         self.assertTrue(verdict["spoiled"])
-        self.assertIn("the rig itself was late by 900 ms", verdict["proves_little"][-1])
+        self.assertIn("the rig itself lagged by 900 ms", verdict["proves_little"][-1])
 
     def test_a_fault_without_effect_proves_little(self) -> None:
         made = Copy()
@@ -351,7 +351,7 @@ class Judge(unittest.TestCase):
             line.update({key: line[key] + 8000000 for key in ("invoked_us", "returned_us")})
         verdict = judge(made.evidence)
         self.assertTrue(verdict["spoiled"])
-        self.assertIn("clock was set by 8.0 s", verdict["sentence"])
+        self.assertIn("clock was stepped by 8.0 s", verdict["sentence"])
         an_acknowledged_claim_is_judged_anew(made)
         self.assertEqual(judge(made.evidence)["verdict"], "broken")
 

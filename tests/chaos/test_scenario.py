@@ -50,9 +50,9 @@ class Scenarios(unittest.TestCase):
                 ("kill any from", "a time is missing"),
                 ("kill any from 3 every 0", "'every 0' is out of bounds"),
                 ("kill any from 3 for 4..2", "'for 4..2' is out of bounds"),
-                ("kill any from soon", "'from soon' is no time"),
-                ("kill any from 3 from 4", "is there twice"),
-                ("kill from 3", "kill hits one of any"),
+                ("kill any from soon", "'from soon' is not a time"),
+                ("kill any from 3 from 4", "'from' is repeated"),
+                ("kill from 3", "kill needs a target: one of any"),
                 ("kill n6 from 3", "there is no node n6"),
                 ("joiners 2\njoin n8 from 3", "there is no node n8"),
                 ("nodes 6\njoiners 4", "there are at most 9 nodes")):

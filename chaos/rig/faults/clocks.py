@@ -84,7 +84,7 @@ class Drift(Clock):
             time.sleep(LOOK_S)
         self.put_right()
         if away_us >= self.SEEN_US:
-            self.effect = f"its clock went {away_us // 1000} ms away from the others'"
+            self.effect = f"its clock drifted {away_us // 1000} ms from the others"
 
 
 class ClockJump(Clock):

@@ -46,7 +46,7 @@ class OldDirectory(Directory):
     """Yesterday's backup is put back: it has forgotten votes and acknowledged claims."""
 
     words = "this directory is older than"
-    back = "comes back as a new member"
+    back = "rejoining as a new member"
 
     def begin(self) -> None:
         for node in self.nodes:

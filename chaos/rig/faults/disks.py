@@ -16,7 +16,7 @@ SAYS_S = 15.0
 
 def disk_of(node: Node) -> Disk:
     if node.disk is None:
-        raise Cannot("this needs root, a loop device and mkfs.ext4")
+        raise Cannot("needs root, a loop device and mkfs.ext4")
     return node.disk
 
 
@@ -55,7 +55,7 @@ class PowerCut(Fault):
             if not node.runs:
                 node.start()
         if lost == len(self.nodes):
-            self.effect = "what was not synced is gone"
+            self.effect = "unsynced writes were lost"
 
 
 class DeadDisk(Fault):
@@ -76,7 +76,7 @@ class DeadDisk(Fault):
             # Without a majority nothing is written, and a disk that is not used does not fail.
             raise Cannot("the node had nothing to write")
         if all(node.wait_end() == REFUSED for node in self.nodes):
-            self.effect = f"{self.words}, and it ended with 74"
+            self.effect = f"{self.words}, and the node exited with code 74"
 
     def end(self) -> None:
         for node in self.nodes:
@@ -108,17 +108,17 @@ class DiskFull(Fault):
                         size //= 2
 
     def end(self) -> None:
-        """The node says it, and refuses claims; or a write failed, and it ended with 74. One that ended in
+        """The node says it, and refuses claims; or a write failed, and the node exited with code 74. One that ended in
         another way is left as it is, and the verdict names it."""
         told = []
         for node in self.nodes:
             said = node.wait_said("the disk is nearly full", SAYS_S)
             (disk_of(node).mount_point / "filler").unlink(missing_ok=True)
             if node.fell == REFUSED:
-                told.append(f"{node.name} ended with {node.wait_end()}")
+                told.append(f"{node.name} exited with code {node.wait_end()}")
                 node.start()
             elif node.runs and said:
-                told.append(f"{node.name} says that its disk is full")
+                told.append(f"{node.name} reported a full disk")
         self.effect = ", ".join(told)
 
 
@@ -131,14 +131,14 @@ class SlowDisk(Strace):
         self.detach()
         count = self.injected()
         if count:
-            self.effect = f"{count} syncs took longer"
+            self.effect = f"{count} fsyncs were delayed"
 
 
 class SyncError(Strace):
     """The disk says that a sync failed: the node must stop, and never try again."""
 
     what = "error=EIO"
-    refusal = "a sync"
+    refusal = "an fsync"
 
     def end(self) -> None:
         ended = []
@@ -147,12 +147,12 @@ class SyncError(Strace):
                 continue
             if not node.ends_within(SAYS_S):
                 self.detach()
-                raise Cannot("nothing was written there meanwhile")
+                raise Cannot("the node wrote nothing during the fault")
             ended.append(node.wait_end())
             node.start()
         self.detach()
         if ended and all(code == REFUSED for code in ended) and self.injected():
-            self.effect = f"{self.refusal} failed, and it ended with 74"
+            self.effect = f"{self.refusal} failed, and the node exited with code 74"
 
 
 class WriteError(SyncError):
@@ -172,7 +172,7 @@ class WriteError(SyncError):
 class ReadOnly(DeadDisk):
     """The kernel has found an error, and lets nobody write any more; all can be read."""
 
-    words = "nothing could be written"
+    words = "the disk became read-only"
 
     def break_disk(self, node: Node) -> None:
         disk_of(node).refuse_writes()
@@ -198,4 +198,4 @@ class Frozen(Fault):
                 waits += state == "D"
         thawed = [disk_of(node).thaw() for node in self.nodes]
         if waits and all(thawed):
-            self.effect = f"{waits} threads waited for the disk"
+            self.effect = f"{waits} threads blocked on the disk"

@@ -109,7 +109,7 @@ class Fault:
     @property
     def seen(self) -> str:
         """For people."""
-        return f"skipped, {self.skipped}" if self.skipped else self.effect or "nothing was seen of it"
+        return f"skipped, {self.skipped}" if self.skipped else self.effect or "no effect observed"
 
     def told(self) -> dict[str, Any]:
         return {"kind": self.step.kind, "nodes": [node.name for node in self.nodes],

@@ -13,7 +13,7 @@ class Rules:
     def __init__(self, node: Node, name: str) -> None:
         self.node, self.name = node, name
         if not node.place.prefix:
-            raise Cannot("nodes share one network: this needs root")
+            raise Cannot("needs root, for network namespaces")
         self._nft("add", "table", "inet", name)
         for chain, hook in (("in", "input"), ("out", "output")):
             self._nft("add", "chain", "inet", name, chain,

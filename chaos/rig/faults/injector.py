@@ -43,11 +43,11 @@ class Injector:
 
     def _begin(self, step: Step) -> None:
         if self.passed_s > step.at_s + LATE_S:
-            self._tell(f"{step.kind} is left out: another one took too long")
+            self._tell(f"{step.kind} skipped: an earlier fault took too long")
             return
         fault = KINDS[step.kind](self.cluster, step)
         if not fault.choose():
-            self._tell(f"{step.kind} hits nobody: all have their trouble")
+            self._tell(f"{step.kind} skipped: every candidate node already has a fault")
             return
         self.faults.append(fault)
         self._tell(f"{step.kind} {', '.join(node.name for node in fault.nodes)}")

@@ -131,7 +131,7 @@ class HalfOpen(Fault):
                 links = [socket.create_connection((node.place.host, 7800), 1.0)
                          for _ in range(self.COUNT)]
             except OSError as refused:
-                raise Cannot(f"{node.name} takes no connection: {refused}") from refused
+                raise Cannot(f"{node.name} does not accept connections: {refused}") from refused
             ports = ", ".join(str(link.getsockname()[1]) for link in links)
             rules = Rules(node, f"chaos{self.step.seed}")
             self.rules.append(rules)
@@ -152,7 +152,7 @@ class HalfOpen(Fault):
         for rules in self.rules:
             rules.remove()
         if kept >= self.COUNT * len(self.nodes):
-            self.effect = f"{self.COUNT * len(self.nodes)} connections without another end"
+            self.effect = f"{self.COUNT * len(self.nodes)} half-open connections"
 
 
 class SlowLink(Fault):
@@ -162,7 +162,7 @@ class SlowLink(Fault):
 
     def _tc(self, node: Node, *words: str) -> str:
         if not node.place.prefix:
-            raise Cannot("nodes share one network: this needs root")
+            raise Cannot("needs root, for network namespaces")
         done = subprocess.run([*node.place.prefix, "tc", *words], capture_output=True, text=True,
                               check=False)
         if done.returncode != 0:
@@ -181,7 +181,7 @@ class SlowLink(Fault):
             waited += int(told[told.index("overlimits") + 1]) if "overlimits" in told else 0
             self._tc(node, "qdisc", "del", "dev", "out", "root")
         if waited:
-            self.effect = f"packets had to wait {waited} times"
+            self.effect = f"packets were throttled {waited} times"
 
 
 class Delay(Fault):
@@ -189,7 +189,7 @@ class Delay(Fault):
 
     QUEUE = "7"
     how = ("30", "0", "ordered")  # as delayer.py takes it: ms, further ms at most, the order
-    words = "{held} packets came 30 ms later"
+    words = "{held} packets delayed by 30 ms"
 
     def __init__(self, *given: object) -> None:
         super().__init__(*given)  # type: ignore[arg-type]
@@ -209,7 +209,7 @@ class Delay(Fault):
     def begin(self) -> None:
         for node in self.nodes:
             if not node.place.prefix:
-                raise Cannot("nodes share one network: this needs root")
+                raise Cannot("needs root, for network namespaces")
             delayer = subprocess.Popen(
                 [*node.place.prefix, sys.executable, "-B",
                  str(Path(__file__).with_name("delayer.py")), self.QUEUE, *self.how],
@@ -239,14 +239,14 @@ class Jitter(Delay):
     """It arrives in its order, some packets at once and some after 60 ms."""
 
     how = ("0", "60", "ordered")
-    words = "{held} packets came up to 60 ms later"
+    words = "{held} packets delayed by up to 60 ms"
 
 
 class Reorder(Delay):
     """Packets overtake each other."""
 
     how = ("5", "40", "mixed")
-    words = "{overtook} of {held} packets came after a later one"
+    words = "{overtook} of {held} packets reordered"
 
     @staticmethod
     def was_felt(held: int, overtook: int) -> bool:
@@ -271,14 +271,14 @@ class Reset(Fault):
     def begin(self) -> None:
         """Others may have just gone, or be about to come back."""
         if not all(node.place.prefix for node in self.nodes):
-            raise Cannot("nodes share one network: this needs root")
+            raise Cannot("needs root, for network namespaces")
         until = time.monotonic() + self.LINKED_S
         cut = 0
         while not cut and time.monotonic() < until:
             cut = sum(self._cut(node) for node in self.nodes)
         if not cut:
-            raise Cannot("it has no connection")
-        self.effect = f"{cut} connections cut"
+            raise Cannot("the node has no connections")
+        self.effect = f"{cut} connections reset"
 
     def end(self) -> None:
         """There is nothing to undo."""

@@ -28,7 +28,7 @@ class CrashPoint(Fault):
     def begin(self) -> None:
         planted = self.cluster.programs.planted
         if planted is None:
-            raise Cannot("a cairnd with named points is not built: cmake --preset planted")
+            raise Cannot("needs a cairnd with crash points: cmake --preset planted")
         for node in self.nodes:
             node.stop()
             node.program = planted
@@ -54,4 +54,4 @@ class CrashPoint(Fault):
             node.program, node.environment = self.cluster.programs.node, {}
             node.start()
         if died == len(self.nodes):
-            self.effect = f"died {self.point.replace('-', ' ', 1)}"
+            self.effect = f"crashed {self.point.replace('-', ' ', 1)}"

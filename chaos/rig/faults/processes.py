@@ -17,7 +17,7 @@ class Kill(Fault):
             node.signal(signal.SIGKILL)
         codes = [node.wait_end() for node in self.nodes]
         if all(code == -signal.SIGKILL for code in codes):
-            self.effect = "died by signal 9"
+            self.effect = "killed by signal 9"
 
     def end(self) -> None:
         for node in self.nodes:
@@ -34,7 +34,7 @@ class Stop(Fault):
             node.signal(signal.SIGTERM)
         codes = [node.wait_end() for node in self.nodes]
         if all(code == 0 for code in codes):
-            self.effect = "ended with 0"
+            self.effect = "exited with code 0"
 
     def end(self) -> None:
         for node in self.nodes:
@@ -51,7 +51,7 @@ class Pause(Fault):
         until = time.monotonic() + STILL_S
         while time.monotonic() < until:
             if all(self._stands(node.process.pid) for node in self.nodes if node.process):
-                self.effect = "stood still"
+                self.effect = "was suspended"
                 return
             time.sleep(0.01)
 
@@ -89,4 +89,4 @@ class Crash(Strace):
         self.detach()
         for node in self.nodes:
             node.start()
-        self.effect = f"died in {self.calls}" if died else "died by signal 9"
+        self.effect = f"crashed in {self.calls}" if died else "killed by signal 9"

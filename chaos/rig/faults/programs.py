@@ -15,7 +15,7 @@ class Upgrade(Fault):
 
     def begin(self) -> None:
         if self.cluster.programs.earlier is None:
-            raise Cannot("the first release is not built; tests/earlier/build does that")
+            raise Cannot("release 0.1.0 is not built; run tests/earlier/build")
         for node in self.nodes:
             node.stop()
             self.exchange(node)
@@ -30,7 +30,7 @@ class Upgrade(Fault):
         runs = [node.process is not None and node.runs and os.path.samefile(
             f"/proc/{node.process.pid}/exe", node.program) for node in self.nodes]
         if not self.skipped and all(runs):
-            self.effect = "it runs the other program"
+            self.effect = "the node runs the other release"
 
 
 class Downgrade(Upgrade):

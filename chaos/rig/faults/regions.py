@@ -37,7 +37,7 @@ class RegionDown(Fault):
         """What the living have is on the disks of those that will be left."""
         for node in [one for one in self.nodes if one.runs]:
             applied = wait_for("new leaders", partial(self._applied, node))
-            wait_for("those that are left to have everything", partial(self._have, applied))
+            wait_for("the surviving nodes to catch up", partial(self._have, applied))
 
     def begin(self) -> None:
         for node in self.nodes:
@@ -55,7 +55,7 @@ class RegionDown(Fault):
 
     def end(self) -> None:
         first, *others = self.left
-        wait_for(f"{first.name} to say since when it is behind",
+        wait_for(f"{first.name} to serve a stale read",
                  partial(self._tells_since_when, first))
         for node in self.left:
             node.stop()

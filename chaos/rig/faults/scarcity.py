@@ -78,7 +78,7 @@ class Limited(Fault):
                     pass  # it has just been killed
             remove(group)
         if hits:
-            self.effect = f"it met the limit {hits} times"
+            self.effect = f"the node hit the limit {hits} times"
 
 
 class Starved(Limited):
@@ -108,7 +108,7 @@ class Memory(Limited):
             node.wait_end()
             node.start()
         if killed:
-            self.effect = "the kernel killed it for want of memory"
+            self.effect = "killed by the OOM killer"
 
 
 class Descriptors(Fault):
@@ -155,7 +155,7 @@ class Descriptors(Fault):
                 subprocess.run(["prlimit", "--pid", str(node.process.pid), f"--nofile={most}:"],
                                check=False, capture_output=True)
         if refused:
-            self.effect = "it took no new connection"
+            self.effect = "the node accepted no new connections"
 
 
 class Garbage(Fault):
@@ -204,7 +204,7 @@ class Garbage(Fault):
         for thread in self.threads:
             thread.join()
         if self.closed:
-            self.effect = f"{self.sent} connections with garbage, {self.closed} ended by the node"
+            self.effect = f"{self.sent} connections with garbage, {self.closed} closed by the node"
 
 
 class PeerGarbage(Garbage):
@@ -242,7 +242,7 @@ class SlowClients(Fault):
                     self.links += [socket.create_connection((node.place.host, port), 1.0)
                                    for _ in range(count)]
             except OSError as refused:
-                raise Cannot(f"{node.name} takes no connection: {refused}") from refused
+                raise Cannot(f"{node.name} does not accept connections: {refused}") from refused
         self.thread.start()
 
     def _drip(self) -> None:
@@ -289,4 +289,4 @@ class Flood(Fault):
             text = load.communicate()[0].decode()
             answered += int(text.partition('"acknowledged":')[2].split(",")[0] or 0)
         if answered:
-            self.effect = f"{answered} more claims"
+            self.effect = f"{answered} extra claims"

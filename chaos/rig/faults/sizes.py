@@ -131,11 +131,11 @@ class Drain(Resize):
         self.wait(f"{node.name} to drain", lambda: self._order("POST", f"{path}/drain"))
         self.wait(f"{node.name} to be empty", lambda: self._can_stop(node))
         if node.stop() != 0:
-            raise Failure(f"{node.name} did not stop as it should; {node.last_words()}")
+            raise Failure(f"{node.name} did not stop cleanly; {node.last_words()}")
         self.wait(f"{node.name} to be removed",
                   lambda: self._order("DELETE", path) or self._is_removed(node))
 
     def go_through(self) -> str:
         for node in self.nodes:
             self._leave(node)
-        return f"emptied, stopped and removed after {self.passed_s:.1f} s"
+        return f"drained, stopped and removed after {self.passed_s:.1f} s"

@@ -52,7 +52,7 @@ class Strace(Fault):
             if status.exists() and "TracerPid:\t0\n" not in status.read_text(encoding="utf-8"):
                 return
             time.sleep(0.01)
-        raise Cannot("strace does not attach")
+        raise Cannot("strace cannot attach")
 
     def injected(self) -> int:
         return sum(len(re.findall(r"\((?:INJECTED|DELAYED)\)", log.read_text(errors="replace")))

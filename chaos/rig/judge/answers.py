@@ -20,7 +20,7 @@ def check_repeated(action: Action, findings: Findings) -> None:
         again = line["result"]
         if not again["replayed"] and int(line["invoked_us"]) > int(action.answers[0]["returned_us"]):
             findings.add("kept" if first["outcome"] in ACCEPTED else "once",
-                         f"{first['outcome']} was answered, and is judged anew as {again['outcome']}",
+                         f"an action returned {first['outcome']}, and its retry was judged again as {again['outcome']}",
                          first=action.answers[0], again=line)
             continue
         same = all(again.get(key) == first.get(key) for key in ("hlc", "range", "treasure", "epoch"))
@@ -33,7 +33,7 @@ def check_repeated(action: Action, findings: Findings) -> None:
             first = again
             continue
         findings.add("final" if first["state"] == "final" else "once",
-                     f"{first['outcome']} was answered first, {again['outcome']} later",
+                     f"an action returned {first['outcome']}, then {again['outcome']}",
                      first=action.answers[0], again=line)
 
 
@@ -41,7 +41,7 @@ def check_held(action: Action, findings: Findings) -> None:
     """Who was answered has that answer, whatever he or the hunt may do now."""
     for line in action.held:
         if action.answers and int(line["invoked_us"]) > int(action.answers[0]["returned_us"]):
-            findings.add("once", f"{action.first['outcome']} was answered first, {line['result']['why']} later",
+            findings.add("once", f"an action returned {action.first['outcome']}, then {line['result']['why']}",
                          first=action.answers[0], again=line)
 
 
@@ -53,7 +53,7 @@ def check_stamps(actions: list[Action], findings: Findings) -> None:
                          other=after.answers[0])
         indexes = [int(one.first["log_index"]) for one in (before, after) if "log_index" in one.first]
         if indexes != sorted(indexes):
-            findings.add("order", "stamps and places in the log disagree", one=before.answers[0],
+            findings.add("order", "stamp order and log order disagree", one=before.answers[0],
                          other=after.answers[0])
 
 
@@ -72,7 +72,7 @@ def check_real_time(actions: list[Action], findings: Findings) -> None:
     earliest = actions[-1]
     for action in reversed(actions):
         if int(earliest.answers[0]["returned_us"]) < action.invoked_us:
-            findings.add("order", "an action was answered before another was sent, and is behind it "
+            findings.add("order", "an action was answered before another was sent, but follows it "
                          "in the log", answered=earliest.answers[0], sent=action.answers[0])
         if int(action.answers[0]["returned_us"]) < int(earliest.answers[0]["returned_us"]):
             earliest = action
@@ -86,12 +86,12 @@ def check(actions: dict[tuple[str, int], Action], clock_holds: bool, findings: F
         if not action.answers:
             if action.held:
                 continue
-            findings.add("back", "an action has no answer, however often it was sent again",
+            findings.add("back", "an action was never answered, despite retries",
                          action=action.sent)
             continue
         check_repeated(action, findings)
         if action.first["outcome"] in UNDUE:
-            findings.add("exact", f"an action is {action.first['outcome']}",
+            findings.add("exact", f"an action has the unexpected outcome {action.first['outcome']}",
                          answer=action.answers[0])
         if "hlc" in action.first:
             if clock_holds:
@@ -115,5 +115,5 @@ def check_reads(actions: dict[tuple[str, int], Action], reads: list[Json],
         known = [action for action in players.get(page["player"], ())
                  if int(action.answers[0]["returned_us"]) < read["asked_us"]]
         if known and int(page["last_seq"]) < max(action.sent["seq"] for action in known):
-            findings.add("kept", "a consistent read lacks an action that was answered before it",
+            findings.add("kept", "a consistent read missed a previously acknowledged action",
                          read=read)

@@ -41,7 +41,7 @@ def check_done(evidence: Evidence, findings: Findings) -> None:
         if body["alias"] is None:
             findings.add("kept", f"the finds of the erased player {body['player'][:8]} are gone")
         elif body["alias"] == body["player"] and body["acknowledged"]:
-            findings.add("kept", f"the erasure of player {body['player'][:8]} was acknowledged, and not done")
+            findings.add("kept", f"the erasure of player {body['player'][:8]} was acknowledged but not applied")
 
 
 def check_time(erasure: Erasure, lines: list[Json], findings: Findings) -> None:
@@ -52,7 +52,7 @@ def check_time(erasure: Erasure, lines: list[Json], findings: Findings) -> None:
             continue
         if erasure.precedes(result):
             if line["invoked_us"] > erasure.told_us:
-                findings.add("kept", "an erased player's record still answers to the old id", answer=line)
+                findings.add("kept", "an erased player's record is still reachable by the old id", answer=line)
         elif int(result["hlc"]) >> 12 < erasure.asked_us - OFF_US:
             findings.add("kept", "an action from before an erasure has no receipt", answer=line)
 

@@ -7,14 +7,14 @@ PROMISES = {
     "kept": "An acknowledged claim is never lost",
     "once": "A claim counts once",
     "supply": "A limited treasure goes to the earliest claims, never to more than its supply",
-    "final": "Final means final",
-    "same": "Every node shows the same",
-    "exact": "Every answer, score and rank is what the rules say",
-    "order": "Answers come in the order of the log",
-    "clock": "A bad clock hurts only its owner",
-    "leader": "One cluster, and one leader of a range in a term",
-    "back": "Service returns after the faults",
-    "alive": "No node ends by itself",
+    "final": "Final results never change",
+    "same": "Every node reports the same state",
+    "exact": "Every result, score and rank follows the rules",
+    "order": "Results are consistent with the log order",
+    "clock": "A bad clock affects only its own node",
+    "leader": "There is one cluster, and at most one leader per range and term",
+    "back": "Service recovers after the faults",
+    "alive": "No node exits unexpectedly",
 }
 
 # So many examples of a broken promise are told; all are counted.
@@ -23,16 +23,16 @@ EXAMPLES = 5
 # What a broken one is called in the verdict.
 BROKEN = {
     "kept": "an acknowledged claim was lost",
-    "once": "a retry got another answer",
+    "once": "a retry returned a different result",
     "supply": "a limited treasure went to the wrong players",
-    "final": "something final has changed",
-    "same": "nodes do not show the same",
-    "exact": "an answer or a board is not what the rules say",
-    "order": "answers contradict the order of the log",
-    "clock": "a stamp is not of its time",
+    "final": "a final result changed",
+    "same": "nodes report different states",
+    "exact": "a result or a board violates the rules",
+    "order": "results contradict the log order",
+    "clock": "a stamp disagrees with real time",
     "leader": "there were two clusters, or two leaders in a term",
-    "back": "service did not return",
-    "alive": "a node ended by itself",
+    "back": "service did not recover",
+    "alive": "a node exited unexpectedly",
 }
 
 

@@ -116,7 +116,7 @@ class Hand:
     def proves_little(self) -> list[str]:
         done = self.counts()
         if sum(done.values()) < ORDERS:
-            return [f"by hand only {sum(done.values())} things were done"]
+            return [f"the organiser completed only {sum(done.values())} operations"]
         if not any(one.player in self.erased and one.at_us > self.erased[one.player].asked_us
                    for one in self.corrections):
             return ["no erased player was corrected"]
@@ -130,10 +130,10 @@ class Hand:
     def check_orders(self) -> None:
         for order in self.orders:
             if not order.done and order.body["status"] != REFUSED.get(order.what):
-                self.findings.add("exact", f"{order.what} is refused with {order.body['status']}", order=order.body)
+                self.findings.add("exact", f"{order.what} was rejected with status {order.body['status']}", order=order.body)
         for one in self.corrections:
             if not any(order.made(one) for order in self.orders):
-                self.findings.add("exact", f"a player was {one.type}, and nobody ordered it", done=one.__dict__)
+                self.findings.add("exact", f"a player was {one.type} without a request from the organiser", done=one.__dict__)
         last = {one.about: one for one in sorted(self.corrections, key=lambda one: one.hlc)}
         wanted: dict[tuple[str, str, int], Order] = {}
         for order in sorted(self.done(*TYPES), key=lambda one: one.told_us):
@@ -143,7 +143,7 @@ class Hand:
         for about, order in wanted.items():
             done = last.get(about)
             if done is None or not (order.means(done) or any(other.made_late(done) for other in self.orders)):
-                self.findings.add("kept", f"{order.what} was acknowledged, and does not hold",
+                self.findings.add("kept", f"{order.what} was acknowledged but is not in effect",
                                   order=order.body, done=done and done.__dict__)
 
     def order_of(self, one: Correction) -> Order | None:
@@ -176,7 +176,7 @@ class Hand:
             right = moved(self.versions[-1], by_us, pause.until_us)
             told = Hunt.read(page, self.epoch_ms, right.begun_us)
             if told != right:
-                self.findings.add("exact", f"version {page['version']} has other times than it should",
+                self.findings.add("exact", f"version {page['version']} has the wrong times",
                                   told=str(told), right=str(right))
             self.versions.append(told)
         if pages and len(pages) != 1 + len(self.pauses):
@@ -189,7 +189,7 @@ class Hand:
         """An answer that says that the hunt is paused."""
         t_us = int(line["result"]["hlc"]) >> 12
         if not any(pause.asked_us - OFF_US <= t_us < pause.until_us for pause in self.pauses):
-            self.findings.add("exact", "the hunt is not paused, and a player was told so", answer=line)
+            self.findings.add("exact", "an action was rejected as paused while the hunt was running", answer=line)
 
     def check_pauses(self, actions: Iterable[Action]) -> None:
         """Once a range has taken a pause it judges nothing until the end."""
@@ -220,9 +220,9 @@ class Hand:
             for line in action.answers:
                 voided = line["result"].get("voided", False)
                 if voided and (done is None or done.at_us > line["returned_us"] + OFF_US):
-                    self.findings.add("exact", "a claim is told to be voided, and is not", answer=line)
+                    self.findings.add("exact", "a claim is reported as voided but was not voided", answer=line)
                 if not voided and done is not None and self._known(done, line["invoked_us"]):
-                    self.findings.add("kept", "a claim was voided, and counts again", answer=line)
+                    self.findings.add("kept", "a voided claim counts again", answer=line)
 
     def _known(self, done: Correction, at_us: int) -> bool:
         return any(order.done and order.made(done) and order.told_us < at_us for order in self.orders)
@@ -236,19 +236,19 @@ class Hand:
         may = {given} if order is not None and order.told_us + OFF_US < until_us else (
             {None} if order is None or order.asked_us - OFF_US >= until_us else {None, given})
         if told not in may:
-            self.findings.add("exact", f"player {player[:8]} is called {told}, not {given}")
+            self.findings.add("exact", f"player {player[:8]} is named {told}, expected {given}")
 
     def check_erased(self, alias: str, identified: bool, name: str | None, until_us: int) -> None:
         """identified: the record is shown under the id that it had before."""
         erasure = self.erased[alias]
         if identified and erasure.told_us + OFF_US < until_us:
-            self.findings.add("exact", f"player {erasure.player[:8]} is erased, and still on a later board")
+            self.findings.add("exact", f"player {erasure.player[:8]} was erased but appears on a later board")
         if not identified and erasure.asked_us - OFF_US >= until_us:
             self.findings.add("final", f"the erasure of player {erasure.player[:8]} changed an earlier board")
         if identified:
             self.check_name(alias, name, until_us)
         elif name is not None:
-            self.findings.add("exact", f"player {erasure.player[:8]} is erased, and still called {name}")
+            self.findings.add("exact", f"player {erasure.player[:8]} was erased but is still named {name}")
 
     # --- What everybody sees ----------------------------------------------------------------------
 
@@ -259,7 +259,7 @@ class Hand:
         for page in pages:
             hunt = next((one for one in page["body"]["hunts"] if one["hunt"] == self.hunt_name), None)
             if told and (hunt is None or hunt.get("message") not in may):
-                self.findings.add("kept", f"{page['node']} does not tell players what they are to know",
+                self.findings.add("kept", f"{page['node']} does not show the organiser's last message",
                                   told=hunt, right=told[-1])
 
     def frozen(self, from_us: int, until_us: int) -> int | None:
@@ -281,12 +281,12 @@ class Hand:
             board = body["answer"]
             epoch = int(board["epoch"])
             if epoch > last:
-                self.findings.add("exact", f"everybody sees epoch {epoch}, and the hunt is frozen after {last}",
+                self.findings.add("exact", f"epoch {epoch} is public, but the boards are frozen after {last}",
                                   node=page["node"])
             whole = boards.get(epoch)
             if whole is not None and board["state"] == "complete" and \
                     board["entries"] != whole["entries"][:len(board["entries"])]:
-                self.findings.add("same", f"the board of epoch {epoch} is another one without a token",
+                self.findings.add("same", f"the board of epoch {epoch} differs when read without a token",
                                   node=page["node"])
 
 

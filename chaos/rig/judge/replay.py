@@ -99,12 +99,12 @@ class Replay:
         if player is None:
             player = Player(sent["player"], answer["range"], epoch)
         if player.range != answer["range"] or int(answer["epoch"]) != epoch:
-            self.findings.add("exact", "an answer names another range or epoch", action=sent,
+            self.findings.add("exact", "a result names the wrong range or epoch", action=sent,
                               answer=answer)
             return
         right = ""
         if player.banned:
-            self.findings.add("exact", f"player {player.id[:8]} is banned, and was told {answer['outcome']}",
+            self.findings.add("exact", f"player {player.id[:8]} is banned but got {answer['outcome']}",
                               action=sent, answer=answer)
         if player.id in self.wrong:
             self.accept(epoch, player, action, self.as_told(answer))
@@ -122,8 +122,8 @@ class Replay:
             return
         self.wrong.add(player.id)
         told = f"{answer['outcome']} {answer.get('treasure', '')}".rstrip()
-        self.findings.add("exact", f"player {player.id[:8]} was told {told}, {answer['points']} points "
-                          f"and a score of {answer.get('score')}: the rules say {right}",
+        self.findings.add("exact", f"player {player.id[:8]} got {told}, {answer['points']} points "
+                          f"and a score of {answer.get('score')}; expected {right}",
                           action=sent, answer=answer, node=action.answers[0]["node"])
         self.accept(epoch, player, action, self.as_told(answer))
 
@@ -159,24 +159,24 @@ class Replay:
         if line["result"]["why"] == "paused":
             self.hand.check_pause(line)
         elif player is None or not player.banned:
-            self.findings.add("exact", f"player {line['player'][:8]} is not banned, and was told so", answer=line)
+            self.findings.add("exact", f"player {line['player'][:8]} was wrongly rejected as banned", answer=line)
 
     def correct(self, epoch: int, one: Correction) -> None:
         """Once more, as the range did it; the same is never done twice."""
         player = self.players.get(one.player)
         if player is None:
-            self.findings.add("exact", f"somebody who never played was {one.type}", done=one.__dict__)
+            self.findings.add("exact", f"a player who never played was {one.type}", done=one.__dict__)
             return
         done = {"banned": self.ban, "unbanned": self.ban, "adjusted": self.adjust,
                 "voided": self.void}[one.type](player, one, epoch)
         if not done:
-            self.findings.add("once", f"player {player.id[:8]} was {one.type} once more, or with other points",
+            self.findings.add("once", f"player {player.id[:8]} was {one.type} twice, or with the wrong points",
                               done=one.__dict__)
         scores = {player.score(settled) for settled in range(self.settled[player.range], max(epoch, self.first))}
         order = self.hand.order_of(one)
         told = order.answer.get("score") if order is not None and order.done and order.body["tries"] == 1 else None
         if told is not None and int(told) not in scores and player.id not in self.wrong:
-            self.findings.add("exact", f"player {player.id[:8]} was {one.type}, and has another score than the rules say",
+            self.findings.add("exact", f"player {player.id[:8]} was {one.type} and has the wrong score",
                               told=told, right=sorted(scores), done=one.__dict__)
 
     @staticmethod
@@ -278,7 +278,7 @@ class Replay:
             else:
                 right = self.standings(number, low)
                 wrong = sorted(set(right.items()) ^ set(shown[number].items()))[:4]
-                self.findings.add("exact", f"the board of epoch {epoch} is not what was answered "
+                self.findings.add("exact", f"the board of epoch {epoch} disagrees with the results "
                                   f"(range {number})", differs=wrong)
         self.ranks(epoch, board)
 
@@ -312,7 +312,7 @@ class Replay:
                     continue  # `awards` has reported it
                 claim = next((one for one in player.claims if one.hlc == int(winner["hlc"])), None)
                 if claim is not None and (claim.voided, player.banned) != (winner.get("voided", False), winner.get("banned", False)):
-                    self.findings.add("exact", f"a winner of {treasure['treasure']} is marked wrongly",
+                    self.findings.add("exact", f"a winner of {treasure['treasure']} is marked incorrectly",
                                       told=winner, voided=claim.voided, banned=player.banned)
 
     def awards(self, page: Json) -> None:
@@ -324,14 +324,14 @@ class Replay:
             right = [winner for winner in self.winners.get(treasure["treasure"], [])
                      if int(winner["epoch"]) <= through]
             if told != right:
-                self.findings.add("supply", f"{treasure['treasure']} was awarded to others than the "
+                self.findings.add("supply", f"{treasure['treasure']} was not awarded to the "
                                   "earliest claims", told=told, right=right)
 
     def page(self, page: Json) -> None:
         """A player's page, when nothing of his waits to be settled."""
         player = self.players.get(page["player"])
         if player is None:
-            self.findings.add("exact", "a page for somebody who never played", page=page)
+            self.findings.add("exact", "a node returned state for a player who never played", page=page)
             return
         settled = int(page.get("settled_through_epoch", -1))
         if player.id in self.hand.erased:
@@ -350,8 +350,8 @@ class Replay:
                 for key in right}
         if told != right:
             gone = set(right["found"] + right["won"]) - set(told["found"] + told["won"])
-            self.findings.add("kept" if gone else "exact", f"player {player.id[:8]} does not have what "
-                              "was answered", told=told, right=right)
+            self.findings.add("kept" if gone else "exact", f"player {player.id[:8]} has a state that disagrees "
+                              "with the acknowledged results", told=told, right=right)
         self.reactions(player, page, settled)
 
     @staticmethod
@@ -365,7 +365,7 @@ class Replay:
             given = [sure for epoch, one, sure in player.given if one == emoji and epoch <= settled]
             told = page["reactions"].get(emoji, 0)
             if not sum(given) <= told <= len(given):
-                self.findings.add("exact", f"player {player.id[:8]} has {told} times {emoji}, and was "
+                self.findings.add("exact", f"player {player.id[:8]} has {told} reactions {emoji}, but was "
                                   f"given {len(given)}", page=page)
 
     def replay(self, epoch: int) -> None:

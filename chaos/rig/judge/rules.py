@@ -74,7 +74,7 @@ class Hunt:
     @staticmethod
     def read(page: dict[str, Any], epoch_ms: int, begun_us: int | None = None) -> "Hunt":
         if page["plane"] != "flat" or page.get("timing", "server") != "server":
-            raise ValueError("only flat hunts with the server's timing can be judged here")
+            raise ValueError("the judge supports only flat hunts with server timing")
         rate = page.get("rate")
         active_us = int(page["active_from_epoch"]) * epoch_ms * 1000
         return Hunt(

@@ -35,23 +35,23 @@ def proves_little(evidence: Evidence, replay: Replay) -> list[str]:
     reasons = []
     share = answered_share(evidence)
     if share < ANSWERED_SHARE:
-        reasons.append(f"only {100 * share:.0f} % of the actions were answered while they played")
+        reasons.append(f"only {100 * share:.0f} % of the actions were answered during play")
     for fault in evidence.run["faults"]:
         if not fault.get("effect") and not fault.get("skipped"):
             reasons.append(f"{fault['kind']} of {', '.join(fault['nodes'])} had no effect")
     if evidence.run["faults"] and all(fault.get("skipped") for fault in evidence.run["faults"]):
         reasons.append("this machine can inject none of the faults")
     reasons += replay.hand.proves_little() if evidence.run.get("organiser") else []
-    reasons += [f"not all was archived: {one['why']}" for one in evidence.run.get("replayed", {}).get("missing", [])]
+    reasons += [f"the archives are incomplete: {one['why']}" for one in evidence.run.get("replayed", {}).get("missing", [])]
     won = sum(len(winners) for winners in replay.winners.values())
     if not replay.winners:
         return reasons  # a plain hunt, as it is played at a Redis Cluster
     if won < WINNERS or replay.outcomes.get("pending", 0) - won < LOSERS:
-        reasons.append(f"{won} limited treasures were won, and hardly anybody lost one")
+        reasons.append(f"{won} limited treasures were won, with almost no contention")
     if replay.outcomes.get("reacted", 0) < REACTIONS:
-        reasons.append("nobody reacted")
+        reasons.append("no player sent a reaction")
     if not evidence.shown("board") or not evidence.shown("player"):
-        reasons.append("no node showed a board or a player")
+        reasons.append("no node returned a board or a player")
     return reasons
 
 
@@ -64,15 +64,15 @@ def sentence_of(findings: Findings, little: list[str], actions: int, faults: lis
     if findings.total:
         first, *others = [BROKEN[one] for one, count in findings.counts.items() if count]
         more = {0: "", 1: f", and {others[0]}" if others else ""}.get(
-            len(others), f", and {len(others)} other promises were broken")
+            len(others), f", and {len(others)} other checks failed")
         return f"{first[0].upper()}{first[1:]}{more}."
     if little:
-        return f"No promise was broken, but the run proves little: {little[0]}."
+        return f"No check failed, but the run is inconclusive: {little[0]}."
     skipped = sum(bool(fault["skipped"]) for fault in faults)
     seen = len(faults) - skipped
     broken = f", {seen} fault{'s' if seen != 1 else ''}" if seen else ""
     missing = f" (Skipped: {skipped} that cannot be injected here.)" if skipped else ""
-    return (f"Every promise held: {actions} actions{broken}, nothing lost and nothing doubled."
+    return (f"All checks passed: {actions} actions{broken}, nothing lost or duplicated."
             f"{missing}")
 
 
@@ -105,10 +105,10 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     little = proves_little(evidence, replay)
     late_ms = late_worst_ms(evidence)
     if little and late_ms >= LATE_MS:
-        little.append(f"this machine was busy with other things: the rig itself was late by {late_ms:.0f} ms")
+        little.append(f"this machine was overloaded: the rig itself lagged by {late_ms:.0f} ms")
     if moved_ms >= MOVED_MS and not findings.total - findings.counts["back"]:
         # Nodes that started before and after do not believe each other, and rightly so.
-        spoiled = f"this machine's clock was set by {moved_ms / 1000:.1f} s meanwhile"
+        spoiled = f"this machine's clock was stepped by {moved_ms / 1000:.1f} s during the run"
         little += [one["sentence"] for one in findings.examples]
         little = [spoiled, *little] if little else []
         findings = Findings()

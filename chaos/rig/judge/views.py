@@ -48,8 +48,8 @@ def complete_boards(pages: list[Json], findings: Findings) -> dict[int, Json]:
             continue
         first = boards.setdefault(int(body["epoch"]), body)
         if first != body:
-            findings.add("final", f"the board of epoch {body['epoch']} is another one at "
-                         f"{page['node']}, or later", first=first["entries"][:3],
+            findings.add("final", f"the board of epoch {body['epoch']} differs at "
+                         f"{page['node']}, or changed later", first=first["entries"][:3],
                          other=body["entries"][:3])
     return boards
 
@@ -68,7 +68,7 @@ def check_awards(pages: list[Json], findings: Findings) -> None:
                 findings.add("final", f"the winners of {name} have changed", one=before,
                              other=winners)
             if "supply" in treasure and len(standing) > treasure["supply"]:
-                findings.add("supply", f"{name} was awarded {len(standing)} times, and there are "
+                findings.add("supply", f"{name} was awarded {len(standing)} times, but its supply is "
                              f"{treasure['supply']}", winners=winners)
             longest[name] = longer
 
@@ -81,27 +81,27 @@ def check_proofs(pages: list[Json], findings: Findings) -> None:
         name, own = page["body"]["name"], (page["body"]["lines"], page["node"])
         shorter, longer = sorted((longest.get(name, own), own), key=lambda one: len(one[0]))
         if longer[0][:len(shorter[0])] != shorter[0]:
-            findings.add("same", f"{shorter[1]} proved other winners than {longer[1]}, or than before",
+            findings.add("same", f"{shorter[1]} has a proof of winners that contradicts one from {longer[1]}",
                          one=shorter[0], other=longer[0])
         longest[name] = longer
 
 
 def check_ends(run: Json, findings: Findings) -> None:
     for one in run["fallen"]:
-        findings.add("alive", f"{one['node']} ended by itself with {one['code']}", says=one["says"])
+        findings.add("alive", f"{one['node']} exited unexpectedly with code {one['code']}", says=one["says"])
     for sentence in run["stuck"]:
         findings.add("back", sentence)
     for sentence in run.get("aged_lost", []):
         findings.add("kept", f"the history from before the run has changed: {sentence}")
     for node, code in run["exits"].items():
         if code != 0:
-            findings.add("alive", f"{node} was told to stop, and ended with {code}")
+            findings.add("alive", f"{node} exited with code {code} on a graceful stop")
 
 
 def check_replayed(replayed: Json, findings: Findings) -> None:
     """What nodes have archived, where they were told to, comes to what the cluster had."""
     for one in replayed.get("different", []) + replayed.get("unreadable", []):
-        findings.add("same", f"the archives of group {one['group']} do not come to its state: {one['why']}")
+        findings.add("same", f"the archives of group {one['group']} do not reproduce its state: {one['why']}")
 
 
 def check(evidence: Evidence, findings: Findings) -> dict[int, Json]:

@@ -64,7 +64,7 @@ class After:
                          {"hunt": self.hunt, kind: [body_of(line) for line in batch]})
             left = []
             if answer is not None and answer.status not in (200, 429, 500, 503):
-                raise Failure(f"{node.name} refuses actions with {answer.status}: {answer.value}")
+                raise Failure(f"{node.name} rejects actions with status {answer.status}: {answer.value}")
             results = answer.value["results"] if answer is not None and answer.status == 200 else []
             for at, line in enumerate(batch):
                 if at >= len(results) or results[at]["outcome"] == "unavailable":

@@ -50,7 +50,7 @@ class Game:
         answer = ask(self.servers[0].http, "PUT", f"/v1/hunts/{hunt['hunt']}", hunt,
                      self.servers[0].token, more=head)
         if answer is not None and answer.status not in (200, 409, 503, 504):
-            raise Failure(f"the hunt {hunt['hunt']} is refused: {answer.value.get('detail')}")
+            raise Failure(f"the hunt {hunt['hunt']} was rejected: {answer.value.get('detail')}")
         return answer.value if answer is not None and answer.status == 200 else None
 
     def _has_codes(self) -> bool:
@@ -65,7 +65,7 @@ class Game:
         hunt = make(name, now_us() // 1000 + 2 * self.epoch_ms, seconds, chance, self._has_codes(),
                     self.by_hand and name == self.rules.hunt)
         head = {"If-None-Match": "*"} if new else {}
-        active = wait_for("a hunt to be taken", partial(self._put, hunt, head))
+        active = wait_for("the hunt to be accepted", partial(self._put, hunt, head))
         active_ms = int(active["active_from_epoch"]) * self.epoch_ms
         wait_for("the hunt to begin", lambda: now_us() // 1000 > active_ms)
         self.hunt = wait_for("all nodes to show the hunt", partial(self._shown, name))[0]
@@ -105,7 +105,7 @@ class Game:
                     organiser.start()
                 self.attempt(meanwhile)
                 self.history = load.end()
-                rules.say("healing, and asking for every answer that is missing")
+                rules.say("healing the cluster and retrying unanswered actions")
                 healed = self.attempt(mend)
                 self.healed_us = now_us()
                 healed = healed and self.attempt(organiser.finish)

@@ -37,9 +37,9 @@ class Load:
         try:
             code = self.process.wait(self.seconds + GRACE_S)
         except subprocess.TimeoutExpired as late:
-            raise Failure("cairn-load does not end") from late
+            raise Failure("cairn-load did not exit") from late
         if code != 0:
-            raise Failure(f"cairn-load ended with {code}: "
+            raise Failure(f"cairn-load exited with code {code}: "
                           + self.log.read_text(encoding="utf-8", errors="replace")[-500:])
         with open(self.record, encoding="utf-8") as file:
             return [json.loads(line) for line in file]

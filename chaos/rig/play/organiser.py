@@ -308,7 +308,7 @@ class Organiser:
         orders, self.undone = self.undone, []
         for order in orders:
             if self._order(order, PATIENCE_S) is None:
-                raise Failure(f"nobody answers whether it is done: {order['what']}")
+                raise Failure(f"no node confirmed the operation: {order['what']}")
         if self.paused:
             self.resume()
 

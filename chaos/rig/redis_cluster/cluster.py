@@ -124,7 +124,7 @@ class Doors:
         """At each of them; as one shows it."""
         page: Json = {}
         for server in self.servers:
-            answer = wait_for("a door to Redis", partial(
+            answer = wait_for("the HTTP gateway to Redis", partial(
                 ask, server.http, "PUT", f"/v1/hunts/{hunt['hunt']}", hunt))
             assert answer is not None
             page = answer.value

@@ -80,7 +80,7 @@ class Door(BaseHTTPRequestHandler):
         """Nobody reads it."""
 
     def _answer(self, page: Any) -> None:
-        body = json.dumps(page if page is not None else {"detail": "not here, or not now"}).encode()
+        body = json.dumps(page if page is not None else {"detail": "not found or unavailable"}).encode()
         self.send_response(200 if page is not None else 503)
         self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(body)))

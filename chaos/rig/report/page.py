@@ -42,20 +42,20 @@ def failures(evidence: Evidence, verdict: Json) -> str:
     alike: dict[str, list[Json]] = {}
     for one in sorted(verdict["findings"], key=lambda one: list(PROMISES).index(one["promise"])):
         alike.setdefault(one["sentence"], []).append(one)
-    parts = ["<h2>What failed</h2>"]
+    parts = ["<h2>Failures</h2>"]
     for sentence, found in alike.items():
         shown = json.dumps([one["shown"] for one in found], indent=1, ensure_ascii=False)
         parts.append(f"<details><summary>{summary(evidence, sentence, found)}</summary>"
                      f"<pre>{escape(shown[:6000])}</pre></details>")
     total = sum(one["broken"] for one in verdict["promises"])
     if total > len(verdict["findings"]):
-        parts.append(f"<p class=soft>{total} in all; the first of each promise are shown.</p>")
+        parts.append(f"<p class=soft>{total} in all; only the first few of each check are shown.</p>")
     return "".join(parts)
 
 
 def fault_row(evidence: Evidence, number: int, fault: Json, waits: list[int]) -> str:
-    again = f"half after {waits[len(waits) // 2]:.0f} ms, all after {waits[-1]:.0f} ms" if waits else ""
-    effect = fault["effect"] or "nothing was seen"
+    again = f"median {waits[len(waits) // 2]:.0f} ms, max {waits[-1]:.0f} ms" if waits else ""
+    effect = fault["effect"] or "no effect observed"
     if fault["skipped"]:
         effect = f"skipped: {fault['skipped']}"
     kind = "soft" if fault["skipped"] else "" if fault["effect"] else "no"
@@ -70,17 +70,17 @@ def faults(evidence: Evidence, verdict: Json) -> str:
         return ""
     rows = "".join(fault_row(evidence, number, fault, waits) for number, (fault, waits) in enumerate(
         zip(evidence.run["faults"], verdict["figures"]["answered_again_ms"]), 1))
-    return ("<h2>What was broken on purpose</h2><div class=wide><table><thead><tr><th><th>at<th>what"
-            "<th>for<th>seen of it<th>its ranges answered again</thead>"
+    return ("<h2>Injected faults</h2><div class=wide><table><thead><tr><th><th>start<th>fault"
+            "<th>duration<th>observed effect<th>recovery time of its ranges</thead>"
             f"<tbody>{rows}</table></div>")
 
 
 def promises(verdict: Json) -> str:
     rows = "".join(
         f"<tr><td>{escape(one['promise'])}<td class=n>"
-        + (f"<span class=no>broken {times(one['broken'])}</span>" if one["broken"]
-           else "<span class=yes>held</span>") for one in verdict["promises"])
-    return f"<h2>What was promised</h2><table class=narrow><tbody>{rows}</table>"
+        + (f"<span class=no>failed {times(one['broken'])}</span>" if one["broken"]
+           else "<span class=yes>passed</span>") for one in verdict["promises"])
+    return f"<h2>Checks</h2><table class=narrow><tbody>{rows}</table>"
 
 
 def numbers(evidence: Evidence, verdict: Json) -> str:
@@ -90,13 +90,13 @@ def numbers(evidence: Evidence, verdict: Json) -> str:
     names = [f"n{at + 1}" for at in range(evidence.run["nodes"] + evidence.run.get("joiners", 0))]
     logs = " ".join(f'<a href="{name}/log">{name}</a>' for name in names)
     metrics = " ".join(f'<a href="{name}.metrics">{name}</a>' for name in names)
-    return (f"<h2>Numbers</h2><p>{figures['actions']} actions, {figures['answers']} answers, "
-            f"{100 * figures['answered_while_playing']:.1f} % answered while they played; "
+    return (f"<h2>Statistics</h2><p>{figures['actions']} actions, {figures['answers']} answers, "
+            f"{100 * figures['answered_while_playing']:.1f} % answered during play; "
             f"{figures['boards']} boards compared, {figures['won']} limited treasures won.</p>"
-            f"<p class=soft>{outcomes}</p><p>Beside this page: the nodes' logs ({logs}), their metrics over "
+            f"<p class=soft>{outcomes}</p><p>Raw data: the nodes' logs ({logs}), their metrics over "
             f"time ({metrics}), "
-            '<a href="history.jsonl">every action and answer</a>, <a href="pages.jsonl">what nodes '
-            'showed</a>, <a href="verdict.json">the verdict for programs</a>.</p>')
+            '<a href="history.jsonl">every action and answer</a>, <a href="pages.jsonl">the state that nodes '
+            'reported</a>, <a href="verdict.json">the verdict as JSON</a>.</p>')
 
 
 def make(evidence: Evidence, verdict: Json) -> str:
@@ -109,13 +109,13 @@ def make(evidence: Evidence, verdict: Json) -> str:
 <body class="{WORDS[verdict["verdict"]]}">
 <p class=soft>{escape(run["scenario"])}, seed {run["seed"]}</p>
 <h1>{escape(verdict["sentence"])}</h1>
-<p>{escape(run["title"])}. {run["nodes"]} nodes, {run["players"]} players, {run["rate"]} actions a second.</p>
+<p>{escape(run["title"])}. {run["nodes"]} nodes, {run["players"]} players, {run["rate"]} actions per second.</p>
 {little}
 <pre>./dev chaos {escape(run["again"])}</pre>
-<p class=soft>This repeats the same faults at the same times. What the nodes make of them is another
-run each time; this one's history is kept, and <code>cairn-chaos judge FOLDER</code> judges it again.</p>
+<p class=soft>This repeats the same faults at the same times. The cluster's behaviour varies between
+runs. This run's history is kept, and <code>cairn-chaos judge FOLDER</code> checks it again.</p>
 {failures(evidence, verdict)}
-<h2>When what happened</h2>
+<h2>Timeline</h2>
 {Timeline(evidence, verdict).draw()}
 {faults(evidence, verdict)}
 {promises(verdict)}

@@ -118,6 +118,6 @@ def failover(evidence: Evidence, waits: list[list[int]]) -> str:
     ordered = sorted(wait for one in kills for wait in one)
     if not ordered:
         return ""
-    return (f"{len(kills)} kills, {len(ordered)} ranges without their leader: answered again after "
-            f"{quantile(ordered, 0.5):.0f} ms (median), {quantile(ordered, 0.95):.0f} ms (95 %), "
-            f"{ordered[-1]:.0f} ms (the worst)")
+    return (f"{len(kills)} kills, {len(ordered)} ranges lost their leader; failover took "
+            f"{quantile(ordered, 0.5):.0f} ms (median), {quantile(ordered, 0.95):.0f} ms (p95), "
+            f"{ordered[-1]:.0f} ms (max)")

@@ -65,7 +65,7 @@ class Timeline:
         bars = "".join(f'<rect class="bar" x="{at * wide:.1f}" width="{wide * 0.86:.1f}" '
                        f'y="{70 - 66 * slot.answers / most:.1f}" '
                        f'height="{66 * slot.answers / most:.1f}"/>' for at, slot in enumerate(seen))
-        return self.row("Answers", f"top: {most * 1000 // SLOT_MS} a second", 70, bars)
+        return self.row("Throughput", f"peak: {most * 1000 // SLOT_MS} per second", 70, bars)
 
     def waits(self) -> str:
         """Logarithmic: 1 ms is the ground, each decade a step."""
@@ -82,7 +82,7 @@ class Timeline:
                         f'y2="{70 - 66 * step / decades:.1f}"/>' for step in range(1, decades))
         lines = (self.line(points([slot.worst_ms for slot in seen]), "worst")
                  + self.line(points([slot.median_ms for slot in seen]), "median"))
-        return self.row("Time to an answer", "half of them (dark), 99 % (light); lines: "
+        return self.row("Latency", "p50 (dark), p99 (light); lines: "
                         + ", ".join(_short(10 ** step) for step in range(1, decades))
                         + f"; worst {_short(worst)}", 70, steps + lines)
 
@@ -103,7 +103,7 @@ class Timeline:
                                  f'{self.colour(leader)}" width="{self.at(until) - self.at(begun):.1f}"/>')
                 begun, leader = until, now
         names = " ".join(f'<i style="background:{self.colour(name)}"></i>{name}' for name in self.names)
-        return self.row("Who leads each range", "", high, "".join(cells)).replace(
+        return self.row("Range leaders", "", high, "".join(cells)).replace(
             "<span></span>", f'<span class="names">{names}</span>', 1)
 
     def settling(self) -> str:
@@ -111,7 +111,7 @@ class Timeline:
         worst = max([behind for _, behind in told], default=0.0)
         top = max(3.0, worst)
         points = [(self.at(at), 44 - 40 * behind / top) for at, behind in told]
-        return self.row("Epochs that wait to be settled", f"worst: {worst:.1f}", 44,
+        return self.row("Unsettled epochs", f"worst: {worst:.1f}", 44,
                         self.line(points, "median"))
 
     def lateness(self) -> str:
@@ -119,7 +119,7 @@ class Timeline:
         marks = "".join(f'<rect class="late" x="{self.at(at)}" y="0" height="10" width="'
                         f'{max(1.5, ms * 1000 * WIDE / self.length):.1f}"/>' for at, ms in late)
         worst = max([ms for _, ms in late], default=0)
-        return self.row("The rig's own lateness", f"gaps above may be its own; worst: {worst:.0f} ms",
+        return self.row("Scheduling lag of the rig", f"may explain gaps above; worst: {worst:.0f} ms",
                         10, marks)
 
     def labels(self) -> str:

@@ -57,7 +57,7 @@ class Cluster:
              str(node.token_file), "backup", str(file)],
             stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=BACKUP_S, check=False)
         if done.returncode != 0:
-            raise Failure(f"there is no backup: {done.stderr.strip()}")
+            raise Failure(f"the backup failed: {done.stderr.strip()}")
 
     def replay(self, backup: Path, archives: Path) -> dict[str, Any]:
         """What comes of all that was archived, beside what the backup has."""

@@ -65,7 +65,7 @@ class Node(Server):
 
     def start(self) -> None:
         if self.runs:
-            raise Failure(f"{self.name} runs already")
+            raise Failure(f"{self.name} is already running")
         self._said = self.log.stat().st_size
         self._awaited = False
         with open(self.log, "ab") as log:
@@ -83,7 +83,7 @@ class Node(Server):
         try:
             code = self.process.wait(ENDS_S)
         except subprocess.TimeoutExpired as late:
-            raise Failure(f"{self.name} does not end; {self.last_words()}") from late
+            raise Failure(f"{self.name} did not exit; {self.last_words()}") from late
         self._awaited = True
         return code
 

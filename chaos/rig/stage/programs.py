@@ -25,8 +25,8 @@ class Programs:
         """folder: as build/release/bin."""
         node, load = if_there(folder / "cairnd"), if_there(folder / "cairn-load")
         if node is None or load is None:
-            raise Failure(f"there is no program {folder / ('cairnd' if node is None else 'cairn-load')}"
-                          "; --bin says where they are")
+            raise Failure(f"cannot find {folder / ('cairnd' if node is None else 'cairn-load')}"
+                          "; set the directory with --bin")
         return Programs(
             node, load, if_there(folder.resolve().parents[1] / "planted" / "bin" / "cairnd"),
             if_there(earlier or folder.parent / "earlier" / FIRST_RELEASE / "bin" / "cairnd"))
