@@ -16,7 +16,7 @@ static const char about[] =
     "send an occasional byte.\vThe status of every response is checked. Run cairn-load at the same "
     "time to measure the effect on other clients. The run first uploads two hunts, " BAD_FLAT_HUNT
     " and " BAD_GEO_HUNT
-    ", so use it only on your own node.\n\nExit status: 0 if every response had the expected "
+    ", so use it only on your own node.\n\nExit code: 0 if every response had the expected "
     "status, 1 if not or if the run failed, 2 on a usage error.";
 
 enum { KEY_CA = 256 };

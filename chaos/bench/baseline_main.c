@@ -15,7 +15,7 @@ static const char about[] =
     "Send cairn-load's workload to Redis Cluster or etcd, as a baseline for comparison.\v`./dev "
     "bench cluster` starts those servers and runs this program. List the Redis primaries in "
     "hash-slot order; each must own an equal share of the slots and have the function `claim` "
-    "loaded. Open and closed loops and the report are the same as in cairn-load.\n\nExit status: 0 "
+    "loaded. Open and closed loops and the report are the same as in cairn-load.\n\nExit code: 0 "
     "if the run completed, 1 if it failed, 2 on a usage error.";
 
 struct baseline_arguments {

@@ -17,7 +17,7 @@ static const char about[] =
     "is closed in all ranges, merged into the global board and settled.\n\nTimes are CPU time. "
     "close_ms, merge_ms and settle_ms are medians over the epochs. allocations counts heap "
     "allocations while judging. bytes_per_player is a player's record plus its share of the index; "
-    "rss_bytes_per_player is the measured growth of the process.\n\nExit status: 0 on success, 1 "
+    "rss_bytes_per_player is the measured growth of the process.\n\nExit code: 0 on success, 1 "
     "if out of memory, 2 on a usage error.";
 
 struct bench_arguments {

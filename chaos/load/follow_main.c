@@ -20,7 +20,7 @@ const char *argp_program_version = "cairn-follow " CAIRN_VERSION;
 static const char about[] =
     "Open many streams of a hunt's event feed, starting at the latest event.\vPrints `reading` "
     "once all streams are open, and a JSON report on SIGINT or SIGTERM. A reader whose stream "
-    "breaks resumes from its last event id at the next target.\n\nExit status: 0 if the run "
+    "breaks resumes from its last event id at the next target.\n\nExit code: 0 if the run "
     "completed, 1 if it failed, 2 on a usage error.";
 
 enum { KEY_CA = 256 };

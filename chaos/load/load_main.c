@@ -33,7 +33,7 @@ static const char about[] =
     "the leader of the player's range. --route sends it there directly: leaders are polled five "
     "times a second, and each batch contains players of one range.\n\nWithout --seed, every run "
     "uses new players. With it, the players of the last run with that seed continue where they "
-    "stopped.\n\nExit status: 0 if the run completed, 1 if it failed, 2 on a usage error.";
+    "stopped.\n\nExit code: 0 if the run completed, 1 if it failed, 2 on a usage error.";
 
 enum { KEY_CA = 256 };
 

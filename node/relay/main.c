@@ -39,7 +39,7 @@ static const char about[] =
     "--secret-file holds the database password; USER:PASSWORD, a token or credentials for NATS; or "
     "the webhook secret (whsec_...). CAIRN_RELAY_SECRET and libpq's own settings also work. As for "
     "cairnctl, CAIRN_NODE, CAIRN_TOKEN_FILE and CAIRN_CA are the defaults for --from, --token-file "
-    "and --ca.\n\nExit status: 0 if stopped by a signal, 1 on an unrecoverable error, 2 on a usage "
+    "and --ca.\n\nExit code: 0 if stopped by a signal, 1 on an unrecoverable error, 2 on a usage "
     "error.";
 
 enum { KEY_CA = 256, KEY_TO_CA, KEY_STATE, KEY_STREAM, KEY_CURSOR, KEY_ATTEMPTS, KEY_AGAIN };

@@ -18,7 +18,7 @@ static const char about[] =
     "Replay a cluster's log, and verify that it reproduces the cluster's state.\vBACKUP is a file "
     "from `cairnctl backup`. Each DIR is the archive of one or more nodes (archive.directory), or "
     "a copy of it. Together they must contain the whole log; one node's archive can fill the gaps "
-    "in another's.\n\nExit status: 0 if everything is equal or the requested operation succeeded, "
+    "in another's.\n\nExit code: 0 if everything is equal or the requested operation succeeded, "
     "1 if not, 2 on a usage error.";
 
 static const struct replay_mode *const modes[] = {
