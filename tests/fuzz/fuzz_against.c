@@ -1,5 +1,5 @@
-/* What a program says that judges claims beside Cairn: an answer can be printed and compared, and
- * anything else has a reason. */
+/* Fuzzes the parser of another engine's answers. A valid answer must be printable and comparable;
+ * anything else must yield an error message. */
 #include <string.h>
 
 #include "node/replay/against_answer.h"
