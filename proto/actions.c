@@ -9,7 +9,7 @@
 #include "proto/cairn.pb-c.h"
 #include "proto/result_fields.h"
 
-/* Memory for the unpacker, which gives nothing back. */
+/* An arena allocator for protobuf-c; freeing does nothing. */
 
 static void *take(void *arena, size_t bytes)
 {
@@ -40,7 +40,7 @@ enum status actions_request_read(struct actions_request *ret_request, struct are
     const Cairn__V1__HuntRequest *message =
         cairn__v1__hunt_request__unpack(&allocator, body.bytes, body.data);
     if (message == NULL) {
-        (void)request_refuse(&reading, 400, "malformed", "", "the bytes are no HuntRequest");
+        (void)request_refuse(&reading, 400, "malformed", "", "the body is not a valid HuntRequest");
         return STATUS_INVALID;
     }
     struct actions_request request = {.message = message};
@@ -143,8 +143,7 @@ enum status actions_read(struct request_actions *ret_actions, const struct actio
     return STATUS_OK;
 }
 
-/* Writing. The library's messages hold pointers to what may change, though packing changes nothing.
- */
+/* Encoding. protobuf-c's messages hold non-const pointers, but packing modifies nothing. */
 
 static ProtobufCBinaryData binary_of(const struct player_id *player)
 {
@@ -213,7 +212,7 @@ static void fill_result(struct arena *arena, Cairn__V1__Result *message,
         message->first = stored_of(arena, result, told.first_treasure);
 }
 
-/* Of each field its tag, and a number or the length of what follows; the texts themselves. */
+/* An upper bound: each field's tag and its number or length, plus the strings. */
 static size_t result_bytes_max(const struct result *result)
 {
     enum { FIELD_BYTES_MAX = 2 + 10 };
@@ -223,7 +222,8 @@ static size_t result_bytes_max(const struct result *result)
     return fields * FIELD_BYTES_MAX + sizeof result->player + 2 * name;
 }
 
-/* Room for the largest: the library takes as long to measure a message as to write it. */
+/* Allocates the upper bound, because protobuf-c takes as long to measure a message as to pack
+ * it. */
 struct actions_bytes actions_reply_write(struct arena *arena, const struct result *results,
                                          uint32_t count)
 {
@@ -287,7 +287,7 @@ struct actions_bytes actions_request_write(struct arena *arena, const char *hunt
     return pack(arena, &request.base);
 }
 
-/* Answers. */
+/* Responses. */
 
 static enum outcome outcome_of(Cairn__V1__Outcome outcome)
 {

@@ -19,7 +19,7 @@ struct actions_field {
     enum actions_form form;
 };
 
-/* By their numbers, from 1. */
+/* Indexed by field number, from 1. */
 static const struct actions_field request_fields[] = {
     {"hunt", FORM_TEXT}, {"claims", FORM_CLAIM}, {"reactions", FORM_REACTION}};
 static const struct actions_field claim_fields[] = {
@@ -59,17 +59,18 @@ static bool check_chunk(const struct request_reading *reading, const struct acti
 
 static bool refuse_bytes(const struct request_reading *reading)
 {
-    return request_refuse(reading, 400, "malformed", "", "the bytes are no protobuf message");
+    return request_refuse(reading, 400, "malformed", "",
+                          "the body is not a valid protobuf message");
 }
 
-/* A look at one request. */
+/* State of one scan. */
 struct actions_scan {
     struct request_reading *reading;
-    uint32_t unknown; /* fields so far that are not known here */
+    uint32_t unknown; /* unknown fields so far */
 };
 
-/* The next field that is known; false: refused. Behind the last one *ret_field is NULL. Others are
- * those of later versions, and what is in them is not looked into. */
+/* Finds the next known field, skipping unknown ones unread. *ret_field is NULL at the end. Returns
+ * false if the request is rejected. */
 static bool take_field(struct actions_scan *scan, const struct actions_message *message,
                        struct reader *reader, struct wire_field *chunk,
                        const struct actions_field **ret_field)
@@ -84,7 +85,7 @@ static bool take_field(struct actions_scan *scan, const struct actions_message *
         }
         if (++scan->unknown > ACTIONS_UNKNOWN_MAX)
             return request_refuse(scan->reading, 422, "out_of_range", "",
-                                  "a request takes at most %d fields that are not known here",
+                                  "a request may have at most %d unknown fields",
                                   ACTIONS_UNKNOWN_MAX);
     }
     return true;
@@ -130,7 +131,7 @@ static bool check_hunt(const struct request_reading *reading, bool names_hunt, b
     return named == names_hunt || request_refuse_missing(reading, "hunt");
 }
 
-/* A claim or a reaction; `counts` says how many there are of each. */
+/* Scans a claim or a reaction, and counts it in `counts`. */
 static bool take_action(struct actions_scan *scan, const struct actions_field *field,
                         const struct wire_field *chunk, size_t counts[2])
 {

@@ -1,11 +1,10 @@
-/* proto/actions_scan.h -- The look at a HuntRequest before it is unpacked.
+/* proto/actions_scan.h -- Validation of a HuntRequest before it is unpacked.
  *
- * The unpacker keeps unknown fields, lets a later field replace an earlier one, cuts numbers to
- * their width and texts at a zero, and takes memory for whatever is there. So the wire form is
- * walked first, without any memory: after it there are no more actions than a request may have, no
- * known field is twice there or of another type, and texts are UTF-8. Fields that are not known are
- * those of later versions, and passed over; there are not so many that keeping them would cost
- * much. Pure. */
+ * protobuf-c keeps unknown fields, lets a later field override an earlier one, truncates numbers to
+ * their width and strings at a zero, and allocates without limit. So the wire format is scanned
+ * first, without allocating. The scan bounds the number of actions, rejects known fields that are
+ * repeated or of the wrong type, and requires UTF-8. Unknown fields, from later versions, are
+ * ignored but limited in number. Pure. */
 #ifndef CAIRN_PROTO_ACTIONS_SCAN_H
 #define CAIRN_PROTO_ACTIONS_SCAN_H
 
@@ -15,10 +14,11 @@
 #include "cluster/base/bounds.h"
 #include "proto/request.h"
 
-/* In one request: sixteen for each action. */
+/* Unknown fields per request: sixteen per action. */
 #define ACTIONS_UNKNOWN_MAX (16 * ACTIONS_PER_REQUEST_MAX)
 
-/* False: refused. `names_hunt`: the field `hunt` must be there, else it must not. */
+/* Returns false if the request is rejected. The field `hunt` must be present if and only if
+ * `names_hunt`. */
 bool actions_scan(struct request_reading *reading, const void *body, size_t bytes, bool names_hunt);
 
 #endif

@@ -1,12 +1,12 @@
-/* proto/base64.h -- Base64 that was typed, copied or sent by somebody. */
+/* proto/base64.h -- Base64 decoding of untrusted input. */
 #ifndef CAIRN_PROTO_BASE64_H
 #define CAIRN_PROTO_BASE64_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-/* All of the text, in one of libsodium's variants, to at most `room` bytes. False: it is none, or
- * longer. libsodium 1.0.18 takes bytes above 127 for digits; here they are none. */
+/* Decodes the whole text, in one of libsodium's variants. Returns false if it is invalid or exceeds
+ * `capacity`. Rejects bytes above 127, which libsodium 1.0.18 accepts as digits. */
 bool base64_read(void *data, size_t capacity, const char *text, size_t length, int variant,
                  size_t *ret_bytes);
 

@@ -12,7 +12,7 @@
 #define FLAG_LZ4       UINT32_C(1)
 #define FLAG_ENCRYPTED UINT32_C(2)
 
-#define HEAD_BYTES 80 /* what the checksum, or the seal, covers besides the body */
+#define HEAD_BYTES 80 /* covered by the checksum or tag, with the body */
 
 _Static_assert(crypto_aead_xchacha20poly1305_ietf_KEYBYTES == ENVELOPE_KEY_BYTES, "libsodium's");
 _Static_assert(crypto_aead_xchacha20poly1305_ietf_ABYTES == ENVELOPE_AEAD_BYTES, "libsodium's");
@@ -52,7 +52,7 @@ size_t envelope_bytes_max(size_t body_bytes)
     return ENVELOPE_BYTES + body_bytes + ENVELOPE_AEAD_BYTES;
 }
 
-/* The fields behind the addresses. */
+/* The header fields that are not in struct envelope. */
 struct envelope_head {
     uint32_t flags, plain_bytes, key;
 };
@@ -103,7 +103,7 @@ static void write_nonce(const struct envelope *envelope,
     CHECK(writer_ok(&writer));
 }
 
-/* Bytes of the body as it is sent; compressed where that makes it smaller. */
+/* Writes the body, compressed if that is smaller, and returns its size. */
 static size_t write_body(const void *body, size_t bytes, uint8_t *out, uint32_t *flags)
 {
     if (bytes >= ENVELOPE_LZ4_BYTES) {
@@ -194,7 +194,7 @@ static const struct envelope_key *find_key(const struct envelope_keys *ring, uin
     return NULL;
 }
 
-/* A message in the middle of being opened. */
+/* State of envelope_open. */
 struct opening {
     const uint8_t *message;
     const uint8_t *sent; /* the body as it was sent */
@@ -209,7 +209,7 @@ static enum envelope_fault check_sum(struct opening *opening)
     return sum == take_u64(&reader) ? ENVELOPE_OK : ENVELOPE_GARBAGE;
 }
 
-/* Decrypts into `room`, which is as large as any body. */
+/* Decrypts into `buffer`, which can hold any body. */
 static enum envelope_fault decrypt(struct opening *opening, const struct envelope *envelope,
                                    const struct envelope_key *key, uint8_t *capacity)
 {
@@ -229,7 +229,7 @@ static enum envelope_fault decrypt(struct opening *opening, const struct envelop
     return ENVELOPE_OK;
 }
 
-/* The body lies in `body` afterwards, wherever it was before. */
+/* Decompresses or moves the body into `body`. */
 static enum envelope_fault unpack(const struct opening *opening, const struct envelope_head *head,
                                   uint8_t *body)
 {
@@ -265,7 +265,7 @@ enum envelope_fault envelope_open(struct envelope *ret_envelope,
         .sent = message + ENVELOPE_BYTES,
         .sent_bytes = bytes - ENVELOPE_BYTES,
     };
-    /* Compressed and sealed, it is decrypted into the upper half and unpacked into the lower. */
+    /* A compressed body is decrypted into the upper half and decompressed into the lower. */
     uint8_t *capacity = (head.flags & FLAG_LZ4) != 0 ? body + ENVELOPE_BODY_MAX : body;
     fault = encrypted ? decrypt(&opening, &envelope, find_key(reader->ring, head.key), capacity)
                       : check_sum(&opening);

@@ -28,8 +28,7 @@ struct frame_lz4_output {
     size_t capacity, used;
 };
 
-/* When the buffer is full, a frame that fits has only its end mark left: one byte more is too many.
- */
+/* Once the buffer is full only the end mark may remain; any further content is too large. */
 static enum status decode_rest(LZ4F_dctx *context, struct frame_lz4_output *output,
                                const uint8_t *frame, size_t bytes)
 {

@@ -1,7 +1,6 @@
-/* proto/frame_lz4.h -- Bodies as LZ4 frames (LZ4 Frame Format 1.6), each exactly one frame.
+/* proto/frame_lz4.h -- LZ4 compression of bodies, each exactly one frame (LZ4 Frame Format 1.6).
  *
- * LZ4 makes up to 255 bytes of one, so decoding writes into a buffer of the caller's and ends where
- * that does. Pure; any thread. */
+ * LZ4 can expand 255-fold, so decoding is bounded by the caller's buffer. Pure; any thread. */
 #ifndef CAIRN_PROTO_FRAME_LZ4_H
 #define CAIRN_PROTO_FRAME_LZ4_H
 
@@ -9,17 +8,17 @@
 
 #include "cluster/base/status.h"
 
-/* STATUS_TOO_LARGE: holds more than `capacity`; one that declares it is refused before anything is
- * decoded. STATUS_INVALID: no such frame, damaged or cut short, one that needs a dictionary, or
- * bytes after it. STATUS_NO_MEMORY. `data` is changed whatever comes out. */
+/* STATUS_TOO_LARGE: the content exceeds `capacity`; a declared size is checked before decoding.
+ * STATUS_INVALID: not a frame, corrupt, truncated, needs a dictionary, or has trailing bytes.
+ * STATUS_NO_MEMORY. `data` may be modified on failure. */
 MUST_USE enum status frame_lz4_decode(void *data, size_t capacity, const void *frame, size_t bytes,
                                       size_t *ret_bytes);
 
-/* What frame_lz4_encode may write for so many bytes. */
+/* Returns an upper bound on the output of frame_lz4_encode. */
 size_t frame_lz4_bytes_max(size_t bytes);
 
-/* The content's size is declared. The bytes written; 0: no memory. `capacity` is at least
- * frame_lz4_bytes_max(bytes). */
+/* Writes a frame that declares its content size. `capacity` must be at least
+ * frame_lz4_bytes_max(bytes). Returns the bytes written, or 0 if out of memory. */
 size_t frame_lz4_encode(void *frame, size_t capacity, const void *data, size_t bytes);
 
 #endif

@@ -7,7 +7,7 @@
 #include "proto/gossip_scan.h"
 #include "proto/peer.pb-c.h"
 
-/* Memory for the unpacker, which gives nothing back. */
+/* An arena allocator for protobuf-c; freeing does nothing. */
 
 static void *take(void *arena, size_t bytes)
 {
@@ -20,8 +20,7 @@ static void give_back(void *arena, void *bytes)
     (void)bytes;
 }
 
-/* Writing. The library's messages hold pointers to what may change, though packing changes nothing.
- */
+/* Encoding. protobuf-c's messages hold non-const pointers, but packing modifies nothing. */
 
 static char *text_of(const char *text)
 {
@@ -40,7 +39,7 @@ static Cairn__Peer__V1__MemberDetails *write_details(struct arena *arena,
     return message;
 }
 
-/* A node leads some ranges side by side: most of the map is zeros, before and after. */
+/* A node tends to lead adjacent ranges, so the bitmap's leading and trailing zeros are trimmed. */
 static void write_leads(Cairn__Peer__V1__MemberHints *message, const struct member_hints *hints)
 {
     uint32_t from = 0, to = sizeof hints->leads;
@@ -125,7 +124,7 @@ struct gossip_bytes gossip_write(struct arena *arena, const struct gossip *messa
     return (struct gossip_bytes){data, bytes};
 }
 
-/* Reading: what the scan let through. */
+/* Decoding, after a successful scan. */
 
 static bool read_name(struct name *name, const char *text)
 {

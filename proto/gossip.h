@@ -1,8 +1,8 @@
-/* proto/gossip.h -- Membership's messages in protobuf: message Gossip of proto/peer.proto.
+/* proto/gossip.h -- The protobuf codec of membership messages (Gossip in proto/peer.proto).
  *
- * Reading refuses before it takes memory: too long a message, more rumours than one may have, texts
- * that are too long, fields that are there twice or of another type. Fields of later versions are
- * passed over. Whether what is said makes sense is cluster/members' to judge. Pure. */
+ * Before allocating, decoding rejects oversized messages or strings, too many rumours, and fields
+ * that are repeated or of the wrong type. Unknown fields are ignored. cluster/members validates the
+ * meaning. Pure. */
 #ifndef CAIRN_PROTO_GOSSIP_H
 #define CAIRN_PROTO_GOSSIP_H
 
@@ -20,10 +20,10 @@ struct gossip_bytes {
     size_t bytes;
 };
 
-/* The message's bytes, in the arena. */
+/* Encodes the message in the arena. */
 struct gossip_bytes gossip_write(struct arena *arena, const struct gossip *message);
 
-/* The message; what it points to is in the arena. STATUS_TOO_LARGE; STATUS_INVALID. */
+/* Decodes a message, which points into the arena. STATUS_TOO_LARGE; STATUS_INVALID. */
 MUST_USE enum status gossip_read(struct gossip *ret_message, struct arena *arena,
                                  struct gossip_bytes bytes);
 

@@ -6,7 +6,7 @@
 #include "cluster/base/ids.h"
 #include "proto/wire.h"
 
-/* Of later versions; the unpacker keeps each in a block of its own. */
+/* protobuf-c allocates a block for each unknown field. */
 #define UNKNOWN_MAX 16
 
 enum gossip_form {
@@ -23,11 +23,11 @@ struct gossip_shape;
 struct gossip_field {
     enum gossip_form form;
     uint32_t bytes_max;               /* BYTES, TEXT */
-    uint32_t times_max;               /* MESSAGE; others may be there once */
+    uint32_t times_max;               /* MESSAGE; other fields may occur once */
     const struct gossip_shape *shape; /* MESSAGE */
 };
 
-/* Fields by their numbers, from 1. */
+/* Fields indexed by number, from 1. */
 struct gossip_shape {
     const struct gossip_field *fields;
     uint32_t count;
@@ -71,7 +71,7 @@ static const struct gossip_field gossip_fields[] = {
     {FORM_FIXED_64, 0, 0, NULL}, {FORM_MESSAGE, 0, GOSSIP_RUMOURS_MAX, &rumour}};
 static const struct gossip_shape gossip = SHAPE(gossip_fields);
 
-/* A message under way; they nest as deep as the schema does, and no deeper. */
+/* The nesting depth of the schema. */
 #define DEPTH_MAX 3
 
 struct level {
@@ -108,7 +108,7 @@ static void level_init(struct level *level, const struct gossip_shape *shape, co
     reader_init(&level->reader, data, bytes);
 }
 
-/* The field's own message; NULL with true: it has none. */
+/* Scans one field. *ret_inner is the shape of its nested message, or NULL. */
 static bool scan_field(struct level *level, struct wire_field *chunk,
                        const struct gossip_shape **ret_inner)
 {

@@ -13,7 +13,7 @@
 
 _Static_assert(HEAD_BYTES + QUERY_LIMIT_MAX * EVENT_BYTES + HUNT_EVENT_TEXTS_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
-               "events need not be cut into parts");
+               "an events reply must fit into one frame");
 
 size_t peer_events_bytes(const struct query_reply_message *told)
 {
@@ -68,7 +68,7 @@ static bool is_of_claim(enum hunt_event_type type)
     return type <= HUNT_EVENT_VOIDED;
 }
 
-/* That was judged before, and has another stamp. */
+/* Returns true if the event refers to an earlier claim, which has its own stamp. */
 static bool names_claim(enum hunt_event_type type)
 {
     return type == HUNT_EVENT_WON || type == HUNT_EVENT_VOIDED;

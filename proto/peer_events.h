@@ -1,17 +1,17 @@
-/* proto/peer_events.h -- The question for a hunt's events, and its answer, as bytes: what stands
- * behind the parts that all questions have (peer_query.c).
+/* proto/peer_events.h -- Encoding of event queries and their replies: the part after the common
+ * header (peer_query.c).
  *
- * Question: u32 types, u8 newest, u64 stamp before which they are, then of each range that is
- * asked, by rising number: u64 stamp up to which its events have been told
+ *  Query: u32 types, u8 newest, u64 exclusive upper stamp, then for each queried range, in
+ *  ascending order: u64 stamp up to which its events have been delivered
  *
- * Answer: u8 more, of each range that it speaks for the same stamp, u32 events, each: u8 type,
- * u32 range, u64 hlc, u64 log index, u64 epoch, 16 bytes player, u8 length and text of his name,
- * i32 points, then
- *   FOUND, PENDING: u32 seq, u16 treasure, u32 version
- *   WON:            u32 seq, u16 treasure, u32 place, u32 uncertainty, u64 stamp of the claim
- *   LOST:           u32 seq, u16 treasure
- *   VOIDED:         u32 seq, u16 treasure, the texts
- *   ADJUSTED, BANNED, UNBANNED: the texts: key, reason and by, each u8 length and text */
+ *  Reply: u8 more, the same stamp for each range that it covers, u32 events, each: u8 type,
+ *  u32 range, u64 hlc, u64 log index, u64 epoch, 16 bytes player, u8 length and text of the name,
+ *  i32 points, then
+ *    FOUND, PENDING: u32 seq, u16 treasure, u32 version
+ *    WON:            u32 seq, u16 treasure, u32 place, u32 uncertainty, u64 stamp of the claim
+ *    LOST:           u32 seq, u16 treasure
+ *    VOIDED:         u32 seq, u16 treasure, the texts
+ *    ADJUSTED, BANNED, UNBANNED: the texts: key, reason and by, each u8 length and text */
 #ifndef CAIRN_PROTO_PEER_EVENTS_H
 #define CAIRN_PROTO_PEER_EVENTS_H
 
@@ -22,14 +22,14 @@
 #include "cluster/base/bytes.h"
 #include "cluster/query_message.h"
 
-/* What each takes at most. */
+/* Upper bounds on the encoded sizes. */
 #define PEER_EVENTS_ASK_BYTES (4 + 1 + 8 + RANGES_MAX * 8)
 size_t peer_events_bytes(const struct query_reply_message *told);
 
 void peer_events_ask_write(const struct query_message *ask, struct writer *writer);
 void peer_events_write(const struct query_reply_message *told, struct writer *writer);
 
-/* False: malformed, though the reader may be well. */
+/* Return false if the message is malformed, even if the reader has not failed. */
 bool peer_events_ask_read(struct query_message *ask, struct arena *arena, struct reader *reader);
 bool peer_events_read(struct query_reply_message *told, struct arena *arena, struct reader *reader);
 

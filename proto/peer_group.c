@@ -1,15 +1,16 @@
 /* u32 group, u8 type, u64 from, u64 to, u64 from node, u64 term, then by type:
- *   append         u64 previous index, u64 previous term, u64 commit, u64 everywhere, u32 count,
- * each entry: u64 term, u8 type, u32 bytes, its data append result  u64 rejected, u64 last index
- *   vote           u64 last index, u64 last term, u8 flags (1 disrupt leader, 2 pre-vote)
- *   vote result    u8 flags (1 granted, 2 pre-vote)
- *   timeout now    u64 last index, u64 last term */
+ *    append         u64 previous index, u64 previous term, u64 commit, u64 everywhere, u32 count,
+ *                   each entry: u64 term, u8 type, u32 bytes, its data
+ *    append result  u64 rejected, u64 last index
+ *    vote           u64 last index, u64 last term, u8 flags (1 disrupt leader, 2 pre-vote)
+ *    vote result    u8 flags (1 granted, 2 pre-vote)
+ *    timeout now    u64 last index, u64 last term */
 #include "proto/peer_group.h"
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 
-#define HEAD_BYTES  80 /* more than any message without its entries takes */
+#define HEAD_BYTES  80 /* upper bound for a message without its entries */
 #define ENTRY_BYTES 13
 
 size_t peer_group_bytes(const struct group_message *message)
@@ -102,7 +103,7 @@ static bool read_append(struct group_message *message, struct arena *arena, stru
     return true;
 }
 
-/* Two flags; false: there are others. */
+/* Reads two flags. Returns false if any other bit is set. */
 static bool read_flags(struct reader *reader, bool *ret_first, bool *ret_second)
 {
     const uint8_t flags = take_u8(reader);

@@ -1,4 +1,4 @@
-/* proto/peer_group.h -- Messages of Raft as bytes; a part of proto/peer_message. Pure. */
+/* proto/peer_group.h -- Encoding of Raft messages; part of proto/peer_message. Pure. */
 #ifndef CAIRN_PROTO_PEER_GROUP_H
 #define CAIRN_PROTO_PEER_GROUP_H
 
@@ -9,15 +9,16 @@
 #include "cluster/base/bytes.h"
 #include "cluster/values/message.h"
 
-/* Entries in one message, and bytes of one. */
+/* Limits on the entries per message and the size of an entry. */
 #define PEER_ENTRIES_MAX     1024
 #define PEER_ENTRY_BYTES_MAX ENTRY_BYTES_MAX
 
-/* Bytes that peer_group_write takes at most. */
+/* Returns an upper bound on the output of peer_group_write. */
 size_t peer_group_bytes(const struct group_message *message);
 void peer_group_write(const struct group_message *message, struct writer *writer);
 
-/* False: no such message. The entries' list is in the arena, their data where they were read. */
+/* Returns false if malformed. The list of entries is in the arena; their data point into the
+ * input. */
 bool peer_group_read(struct group_message *message, struct arena *arena, struct reader *reader);
 
 #endif

@@ -11,7 +11,7 @@
 #include "proto/peer_results.h"
 #include "proto/peer_summary.h"
 
-/* What a message with nothing but numbers takes, head included. */
+/* Upper bound for a fixed-size message, including its frame header. */
 #define NUMBERS_BYTES 128
 
 /* A rumour with the longest texts, all hints and accusations takes less than this. */
@@ -82,7 +82,7 @@ static void read_learned(struct learned_message *learned, struct reader *reader)
     learned->promise = take_u64(reader);
 }
 
-/* u32 count, each: u64 number, of FORWARD_TOKENS u16 the token's generation, the action
+/* u32 count, each: u64 number, u16 token generation (FORWARD_TOKENS only), the action
  * (action_encode) */
 static void write_forward(const struct forward_message *forward, bool tokens, struct writer *writer)
 {
@@ -229,7 +229,7 @@ static bool read_watermark(struct watermark_message *watermark, struct arena *ar
     return true;
 }
 
-/* In protobuf, drawn in peer.proto: its later fields are for nodes of other versions. */
+/* Protobuf (peer.proto), so that fields can be added between versions. */
 static void write_gossip(const struct gossip *gossip, struct writer *writer)
 {
     struct arena arena;
@@ -280,8 +280,8 @@ static bool read_query_reply(struct message *message, struct arena *arena, struc
 #define LEVEL_ASKS     1
 #define LEVEL_LEFT_OUT 2
 
-/* u64 node, u64 boot, u8 known, u8 marked, u8 flags (1 asks, 2 left out), u8 mark, then the order:
- * u64 stamp, u8 wish, u8 level, u64 until, u8 count, each: u64 node */
+/* u64 node, u64 boot, u8 known, u8 marked, u8 flags (1 asks, 2 left out), u8 mark, then the upgrade
+ * directive: u64 stamp, u8 intent, u8 level, u64 until, u8 count, each: u64 node */
 static void write_level(const struct level_message *level, struct writer *writer)
 {
     put_u64(writer, level->node);
@@ -440,7 +440,7 @@ static bool take_rest(struct reader *reader, const uint8_t **ret_data, uint32_t 
     return *ret_bytes > 0;
 }
 
-/* Only what says why somebody cannot join. */
+/* Accepts only the reasons for rejecting a join. */
 static bool read_refused(struct refused_message *refused, struct reader *reader)
 {
     const uint8_t status = take_u8(reader);
@@ -448,7 +448,7 @@ static bool read_refused(struct refused_message *refused, struct reader *reader)
     return status == STATUS_CONFLICT || status == STATUS_FULL || status == STATUS_UNSUPPORTED;
 }
 
-/* False: it is malformed, though the reader may be well. */
+/* Returns false if the content is malformed, even if the reader has not failed. */
 static bool read_content(struct message *message, struct arena *arena, struct reader *reader)
 {
     switch (message->kind) {

@@ -1,10 +1,10 @@
-/* To be done: u64 number, u8 kind of the record (from level 4 on with 128: u16 generation of the
- *   player's token follows), u16 hunt, 16 bytes player, the record's body.
+/* Command: u64 number, u8 record kind (from LEVEL_TOKENS on, bit 128: u16 generation of the
+ *    player's token follows), u16 hunt, 16 bytes player, the record's body.
  *
- * Done: u64 number, u8 known, then
- *   known:     u8 status, u64 hlc, i64 score; where he has a token, and it is asked for: u16 its
- *              generation, u32 last seq, then his name
- *   not known: u64 leader's node, u64 its term */
+ *  Result: u64 number, u8 known, then
+ *    known:     u8 status, u64 hlc, i64 score; if the player has a token and it was requested:
+ *               u16 its generation, u32 last seq, then the player's name
+ *    not known: u64 leader's node, u64 its term */
 #include "proto/peer_player_command.h"
 
 #include <string.h>

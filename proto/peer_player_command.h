@@ -1,5 +1,5 @@
-/* proto/peer_player_command.h -- What is to be done to players (cluster/values/player_command.h),
- * as bytes. */
+/* proto/peer_player_command.h -- Encoding of player commands (cluster/values/player_command.h) and
+ * their results. */
 #ifndef CAIRN_PROTO_PEER_PLAYER_COMMAND_H
 #define CAIRN_PROTO_PEER_PLAYER_COMMAND_H
 
@@ -12,7 +12,7 @@ void peer_player_command_write(const struct player_command_message *message, str
 void peer_player_command_result_write(const struct player_command_result_message *message,
                                       struct writer *writer);
 
-/* False: malformed, though the reader may be well. */
+/* Return false if the message is malformed, even if the reader has not failed. */
 bool peer_player_command_read(struct player_command_message *message, struct reader *reader);
 bool peer_player_command_result_read(struct player_command_result_message *message,
                                      struct reader *reader);

@@ -1,27 +1,25 @@
 /* A set of ranges: 128 bytes, bit (range % 8) of byte (range / 8). A place: i64 score, u64 hlc, u32
- * range, 16 bytes player. A neighbour: his place, u8 counted, i64 score.
+ * range, 16 bytes player. A neighbour: a place, u8 counted, i64 score. A cutoff: u64 first stamp
+ * that the board excludes.
  *
- * Question: u64 number, u8 kind, the ranges, u16 hunt, u32 limit, then
- *   AWARDS: u16 treasure, u32 place, u64 first epoch that is left out
- *   PLACE:  16 bytes player, u64 first stamp that the board leaves out
- *   AROUND: the place, u64 first stamp that the board leaves out
- *   PLAYERS, FINDERS: u64 stamp and u32 range after which it goes on, u64 first stamp that the
- *             board leaves out, u16 treasure
- *   EVENTS: u64 first stamp that the board leaves out, then as peer_events.h says
+ *  Query: u64 number, u8 kind, the ranges, u16 hunt, u32 limit, then
+ *    AWARDS: u16 treasure, u32 place, u64 first excluded epoch
+ *    PLACE:  16 bytes player, the cutoff
+ *    AROUND: the place, the cutoff
+ *    PLAYERS, FINDERS: u64 stamp and u32 range to resume after, the cutoff, u16 treasure
+ *    EVENTS: the cutoff, then see peer_events.h
  *
- * Answer: u64 number, u8 kind, the ranges that it speaks for, u64 behind since, then
- *   SETTLED: u64 first epoch that is not settled
- *   AWARDS:  u32 treasures, each: u16 number, u32 supply, u32 awarded
- *            u32 winners, each: u16 treasure, u32 place, 16 bytes player, u32 seq, u32 uncertainty,
- *              u64 hlc, u64 log index, u64 epoch, u32 range, u8 flags (1 voided, 2 banned,
- *              4, from level 4 on: a tag), u8 length and text of his name, 16 bytes tag, if any
- *   PLACE:   u8 known, the player as a neighbour
- *   AROUND:  u32 before, u32 after, the neighbours
- *   PLAYERS, FINDERS: u64 stamp and u32 range up to which nobody is missing, u8 final, u32 lines,
- *            each: u64 stamp, u32 range, 16 bytes player, u8 length and text of his name, then
- *     PLAYERS: i64 score, u8 banned, u16 found, u16 won, u16 for each of those treasures
- *     FINDERS: u32 seq, u32 points, u8 outcome, u8 voided, u64 log index
- *   EVENTS:  as peer_events.h says */
+ *  Reply: u64 number, u8 kind, the ranges that it covers, u64 behind since, then
+ *    SETTLED: u64 first unsettled epoch
+ *    AWARDS:  u32 treasures, each: u16 number, u32 supply, u32 awarded
+ *             u32 winners, each: u16 treasure, u32 place, 16 bytes player, u32 seq, u32
+ * uncertainty, u64 hlc, u64 log index, u64 epoch, u32 range, u8 flags (1 voided, 2 banned, 4, from
+ * LEVEL_PROOFS on: a tag), u8 length and text of the name, 16 bytes tag, if any PLACE:   u8 known,
+ * the player as a neighbour AROUND:  u32 before, u32 after, the neighbours PLAYERS, FINDERS: u64
+ * stamp and u32 range up to which the list is complete, u8 final, u32 rows, each: u64 stamp, u32
+ * range, 16 bytes player, u8 length and text of the name, then PLAYERS: i64 score, u8 banned, u16
+ * found, u16 won, u16 for each of those treasures FINDERS: u32 seq, u32 points, u8 outcome, u8
+ * voided, u64 log index EVENTS:  see peer_events.h */
 #include "proto/peer_query.h"
 
 #include <string.h>
@@ -34,22 +32,22 @@
 #define HEAD_BYTES         160
 #define MEMBER_STATE_BYTES 36
 #define TREASURE_BYTES     10
-#define WINNER_BYTES       76 /* the longest, without his name */
+#define WINNER_BYTES       76 /* at most, without the name */
 #define WINNER_BYTES_MIN   60
 #define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9)
-#define LINE_BYTES         47 /* the longest, without treasures and his name */
+#define LINE_BYTES         47 /* at most, without treasures and the name */
 #define LINE_BYTES_MIN     42
 
 _Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
                        ASK_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
-               "awards need not be cut into parts: who has a tag has no name");
+               "an awards reply must fit into one frame (a tagged winner has no name)");
 _Static_assert(HEAD_BYTES + 2 * ASK_LIMIT_MAX * NEIGHBOUR_BYTES < SNAPSHOT_CHUNK_BYTES_MAX,
-               "neighbours need not be cut into parts");
+               "a neighbours reply must fit into one frame");
 _Static_assert(HEAD_BYTES + ASK_LIMIT_MAX * (LINE_BYTES + PLAYER_NAME_BYTES_MAX) +
                        2 * LIST_TREASURES_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
-               "lines need not be cut into parts");
+               "a list reply must fit into one frame");
 
 static uint32_t treasures_of(const struct list_line *line)
 {
@@ -76,7 +74,7 @@ size_t peer_query_reply_bytes(const struct query_reply_message *told)
     return bytes;
 }
 
-/* --- Pieces of both --------------------------------------------------------------------------- */
+/* --- Common fields ---------------------------------------------------------------------------- */
 
 static void write_ranges(const struct range_set *ranges, struct writer *writer)
 {
@@ -149,7 +147,7 @@ static bool is_kind(uint8_t kind)
     return kind >= ASK_SETTLED && kind <= ASK_EVENTS;
 }
 
-/* --- Questions -------------------------------------------------------------------------------- */
+/* --- Queries ---------------------------------------------------------------------------------- */
 
 void peer_query_write(const struct query_message *ask, struct writer *writer)
 {
@@ -210,7 +208,7 @@ bool peer_query_read(struct query_message *ask, struct arena *arena, struct read
            ask->treasure < TREASURE_NUMBERS_MAX;
 }
 
-/* --- Answers ---------------------------------------------------------------------------------- */
+/* --- Replies ---------------------------------------------------------------------------------- */
 
 static void write_treasures(const struct query_reply_message *told, struct writer *writer)
 {
@@ -320,7 +318,7 @@ static void write_neighbours(const struct neighbour *list, uint32_t count, struc
         write_neighbour(&list[i], writer);
 }
 
-/* NULL: malformed. */
+/* Returns NULL if malformed. */
 static const struct neighbour *read_neighbours(uint32_t count, struct arena *arena,
                                                struct reader *reader)
 {
@@ -362,7 +360,7 @@ static void write_player_line(const struct list_line *line, struct writer *write
         put_u16(writer, line->treasures[i]);
 }
 
-/* Adds to the treasures that are `used`. */
+/* Appends to `treasures` and advances *used. */
 static bool read_player_line(struct list_line *line, uint16_t *treasures, uint32_t *used,
                              struct reader *reader)
 {
@@ -423,7 +421,7 @@ static void write_lines(const struct query_reply_message *told, struct writer *w
     }
 }
 
-/* They come by rising place, or whoever reads on from the last one might never come to an end. */
+/* Rows must be in ascending order, or paging might never terminate. */
 static bool read_lines(struct query_reply_message *told, struct arena *arena, struct reader *reader)
 {
     read_list_place(&told->through, reader);

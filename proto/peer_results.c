@@ -1,11 +1,11 @@
-/* Results: u32 count, each: u64 number, u8 flags (1 judged, 2 final, 4 replayed; from level 3 on 8
- * voided, and above them why), then
- *   judged: 16 bytes player, u32 seq, u8 outcome, u16 treasure, u32 points, i64 score, u64 epoch,
- *           u64 hlc, u32 range, u64 log index, u32 version, u64 final epoch
- *   not judged: u64 leader's node, u64 its term
+/* Results: u32 count, each: u64 number, u8 flags (1 judged, 2 final, 4 replayed; from level 3 on,
+ *  8 voided, and `why` in the higher bits), then
+ *    judged: 16 bytes player, u32 seq, u8 outcome, u16 treasure, u32 points, i64 score, u64 epoch,
+ *            u64 hlc, u32 range, u64 log index, u32 version, u64 final epoch
+ *    not judged: u64 leader's node, u64 its term
  *
- * Remarks: u32 count, each: u64 number, u64 hlc, u32 last seq, then of the first action with the
- *   seq u8 outcome (0: not told), u8 final, u16 treasure, u32 points */
+ *  Remarks: u32 count, each: u64 number, u64 hlc, u32 last seq, then for the first action with that
+ *    seq: u8 outcome (0: absent), u8 final, u16 treasure, u32 points */
 #include "proto/peer_results.h"
 
 #include <string.h>

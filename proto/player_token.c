@@ -10,7 +10,7 @@
 
 #define CONTEXT "CairnPly"
 
-#define HEAD_BYTES (16 + 2 + 2) /* what the MAC is of, besides the hunt's name */
+#define HEAD_BYTES (16 + 2 + 2) /* covered by the MAC, with the hunt's name */
 
 _Static_assert(SECRET_BYTES == crypto_kdf_KEYBYTES, "libsodium's");
 _Static_assert(sizeof CONTEXT - 1 == crypto_kdf_CONTEXTBYTES, "libsodium's");
@@ -23,7 +23,7 @@ void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRE
     (void)crypto_kdf_derive_from_key(ret_keys->tokens, sizeof ret_keys->tokens, 2, CONTEXT, secret);
 }
 
-/* Of the hunt's name, a line's end, which no name has, and what follows. */
+/* Computes the MAC of the hunt's name, a newline (which no name contains) and the data. */
 static void make_mac(uint8_t mac[16], const uint8_t key[32], const struct name *hunt,
                      const void *data, size_t bytes)
 {

@@ -1,15 +1,15 @@
-/* proto/player_token.h -- Who a player is who lets himself in, and the token that he plays with.
+/* proto/player_token.h -- Ids and tokens of players who join by themselves.
  *
- * His phone draws a key, and his id is a MAC of it: so the same key is the same player, whichever
- * node is asked, and nobody can choose whom to be. The token says who he is, and a MAC that a node
- * wrote it:
+ * The player's device generates a random key, and the id is a MAC of it. So the same key gives the
+ * same player on any node, and nobody can choose their id. A token names the player, and its MAC
+ * proves that a node issued it:
  *
- *   p1.  and as base64url, without padding, 36 bytes: 16 player, u16 hunt, u16 generation, 16 MAC
+ *    "p1." and 36 bytes in unpadded base64url: 16 player, u16 hunt, u16 generation, 16 MAC
  *
- * Any node checks that by itself. Whether the generation is still his, his range's leader knows.
- * The hunt's number may be another one's by now, so its name is in the MAC too.
+ * Any node can verify the MAC; only the range's leader knows whether the generation is current.
+ * Hunt numbers are reused, so the MAC also covers the hunt's name.
  *
- * Keys are derived from the cluster's secret (crypto_kdf, "CairnPly": 1 for ids, 2 for tokens). */
+ * Keys are derived from the cluster secret (crypto_kdf, "CairnPly": 1 for ids, 2 for tokens). */
 #ifndef CAIRN_PROTO_PLAYER_TOKEN_H
 #define CAIRN_PROTO_PLAYER_TOKEN_H
 
@@ -22,9 +22,9 @@
 #include "cluster/base/status.h"
 
 #define PLAYER_TOKEN_PREFIX "p1."
-#define PLAYER_TOKEN_BYTES  52 /* with its zero */
+#define PLAYER_TOKEN_BYTES  52 /* including the zero */
 
-/* What a phone draws: so many characters of base64url, at least 128 bits. */
+/* Length of a device's key in base64url characters: at least 128 bits. */
 #define PLAYER_KEY_MIN 22
 #define PLAYER_KEY_MAX 64
 
@@ -35,7 +35,7 @@ void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRE
 
 bool player_key_is_one(const char *key);
 
-/* The player of this hunt whose key it is: a UUID of version 8 (RFC 9562). */
+/* Returns the player id for this key and hunt: a version 8 UUID (RFC 9562). */
 struct player_id player_of_key(const struct player_keys *keys, const struct name *hunt,
                                const char *key);
 
@@ -49,9 +49,10 @@ struct player_token {
 void player_token_write(char text[PLAYER_TOKEN_BYTES], const struct player_keys *keys,
                         const struct name *hunt, const struct player_token *token);
 
-/* Of a text that anybody may have sent. STATUS_INVALID: it is none. Nothing is known of it yet. */
+/* Parses untrusted text, without verifying it. STATUS_INVALID: malformed. */
 MUST_USE enum status player_token_read(struct player_token *ret_token, const char *text);
-/* Whether this cluster wrote it; the hunt is the one of that number. Takes as long for all. */
+/* Returns true if this cluster issued the token. `hunt` is the name for its hunt number. Constant
+ * time. */
 MUST_USE bool player_token_holds(const struct player_keys *keys, const struct name *hunt,
                                  const struct player_token *token);
 

@@ -17,7 +17,7 @@ bool proof_is_signed(const struct proof_document *document,
     return false;
 }
 
-/* The order in which claims come first: stamps, then ranges, then places in the log. */
+/* Claim order: by stamp, then range, then log index. */
 static int compare_claims(const struct proof_line *a, const struct proof_line *b)
 {
     if (a->hlc != b->hlc)
@@ -27,15 +27,15 @@ static int compare_claims(const struct proof_line *a, const struct proof_line *b
     return a->log_index == b->log_index ? 0 : a->log_index < b->log_index ? -1 : 1;
 }
 
-/* The newest winner of a treasure, by the hash of its name: a list may have a million lines, and
- * the last winner of a rare treasure stands far above. */
+/* A cache of each treasure's latest winner, by hash of its name. A list may have a million lines,
+ * and a rare treasure's previous winner may be far back. */
 #define LATEST_MAX 4096
 
 struct latest {
     const struct proof_line *lines[LATEST_MAX];
 };
 
-/* The winner of the place before, which stands above; NULL: none does. */
+/* Returns the earlier line that won the previous place, or NULL. */
 static const struct proof_line *before(const struct proof_line *lines,
                                        const struct proof_line *line,
                                        const struct proof_line *latest)
@@ -58,8 +58,7 @@ static bool is_in_place(const struct proof_line *lines, const struct proof_line 
                         : line->place == last->place + 1 && compare_claims(last, line) < 0;
 }
 
-/* The line that had this place last is its winner's. These are written by hand, so there are few.
- */
+/* The last line with this place must be its award. Voids are manual, and so rare. */
 static bool takes_back_an_award(const struct proof_line *lines, const struct proof_line *line)
 {
     for (const struct proof_line *at = line; at-- != lines;) {
@@ -137,7 +136,7 @@ uint64_t proof_agree(const struct proof_line *a, uint64_t a_count, const struct 
     return i;
 }
 
-/* A stamp and its range name one claim for ever. */
+/* A stamp and a range identify a claim uniquely. */
 static bool has_its_stamp(const struct proof_line *line, const struct proof_line *receipt)
 {
     return line->word == PROOF_WON && line->hlc == receipt->hlc && line->range == receipt->range;
@@ -150,9 +149,9 @@ static bool is_same_claim(const struct proof_line *line, const struct proof_line
            memcmp(line->tag, receipt->tag, sizeof line->tag) == 0;
 }
 
-/* A place that came back went to somebody later, who beats nobody: only winners above the first
- * void that followed the receipt's claim say something. Who has lost was not the first; a line of
- * his epoch or a later one shows that this was settled when the list was made. */
+/* A voided place is reawarded to a later claim, so only winners before the first void after the
+ * receipt's claim count. A claim that lost cannot have been first. A line from its epoch or later
+ * shows that it was settled when the list was made. */
 static enum proof_fault check_order(const struct proof_line *lines, uint64_t count,
                                     const struct proof_line *receipt, uint64_t *ret_at)
 {
@@ -180,6 +179,6 @@ enum proof_fault proof_check_receipt(const struct proof_line *lines, uint64_t co
             return is_same_claim(&lines[i], receipt) ? PROOF_SOUND : PROOF_EXCHANGED;
     }
     if (receipt->word == PROOF_FOUND || receipt->word == PROOF_VOID)
-        return PROOF_SOUND; /* there was enough of it for everybody */
+        return PROOF_SOUND; /* the treasure was unlimited */
     return receipt->word == PROOF_WON ? PROOF_LEFT_OUT : check_order(lines, count, receipt, ret_at);
 }

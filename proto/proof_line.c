@@ -33,7 +33,7 @@ struct proof_line_field {
     size_t length;
 };
 
-/* Any word; the last one where none has this. */
+/* An unknown word yields the last value; the caller's round trip rejects it. */
 static enum proof_word word_of(const struct proof_line_field *field)
 {
     enum proof_word word = PROOF_WON;
@@ -43,8 +43,7 @@ static enum proof_word word_of(const struct proof_line_field *field)
     return word;
 }
 
-/* Forms that are too long, with zeros in front or over the limit do not come back as they were:
- * the caller compares. */
+/* Overlong, zero-padded and out-of-range numbers fail the caller's round trip. */
 static uint64_t number(const struct proof_line_field *field)
 {
     uint64_t value = 0;
@@ -67,7 +66,7 @@ static bool split(struct proof_line_field fields[FIELDS], const char *text, size
     return true;
 }
 
-/* Reads loosely, and takes only what would be written in the same way. */
+/* Parses leniently, then requires that writing the result reproduces the input. */
 enum status proof_line_read(struct proof_line *ret_line, const char *text, size_t length)
 {
     struct proof_line_field fields[FIELDS];

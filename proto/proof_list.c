@@ -11,7 +11,7 @@ static int compare(uint64_t a, uint64_t b)
     return a == b ? 0 : a < b ? -1 : 1;
 }
 
-/* --- Of what lines are made ------------------------------------------------------------------- */
+/* --- Entries ---------------------------------------------------------------------------------- */
 
 void proof_hide_players(struct proof_entry *entries, size_t count, const struct proof_keys *keys,
                         const struct proof_name *name)
@@ -26,7 +26,7 @@ void proof_hide_players(struct proof_entry *entries, size_t count, const struct 
     }
 }
 
-/* A stamp and its range name a claim. */
+/* A stamp and a range identify a claim. */
 static int compare_claims(const void *first, const void *second)
 {
     const struct proof_entry *a = first, *b = second;
@@ -102,7 +102,7 @@ size_t proof_lines_write(char *text, struct proof_tree *tree, const struct proof
     return used;
 }
 
-/* A blank line and the signature of what stands from `at` on. */
+/* Appends a blank line and the signature of the text from `at` on. */
 static size_t end_note(char *text, size_t at, size_t used, const struct proof_keys *keys,
                        const struct proof_name *name)
 {

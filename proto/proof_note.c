@@ -11,9 +11,9 @@
 
 #define TYPE_ED25519 1
 #define CONTEXT      "CairnPrf"
-#define DASH         "\xe2\x80\x94 " /* begins the line of a signature */
+#define DASH         "\xe2\x80\x94 " /* starts a signature line */
 
-/* Behind "cairn/", the cluster's 16 digits and "/". */
+/* The offset after "cairn/", the cluster's 16 digits and "/". */
 #define HUNT_AT 23
 
 enum derived { DERIVED_SIGNING = 1, DERIVED_TAGS = 2 };
@@ -83,8 +83,8 @@ void proof_key_write(char text[PROOF_KEY_TEXT_BYTES], const struct proof_key *ke
     CHECK(length > 0 && length < PROOF_KEY_TEXT_BYTES);
 }
 
-/* Keys are copied out of mails and web pages: what stands around them does not matter, a digit that
- * is missing does. */
+/* Keys are pasted from emails and web pages, so surrounding characters are tolerated. A missing
+ * digit is not. */
 enum status proof_key_read(struct proof_key *ret_key, const char *text)
 {
     struct proof_key key = {0};

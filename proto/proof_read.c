@@ -29,7 +29,7 @@ static bool begins(const struct proof_span *span, const char *with)
     return span->bytes >= length && memcmp(span->text, with, length) == 0;
 }
 
-/* What stands up to the next blank line. */
+/* Takes the text up to the next blank line. */
 static struct proof_span paragraph(struct proof_reader *reader)
 {
     while (reader->at < reader->bytes && reader->text[reader->at] == '\n')
@@ -52,7 +52,7 @@ static enum status take_name(struct proof_name *name, const struct proof_span *l
     return STATUS_OK;
 }
 
-/* The name, how many lines, their root: what proof_checkpoint_write writes. */
+/* Parses name, line count and root, as proof_checkpoint_write writes them. */
 static enum status take_checkpoint(struct proof_document *document)
 {
     struct proof_span left = document->note, line;

@@ -1,8 +1,7 @@
-/* proto/proof_read.h -- Reads what people have kept of a hunt's proofs: lists with their
- * checkpoints, checkpoints alone, and receipts, any number of them in one text, in any order, with
- * blank lines between them.
+/* proto/proof_read.h -- The parser of saved proofs: lists with their checkpoints, bare checkpoints
+ * and receipts. One text may hold any number, in any order, separated by blank lines.
  *
- * Nothing is judged here but the form (proto/proof_check.h judges). Pure; any thread. */
+ * It checks only syntax; proto/proof_check.h verifies. Pure; any thread. */
 #ifndef CAIRN_PROTO_PROOF_READ_H
 #define CAIRN_PROTO_PROOF_READ_H
 
@@ -13,7 +12,7 @@
 #include "cluster/base/status.h"
 #include "proto/proof_note.h"
 
-/* A part of the text, with the end of its last line. */
+/* A span of the text, including its final newline. */
 struct proof_span {
     const char *text;
     size_t bytes;
@@ -25,23 +24,23 @@ struct proof_document {
     struct proof_span note;       /* what is signed */
     struct proof_span signatures; /* at least one line */
 
-    /* A checkpoint's. */
+    /* Checkpoints only. */
     uint64_t count;
     uint8_t root[PROOF_HASH_BYTES];
-    struct proof_span lines; /* those that it is of, where they stand above it */
+    struct proof_span lines; /* the lines that it covers, if they precede it */
 
-    struct proof_line line; /* the receipt's */
+    struct proof_line line; /* receipts only */
 };
 
 struct proof_reader {
-    const char *text; /* the caller's; lines end with a newline alone */
+    const char *text; /* borrowed; LF line endings only */
     size_t bytes, at;
 };
 
-/* STATUS_NOT_FOUND: there is no more. STATUS_INVALID: what begins at `at` is none of it. */
+/* Reads the next document. STATUS_NOT_FOUND: the end. STATUS_INVALID: malformed text at `at`. */
 MUST_USE enum status proof_read(struct proof_reader *reader, struct proof_document *document);
 
-/* Takes the next line of a span, without its end; false: there is none. */
+/* Takes the next line of a span, without its newline. Returns false at the end. */
 bool proof_next_line(struct proof_span *span, struct proof_span *line);
 
 #endif

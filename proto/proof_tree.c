@@ -4,10 +4,10 @@
 
 #include <sodium.h>
 
-/* What a hash is of comes first in it, so that nobody can pass off the one for the other. */
+/* Domain separation, so that a leaf cannot pass for an inner node. */
 static const uint8_t leaf_mark = 0, node_mark = 1;
 
-/* Puts `left` before the hash that is there. */
+/* Replaces `hash` with the parent of `left` and `hash`. */
 static void join(uint8_t hash[PROOF_HASH_BYTES], const uint8_t left[PROOF_HASH_BYTES])
 {
     uint8_t both[1 + 2 * PROOF_HASH_BYTES] = {node_mark};

@@ -1,8 +1,8 @@
-/* proto/proof_tree.h -- The hash of a list that only grows, as RFC 6962 has it: whoever keeps the
- * root of the first n lines notices when one of them is changed, taken out or put in later.
+/* proto/proof_tree.h -- The Merkle tree of an append-only list (RFC 6962). The root of the first n
+ * lines reveals any later change, removal or insertion among them.
  *
- * A tree keeps its right edge only, so a line costs a hash or two and a root costs as many as the
- * count has bits. Pure; any thread. */
+ * Only the right edge is stored, so a line costs one or two hashes, and a root one per bit of the
+ * count. Pure; any thread. */
 #ifndef CAIRN_PROTO_PROOF_TREE_H
 #define CAIRN_PROTO_PROOF_TREE_H
 
@@ -13,12 +13,12 @@
 
 struct proof_tree {
     uint64_t count;
-    /* [i]: the root of 2^i lines, where the count has bit i. The higher ones are of earlier lines.
-     */
+    /* [i]: the root of 2^i lines, if bit i of the count is set. Higher entries cover earlier
+     * lines. */
     uint8_t edge[64][PROOF_HASH_BYTES];
 };
 
-/* An empty one is all zeros. `line` is without its end. */
+/* An empty tree is all zeros. `line` excludes its newline. */
 void proof_tree_add(struct proof_tree *tree, const void *line, size_t bytes);
 
 void proof_tree_root(const struct proof_tree *tree, uint8_t root[PROOF_HASH_BYTES]);

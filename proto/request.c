@@ -8,7 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-/* What a client sent may have been cut within a character, or be no text at all. */
+/* Truncates at the first invalid UTF-8: client input may be binary, or cut within a character. */
 static void end_before_no_text(char *text)
 {
     text[utf8_prefix(text, strlen(text))] = '\0';
@@ -128,11 +128,11 @@ bool request_check_any(const struct request_reading *reading, size_t count)
 #define COUNTS_SIZE 2048
 _Static_assert(COUNTS_SIZE >= 2 * ACTIONS_PER_REQUEST_MAX, "the table is at most half full");
 
-/* Counts in an open-addressed table of the players' first actions. *ret_at is the action that is
- * one too many. */
+/* Counts actions per player in an open-addressed table. *ret_at is the first action over the
+ * limit. */
 static bool players_within_limit(const struct request_actions *actions, uint32_t *ret_at)
 {
-    uint16_t first[COUNTS_SIZE] = {0}; /* place in the list + 1; 0: free */
+    uint16_t first[COUNTS_SIZE] = {0}; /* index in the list + 1; 0: free */
     uint8_t counts[COUNTS_SIZE] = {0};
     for (uint32_t i = 0; i < actions->count; i++) {
         const struct player_id *player = &actions->list[i].player;

@@ -1,11 +1,9 @@
-/* proto/request.h -- What requests with actions have in common, whatever they are written in: the
- * rules for their members, and how a fault is told.
+/* proto/request.h -- Validation of action requests, shared by all encodings.
  *
- * One bad member refuses the whole request, before anything is judged, and the fault names it. What
- * has the wrong form is 400; what has the right form but an impossible value is 422. The first
- * fault counts.
+ * One bad member rejects the whole request before any action is judged, and the first fault is
+ * reported with its field. A wrong form is 400; an impossible value is 422.
  *
- * The checks return false when they have refused, and then leave their outputs as they were. */
+ * The checks return false on rejection, and then leave their outputs unchanged. */
 #ifndef CAIRN_PROTO_REQUEST_H
 #define CAIRN_PROTO_REQUEST_H
 
@@ -18,21 +16,21 @@
 #include "cluster/hunt/definition.h"
 #include "cluster/values/action.h"
 
-/* What is wrong with a request, for the answer. Texts are UTF-8. */
+/* A validation error, for the response. Strings are UTF-8. */
 struct request_fault {
     int status;       /* 400, 413 or 422 */
-    const char *code; /* a stable word */
+    const char *code; /* a stable error code */
     char field[96];   /* "claims[3].x"; "": the request as a whole */
     char detail[192]; /* a sentence for people */
 };
 
-/* Actions that were read, claims first. The list is the caller's to free. */
+/* Decoded actions, claims first. The caller frees the list. */
 struct request_actions {
     struct action *list;
     uint32_t count;
 };
 
-/* Where in the request the reading is, for the fault's field. */
+/* The current position in the request, for the fault's field. */
 struct request_reading {
     const char *list; /* "claims", "reactions"; NULL: the request itself */
     size_t at;
@@ -41,7 +39,7 @@ struct request_reading {
     struct request_fault *fault;
 };
 
-/* Each returns false, so that a check may end with it. `member` may be "". */
+/* Each records a fault and returns false, for use in a return statement. `member` may be "". */
 PRINTF_LIKE(5, 6)
 bool request_refuse(const struct request_reading *reading, int status, const char *code,
                     const char *member, const char *detail, ...);
@@ -60,18 +58,18 @@ bool request_check_seq(const struct request_reading *reading, uint64_t seq, uint
 /* On flat hunts. */
 bool request_check_coordinate(const struct request_reading *reading, const char *member,
                               int64_t value, int32_t *ret_value);
-/* As people type it (values/code.h). */
+/* Accepts a code as people type it (values/code.h). */
 bool request_check_code(const struct request_reading *reading, const char *text, size_t bytes,
                         struct code *ret_code);
-/* The text is UTF-8 already. */
+/* The text must already be valid UTF-8. */
 bool request_check_emoji(const struct request_reading *reading, const char *text, size_t bytes,
                          struct emoji *ret_emoji);
 
-/* As many actions as this, with those of the list `member`, are not too many. */
+/* Checks the total number of actions, up to and including the list `member`. */
 bool request_check_count(const struct request_reading *reading, size_t count, const char *member);
-/* There is an action. */
+/* Checks that there is at least one action. */
 bool request_check_any(const struct request_reading *reading, size_t count);
-/* No player has too many; the first `claims` actions are claims. */
+/* Checks the limit per player. The first `claims` actions are claims. */
 bool request_check_players(const struct request_reading *reading,
                            const struct request_actions *actions, size_t claims);
 

@@ -3,8 +3,8 @@
 #define VARINT_BYTES_MAX 10
 #define TAG_MAX          UINT32_C(0x1fffffff)
 
-/* Unlike take_varint this one takes forms that are longer than needed: some writers leave room for
- * a length before they know it. */
+/* Unlike take_varint, accepts overlong encodings: some writers reserve space for a length before
+ * they know it. */
 static uint64_t take_long_number(struct reader *reader)
 {
     const uint8_t *bytes = reader->data + reader->at;
@@ -55,6 +55,6 @@ bool wire_take(struct reader *reader, struct wire_field *chunk)
         chunk->data = take_bytes(reader, chunk->bytes);
         return reader_ok(reader);
     default:
-        return false; /* groups, which nobody writes any more */
+        return false; /* deprecated groups */
     }
 }

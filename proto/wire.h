@@ -1,5 +1,5 @@
-/* proto/wire.h -- The wire form of protobuf, one field at a time and without memory: for the look
- * at a message before it is unpacked. Pure.
+/* proto/wire.h -- A non-allocating reader of protobuf fields, for validating a message before it is
+ * unpacked. Pure.
  *
  * Source: https://protobuf.dev/programming-guides/encoding (varints, keys, wire types). */
 #ifndef CAIRN_PROTO_WIRE_H
@@ -18,7 +18,7 @@ enum wire {
     WIRE_FIXED_32 = 5,
 };
 
-/* One field as it stands in the bytes. */
+/* One encoded field. */
 struct wire_field {
     uint64_t tag;
     unsigned wire;
@@ -27,8 +27,7 @@ struct wire_field {
     size_t bytes;
 };
 
-/* The next field. False: these bytes are no protobuf message. Groups, which nobody writes any more,
- * are none either. */
+/* Reads the next field. Returns false if it is malformed or a (deprecated) group. */
 bool wire_take(struct reader *reader, struct wire_field *chunk);
 
 #endif

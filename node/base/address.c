@@ -28,7 +28,7 @@ static bool is_name_character(char c)
            c == '.';
 }
 
-/* What looks like an IPv4 address and is none ("127.0.0.256") is no name either. */
+/* An invalid IPv4 address ("127.0.0.256") is not accepted as a name. */
 static enum status parse_name(const char *host)
 {
     bool letters = false;

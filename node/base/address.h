@@ -1,5 +1,5 @@
-/* node/base/address.h -- Addresses as they stand in a configuration: "127.0.0.1:7801",
- * "[::1]:7801", "name.example:7901", and those of peers with "tcp://" before. Any thread. */
+/* node/base/address.h -- Parsing of configured addresses: "127.0.0.1:7801", "[::1]:7801",
+ * "name.example:7901", and peer addresses with a "tcp://" prefix. Any thread. */
 #ifndef CAIRN_NODE_BASE_ADDRESS_H
 #define CAIRN_NODE_BASE_ADDRESS_H
 
@@ -15,13 +15,13 @@ struct address {
     uint16_t port;
     bool numeric;  /* an IPv4 or IPv6 address, not a name */
     bool loopback; /* only this machine can reach it */
-    bool any;      /* 0.0.0.0 or ::, each address of this machine: to listen on, not to reach */
+    bool any;      /* the wildcard 0.0.0.0 or ::, valid only for listening */
 };
 
-/* STATUS_INVALID: no address; a port of up to 65535 is needed. */
+/* STATUS_INVALID: malformed. A port of up to 65535 is required. */
 MUST_USE enum status address_parse(struct address *ret_address, const char *text);
 
-/* The same behind "tcp://". */
+/* The same, after "tcp://". */
 MUST_USE enum status address_parse_peer(struct address *ret_address, const char *text);
 
 #endif

@@ -77,7 +77,7 @@ void *aligned_alloc(size_t alignment, size_t bytes)
 int posix_memalign(void **ret_block, size_t alignment, size_t bytes)
 {
     static _Atomic(void *) next;
-    const int kept = errno; /* glibc sets it, which POSIX does not provide for */
+    const int kept = errno; /* glibc sets it, contrary to POSIX */
     const int failure =
         count_and_find(&next, "posix_memalign").posix_memalign(ret_block, alignment, bytes);
     errno = kept;

@@ -1,11 +1,10 @@
-/* node/base/allocations.h -- How often this program has asked the allocator for memory.
+/* node/base/allocations.h -- A counter of the process's heap allocations.
  *
- * malloc, calloc, realloc and their aligned kin are defined here and forward to the process's
- * allocator: glibc's, or one that is preloaded or that a library links, such as jemalloc. Whatever
- * the program links is counted, and threads of libraries too. Each thread counts for itself and
- * adds what it has to the sum now and then, so that counting costs about a nanosecond.
+ * malloc, calloc, realloc and the aligned variants are interposed here, and forward to the
+ * process's allocator: glibc's, or a preloaded or linked one such as jemalloc. Libraries and their
+ * threads are counted too. Each thread batches its count, so counting costs about a nanosecond.
  *
- * With a sanitizer, whose own allocator must not be hidden, nothing is counted. */
+ * Sanitizer builds count nothing, because their allocator must not be hidden. */
 #ifndef CAIRN_NODE_BASE_ALLOCATIONS_H
 #define CAIRN_NODE_BASE_ALLOCATIONS_H
 
@@ -15,10 +14,10 @@
 
 #define ALLOCATIONS_COUNTED (!SANITIZED)
 
-/* Of another thread as many as this may be missing. */
+/* The count may lag by this many for each other thread. */
 #define ALLOCATIONS_UNTOLD 64
 
-/* Since the program started; all of the calling thread's. Any thread. */
+/* Returns the allocations since start, including all of the calling thread's. Any thread. */
 uint64_t allocations_count(void);
 
 #endif

@@ -16,10 +16,10 @@
 
 #include "cluster/base/check.h"
 
-/* A bundle of all the issuers that a system trusts has a quarter of that. */
+/* About four times the size of a system's CA bundle. */
 #define FILE_BYTES_MAX ((size_t)1 << 20)
 
-/* A client that comes back goes on with what it agreed on; it needs one ticket for that. */
+/* One session ticket is enough for resumption. */
 #define TICKETS 1
 
 PRINTF_LIKE(2, 3)
@@ -47,7 +47,7 @@ struct pem {
     bool private; /* only its owner and group may read and write it */
 };
 
-/* Keys lie in there. */
+/* Wipes the text, which may contain keys. */
 static void pem_fini(struct pem *pem)
 {
     if (pem->text != NULL)
@@ -56,7 +56,7 @@ static void pem_fini(struct pem *pem)
     pem->text = NULL;
 }
 
-/* From UTF-16, as some shells and editors save: all of PEM is ASCII. */
+/* Converts from UTF-16, which some shells and editors write. PEM is pure ASCII. */
 static void narrow(struct pem *pem)
 {
     const size_t low = pem->text[0] == '\xff' ? 0 : 1;
@@ -67,8 +67,8 @@ static void narrow(struct pem *pem)
     pem->bytes = count - 1;
 }
 
-/* OpenSSL takes a line for what it is only where it begins and ends as it should: a certificate
- * behind a byte order mark would be passed over, and its issuer's taken for it. */
+/* Normalises lines, since OpenSSL recognises only exact ones. It would skip a certificate after a
+ * byte order mark, and use the issuer's instead. */
 static void clean(struct pem *pem)
 {
     const char *from = pem->text;
@@ -108,7 +108,7 @@ static enum status read_open_file(struct pem *pem, FILE *file, struct certificat
     return STATUS_OK;
 }
 
-/* On failure too, *pem wants its fini. */
+/* The caller must call pem_fini even on failure. */
 static enum status read_file(struct pem *pem, const char *path, struct certificate_fault *fault)
 {
     *pem = (struct pem){.text = NULL};
@@ -156,7 +156,7 @@ static enum status refuse_certificates(const struct pem *pem, struct certificate
     return refuse(fault, "has no certificate: no line is -----BEGIN CERTIFICATE-----");
 }
 
-/* All of a file, one at least. */
+/* Reads all certificates of a file. There must be at least one. */
 static enum status read_certificates(STACK_OF(X509) * *ret_list, const struct pem *pem,
                                      struct certificate_fault *fault)
 {
@@ -174,7 +174,7 @@ static enum status read_certificates(STACK_OF(X509) * *ret_list, const struct pe
             X509_free(one);
     }
     BIO_free(in);
-    /* Behind the last one there is nothing that begins; anything else is damage. */
+    /* "No start line" marks the end of the file; any other error is corruption. */
     const bool whole = ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE;
     if (whole && sk_X509_num(list) > 0) {
         ERR_clear_error();
@@ -220,7 +220,7 @@ static enum status refuse_key(const struct pem *pem, struct certificate_fault *f
     return refuse(fault, "has no key: no line is -----BEGIN PRIVATE KEY-----");
 }
 
-/* Asked for a passphrase by OpenSSL, which would ask the terminal else. */
+/* A passphrase callback that fails, so that OpenSSL does not prompt on the terminal. */
 static int say_nothing(char *ret_text, int size, int writing, void *context)
 {
     (void)ret_text;
@@ -256,9 +256,9 @@ static enum status read_key(EVP_PKEY **ret_key, const char *path, struct certifi
     return STATUS_OK;
 }
 
-/* --- A server's ------------------------------------------------------------------------------- */
+/* --- Server ----------------------------------------------------------------------------------- */
 
-/* The first one is the server's own. */
+/* The key must match the first certificate. */
 static enum status match(STACK_OF(X509) * list, EVP_PKEY *key, struct certificate_fault *fault)
 {
     for (int i = 0; i < sk_X509_num(list); i++) {
@@ -273,7 +273,7 @@ static enum status match(STACK_OF(X509) * list, EVP_PKEY *key, struct certificat
     return refuse(fault, "has another key than the one that the certificate is for");
 }
 
-/* HTTP/1.1 is all we speak; with a client that offers something else it is not agreed on. */
+/* ALPN: selects HTTP/1.1, or nothing if the client does not offer it. */
 static int choose_protocol(SSL *ssl, const unsigned char **ret_name, unsigned char *ret_length,
                            const unsigned char *offered, unsigned offered_length, void *context)
 {
@@ -288,9 +288,8 @@ static int choose_protocol(SSL *ssl, const unsigned char **ret_name, unsigned ch
     return SSL_TLSEXT_ERR_OK;
 }
 
-/* Sessions are kept by the clients, in tickets: here they would take memory. So do the buffers of
- * connections that wait. A client that ends without a farewell is as good as one with: requests say
- * their length. */
+/* To save memory, sessions live in client tickets and idle connections release their buffers. A
+ * missing close_notify is harmless, because requests state their length. */
 static bool set_up(SSL_CTX *context)
 {
     (void)SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
@@ -367,7 +366,7 @@ void certificate_fini(struct certificate *certificate)
     *certificate = (struct certificate){.context = NULL};
 }
 
-/* --- A client's ------------------------------------------------------------------------------- */
+/* --- Client ----------------------------------------------------------------------------------- */
 
 static enum status trust_file(SSL_CTX *context, const char *path, struct certificate_fault *fault)
 {
@@ -397,7 +396,7 @@ enum status certificate_trust(struct ssl_ctx_st **ret_context, const char *path,
     (void)SSL_CTX_set_options(context, SSL_OP_IGNORE_UNEXPECTED_EOF);
     (void)SSL_CTX_set_mode(context,
                            SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER | SSL_MODE_ENABLE_PARTIAL_WRITE);
-    /* A server's own certificate may stand in the file in place of its issuer's. */
+    /* The file may hold the server's own certificate instead of its issuer's. */
     (void)X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
     enum status status = STATUS_OK;
     if (path != NULL)

@@ -14,7 +14,7 @@ static int64_t bounded(int64_t value, int64_t low, int64_t high)
     return value < low ? low : value > high ? high : value;
 }
 
-/* Readings are kept where sums of a few of them cannot overflow. */
+/* Clamps a reading, so that sums of a few cannot overflow. */
 static int64_t reading_us(int64_t us)
 {
     return bounded(us, -(int64_t)HLC_US_MAX, (int64_t)HLC_US_MAX);
@@ -36,8 +36,7 @@ void clock_init(struct clock *clock, const struct clock_reading *reading)
     };
 }
 
-/* Whole parts of what has passed may be slewed; the rest is kept, or many short steps would slew
- * nothing at all. */
+/* The remainder of the elapsed time is carried over, or many short steps would never slew. */
 static void slew(struct clock *clock, int64_t elapsed_us, int64_t difference_us)
 {
     clock->credit_us += bounded(elapsed_us, 0, CLOCK_GAP_MAX_US);
@@ -51,7 +50,7 @@ int64_t clock_behind_us(const struct clock *clock, const struct clock_reading *r
     return target_us(reading) - clock->offset_us;
 }
 
-/* The wall clock's own error, and how far we are from it. */
+/* The wall clock's error plus our distance from it. */
 static uint32_t uncertainty_us(const struct clock *clock, const struct clock_reading *reading)
 {
     const int64_t behind_us = clock_behind_us(clock, reading);
@@ -81,7 +80,7 @@ static int64_t read_us(clockid_t id)
     return (int64_t)time.tv_sec * 1000000 + time.tv_nsec / 1000;
 }
 
-/* The kernel adds what is still to be slewed to nothing: it stands in `offset`. */
+/* The kernel's bound excludes the adjustment still to be slewed, which is in `offset`. */
 struct clock_error clock_error(int state, const struct timex *timex)
 {
     if (state < 0 || state == TIME_ERROR || ((unsigned)timex->status & STA_UNSYNC) != 0)

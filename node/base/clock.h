@@ -1,8 +1,9 @@
-/* node/base/clock.h -- The node's time: CLOCK_BOOTTIME plus an offset, taken from the wall clock at
- * the start and then slewed towards it by at most 1 %, so that no jump of the wall clock, in either
- * direction, ever enters a stamp. It runs on while the machine sleeps, and never backwards.
+/* node/base/clock.h -- The node's clock: CLOCK_BOOTTIME plus an offset. The offset is taken from
+ * the wall clock at start and then slewed towards it by at most 1 %, so a wall-clock step never
+ * reaches a stamp. The clock includes time suspended, and never runs backwards.
  *
- * The arithmetic is apart from the reading, so that tests make up the clocks. Thinking thread. */
+ * The arithmetic is separate from the system calls, so tests can supply readings. Event-loop thread
+ * only. */
 #ifndef CAIRN_NODE_BASE_CLOCK_H
 #define CAIRN_NODE_BASE_CLOCK_H
 
@@ -11,63 +12,64 @@
 
 #include "cluster/values/now.h"
 
-/* One part in this many is the fastest slew. */
+/* The maximum slew rate is one part in this many. */
 #define CLOCK_SLEW_PART 100
 
-/* A longer gap between two readings (a sleep, a stopped process) slews as if it had been this
- * long: even 1 % of a night is a jump. */
+/* A longer gap between readings (suspend, a stopped process) counts as this long for slewing: even
+ * 1 % of a night would be a jump. */
 #define CLOCK_GAP_MAX_US INT64_C(1000000)
 
-/* What is reported when the kernel knows nothing better; its own maximum. */
+/* The kernel's maximum error, reported when it has no estimate. */
 #define CLOCK_UNCERTAINTY_MAX_US UINT32_C(16000000)
 
-/* No network tells the time more closely, whatever a time daemon says of itself: while it still
- * slews, systemd-timesyncd leaves the kernel's bound at zero. */
+/* A realistic minimum error for network time. While it slews, systemd-timesyncd leaves the kernel's
+ * bound at zero. */
 #define CLOCK_ERROR_FLOOR_US 1000
 
-/* How good the wall clock is, as the kernel says (adjtimex). */
+/* The kernel's estimate of the wall clock's accuracy (adjtimex). */
 struct clock_error {
-    uint32_t error_us; /* how far it may be off */
-    bool synchronised; /* by anything at all; else error_us is its maximum */
+    uint32_t error_us; /* error bound */
+    bool synchronised; /* if false, error_us is the maximum */
 };
 struct timex;
 struct clock_error clock_error(int state, const struct timex *timex);
 
-/* What the machine's clocks say at one moment. */
+/* One reading of the system clocks. */
 struct clock_reading {
     uint64_t monotonic_us;
-    int64_t boot_us;        /* since the machine's start, sleep included */
+    int64_t boot_us;        /* since boot, including suspend */
     int64_t wall_us;        /* since 1970 UTC; negative before */
-    uint32_t wall_error_us; /* how far the wall clock may be off, as the kernel says */
+    uint32_t wall_error_us; /* the kernel's error bound */
     bool synchronised;      /* struct clock_error */
 };
 
 struct clock {
-    int64_t offset_us; /* physical time less boot_us */
+    int64_t offset_us; /* physical time minus boot_us */
     int64_t boot_us;   /* of the last reading */
-    int64_t credit_us; /* time that has passed and was not used up by slewing; below one part */
+    int64_t credit_us; /* elapsed time not yet used for slewing; below one part */
     uint32_t wall_error_us;
     bool synchronised;
-    uint64_t wall_error_read_us; /* when: it costs a system call */
-    int64_t ahead_us;            /* the wall clock, of boot_us */
-    uint64_t wall_read_us;       /* when */
+    uint64_t wall_error_read_us; /* when it was read, which costs a system call */
+    int64_t ahead_us;            /* wall clock minus boot_us */
+    uint64_t wall_read_us;       /* when it was read */
 };
 
-/* Takes the wall clock as it is. */
+/* Starts at the wall clock's time. */
 void clock_init(struct clock *clock, const struct clock_reading *reading);
 
-/* The time now, after slewing for the time since the last call. Before 1970 is 0, and nothing goes
- * beyond what a stamp can hold. */
+/* Slews for the time since the last call, and returns the current time, clamped to the range of a
+ * stamp (0 before 1970). */
 struct now clock_advance(struct clock *clock, const struct clock_reading *reading);
 
-/* How far the wall clock is ahead of us: it was stepped, or drifts; negative: behind. */
+/* Returns how far the wall clock is ahead of this clock, after a step or drift; negative if it is
+ * behind. */
 int64_t clock_behind_us(const struct clock *clock, const struct clock_reading *reading);
 
-/* Time for measuring and waiting: the monotonic_us of a reading. */
+/* Returns the monotonic time, for durations and timeouts. */
 uint64_t clock_monotonic_us(void);
 
-/* Reads the machine's clocks; the error only now and then, and the wall clock once a millisecond:
- * we are slewed to it, and what happens to it meanwhile can wait. */
+/* Reads the system clocks. The error bound is refreshed occasionally and the wall clock once a
+ * millisecond, which is enough for slewing. */
 void clock_read(struct clock *clock, struct clock_reading *ret_reading);
 
 #endif

@@ -10,8 +10,7 @@
 
 #define PATH_BYTES 4096
 
-/* Some file systems cannot sync a directory (EINVAL), and one that may not be read cannot be opened
- * for it. */
+/* Tolerates file systems that cannot fsync a directory (EINVAL), and unreadable directories. */
 enum status directory_sync(const char *path)
 {
     const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -23,7 +22,7 @@ enum status directory_sync(const char *path)
     return failure == 0 || failure == EINVAL ? STATUS_OK : STATUS_IO;
 }
 
-/* The name of a new directory is durable only when the one above it is. */
+/* A new directory is durable only once its parent is fsynced. */
 static bool sync_above(const char *path)
 {
     char above[PATH_BYTES + 4];
@@ -31,7 +30,7 @@ static bool sync_above(const char *path)
     return directory_sync(above) == STATUS_OK;
 }
 
-/* Its own name is synced even if it was there: whoever made it may have died before. */
+/* The parent is fsynced even if the directory exists, since its creator may have crashed first. */
 enum status directory_make(const char *path)
 {
     char part[PATH_BYTES];

@@ -18,7 +18,7 @@ bool json_text_ok(const struct json_text *text)
     return !text->failed;
 }
 
-/* Room for `bytes` more; NULL: none. */
+/* Returns space for `bytes` more, or NULL. */
 static char *ensure_capacity(struct json_text *text, size_t bytes)
 {
     if (text->failed)
@@ -52,8 +52,8 @@ static void put_char(struct json_text *text, char byte)
     put(text, &byte, 1);
 }
 
-/* A value or key comes: after anything but an opening bracket or a colon, it is a further one. No
- * value of ours ends in one of those, as strings end with their quotes. */
+/* Writes a comma unless the previous byte is an opening bracket or a colon. No value ends in one of
+ * those, since strings end with a quote. */
 static void separate(struct json_text *text)
 {
     if (text->used == 0)

@@ -80,7 +80,7 @@ struct log_field log_id(const char *key, uint64_t id)
     return (struct log_field){.key = key, .kind = LOG_FIELD_ID, .number = id};
 }
 
-/* A line being written. The end of the room is kept for what closes it. */
+/* Bytes reserved at the end of the buffer for terminating the line. */
 #define LINE_TAIL_BYTES 4
 struct line {
     char *text;
@@ -88,7 +88,7 @@ struct line {
     bool full;
 };
 
-/* All of it or nothing, so that no escape is cut in two. */
+/* Appends all or nothing, so that no escape is split. */
 static void put(struct line *line, const char *bytes, size_t count)
 {
     if (line->full || count > LOG_LINE_BYTES - LINE_TAIL_BYTES - line->used) {
@@ -104,7 +104,8 @@ static void put_text(struct line *line, const char *text)
     put(line, text, strlen(text));
 }
 
-/* Bytes of the UTF-8 sequence at `at`; 0: it is none (RFC 3629: no overlong form, no surrogate). */
+/* Returns the length of the UTF-8 sequence at `at`, or 0 if invalid (RFC 3629: no overlong forms or
+ * surrogates). */
 static size_t utf8_sequence(const unsigned char *at)
 {
     if (at[0] < 0x80)
@@ -123,8 +124,8 @@ static size_t utf8_sequence(const unsigned char *at)
     return bytes;
 }
 
-/* In quotes, escaped as in JSON; bytes that are no UTF-8 become U+FFFD. One text takes at most a
- * quarter of the line: a long one is cut, and leaves room for the others. */
+/* Writes a JSON string, replacing invalid UTF-8 with U+FFFD. It is truncated to a quarter of the
+ * line, to leave space for other fields. */
 static void put_quoted(struct line *line, const char *text)
 {
     const size_t end = line->used + LOG_LINE_BYTES / 4;
@@ -175,7 +176,7 @@ static void put_number(struct line *line, uint64_t number)
     put(line, text, (size_t)length);
 }
 
-/* Words stand alone in text lines; everything else is quoted. */
+/* In the text format, simple words need no quotes. */
 static bool is_word(const char *text)
 {
     if (*text == '\0')
@@ -212,7 +213,7 @@ static void put_value(struct line *line, const struct log_field *field, enum log
     UNREACHABLE();
 }
 
-/* A message of ours has no control characters, but one that quotes a library may. */
+/* A message that quotes a library may contain control characters. */
 static void put_message(struct line *line, const char *message)
 {
     for (; *message != '\0'; message++) {
@@ -254,7 +255,7 @@ static void put_json_line(struct line *line, const struct log_line *what)
         put_quoted(line, field->key);
         put(line, ":", 1);
         put_value(line, field, LOG_FORMAT_JSON);
-        /* What does not fit is left out whole, so that the line stays an object. */
+        /* Omit a field that does not fit, so that the line stays valid JSON. */
         if (line->full) {
             line->used = before;
             break;
@@ -286,7 +287,7 @@ void log_write(enum log_level level, const char *message, const struct log_field
         .fields = fields,
     };
     char text[LOG_LINE_BYTES];
-    /* Whoever logs goes on with the errno that he has. */
+    /* Preserve the caller's errno. */
     const int error = errno;
     (void)pthread_mutex_lock(&logger.mutex);
     if (level >= logger.level) {

@@ -1,13 +1,12 @@
-/* node/base/log.h -- The structured logger: one line on stderr for each thing that happened, as
- * text or as a JSON object, with the time in RFC 3339 UTC, the level, a message, and key=value
- * pairs.
+/* node/base/log.h -- The structured logger: one line per event on stderr, as text or JSON, with an
+ * RFC 3339 UTC time, a level, a message and fields.
  *
- *   2026-12-01T18:00:00.123Z info store opened path="run/n1/log" groups=17
- *   {"time":"2026-12-01T18:00:00.123Z","level":"info","message":"store opened","groups":17}
+ *    2026-12-01T18:00:00.123Z info store opened path="run/n1/log" groups=17
+ *    {"time":"2026-12-01T18:00:00.123Z","level":"info","message":"store opened","groups":17}
  *
- * The message says what happened and is the same every time, so that it can be searched for; what
- * differs goes into the fields. There is one logger in a process. All of it is for any thread. A
- * line is one write, and cut at LOG_LINE_BYTES. */
+ * Messages are constant, so that they can be searched for; variable data goes into fields. There is
+ * one logger per process, usable from any thread. Each line is one write, truncated to
+ * LOG_LINE_BYTES. */
 #ifndef CAIRN_NODE_BASE_LOG_H
 #define CAIRN_NODE_BASE_LOG_H
 
@@ -31,19 +30,19 @@ enum log_format {
     LOG_FORMAT_JSON,
 };
 
-/* Words of the configuration: "debug", ...; "text", "json". */
+/* The names used in the configuration: "debug", ...; "text", "json". */
 const char *log_level_name(enum log_level level);
 const char *log_format_name(enum log_format format);
 MUST_USE enum status log_level_parse(enum log_level *ret_level, const char *word);
 MUST_USE enum status log_format_parse(enum log_format *ret_format, const char *word);
 
-/* What is below `level` is dropped. At first: info, text. */
+/* Sets the minimum level and the format. The defaults are info and text. */
 void log_setup(enum log_level level, enum log_format format);
 
 enum log_field_kind {
     LOG_FIELD_TEXT,
     LOG_FIELD_NUMBER,
-    LOG_FIELD_ID, /* 16 hexadecimal digits: a number beyond what JSON readers keep */
+    LOG_FIELD_ID, /* 16 hexadecimal digits; too large for a JSON number */
 };
 
 struct log_field {
@@ -62,11 +61,11 @@ struct log_field log_id(const char *key, uint64_t id);
 /* A list of fields for log_write. */
 #define LOG_FIELDS(...) ((const struct log_field[]){__VA_ARGS__, {.key = NULL}})
 
-/* `fields` ends with one without a key; NULL: none. */
+/* `fields` is NULL, or ends with a field whose key is NULL. */
 void log_write(enum log_level level, const char *message, const struct log_field *fields);
 
-/* The line that log_write would write, with its newline and a terminating zero, at `wall_ms` after
- * 1970; returns its length. Pure. */
+/* Formats a line as log_write would at Unix time `wall_ms`, with a newline and a terminating zero.
+ * Returns its length. Pure. */
 struct log_line {
     enum log_format format;
     int64_t wall_ms;

@@ -8,7 +8,7 @@
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
 
-/* Requests are handled at most this long before the urgent events are looked for. */
+/* Time slice for requests between polls for urgent events. */
 #define PORTION_US 1000
 #define PRIORITIES 2
 
@@ -138,7 +138,7 @@ void loop_event_pause(struct loop_event *reader)
 void loop_event_resume(struct loop_event *event)
 {
     const int failed = event_add(event->event, NULL);
-    CHECK(failed == 0); /* there was room for it before */
+    CHECK(failed == 0); /* it was added before, so no memory is needed */
 }
 
 struct timeval loop_timeval(uint64_t us)
@@ -150,12 +150,12 @@ struct timeval loop_timeval(uint64_t us)
 void loop_timer_after(struct loop_event *timer, uint64_t delay_us)
 {
     const struct timeval delay = loop_timeval(delay_us);
-    (void)event_add(timer->event, &delay); /* fails without memory only for a descriptor */
+    (void)event_add(timer->event, &delay); /* can fail only for a descriptor */
 }
 
 void loop_timer_at(struct loop_event *timer, uint64_t at_us)
 {
-    /* libevent counts from when it woke up, unless it looks at the clock again: after ours. */
+    /* libevent counts from its cached time. Refresh that after reading our clock. */
     const uint64_t now_us = clock_monotonic_us();
     (void)event_base_update_cache_time(event_get_base(timer->event));
     loop_timer_after(timer, at_us > now_us ? at_us - now_us : 0);

@@ -1,10 +1,9 @@
-/* node/base/loop.h -- The thinking thread's event loop over libevent, and the order of its work.
+/* node/base/loop.h -- The event loop: a libevent wrapper with two priorities.
  *
- * Timers, news from the disk and signals go first; requests of clients are handled in portions
- * between which the first are looked for again, so that no crowd of requests delays a heartbeat;
- * so are bodies of theirs that were read on another thread.
- * Timers are monotonic. libevent's own `struct event` stays in here: the core has one of its own.
- */
+ * Timers, disk completions and signals are urgent. Client requests, including bodies parsed on
+ * another thread, run in time slices with a poll for urgent events in between, so load never delays
+ * a heartbeat. Timers are monotonic. libevent's `struct event` is hidden, because the core has a
+ * type of that name. */
 #ifndef CAIRN_NODE_BASE_LOOP_H
 #define CAIRN_NODE_BASE_LOOP_H
 
@@ -19,7 +18,7 @@ struct loop_event;
 
 typedef void loop_fn(void *context);
 
-/* NULL: no memory or no descriptors. */
+/* Returns NULL if out of memory or descriptors. */
 struct event_base *loop_new(void);
 void loop_free(struct event_base *base);
 
@@ -27,35 +26,35 @@ void loop_free(struct event_base *base);
 void loop_run(struct event_base *base);
 void loop_stop(struct event_base *base);
 
-/* A timer, which also serves to put work off; something to read on `fd`, reported as long as it is
- * there; a signal. NULL: no memory. */
+/* Create a timer (also used to defer work), a level-triggered read event, or a signal event. Return
+ * NULL if out of memory. */
 struct loop_event *loop_timer_new(struct event_base *base, int priority, loop_fn *fn,
                                   void *context);
 struct loop_event *loop_reader_new(struct event_base *base, int fd, int priority, loop_fn *fn,
                                    void *context);
-/* Calls once, when something can be written to `fd`, or it has failed. */
+/* A one-shot event for when `fd` is writable or has failed. */
 struct loop_event *loop_writer_new(struct event_base *base, int fd, loop_fn *fn, void *context);
 struct loop_event *loop_signal_new(struct event_base *base, int number, loop_fn *fn, void *context);
 void loop_event_free(struct loop_event *event);
 
-/* What a reader finds is not reported until it is resumed; a writer calls once more. */
+/* A paused reader reports nothing until it is resumed. Resuming a writer rearms it. */
 void loop_event_pause(struct loop_event *reader);
 void loop_event_resume(struct loop_event *event);
 
-/* For libevent's own calls. */
+/* Converts for direct libevent calls. */
 struct timeval loop_timeval(uint64_t us);
 
-/* Calls a timer's function once, so much later; what was set before is forgotten. */
+/* Arms the timer to fire once after the delay, replacing any earlier setting. */
 void loop_timer_after(struct loop_event *timer, uint64_t delay_us);
 
-/* The same at a moment of clock_monotonic_us, and never before. */
+/* The same for a time of clock_monotonic_us. It never fires early. */
 void loop_timer_at(struct loop_event *timer, uint64_t at_us);
 
-/* At the next multiple of the period: what is done now and then falls together, and wakes an idle
+/* Arms it for the next multiple of the period, so that periodic tasks coalesce and wake an idle
  * node once. */
 void loop_timer_beat(struct loop_event *timer, uint64_t period_us);
 
-/* Calls it behind everything of its priority that is already known to have happened. */
+/* Fires it after the events of its priority that are already pending. */
 void loop_timer_now(struct loop_event *timer);
 
 #endif

@@ -8,9 +8,8 @@
 #include "cluster/base/check.h"
 #include "cluster/base/status.h"
 
-/* Each lies at the beginning of a bucket of the histogram (histogram_below), so that what is
- * counted below it is exact. A duration is measured in whole microseconds, rounded down: below the
- * bound, and at most the bound, are then the same. */
+/* Each bound starts a bucket (histogram_below), so its count is exact. Durations are rounded down
+ * to whole microseconds, so "below" serves as Prometheus' "at most". */
 static const uint32_t bounds_us[] = {
     8,     16,    32,    64,     125,    250,    500,     1000,    2000,    4000,    8000,
     16000, 32000, 64000, 128000, 256000, 512000, 1024000, 2048000, 4096000, 8192000, 16384000,
@@ -33,7 +32,7 @@ static void put(struct metrics_text *text, const char *format, ...)
         text->used += (size_t)bytes;
 }
 
-/* A line feed would begin a line of its own; a quote ends a label's value, but not a HELP. */
+/* Escapes newlines and backslashes, and quotes in label values but not in HELP. */
 static void put_escaped(struct metrics_text *text, const char *value, bool quoted)
 {
     const char *special = quoted ? "\n\\\"" : "\n\\";

@@ -1,15 +1,14 @@
-/* node/base/metrics_text.h -- A page of metrics in Prometheus' text format, version 0.0.4
+/* node/base/metrics_text.h -- A writer of the Prometheus text format, version 0.0.4
  * (https://prometheus.io/docs/instrumenting/exposition_formats/).
  *
- * A page is one family after the other, each with its samples:
+ * A page is a sequence of families, each with its samples:
  *
- *     # HELP cairn_epoch The epoch that is open by this node's clock.
- *     # TYPE cairn_epoch gauge
- *     cairn_epoch 179045112
+ *      # HELP cairn_epoch The epoch that is open by this node's clock.
+ *      # TYPE cairn_epoch gauge
+ *      cairn_epoch 179045112
  *
- * Whoever writes it sees to it that no family comes twice. A page has a fixed size, as nothing on
- * it grows with players or hunts; what does not fit is remembered. Pure; any thread, one at a time.
- */
+ * The caller must not repeat a family. The buffer is fixed, since nothing on the page grows with
+ * players or hunts; an overflow sets a flag. Pure; any thread, one at a time. */
 #ifndef CAIRN_NODE_BASE_METRICS_TEXT_H
 #define CAIRN_NODE_BASE_METRICS_TEXT_H
 
@@ -28,10 +27,10 @@ enum metrics_type {
     METRICS_HISTOGRAM,
 };
 
-/* A zeroed one is empty; it only needs its first fields to be zero. */
+/* To initialise, zero the fields before `data`. */
 struct metrics_text {
     size_t used;
-    bool overflowed; /* the page is not whole */
+    bool overflowed; /* the page is truncated */
     const char *family;
     enum metrics_type type;
     char data[METRICS_TEXT_BYTES];
@@ -39,23 +38,23 @@ struct metrics_text {
 
 struct metrics_label {
     const char *name;
-    const char *value; /* UTF-8; whatever it holds, it stays inside its quotes */
+    const char *value; /* UTF-8; escaped on output */
 };
 
-/* Begins a family; both texts are literals. The name begins with "cairn_" and goes on with a-z, 0-9
- * and _; `help` is a sentence. */
+/* Begins a family. Both strings must be literals. The name matches cairn_[a-z0-9_]*, and `help` is
+ * a sentence. */
 void metrics_text_family(struct metrics_text *text, const char *name, enum metrics_type type,
                          const char *help);
 
-/* Samples of the present family, a counter or a gauge; without a label (NULL) there is only one. */
+/* Writes a sample of the current counter or gauge. Without a label (NULL), a family has one
+ * sample. */
 void metrics_text_number(struct metrics_text *text, const struct metrics_label *label,
                          uint64_t value);
 /* Microseconds as seconds, exactly. */
 void metrics_text_seconds(struct metrics_text *text, const struct metrics_label *label,
                           uint64_t value_us);
 
-/* The samples of a histogram: how many were below each of fixed bounds, from 8 microseconds to 16
- * seconds, and their sum in seconds. */
+/* Writes a histogram: fixed buckets from 8 microseconds to 16 seconds, and the sum in seconds. */
 void metrics_text_histogram(struct metrics_text *text, const struct histogram *histogram);
 
 #endif

@@ -1,5 +1,5 @@
-/* node/base/sanitized.h -- Whether this program is built with a sanitizer whose allocator keeps
- * what was freed and must not be hidden. gcc and clang say so in different ways. */
+/* node/base/sanitized.h -- Detection of sanitizer builds, whose allocator retains freed memory and
+ * must not be interposed. gcc and clang signal them differently. */
 #ifndef CAIRN_NODE_BASE_SANITIZED_H
 #define CAIRN_NODE_BASE_SANITIZED_H
 

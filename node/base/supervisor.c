@@ -12,7 +12,7 @@
 
 #include "node/base/log.h"
 
-/* False, with errno: it is not sent. */
+/* Returns false with errno set on failure. */
 static bool send_to(const char *path, const char *lines)
 {
     struct sockaddr_un address = {.sun_family = AF_UNIX};
@@ -23,7 +23,7 @@ static bool send_to(const char *path, const char *lines)
         return false;
     }
     memcpy(address.sun_path, path, length);
-    if (path[0] == '@') /* Linux' abstract names begin with a zero, and end with the address. */
+    if (path[0] == '@') /* abstract socket: a leading zero, and no terminator */
         address.sun_path[0] = '\0';
     const int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     if (fd < 0)
@@ -43,6 +43,6 @@ void supervisor_tell(const char *lines)
     const char *path = getenv("NOTIFY_SOCKET");
     if (path == NULL || path[0] == '\0' || send_to(path, lines))
         return;
-    log_write(LOG_LEVEL_WARNING, "the service manager was not told how this node does",
+    log_write(LOG_LEVEL_WARNING, "cannot notify the service manager",
               LOG_FIELDS(log_text("socket", path), log_text("why", strerror(errno))));
 }

@@ -1,11 +1,11 @@
-/* node/base/supervisor.h -- Tells the service manager that started this process how it does. The
- * protocol is sd_notify(3)'s: a datagram to the socket that $NOTIFY_SOCKET names. libsystemd has it
- * too, and would bring its compressors and libgcrypt into the process. */
+/* node/base/supervisor.h -- Status notifications to the service manager. The protocol is
+ * sd_notify(3): a datagram to $NOTIFY_SOCKET. libsystemd is avoided because it would link its
+ * compressors and libgcrypt. */
 #ifndef CAIRN_NODE_BASE_SUPERVISOR_H
 #define CAIRN_NODE_BASE_SUPERVISOR_H
 
-/* Lines like "READY=1\nSTATUS=serving". Without $NOTIFY_SOCKET nothing happens; what cannot be told
- * is logged. Waits at most a second for a manager that does not read. */
+/* Sends lines such as "READY=1\nSTATUS=serving". Does nothing without $NOTIFY_SOCKET, logs
+ * failures, and blocks for at most a second. */
 void supervisor_tell(const char *lines);
 
 #endif

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-/* Of a pipe or a terminal it is whoever holds the other end who keeps the secret. */
+/* Permissions are not checked for a pipe or a terminal. */
 static bool is_private(FILE *file)
 {
     struct stat about;

@@ -12,7 +12,7 @@
 
 struct tree *tree_new(void)
 {
-    /* Memory that calloc has not handed out before is touched only as nodes are made. */
+    /* Fresh pages from calloc are touched only as nodes are added. */
     return calloc(1, sizeof(struct tree));
 }
 
@@ -43,7 +43,7 @@ char *tree_copy_key(const char *text, size_t length)
     return copy(text, length, length + 1);
 }
 
-/* Where the word is not all of the text it stands behind it, in the same block. */
+/* If the trimmed word differs from the text, it is stored after it in the same block. */
 char *tree_copy_text(const char *text, size_t length)
 {
     const char *word = text;
@@ -101,7 +101,7 @@ void tree_fault_set(struct tree_fault *fault, uint32_t line, const char *detail,
     va_start(arguments, detail);
     (void)vsnprintf(fault->detail, sizeof fault->detail, detail, arguments);
     va_end(arguments);
-    /* What quotes the file may have been cut within a character. */
+    /* A quotation from the file may have been truncated within a character. */
     fault->detail[utf8_prefix(fault->detail, strlen(fault->detail))] = '\0';
 }
 

@@ -1,6 +1,6 @@
-/* JSON (RFC 8259) with lines. jansson knows the line of a syntax fault only, and keeps one of two
- * members with the same key without a word about where they stood; so the brackets, commas and
- * colons are read here and jansson is asked about every scalar. */
+/* A JSON parser (RFC 8259) that records lines. jansson reports lines only for syntax errors, and
+ * silently drops duplicate keys, so the structure is parsed here and jansson decodes the
+ * scalars. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -33,7 +33,7 @@ static void skip_space(struct json_reading *reading)
     }
 }
 
-/* What people type where JSON has no place for it; else `expected`. */
+/* Explains common mistakes, and otherwise reports `expected`. */
 static enum status refuse_unexpected(struct json_reading *reading, const char *expected)
 {
     const size_t left = (size_t)(reading->end - reading->at);
@@ -56,14 +56,14 @@ static enum status refuse_unexpected(struct json_reading *reading, const char *e
     return STATUS_INVALID;
 }
 
-/* The next character that is not space; zero at the end. Zeros in the text were refused before. */
+/* Returns the next non-space character, or zero at the end. Zero bytes were rejected earlier. */
 static char peek(struct json_reading *reading)
 {
     skip_space(reading);
     return reading->at < reading->end ? *reading->at : '\0';
 }
 
-/* The bytes of the string or word that begins here; 0: a string without an end, or no word. */
+/* Returns the length of the string or word here; 0 if it is unterminated or missing. */
 static size_t token_length(const struct json_reading *reading)
 {
     const size_t left = (size_t)(reading->end - reading->at);
@@ -83,7 +83,7 @@ static size_t token_length(const struct json_reading *reading)
     return length < left ? length + 1 : 0;
 }
 
-/* A scalar's text: of a string what it stands for, of anything else as it is written. */
+/* Reads a scalar: strings are unescaped, and anything else is kept as written. */
 static enum status take_scalar(struct json_reading *reading, char **ret_text)
 {
     const size_t length = token_length(reading);
@@ -92,7 +92,7 @@ static enum status take_scalar(struct json_reading *reading, char **ret_text)
     if (length == 0)
         return refuse_unexpected(reading, "a value is missing");
     json_error_t error;
-    /* A number is only looked at as written, so it may be longer than any number of ours. */
+    /* Only a number's text is used, so it may exceed any integer type. */
     json_t *value =
         json_loadb(reading->at, length, JSON_DECODE_ANY | JSON_DECODE_INT_AS_REAL, &error);
     if (value == NULL) {
@@ -183,7 +183,7 @@ static enum status take_child(struct json_reading *reading, struct tree_node *op
     return status;
 }
 
-/* Goes on in `open`: *ret_child is its next child, or NULL when it has ended. */
+/* Continues in `open`. *ret_child is its next child, or NULL at its end. */
 static enum status take_next(struct json_reading *reading, struct tree_node *open,
                              struct tree_node **ret_child)
 {

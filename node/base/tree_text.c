@@ -1,5 +1,5 @@
-/* From the bytes of a file to UTF-8. What a file says of its encoding is followed; where it says
- * nothing and is no UTF-8 nothing is guessed, since a wrong guess changes names in silence. */
+/* Conversion of a file to UTF-8. A byte order mark is honoured. Other encodings are never guessed,
+ * since a wrong guess would silently change names. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,10 +7,10 @@
 #include "cluster/hunt/definition.h"
 #include "node/base/tree_parts.h"
 
-/* --- Characters that nobody sees -------------------------------------------------------------- */
+/* --- Invisible characters --------------------------------------------------------------------- */
 
-/* Those that word processors, chats and web pages put into what is copied from them. The joiners
- * and selectors that emoji are made with are not among them. */
+/* Characters that come with text pasted from word processors, chats and web pages. The joiners and
+ * selectors of emoji are excluded. */
 static const struct {
     uint32_t first, last;
     const char *name;
@@ -24,7 +24,7 @@ static const struct {
     {0x3000, 0x3000, "a full-width space"},      {0xfeff, 0xfeff, "a byte order mark"},
 };
 
-/* The character that begins here, if it has two or three bytes of UTF-8; else 0. */
+/* Decodes a two- or three-byte UTF-8 character, or returns 0. */
 static uint32_t decode(const char *text, size_t left, size_t *ret_bytes)
 {
     const unsigned char *byte = (const unsigned char *)text;
@@ -63,7 +63,7 @@ const char *text_invisible(const char *text)
     return NULL;
 }
 
-/* The bytes of the space, of whatever kind, that begins here; 0: none does. */
+/* Returns the size of the space of any kind that starts here, or 0. */
 static size_t space_bytes(const char *text, size_t left)
 {
     size_t bytes;
@@ -72,7 +72,7 @@ static size_t space_bytes(const char *text, size_t left)
     return invisible_at(text, left, &bytes) != NULL ? bytes : 0;
 }
 
-/* The bytes of the space that ends here. */
+/* The same for a space that ends here. */
 static size_t space_bytes_before(const char *start, const char *end)
 {
     for (size_t bytes = 1; bytes <= 3 && bytes <= (size_t)(end - start); bytes++) {
@@ -123,8 +123,8 @@ static uint32_t unit_at(const unsigned char *bytes, bool big)
     return big ? (uint32_t)bytes[0] << 8 | bytes[1] : (uint32_t)bytes[1] << 8 | bytes[0];
 }
 
-/* UTF-16 (RFC 2781). Half a character, which only damage leaves, becomes one that is no UTF-8, so
- * that it is found with its line like any other damage. */
+/* Converts UTF-16 (RFC 2781). An unpaired surrogate becomes invalid UTF-8, which is then reported
+ * with its line. */
 static size_t from_utf16(char *out, const unsigned char *bytes, size_t size, bool big)
 {
     size_t used = 0;
@@ -140,7 +140,7 @@ static size_t from_utf16(char *out, const unsigned char *bytes, size_t size, boo
     return used;
 }
 
-/* Every second byte of plain words in UTF-16 is zero. */
+/* In UTF-16, every second byte of ASCII text is zero. */
 static const char *encoding_fault(const unsigned char *bytes, size_t size)
 {
     if (size >= 2 && (bytes[0] == 0) != (bytes[1] == 0))

@@ -1,5 +1,5 @@
-/* YAML through libyaml's events, so that what hunt files may not use is seen and refused: an alias
- * is never followed, and nothing is built beyond the tree's limits. */
+/* A YAML parser on libyaml's events, so that unsupported features can be rejected. Aliases are
+ * never followed, and nothing is built beyond the tree's limits. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,16 +13,16 @@ struct yaml_reading {
     struct tree_fault *fault;
     struct tree_node *open[TREE_DEPTH_MAX]; /* maps and lists that have not ended */
     unsigned depth;
-    char *key; /* read, its value is not; NULL: none */
+    char *key; /* a key awaiting its value, or NULL */
     uint32_t key_line, key_column;
     unsigned documents;
     const struct tree_text *text;
-    uint32_t lines; /* that the text has */
-    const char *at; /* how far it was followed, and how many characters that were */
+    uint32_t lines; /* in the text */
+    const char *at; /* a cursor, and its offset in characters */
     size_t characters;
 };
 
-/* The bytes of the line's end that begins here, as libyaml knows them; 0: there is none. */
+/* Returns the size of the line break here, by libyaml's rules, or 0. */
 static size_t break_bytes(const char *text, size_t left)
 {
     if (text[0] == '\r')
@@ -47,7 +47,7 @@ static uint32_t count_lines(const char *text, size_t size)
     return lines;
 }
 
-/* Where the last line has no end libyaml begins another one after it. */
+/* If the last line is unterminated, libyaml counts an extra line. */
 static uint32_t line_at(const struct yaml_reading *reading, const yaml_mark_t *mark)
 {
     return mark->line < reading->lines ? (uint32_t)mark->line + 1 : reading->lines;
@@ -67,7 +67,7 @@ static bool key_is_next(const struct yaml_reading *reading)
            reading->key == NULL;
 }
 
-/* Adds a node with the key that waits for it. Takes the text. */
+/* Adds a node with the pending key. Takes ownership of the text. */
 static enum status add(struct yaml_reading *reading, const yaml_event_t *event, enum tree_kind kind,
                        char *text, struct tree_node **ret_node)
 {
@@ -193,10 +193,10 @@ static enum status on_event(struct yaml_reading *reading, const yaml_event_t *ev
     return STATUS_INVALID;
 }
 
-/* --- Faults of syntax ---------------------------------------------------------------------------
- * libyaml says what its grammar missed, where it missed it. People want to know what they typed. */
+/* Syntax errors. libyaml reports what its grammar expected; these functions describe the mistake in
+ * the author's terms. */
 
-/* Where a line begins; the text's end where there are fewer. */
+/* Returns the start of a line, or the end of the text if there are fewer lines. */
 static const char *line_start(const struct tree_text *text, uint32_t line)
 {
     const char *at = text->text;
@@ -209,8 +209,8 @@ static const char *line_start(const struct tree_text *text, uint32_t line)
     return at;
 }
 
-/* An invisible character of a line where the notation needs a space: before the first word, or
- * behind a colon, comma, bracket or dash. NULL: there is none. */
+/* Finds an invisible character where YAML needs a space: before the first word, or after a colon,
+ * comma, bracket or dash. Returns NULL if there is none. */
 static const char *invisible_in_line(const struct tree_text *text, uint32_t line)
 {
     const char *at = line_start(text, line);
@@ -228,8 +228,8 @@ static const char *invisible_in_line(const struct tree_text *text, uint32_t line
     return NULL;
 }
 
-/* Words of libyaml, and ours. Where `begins` the fault lies where the thing began that was not
- * understood, else where it was noticed. */
+/* libyaml's messages and their replacements. With `begins`, the error is reported at the start of
+ * the construct, otherwise where it was detected. */
 static const struct {
     const char *theirs, *ours;
     bool begins;
@@ -263,7 +263,7 @@ static enum status tell(struct yaml_reading *reading, const yaml_mark_t *mark, c
     return STATUS_INVALID;
 }
 
-/* A character that no value begins with. */
+/* Reports a character that cannot start a value. */
 static enum status tell_character(struct yaml_reading *reading, const yaml_mark_t *mark)
 {
     const char *at = line_start(reading->text, (uint32_t)mark->line + 1);
@@ -277,8 +277,7 @@ static enum status tell_character(struct yaml_reading *reading, const yaml_mark_
     return tell(reading, mark, "a text that begins like this needs quotes");
 }
 
-/* The nearest line is looked at first: a fault is noticed on the line of its cause or soon after.
- */
+/* Checks the nearest line first, since an error is detected at or soon after its cause. */
 static bool tell_invisible(struct yaml_reading *reading, uint32_t noticed)
 {
     for (uint32_t line = noticed; line > 0 && line + 3 > noticed; line--) {
@@ -297,8 +296,7 @@ static enum status parser_fault(const yaml_parser_t *parser, struct yaml_reading
     const char *problem = parser->problem != NULL ? parser->problem : "this is no YAML";
     if (parser->error == YAML_MEMORY_ERROR)
         return STATUS_NO_MEMORY;
-    /* The reader below the scanner has no marks; where the scanner stands is as close as it gets.
-     */
+    /* Reader errors have no position; the scanner's is the closest. */
     if (parser->error == YAML_READER_ERROR)
         return tell(reading, &parser->mark, problem);
     if (tell_invisible(reading, line_at(reading, &parser->problem_mark)))
@@ -334,7 +332,7 @@ enum status tree_read_yaml(struct tree *tree, const struct tree_text *text,
     yaml_parser_t parser;
     if (!yaml_parser_initialize(&parser))
         return STATUS_NO_MEMORY;
-    /* Else libyaml would guess. */
+    /* Otherwise libyaml would guess. */
     yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
     yaml_parser_set_input_string(&parser, (const unsigned char *)text->text, text->size);
     struct yaml_reading reading = {.tree = tree,

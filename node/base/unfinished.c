@@ -25,7 +25,7 @@ static const int endings[] = {SIGINT, SIGTERM, SIGHUP};
 /* The open files that have a temporary name. */
 static struct unfinished *volatile named;
 
-/* Then the program ends as it would have. */
+/* Removes the files, then lets the signal terminate the program. */
 static void on_ending(int ending)
 {
     for (const struct unfinished *file = named; file != NULL; file = file->next)

@@ -37,10 +37,10 @@ static uint64_t count_descriptors(void)
     for (const struct dirent *entry = readdir(folder); entry != NULL; entry = readdir(folder))
         count += entry->d_name[0] != '.';
     (void)closedir(folder);
-    return count > 0 ? count - 1 : 0; /* one was the folder */
+    return count > 0 ? count - 1 : 0; /* minus the directory's own */
 }
 
-/* Since Linux 6.2 the folder's size is their number; before, it is 0. */
+/* Since Linux 6.2 the directory's size is the count; before, it is 0. */
 static uint64_t descriptors(void)
 {
     struct stat folder;

@@ -29,7 +29,7 @@ void worker_fini(struct worker *worker)
     (void)pthread_mutex_destroy(&worker->mutex);
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 void worker_block_signals(sigset_t *ret_before)
 {
@@ -87,7 +87,7 @@ void worker_leave(struct worker *worker)
 
 void worker_step_back(void)
 {
-    /* The kernel knows each thread as a process of its own. */
+    /* On Linux, niceness is per thread. */
     (void)setpriority(PRIO_PROCESS, (id_t)syscall(SYS_gettid), NICENESS);
 }
 

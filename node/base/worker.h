@@ -1,12 +1,12 @@
-/* node/base/worker.h -- A thread beside the thinking one, and how the two wait for each other.
+/* node/base/worker.h -- A background thread with a mutex and two condition variables.
  *
- * The owner embeds it among what both use. Each side holds the mutex while it looks at that or
- * changes it; the thread sleeps until it is woken, and the owner may wait for what the thread did:
+ * The owner embeds it next to the shared state, which the mutex guards. The thread sleeps until
+ * woken, and the owner may wait for its results:
  *
- *   owner:   lock, put work, wake, unlock             lock, while (not done) await, unlock
- *   thread:  lock, while (no work) sleep, take work, unlock, do it, lock, tell, ...
+ *    owner:   lock, put work, wake, unlock             lock, while (not done) await, unlock
+ *    thread:  lock, while (no work) sleep, take work, unlock, do it, lock, notify, ...
  *
- * Signals are the main thread's: none reaches a worker. */
+ * Workers block all signals, which go to the main thread. */
 #ifndef CAIRN_NODE_BASE_WORKER_H
 #define CAIRN_NODE_BASE_WORKER_H
 
@@ -21,9 +21,9 @@ struct worker {
     pthread_mutex_t mutex;
     pthread_cond_t wake; /* for the thread */
     pthread_cond_t told; /* for the owner */
-    bool ending;         /* the thread is to return; with the mutex held */
+    bool ending;         /* the thread should return; guarded by the mutex */
 
-    /* The owner's. */
+    /* Used by the owner only. */
     bool running;
     pthread_t thread;
     void (*run)(void *context);
@@ -31,35 +31,35 @@ struct worker {
 };
 
 void worker_init(struct worker *worker);
-/* After worker_stop, or where there never was a thread. */
+/* Call after worker_stop, or if the thread was never started. */
 void worker_fini(struct worker *worker);
 
-/* Starts the thread, which is over when `run` returns. `name` has at most 15 characters; the system
- * shows it. STATUS_IO: there is no thread to be had. */
+/* Starts a thread that calls `run`. `name` is its system name, of at most 15 characters. STATUS_IO:
+ * cannot create the thread. */
 MUST_USE enum status worker_start(struct worker *worker, const char *name,
                                   void (*run)(void *context), void *context);
-/* Sets `ending`, wakes the thread and waits for its end. Does nothing where none runs. */
+/* Sets `ending`, wakes the thread and joins it. Does nothing if it is not running. */
 void worker_stop(struct worker *worker);
-/* The thread blocks, and is not waited for any more; `worker` stays its own for ever. */
+/* Abandons a blocked thread. `worker` must then never be freed. */
 void worker_leave(struct worker *worker);
 
 void worker_lock(struct worker *worker);
 void worker_unlock(struct worker *worker);
 
-/* With the mutex held, which those that wait give back meanwhile. They may return without cause. */
+/* These require the mutex, which is released while waiting. Wake-ups may be spurious. */
 void worker_wake(struct worker *worker);
 void worker_sleep(struct worker *worker);
-/* False: so much time has passed. */
+/* Returns false on timeout. */
 bool worker_sleep_ms(struct worker *worker, uint32_t ms);
 void worker_tell(struct worker *worker);
 void worker_await(struct worker *worker);
-/* So long at most. */
+/* Waits at most `ms`. */
 void worker_await_ms(struct worker *worker, uint32_t ms);
 
-/* On the thread: where cores are few, the thinking thread comes first. */
+/* Lowers the calling thread's priority, in favour of the event loop. */
 void worker_step_back(void);
 
-/* Threads that are started between the two, by whatever library, get no signals. */
+/* Threads started between these two calls, including a library's, have all signals blocked. */
 void worker_block_signals(sigset_t *ret_before);
 void worker_restore_signals(const sigset_t *before);
 

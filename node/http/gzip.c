@@ -12,11 +12,11 @@
  * 2.4 ms to become 37 KB. */
 #define LEVEL       1
 #define LEVEL_SMALL 9
-/* zlib's largest window, and 16 for gzip's own head and checksum. */
+/* zlib's largest window; adding 16 selects the gzip header and checksum. */
 #define WINDOW_BITS (15 + 16)
 #define MEMORY      8
 
-/* All in one call: the room is enough for the worst case. */
+/* One call suffices, because the buffer is sized for the worst case. */
 static enum status deflate_all(z_stream *stream, void **ret_data, size_t *ret_bytes)
 {
     const uLong bound = deflateBound(stream, stream->avail_in);
@@ -37,7 +37,7 @@ static enum status encode(void **ret_data, size_t *ret_bytes, int level, const v
 {
     CHECK(data != NULL);
     CHECK(bytes < INT_MAX / 2);
-    /* zlib's interface knows no const, but it only reads. */
+    /* zlib's input pointer is not const, but is only read. */
     z_stream stream = {.next_in = (unsigned char *)(uintptr_t)data, .avail_in = (uInt)bytes};
     if (deflateInit2(&stream, level, Z_DEFLATED, WINDOW_BITS, MEMORY, Z_DEFAULT_STRATEGY) != Z_OK)
         return STATUS_NO_MEMORY;

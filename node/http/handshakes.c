@@ -18,10 +18,10 @@
 #include "node/base/loop.h"
 #include "node/base/worker.h"
 
-/* What every handshake begins with (RFC 8446 5.1), and no request. */
+/* The first byte of every handshake (RFC 8446 5.1), and of no HTTP request. */
 #define HANDSHAKE_RECORD 0x16
 
-/* As for requests: so long is a portion of those that are done. */
+/* Time slice for delivering finished handshakes, as for requests. */
 #define PORTION_US 1000
 
 struct handshake {
@@ -40,19 +40,19 @@ struct handshakes {
     struct worker worker; /* its mutex guards what follows */
     struct handshake_list due, done;
     bool ending;
-    /* The thread's alone, while it runs. */
+    /* Owned by the thread while it runs. */
     struct event_base *base;
-    struct event *calls; /* of `called` */
+    struct event *calls; /* watches `called` */
     struct handshake_list running;
-    int called; /* readable: something is due, or the end */
-    int news;   /* readable: something is done */
-    /* The loop's alone. */
-    struct event *reports; /* of `news` */
+    int called; /* signals new work or shutdown */
+    int news;   /* signals finished handshakes */
+    /* Owned by the event loop. */
+    struct event *reports; /* watches `news` */
     struct handshake_list taken;
     size_t waiting;
 };
 
-/* --- The thread ------------------------------------------------------------------------------- */
+/* --- Handshake thread ------------------------------------------------------------------------- */
 
 static void hang_up(struct http_arrival *arrival)
 {
@@ -91,7 +91,7 @@ static void await(struct handshake *handshake, short what)
     if (event_assign(&handshake->ready, handshake->all->base, handshake->arrival.fd, what, on_ready,
                      handshake) != 0 ||
         event_add(&handshake->ready, &left) != 0)
-        fail(handshake, "no memory");
+        fail(handshake, "out of memory");
 }
 
 static void go_on(struct handshake *handshake)
@@ -108,25 +108,25 @@ static void go_on(struct handshake *handshake)
     else if (error == SSL_ERROR_WANT_WRITE)
         await(handshake, EV_WRITE);
     else
-        fail(handshake, reason != NULL ? reason : "the connection broke");
+        fail(handshake, reason != NULL ? reason : "connection lost");
     ERR_clear_error();
 }
 
-/* It closed the connection, or its machine is gone. Where more clients come than can be served,
- * most of those whose turn it is have given up waiting, and called again. */
+/* Returns true if the client has disconnected. Under overload, most queued clients have already
+ * timed out and reconnected. */
 static bool has_left(int fd)
 {
     struct pollfd poller = {.fd = fd, .events = POLLRDHUP};
     return poll(&poller, 1, 0) > 0;
 }
 
-/* The first bytes are there, and left there. */
+/* Peeks at the first bytes and starts the handshake. */
 static void begin(struct handshake *handshake)
 {
     struct http_arrival *arrival = &handshake->arrival;
     unsigned char first = 0;
     if (recv(arrival->fd, &first, 1, MSG_PEEK) != 1) {
-        fail(handshake, "the connection broke");
+        fail(handshake, "connection lost");
         return;
     }
     if (first != HANDSHAKE_RECORD) {
@@ -135,12 +135,12 @@ static void begin(struct handshake *handshake)
         return;
     }
     if (has_left(arrival->fd)) {
-        fail(handshake, "the client has left");
+        fail(handshake, "the client disconnected");
         return;
     }
     arrival->ssl = SSL_new(handshake->certificate.context);
     if (arrival->ssl == NULL || SSL_set_fd(arrival->ssl, arrival->fd) != 1)
-        fail(handshake, "no memory");
+        fail(handshake, "out of memory");
     else
         go_on(handshake);
 }
@@ -150,7 +150,7 @@ static void on_ready(evutil_socket_t fd, short what, void *context)
     struct handshake *handshake = context;
     (void)fd;
     if ((what & EV_TIMEOUT) != 0)
-        fail(handshake, "it took too long");
+        fail(handshake, "timed out");
     else if (handshake->arrival.ssl == NULL)
         begin(handshake);
     else
@@ -192,7 +192,7 @@ static void run(void *context)
     }
 }
 
-/* --- The loop's ------------------------------------------------------------------------------- */
+/* --- Event loop ------------------------------------------------------------------------------- */
 
 static void on_news(evutil_socket_t fd, short what, void *context)
 {
@@ -231,7 +231,7 @@ static void call(struct handshakes *all)
     (void)eventfd_write(all->called, 1);
 }
 
-/* The thread is not there, or has ended. */
+/* The thread must not be running. */
 static void dismantle(struct handshakes *all)
 {
     drop(&all->due);

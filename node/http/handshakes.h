@@ -1,11 +1,10 @@
-/* node/http/handshakes.h -- How connections become secure ones: the handshakes of TLS, on a thread
- * beside the loop's. One takes as long as twenty claims or more, and when a node dies all its
- * players call the others at once.
+/* node/http/handshakes.h -- TLS handshakes on a background thread. One costs as much as twenty
+ * claims or more, and when a node dies all its players reconnect to the others at once.
  *
- *   handshakes_begin -> (thread) first bytes -> handshake -> (the loop's) done
+ *    handshakes_begin -> (thread) first bytes -> handshake -> (event loop) done
  *
- * Whoever speaks plain HTTP is known by the first byte, and passed on as such, to be told.
- * All functions are for the loop's thread. */
+ * A plain HTTP client is recognised by its first byte, and handed back to get an error response.
+ * All functions are for the event-loop thread. */
 #ifndef CAIRN_NODE_HTTP_HANDSHAKES_H
 #define CAIRN_NODE_HTTP_HANDSHAKES_H
 
@@ -22,35 +21,36 @@ struct ssl_st; /* OpenSSL's SSL */
 /* A connection before its first request. */
 struct http_arrival {
     int fd;
-    struct ssl_st *ssl; /* NULL: there is no TLS on it */
+    struct ssl_st *ssl; /* NULL without TLS */
     bool loopback;
-    bool surplus;   /* over connections_max: to be told so */
-    bool misplaced; /* speaks plain HTTP where TLS is spoken: to be told so */
+    bool surplus;   /* over connections_max: gets a 503 */
+    bool misplaced; /* plain HTTP on a TLS port: gets a 400 */
 };
 
-/* It is the function's. fd -1: nothing came of it, and it is closed. */
+/* Takes ownership of the connection. An fd of -1 means that it failed and is closed. */
 typedef void handshakes_fn(void *context, const struct http_arrival *arrival);
 
 struct handshakes_settings {
-    struct event_base *base; /* outlives them */
-    int priority;            /* in it, of what is done; -1: the standard */
-    uint32_t wait_ms;        /* for a whole handshake */
+    struct event_base *base; /* must outlive the handshakes */
+    int priority;            /* of `done` callbacks; -1: the default */
+    uint32_t wait_ms;        /* timeout for a whole handshake */
     handshakes_fn *done;
     void *context;
 };
 
-/* NULL: no memory, descriptor or thread. */
+/* Returns NULL if out of memory, descriptors or threads. */
 struct handshakes *handshakes_new(const struct handshakes_settings *settings);
 
-/* Ends the thread, and closes what is not done. NULL is fine. */
+/* Stops the thread and closes unfinished connections. Accepts NULL. */
 void handshakes_free(struct handshakes *handshakes);
 
-/* Takes the socket over. STATUS_NO_MEMORY: it is closed; else `done` is called once, later. */
+/* Takes ownership of the socket, and calls `done` once, later. On STATUS_NO_MEMORY it closes the
+ * socket instead. */
 MUST_USE enum status handshakes_begin(struct handshakes *handshakes,
                                       const struct certificate *certificate,
                                       const struct http_arrival *arrival);
 
-/* Begun and not done. */
+/* Returns the number of handshakes in progress. */
 size_t handshakes_waiting(const struct handshakes *handshakes);
 
 #endif

@@ -17,14 +17,14 @@
 #include "node/base/loop.h"
 #include "node/http/http_connection.h"
 
-#define BACKLOG 4096 /* all clients of a game may come back at once */
+#define BACKLOG 4096 /* all clients of a game may reconnect at once */
 /* Without it a peer that vanished from the network holds a connection for many minutes. */
 #define USER_TIMEOUT_MS 20000
-/* A burst of connections must not keep the loop from everything else. */
+/* Keeps a burst of connections from starving the loop. */
 #define ACCEPTS_PER_TURN 64
-/* Out of descriptors an accept loop would spin: the socket stays readable. */
+/* Without descriptors the socket stays readable, so accepting would spin. */
 #define ACCEPT_PAUSE_US 100000
-/* Connections over the limit that are answered before they are closed; more are closed at once. */
+/* Connections over the limit that get a 503. Any more are closed at once. */
 #define SURPLUS_MAX 256
 #define LINGER_US   UINT64_C(2000000)
 
@@ -67,8 +67,8 @@ const char *http_server_date(struct http_server *server)
     return server->date;
 }
 
-/* Deadlines. Each queue has one duration, so it is in order by itself, and one timer does for all
- * connections; it is moved forward only, and finds out when it fires that it came too early. */
+/* Deadlines. All entries of a queue have the same duration, so it stays sorted, and one timer
+ * serves all connections. The timer is only moved earlier, and is rearmed if it fires too soon. */
 
 static void timer_set(struct http_server *server, uint64_t due_us)
 {
@@ -92,7 +92,7 @@ void http_server_await(struct http_connection *connection, enum http_wait wait)
         timer_set(server, connection->deadline_us);
 }
 
-/* Expires what is due in one queue; returns when the next one is. */
+/* Expires the due entries of one queue, and returns its next deadline. */
 static uint64_t expire(struct http_server *server, struct http_waits *waits)
 {
     struct http_connection *first = TAILQ_FIRST(&waits->list);
@@ -124,7 +124,7 @@ void http_server_resume(struct http_connection *connection)
     struct http_server *server = connection->server;
     if (connection->resuming)
         return;
-    /* Where there are others, the event is active already, or will be behind them. */
+    /* If the list is not empty, the event is already active or will be reactivated. */
     if (TAILQ_EMPTY(&server->resuming))
         event_active(server->resume, EV_TIMEOUT, 0);
     connection->resuming = true;
@@ -142,8 +142,8 @@ void http_server_forget_resume(struct http_connection *connection)
     server->resuming_count--;
 }
 
-/* Runs as many as were waiting when it began, as far as the time goes: one that resumes itself gets
- * its next turn after the rest of the loop had its own. */
+/* Runs the connections that were queued at the start, within the time slice. One that requeues
+ * itself waits for the next loop iteration. */
 static void on_resume(evutil_socket_t fd, short what, void *context)
 {
     (void)fd;
@@ -232,7 +232,7 @@ static void on_accept(evutil_socket_t fd, short what, void *context)
         }
         if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM)
             pause_accepting(server);
-        /* All else is EAGAIN or the misfortune of one client, which must not stop the others. */
+        /* Anything else is EAGAIN or affects one client, and must not stop the others. */
         if (errno != ECONNABORTED && errno != EINTR)
             return;
     }
@@ -275,7 +275,7 @@ static bool set_option(int fd, int level, int name, int value)
     return setsockopt(fd, level, name, &value, sizeof value) == 0;
 }
 
-/* Accepted sockets inherit all of these, which saves the calls for each. */
+/* Accepted sockets inherit these options, which saves system calls. */
 static bool set_options(int fd, bool reuse_port)
 {
     return set_option(fd, SOL_SOCKET, SO_REUSEADDR, 1) &&

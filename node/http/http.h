@@ -1,25 +1,26 @@
-/* node/http/http.h -- An HTTP/1.1 server on one event loop (RFC 9110, 9112; problems: RFC 9457).
+/* node/http/http.h -- An HTTP/1.1 server on one event loop (RFC 9110, 9112; problem details: RFC
+ * 9457).
  *
- * A server belongs to the thread that runs its event base, and so do its requests: nothing here
- * may be called from another thread. It has no globals, so several threads may each have one on the
- * same port (`reuse_port`). The program must ignore SIGPIPE before it starts one.
+ * A server and its requests may be used only from the thread that runs its event base. There are no
+ * globals, so several threads may each run a server on the same port (`reuse_port`). The program
+ * must ignore SIGPIPE.
  *
- * With a certificate the same is spoken over TLS 1.2 or 1.3, and who comes without it is told so.
+ * With a certificate it serves TLS 1.2 or 1.3, and plain HTTP requests get an error response.
  *
- * For every request that is well-formed and within the limits the handler is called once, and owes
- * exactly one reply, at once or later:
+ * The handler is called once for each well-formed request within the limits, and must reply exactly
+ * once, immediately or later:
  *
- *   accept -> head -> body -> handler ... http_reply -> next request or close
+ *    accept -> head -> body -> handler ... http_reply -> next request or close
  *
- * One request of a connection is handled at a time; what the client sends ahead waits, most of it
- * in the kernel. The handler is never called from inside http_reply. What breaks the protocol or a
- * limit is answered here, as application/problem+json, and the connection is closed: after the
- * answer whatever the client still sends is read and dropped for a while, because closing over
- * unread bytes resets the connection and may destroy the answer on its way.
+ * A connection handles one request at a time; pipelined ones wait, mostly in the kernel. The
+ * handler is never called from inside http_reply. Protocol and limit violations get an
+ * application/problem+json response, and the connection is closed. Further input is first read and
+ * discarded for a while, because closing with unread bytes resets the connection and may destroy
+ * the response.
  *
- * Against request smuggling the framing is stricter than the RFC asks: bare LF or CR, folded lines,
- * white space before a colon, two lengths, a length beside a coding, any coding but "chunked" and a
- * missing or second Host are all 400. */
+ * To prevent request smuggling, framing is stricter than the RFC requires. These are all 400: bare
+ * LF or CR, folded lines, white space before a colon, two lengths, a length with a transfer coding,
+ * any coding but "chunked", and a missing or repeated Host. */
 #ifndef CAIRN_NODE_HTTP_HTTP_H
 #define CAIRN_NODE_HTTP_HTTP_H
 
@@ -38,68 +39,68 @@ struct http_request;
 
 /* Settings. */
 
-#define HTTP_HEADER_BYTES_LIMIT 65000 /* the most that `header_bytes_max` may be */
-#define HTTP_ADDRESS_BYTES      64    /* room for "[IPv6]:port" and a zero */
+#define HTTP_HEADER_BYTES_LIMIT 65000 /* upper limit of `header_bytes_max` */
+#define HTTP_ADDRESS_BYTES      64    /* fits "[IPv6]:port" and a zero */
 
 struct http_settings {
-    const char *listen;    /* "127.0.0.1:7801" or "[::1]:7801"; numeric; port 0 takes a free one */
-    size_t body_bytes_max; /* of one request, chunks put together; over it 413 */
-    size_t header_bytes_max; /* request line to empty line, all included; over it 431 */
-    uint32_t request_ms;     /* from accept or a request's first byte to its last; over it 408 */
-    uint32_t idle_ms;        /* between requests of one connection, then it is closed */
-    uint32_t write_ms; /* for the client to take an answer, or a MiB of it; else it is cut off */
-    uint32_t connections_max;             /* over it 503 */
+    const char *listen;       /* "127.0.0.1:7801" or "[::1]:7801"; numeric; port 0: any free one */
+    size_t body_bytes_max;    /* per request, after dechunking; 413 beyond */
+    size_t header_bytes_max;  /* request line to empty line, inclusive; 431 beyond */
+    uint32_t request_ms;      /* from accept or first byte to last byte; 408 beyond */
+    uint32_t idle_ms;         /* keep-alive timeout between requests */
+    uint32_t write_ms;        /* for the client to read a response, or each MiB of it */
+    uint32_t connections_max; /* 503 beyond */
     uint32_t requests_per_connection_max; /* 0: no limit */
     int priority;                         /* of our events in the base; -1: the base's default */
-    bool reuse_port; /* several servers share the port; otherwise a second one fails to start */
-    const char *const
-        *cors;         /* origins ("https://play.example") whose pages may read our answers; */
-    size_t cors_count; /* "*": all. They outlive the server */
-    const struct certificate *certificate; /* HTTPS, with this one; NULL: plain HTTP */
+    bool reuse_port;         /* SO_REUSEPORT; without it a second server fails to start */
+    const char *const *cors; /* allowed origins ("https://play.example", or "*"); borrowed */
+    size_t cors_count;
+    const struct certificate *certificate; /* NULL: plain HTTP */
 };
 
-/* The contract's defaults: 127.0.0.1:7801, 1 MiB, 8192, 10 s, 60 s, 30 s, 10 000, none, -1, no,
- * none, none.
- */
+/* Sets the defaults: 127.0.0.1:7801, 1 MiB bodies, 8192-byte heads, timeouts of 10 s (request), 60
+ * s (idle) and 30 s (write), 10 000 connections, unlimited requests per connection, default
+ * priority, and no port sharing, CORS or TLS. */
 void http_settings_init(struct http_settings *settings);
 
 /* Server. */
 
-/* Called on the loop's thread for each request; owes one http_reply or http_reply_problem. */
+/* Called on the loop's thread for each request. Must lead to one http_reply or
+ * http_reply_problem. */
 typedef void http_handler(struct http_request *request, void *context);
 
-/* Listens and accepts as soon as the base runs. `settings` is copied; `base` outlives the server.
- * STATUS_INVALID: `listen` is not an address, or a limit is out of range.
- * STATUS_CONFLICT: the address is taken. STATUS_IO: another refusal; errno tells. STATUS_NO_MEMORY.
- */
+/* Listens, and accepts once the base runs. `settings` is copied; `base` must outlive the server.
+ * STATUS_INVALID: bad `listen`, or a limit out of range. STATUS_CONFLICT: address in use.
+ * STATUS_IO: see errno. STATUS_NO_MEMORY. */
 MUST_USE enum status http_server_start(struct http_server **ret_server,
                                        const struct http_settings *settings,
                                        struct event_base *base, http_handler *handle,
                                        void *context);
 
-/* Stops accepting and closes idle connections. Requests under way are read, handled and answered,
- * then their connections are closed. May be called in a handler, and twice. */
+/* Starts a graceful shutdown: stops accepting, closes idle connections, and closes the others after
+ * their current request. Idempotent, and may be called from a handler. */
 void http_server_stop(struct http_server *server);
 
-/* Connections with a request under way or an answer not yet sent: 0 some time after a stop. */
+/* Returns the number of connections with a request in progress or an unsent response. It reaches 0
+ * some time after a stop. */
 size_t http_server_busy(const struct http_server *server);
 
-/* Frees everything at once. Requests that were not answered are released (see http_request_hold)
- * and must not be used any more. NULL is fine. Not from a handler or a release function. */
+/* Frees everything immediately. Unanswered requests are released (see http_request_hold) and become
+ * invalid. Accepts NULL. Must not be called from a handler or a release function. */
 void http_server_close(struct http_server *server);
 
-/* Connections from now on are served with this one. Only where HTTPS is spoken already. */
+/* Replaces the certificate for new connections. The server must already use TLS. */
 void http_server_renew(struct http_server *server, const struct certificate *certificate);
-/* The one in use; NULL: plain HTTP is spoken. */
+/* Returns the current certificate, or NULL for plain HTTP. */
 const struct certificate *http_server_certificate(const struct http_server *server);
 
-/* Whether pages of this origin may read answers, besides those that settings.cors names; NULL asks
- * whether there is any. They are trusted no more for it. */
+/* Returns true if CORS allows this origin in addition to settings.cors or, for NULL, if it allows
+ * any. This grants no other trust. */
 typedef bool http_origins_fn(void *context, const char *origin);
-/* NULL: nobody else. */
+/* Sets that callback; NULL removes it. */
 void http_server_share(struct http_server *server, http_origins_fn *shares, void *context);
 
-/* Where it listens, with the real port. Valid as long as the server. */
+/* Returns the bound address, with the actual port. Valid for the server's lifetime. */
 const char *http_server_address(const struct http_server *server);
 
 struct http_counters {
@@ -107,27 +108,26 @@ struct http_counters {
     uint64_t connections_total;
     uint64_t connections_refused; /* over connections_max */
     uint64_t accept_failures;     /* out of descriptors or memory */
-    uint64_t handshakes;          /* of TLS, that ended well */
+    uint64_t handshakes;          /* successful TLS handshakes */
     uint64_t handshakes_failed;
     uint64_t requests;   /* handed to the handler */
-    uint64_t replies[6]; /* by class: [2] counts 200 to 299; ours and the handler's */
-    uint64_t malformed;  /* refused here, whatever the limit or rule */
+    uint64_t replies[6]; /* by class: [2] is 2xx; the server's and the handler's */
+    uint64_t malformed;  /* rejected by the server, for any rule or limit */
     uint64_t timeouts;   /* 408 */
-    uint64_t bytes_in;   /* taken from connections, dropped ones too */
+    uint64_t bytes_in;   /* including discarded bytes */
     uint64_t bytes_out;
-    struct histogram answer_time; /* the handler's answers, since a request's last bytes */
+    struct histogram answer_time; /* from a request's last byte to the handler's reply */
 };
 
 const struct http_counters *http_server_counters(const struct http_server *server);
 
 /* Request. All pointers are valid until the reply. Texts are zero terminated. */
 
-/* Whose it is. */
 const struct http_server *http_request_server(const struct http_request *request);
 
 enum http_verb {
     HTTP_VERB_GET,
-    HTTP_VERB_HEAD, /* answer as for GET: the body is left out here */
+    HTTP_VERB_HEAD, /* reply as for GET; the server omits the body */
     HTTP_VERB_POST,
     HTTP_VERB_PUT,
     HTTP_VERB_DELETE,
@@ -141,83 +141,86 @@ const char *http_request_method(const struct http_request *request); /* "GET" */
 
 /* Still percent-encoded, printable ASCII: begins with '/', or is "*". */
 const char *http_request_path(const struct http_request *request);
-/* What follows the '?', still encoded; "" when there is none. */
+/* Returns the query string, still encoded, or "". */
 const char *http_request_query(const struct http_request *request);
 
-/* The first field of that name (any case), without surrounding white space; NULL: there is none.
- * Host, Content-Type and Authorization occur at most once. */
+/* Returns the trimmed value of the first header of that name (case-insensitive), or NULL. Host,
+ * Content-Type and Authorization occur at most once. */
 const char *http_request_header(const struct http_request *request, const char *name);
-/* Content-Type is this media type, whatever its case and parameters. */
+/* Returns true if Content-Type is this media type, ignoring case and parameters. */
 bool http_request_is_type(const struct http_request *request, const char *type);
-/* Accept-Encoding names this coding (not "*"), and not with q=0. */
+/* Returns true if Accept-Encoding names this coding (not "*") with q above 0. */
 bool http_request_accepts_coding(const struct http_request *request, const char *coding);
-/* Accept-Encoding takes this coding, by name or by "*", and no more gladly none at all. */
+/* Returns true if Accept-Encoding allows this coding, by name or "*", and does not prefer
+ * identity. */
 bool http_request_prefers_coding(const struct http_request *request, const char *coding);
 
 /* Contiguous, followed by a zero that is not counted; never NULL. */
 const void *http_request_body(const struct http_request *request);
 size_t http_request_body_bytes(const struct http_request *request);
 
-/* The client sends no more: most that do so have left. */
+/* Returns true if the client has shut down its sending side, which usually means that it has
+ * gone. */
 bool http_request_is_last(const struct http_request *request);
-/* The same, and it lay for HTTP_OVERDUE_MS: its client has given up on it, and may have asked
- * elsewhere since. This process may have stood still, or waited for another node in vain. */
+/* Returns true if, in addition, the request has waited for HTTP_OVERDUE_MS: the client has given
+ * up, and may have retried elsewhere. This happens when the process was paused, or waited in vain
+ * for another node. */
 #define HTTP_OVERDUE_MS 250
 bool http_request_is_overdue(const struct http_request *request);
 
-/* Accept names this media type, and the other one not, or less gladly. */
+/* Returns true if Accept names `type`, and omits `other` or gives it a lower weight. */
 bool http_request_prefers_type(const struct http_request *request, const char *type,
                                const char *other);
 
 bool http_request_is_loopback(const struct http_request *request);
-/* A proxy has passed it on, and says so. */
+/* Returns true if a header shows that a proxy forwarded the request. */
 bool http_request_is_forwarded(const struct http_request *request);
-/* Host is localhost or a loopback address, or there is none, as with HTTP/1.0: no name that
- * somebody else may have led to this machine. */
+/* Returns true if Host is localhost, a loopback address or absent (HTTP/1.0). Guards against DNS
+ * rebinding. */
 bool http_request_names_loopback(const struct http_request *request);
-/* A browser sent it for a page that the same server gave it. */
+/* Returns true for a browser's same-origin request. */
 bool http_request_origin_is_own(const struct http_request *request);
-/* A browser sent it for a page of an origin that settings.cors names; _allowed: or any, by "*". */
+/* Return true if settings.cors lists the request's origin; _allowed also accepts "*". */
 bool http_request_origin_listed(const struct http_request *request);
 bool http_request_origin_allowed(const struct http_request *request);
-/* When its last bytes were read, or it was handed over again, since when it has waited for its
- * turn: CLOCK_MONOTONIC in microseconds. */
+/* Returns when the request's last bytes were read, or when it was last redispatched:
+ * CLOCK_MONOTONIC in microseconds. */
 uint64_t http_request_received_us(const struct http_request *request);
 
-/* Hands it to its server's handler once more, as if it had just come. It is not held. */
+/* Dispatches the request to the handler again, as if it were new. It must not be held. */
 void http_request_handle_again(struct http_request *request);
 
-/* Ties `state` to the request. `release` (may be NULL) is called once when the request is over:
- * inside the reply, or inside http_server_close, which is how a pending one is called off. */
+/* Attaches `state` to the request. `release` (may be NULL) is called once when the request ends:
+ * inside the reply, or inside http_server_close, which cancels pending requests. */
 void http_request_hold(struct http_request *request, void *state, void (*release)(void *state));
-/* Takes the state back, without a release: the request may be held anew. */
+/* Detaches the state without releasing it. The request may be held again. */
 void http_request_take_back(struct http_request *request);
 
-/* Inside requests: what another node took from its client and judged, and passes on to this one. */
+/* Internal requests: client requests that another node has authorised and forwarded. */
 
-/* The head and the body of the answer, as they would be sent; valid within the call. */
+/* Receives the serialised head and body of the response, valid during the call. */
 typedef void http_inside_fn(void *context, const void *head, size_t head_bytes, const void *body,
                             size_t body_bytes);
 
-/* Hands a whole request, which is copied, to the server's handler like one of a connection.
- * `answered` is called once, within the reply; not at all when the server is closed before.
- * STATUS_INVALID: it is no whole request; STATUS_NO_MEMORY. Nobody is called then. */
+/* Copies a complete request and dispatches it to the handler. `answered` is called once, inside the
+ * reply, unless the server is closed first. STATUS_INVALID: not a complete request.
+ * STATUS_NO_MEMORY. Nothing is called on failure. */
 MUST_USE enum status http_server_take_inside(struct http_server *server, const char *text,
                                              size_t bytes, http_inside_fn *answered, void *context);
 
-/* It is one of those: who may send it, and which pages may read the answer, was judged before. */
+/* Returns true for an internal request, whose authorisation and CORS checks are already done. */
 bool http_request_is_inside(const struct http_request *request);
 
 /* Reply. */
 
-/* Control characters in a value are sent as spaces, so no value can start another header. */
+/* Control characters in a value are sent as spaces, to prevent header injection. */
 struct http_header {
     const char *name;
     const char *value;
 };
 
-/* A body that many are sent, and that is too large to be copied for each: who has not taken it yet
- * has a share in it, which is released on the loop's thread. */
+/* A reference-counted body, too large to copy for each of its many recipients. A connection holds a
+ * reference until the body is sent, and releases it on the loop's thread. */
 struct http_shared {
     void (*share)(void *context);
     void (*release)(const void *body, size_t bytes, void *context);
@@ -227,32 +230,32 @@ struct http_shared {
 struct http_answer {
     int status;                        /* 200 to 599 */
     const char *content_type;          /* NULL: none is sent */
-    const struct http_header *headers; /* not Content-Length, Connection, Date or CORS: ours */
+    const struct http_header *headers; /* except Content-Length, Connection, Date and CORS */
     size_t headers_count;
-    const char *lines; /* constant ones before them, as they are sent: "A: b\r\n"; NULL: none */
+    const char *lines; /* preformatted headers, sent first: "A: b\r\n"; or NULL */
     const void *body;  /* may be NULL when empty */
     size_t body_bytes;
-    const struct http_shared *shared; /* the body is; NULL: it is copied */
+    const struct http_shared *shared; /* NULL: the body is copied */
 };
 
-/* Sends the answer and ends the request: the caller must not use it any more. All is copied, but
- * for a shared body. A
- * request whose connection broke meanwhile wants its reply too, which then only frees it. */
+/* Sends the response and ends the request, which must not be used afterwards. Copies everything
+ * except a shared body. A request whose connection has broken still needs a reply, which only frees
+ * it. */
 void http_reply(struct http_request *request, const struct http_answer *answer);
 
 struct http_problem {
     int status;
-    const char *code;                  /* a stable word, or NULL */
+    const char *code;                  /* a stable error code, or NULL */
     const char *detail;                /* for people, or NULL; need not be valid UTF-8 */
     const char *field;                 /* "claims[3].x", or NULL */
-    bool retryable;                    /* said when true; always true for 429 and 503 */
-    uint32_t retry_after_s;            /* for 429 and 503, which always say it; 0: 1 */
+    bool retryable;                    /* sent if true; implied by 429 and 503 */
+    uint32_t retry_after_s;            /* always sent with 429 and 503; 0 means 1 */
     const struct http_header *headers; /* further ones, such as Allow */
     size_t headers_count;
     struct json_t *members; /* an object with further members, borrowed, or NULL */
 };
 
-/* The same as application/problem+json with type, title, status and what is given. */
+/* Replies with application/problem+json: type, title, status and the given members. */
 void http_reply_problem(struct http_request *request, const struct http_problem *problem);
 
 /* Path and query. */
@@ -267,10 +270,10 @@ struct http_path {
     char text[HTTP_PATH_BYTES_MAX];
 };
 
-/* Splits at '/' and decodes: "/v1/hunts/a%2Db" is "v1", "hunts", "a-b"; "/" has none; a slash at
- * the end or a double one gives an empty segment.
- * STATUS_INVALID: does not begin with '/', a bad % sequence, "." or "..", or one that decodes to a
- * slash or a control character. STATUS_TOO_LARGE: more segments or bytes than fit. */
+/* Splits at '/' and decodes: "/v1/hunts/a%2Db" gives "v1", "hunts", "a-b". "/" has no segments; a
+ * trailing or double slash gives an empty one. STATUS_INVALID: no leading '/', a bad % sequence,
+ * "." or "..", or an encoded slash or control character. STATUS_TOO_LARGE: too many segments or
+ * bytes. */
 MUST_USE enum status http_path_segments(struct http_path *ret_path, const char *path);
 
 #define HTTP_PARAMETER_NAME_BYTES  64
@@ -281,13 +284,13 @@ struct http_parameter {
     char value[HTTP_PARAMETER_VALUE_BYTES];
 };
 
-/* Walks "a=1&b=x%20y": begin with *at = the query. '+' is a space; "a" alone has the value "".
- * STATUS_NOT_FOUND: no more. STATUS_INVALID: a bad % sequence or one that gives a control
- * character. STATUS_TOO_LARGE: does not fit. After a failure *at is as before. */
+/* Iterates over "a=1&b=x%20y"; start with *at = the query. '+' is a space, and a bare "a" has the
+ * value "". STATUS_NOT_FOUND: the end. STATUS_INVALID: a bad % sequence or an encoded control
+ * character. STATUS_TOO_LARGE: does not fit. On failure *at is unchanged. */
 MUST_USE enum status http_query_next(struct http_parameter *ret_parameter, const char **at);
 
-/* Finds one parameter; ret_value has room for `capacity` bytes with the zero.
- * As above; STATUS_CONFLICT: it is there twice. The whole query is checked either way. */
+/* Finds one parameter; `capacity` includes the terminating zero. Fails as above, or with
+ * STATUS_CONFLICT if it is repeated. Always validates the whole query. */
 MUST_USE enum status http_query_get(char *ret_value, size_t capacity, const char *query,
                                     const char *name);
 

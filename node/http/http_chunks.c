@@ -30,7 +30,7 @@ static enum status go(struct http_chunks *chunks, enum state next)
     return next == DONE ? STATUS_OK : STATUS_TRUNCATED;
 }
 
-/* Moves on if the byte is the only one that may stand here. */
+/* Advances if the byte is the expected one. */
 static enum status expect(struct http_chunks *chunks, char byte, char wanted, enum state next)
 {
     return byte == wanted ? go(chunks, next) : STATUS_INVALID;
@@ -59,7 +59,7 @@ static enum status take_size(struct http_chunks *chunks, char byte)
     return STATUS_TRUNCATED;
 }
 
-/* A byte of a line that is dropped. */
+/* Counts a byte of a discarded line. */
 static enum status drop(struct http_chunks *chunks, char byte, uint32_t *bytes, uint32_t bytes_max)
 {
     if (byte == '\r')

@@ -1,8 +1,7 @@
-/* node/http/http_chunks.h -- The chunked transfer coding (RFC 9112 7.1), decoded strictly.
+/* node/http/http_chunks.h -- A strict decoder of the chunked transfer coding (RFC 9112 7.1).
  *
- * Every line ends with CR LF and nothing else; sizes are hexadecimal digits without white space;
- * extensions and trailers are dropped, and bounded, since they are bytes that no limit on the body
- * counts. */
+ * Lines must end with CR LF, and sizes are hexadecimal digits without white space. Extensions and
+ * trailers are discarded, and have their own limits because the body limit does not count them. */
 #ifndef CAIRN_NODE_HTTP_HTTP_CHUNKS_H
 #define CAIRN_NODE_HTTP_HTTP_CHUNKS_H
 
@@ -11,7 +10,7 @@
 
 #include "cluster/base/status.h"
 
-/* Of one body, altogether. */
+/* Totals per body. */
 #define HTTP_EXTENSION_BYTES_MAX 4096
 #define HTTP_TRAILER_BYTES_MAX   8192
 
@@ -21,7 +20,7 @@ struct http_chunks {
     uint32_t digits;
     uint32_t extension_bytes;
     uint32_t trailer_bytes;
-    uint64_t left; /* of the present chunk, from the moment its size line is read */
+    uint64_t left; /* bytes left in the current chunk, once its size line is read */
 };
 
 struct http_span {
@@ -29,11 +28,10 @@ struct http_span {
     size_t bytes;
 };
 
-/* Takes bytes off the front of *input and stops after the first run of body bytes or after a size
- * line, so that `left` can be held against a limit. *ret_body: those bytes, none or more, inside
- * the input.
- * STATUS_OK: the body is complete. STATUS_TRUNCATED: go on, with more input when it is used up.
- * STATUS_INVALID: malformed. STATUS_TOO_LARGE: too much beside the body. */
+/* Consumes *input up to the end of the first run of body bytes or of a size line, so that the
+ * caller can check `left` against a limit. *ret_body is that run, possibly empty, within the input.
+ * STATUS_OK: the body is complete. STATUS_TRUNCATED: call again, with more input if it is used up.
+ * STATUS_INVALID: malformed. STATUS_TOO_LARGE: extensions or trailers are too long. */
 MUST_USE enum status http_chunks_take(struct http_chunks *chunks, struct http_span *input,
                                       struct http_span *ret_body);
 

@@ -24,14 +24,14 @@
 #include "node/http/http_trust.h"
 
 #define READ_BYTES    16384
-#define RETRY_AFTER_S 86400 /* the most that is believed */
+#define RETRY_AFTER_S 86400 /* upper limit of Retry-After */
 
 enum client_state {
     CLIENT_CLOSED,
     CLIENT_CONNECTING,
     CLIENT_BUSY,
     CLIENT_IDLE,
-    CLIENT_FAILED, /* within the call; the function is told by the loop's next turn */
+    CLIENT_FAILED, /* failed inside the call; reported from the loop */
 };
 
 /* Always followed by a zero. */
@@ -64,21 +64,21 @@ struct http_client {
     size_t addresses_tried;
     struct event readable;
     struct event writable;
-    struct event timer; /* armed by a call when it isn't, and looks at the deadline when it fires */
+    struct event timer; /* armed lazily; checks the deadline when it fires */
     uint64_t deadline_us;
 
     struct http_client_buffer output;
     size_t output_sent;
 
     http_parser parser;
-    struct http_last last; /* what it said is still in the parser and below */
+    struct http_last last; /* its parsed values remain in the parser and below */
     const char *length;    /* Content-Length, within what is being parsed */
     size_t length_bytes;
-    bool begun; /* some of the answer has come */
+    bool begun; /* part of the response has arrived */
     bool complete;
     enum http_failure failure; /* why a callback of the parser ended the parsing */
     bool in_value;
-    char header_name[HEADER_NAME_BYTES]; /* cut: no header that we know is longer */
+    char header_name[HEADER_NAME_BYTES]; /* truncated; all known headers fit */
     size_t header_name_bytes;
     enum http_client_header header;
     char content_type[HTTP_CONTENT_TYPE_BYTES];
@@ -233,7 +233,7 @@ static void disconnect(struct http_client *client)
     client->state = CLIENT_CLOSED;
 }
 
-/* The client is ready for the next call when its function hears of this one. */
+/* The client is ready for another call by the time the callback runs. */
 static void deliver(struct http_client *client, const struct http_response *response)
 {
     http_response_fn *fn = client->fn;
@@ -250,7 +250,7 @@ static void fail(struct http_client *client, enum http_failure failure)
     deliver(client, &(struct http_response){.failure = failure, .problem = problem});
 }
 
-/* Inside a call nobody may be told yet. */
+/* Defers the failure, because the callback must not run inside the call. */
 static void fail_soon(struct http_client *client, enum http_failure failure)
 {
     disconnect(client);
@@ -265,14 +265,14 @@ static ssize_t send_some(struct http_client *client, const void *bytes, size_t c
                                    : send(client->fd, bytes, count, MSG_NOSIGNAL);
 }
 
-/* What is still to be sent may wait for something to read first: a server's part of a handshake. */
+/* During a TLS handshake, sending may have to wait for a read. */
 static bool waits_to_write(const struct http_client *client)
 {
     return (errno == EAGAIN || errno == EWOULDBLOCK) &&
            (client->session == NULL || http_session_wants_write(client->session));
 }
 
-/* A handshake that fails is one; then the client is closed, and its function was told. */
+/* Returns true if the handshake failed; the client is then closed and the callback has run. */
 static bool is_refused(struct http_client *client)
 {
     if (client->session == NULL || http_session_is_open(client->session) || errno != ECONNRESET)
@@ -281,8 +281,8 @@ static bool is_refused(struct http_client *client)
     return true;
 }
 
-/* A send that fails is no verdict: an answer may be on its way, and reading finds out. False: there
- * is nobody to send to, because no handshake came about. */
+/* A failed send is not final: a response may be on its way, and the read will tell. Returns false
+ * if the handshake failed. */
 static bool flush_output(struct http_client *client)
 {
     while (client->output_sent < client->output.used) {
@@ -314,7 +314,7 @@ static bool begin_connect(struct http_client *client)
     const int fd = socket(name->ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (fd < 0)
         return false;
-    /* Neither may fail on a TCP socket, and without them it works too, only worse. */
+    /* Best effort; neither should fail on a TCP socket. */
     (void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     (void)setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &patience_ms, sizeof patience_ms);
     if (connect(fd, (const struct sockaddr *)name, url->addresses[client->address].size) != 0 &&
@@ -371,7 +371,7 @@ static void on_writable(evutil_socket_t fd, short what, void *context)
         fail(client, HTTP_FAILURE_SECURE);
 }
 
-/* Answer. */
+/* Response. */
 
 static void answer_reset(struct http_client *client)
 {
@@ -444,7 +444,7 @@ static void read_seconds(struct http_client *client, const char *text, size_t by
     }
 }
 
-/* A value may come in pieces. */
+/* A value may arrive in several parts. */
 static int on_header_value(http_parser *parser, const char *text, size_t bytes)
 {
     struct http_client *client = parser->data;
@@ -497,7 +497,7 @@ static int on_body(http_parser *parser, const char *bytes, size_t count)
     return 0;
 }
 
-/* "100 Continue" and the like only announce the answer. */
+/* Interim responses such as "100 Continue" are skipped. */
 static int on_complete(http_parser *parser)
 {
     struct http_client *client = parser->data;
@@ -530,7 +530,7 @@ static void finish(struct http_client *client, bool more_follows)
     deliver(client, &response);
 }
 
-/* A whole answer with the head of the last one, but for its length. */
+/* Fast path: a complete response whose head differs from the last one only in its length. */
 static bool take_alike(struct http_client *client, const char *bytes, size_t count)
 {
     const struct http_last *last = &client->last;
@@ -546,7 +546,7 @@ static void set_deadline(struct http_client *client)
     client->deadline_us = clock_monotonic_us() + (uint64_t)client->settings.answer_ms * 1000;
 }
 
-/* No bytes: the end of the connection, which may be the end of the answer. */
+/* Zero bytes mean end of file, which may complete the response. */
 static void take_bytes(struct http_client *client, const char *bytes, size_t count)
 {
     static const http_parser_settings callbacks = {
@@ -570,7 +570,7 @@ static void take_bytes(struct http_client *client, const char *bytes, size_t cou
     }
     client->failure = HTTP_FAILURE_MALFORMED;
     const size_t parsed = http_parser_execute(&client->parser, &callbacks, bytes, count);
-    /* Behind chunks there may be a length, too, that says nothing. */
+    /* A chunked response may also have a Content-Length, which is meaningless. */
     const bool chunked = (client->parser.flags & F_CHUNKED) != 0;
     if (client->complete && first && parsed == count && client->length != NULL && !chunked)
         http_last_keep(&client->last, bytes, count - client->body.used, client->length,
@@ -593,8 +593,8 @@ static void take_some(struct http_client *client, const char *bytes, ssize_t cou
         take_bytes(client, bytes, (size_t)count);
 }
 
-/* What a session has read from the socket is not reported again: all of it is taken. A call that is
- * made meanwhile has an answer still to come. */
+/* Drains the TLS session, since data that it has buffered raises no further event. A call started
+ * meanwhile still awaits its response. */
 static void read_session(struct http_client *client)
 {
     char bytes[READ_BYTES];
@@ -696,12 +696,12 @@ void http_client_call(struct http_client *client, const struct http_call *call,
         fail_soon(client, HTTP_FAILURE_MEMORY);
         return;
     }
-    /* One that is armed fires before this call's deadline, and is then armed for the rest. */
+    /* An armed timer fires before this deadline, and is then rearmed. */
     if (!evtimer_pending(&client->timer, NULL))
         arm_timer(client, (uint64_t)client->settings.answer_ms * 1000);
     if (client->state == CLIENT_IDLE) {
         client->state = CLIENT_BUSY;
-        (void)flush_output(client); /* its handshake is long over */
+        (void)flush_output(client); /* the handshake is already complete */
     } else if (!connect_next(client))
         fail_soon(client, HTTP_FAILURE_CONNECT);
 }

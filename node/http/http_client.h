@@ -1,18 +1,18 @@
-/* node/http/http_client.h -- An HTTP/1.1 client for our own tools: one connection to one server,
- * one request at a time, kept alive in between.
+/* node/http/http_client.h -- An HTTP/1.1 client for Cairn's tools: one keep-alive connection to one
+ * server, one request at a time.
  *
- *   CLOSED --call--> CONNECTING --open--> BUSY --answer--> IDLE --call--> BUSY
- *      ^                 |                  |                |
- *      +--- no address --+----- broken -----+---- closed ----+
+ *    CLOSED --call--> CONNECTING --open--> BUSY --response--> IDLE --call--> BUSY
+ *       ^                 |                  |                  |
+ *       +--- no address --+----- broken -----+----- closed -----+
  *
- * Whatever becomes of a call, its function is called once, from the event loop and never from
- * inside the call. A connection that broke is opened again by the next call; nothing is sent a
- * second time by itself, since only the caller knows what may be repeated.
+ * A call's callback runs exactly once, from the event loop and never from inside the call. The next
+ * call reopens a broken connection. Nothing is retried, since only the caller knows what is
+ * idempotent.
  *
- * It works on sockets and events, without bufferevents: a small request is one send and its answer
- * one recv, which is what lets a load generator keep a server busy from one core.
+ * It uses sockets directly, without bufferevents: a small request takes one send and its response
+ * one recv, so a load generator can saturate a server from one core.
  *
- * All of it belongs to the thread of the event base. */
+ * Only for the thread of the event base. */
 #ifndef CAIRN_NODE_HTTP_HTTP_CLIENT_H
 #define CAIRN_NODE_HTTP_HTTP_CLIENT_H
 
@@ -27,17 +27,17 @@ struct event_base;
 struct http_client;
 struct http_trust;
 
-/* Where a server is. */
+/* A server's URL. */
 
 #define HTTP_URL_ADDRESSES_MAX 4
 #define HTTP_URL_BYTES         300
 
 struct http_url {
     char text[HTTP_URL_BYTES];      /* "http://127.0.0.1:7801" */
-    const char *authority;          /* what stands after "http://"; points into `text` */
-    char host[HTTP_URL_BYTES];      /* of it, without port and brackets */
+    const char *authority;          /* the part after "http://"; points into `text` */
+    char host[HTTP_URL_BYTES];      /* without port and brackets */
     bool secure;                    /* "https://" */
-    const struct http_trust *trust; /* for the caller to set where it is; outlives the clients */
+    const struct http_trust *trust; /* set by the caller if `secure`; outlives the clients */
     size_t addresses_count;
     struct {
         struct sockaddr_storage name;
@@ -45,8 +45,8 @@ struct http_url {
     } addresses[HTTP_URL_ADDRESSES_MAX];
 };
 
-/* Takes "http://HOST:PORT", "https://HOST:PORT" or "HOST:PORT" and looks the host up, which may
- * block. Not to be copied. STATUS_INVALID: it is no such thing; STATUS_NOT_FOUND: nobody knows the
+/* Parses "http://HOST:PORT", "https://HOST:PORT" or "HOST:PORT" and resolves the host, which may
+ * block. The result must not be copied. STATUS_INVALID: malformed. STATUS_NOT_FOUND: unknown
  * host. */
 MUST_USE enum status http_url_parse(struct http_url *ret_url, const char *text);
 
@@ -55,19 +55,19 @@ MUST_USE enum status http_url_parse(struct http_url *ret_url, const char *text);
 struct http_client_settings {
     struct event_base *base;
     const struct http_url *url; /* both outlive the client */
-    uint32_t answer_ms;         /* for connecting, sending and the whole answer */
-    size_t body_bytes_max;      /* of an answer */
-    bool waits_while_receiving; /* answer_ms starts again whenever bytes of the answer arrive */
+    uint32_t answer_ms;         /* timeout for connecting, sending and the whole response */
+    size_t body_bytes_max;      /* of a response */
+    bool waits_while_receiving; /* received bytes restart answer_ms */
 };
 
-/* Connects at the first call. NULL: no memory. */
+/* Connects at the first call. Returns NULL if out of memory. */
 struct http_client *http_client_new(const struct http_client_settings *settings);
 
-/* Closes; a call under way is dropped without its function being called. NULL is fine. Not from
- * inside that function. */
+/* Closes the connection, and drops a pending call without its callback. Accepts NULL. Must not be
+ * called from the callback. */
 void http_client_free(struct http_client *client);
 
-/* All is copied. */
+/* Everything is copied. */
 struct http_call {
     const char *method;
     const char *target;       /* "/v1/hunts?limit=3", encoded */
@@ -80,16 +80,16 @@ struct http_call {
 
 enum http_failure {
     HTTP_FAILURE_NONE,
-    HTTP_FAILURE_CONNECT,   /* there was no connection: the server has seen nothing of it */
-    HTTP_FAILURE_SECURE,    /* the same: https:// and no TLS, or not with whom we trust */
-    HTTP_FAILURE_BROKEN,    /* the connection broke before the answer was complete */
-    HTTP_FAILURE_LATE,      /* no complete answer in time */
+    HTTP_FAILURE_CONNECT,   /* not connected: the server has not seen the request */
+    HTTP_FAILURE_SECURE,    /* likewise: TLS failed, or the server is not trusted */
+    HTTP_FAILURE_BROKEN,    /* connection lost before the response was complete */
+    HTTP_FAILURE_LATE,      /* timed out */
     HTTP_FAILURE_MALFORMED, /* not HTTP */
-    HTTP_FAILURE_TOO_LARGE, /* a body over the limit, which `trouble` names */
+    HTTP_FAILURE_TOO_LARGE, /* the body exceeds the limit, which `problem` states */
     HTTP_FAILURE_MEMORY,
 };
 
-/* "cannot connect", ...: to go before "to URL" or stand alone. */
+/* Returns a phrase such as "cannot connect", to stand alone or before "to URL". */
 const char *http_failure_text(enum http_failure failure);
 
 #define HTTP_CONTENT_TYPE_BYTES   96
@@ -99,11 +99,11 @@ const char *http_failure_text(enum http_failure failure);
 /* Pointers are valid until the next call, or until the client is freed. */
 struct http_response {
     enum http_failure failure;
-    const char *problem; /* the failure as a sentence; then nothing else is set */
+    const char *problem; /* describes the failure; if set, the fields below are not */
     int status;
-    const char *content_type;   /* "" when there is none; cut when longer than we know any */
-    const char *content_coding; /* "" when there is none; cut likewise */
-    const char *etag, *cache_control, *vary; /* the same */
+    const char *content_type;                /* "" if absent; truncated if unusually long */
+    const char *content_coding;              /* likewise */
+    const char *etag, *cache_control, *vary; /* likewise */
     uint32_t retry_after_s;                  /* 0: none */
     const char *body;                        /* followed by a zero that is not counted */
     size_t body_bytes;
@@ -111,11 +111,11 @@ struct http_response {
 
 typedef void http_response_fn(void *context, const struct http_response *response);
 
-/* Not while another call is under way. */
+/* Starts a call. No other call may be pending. */
 void http_client_call(struct http_client *client, const struct http_call *call,
                       http_response_fn *fn, void *context);
 
-/* The same for who has nothing else to do: turns the event loop until the answer is there. */
+/* The blocking form: runs the event loop until the response arrives. */
 void http_client_wait(struct http_client *client, const struct http_call *call,
                       struct http_response *ret_response);
 

@@ -14,17 +14,17 @@
 #include "cluster/base/check.h"
 #include "node/http/http_stream.h"
 
-/* Answers to pipelined requests are gathered up to here before the client must take some. */
+/* Responses to pipelined requests are buffered up to this size; then the client must read. */
 #define OUTPUT_BYTES_MAX 65536
 #define CHUNK_BYTES      2048
-/* Requests of one connection before the others have their turn. */
+/* Requests handled on one connection before yielding. */
 #define REQUESTS_PER_TURN 64
-/* A client that has taken this much of a long answer within write_ms gets as long again. */
+/* Reading this much of a long response within write_ms extends the deadline. */
 #define PROGRESS_BYTES (UINT64_C(1) << 20)
 
 static const struct http_fault cut_short = {400, "incomplete_request",
                                             "the request ended before it was complete"};
-static const struct http_fault late = {408, "request_timeout", "the request took too long to send"};
+static const struct http_fault late = {408, "request_timeout", "timed out reading the request"};
 
 #define BIT(state) (1u << (state))
 
@@ -43,7 +43,7 @@ void http_connection_move(struct http_connection *connection, enum http_state ne
         [HTTP_LINGERING_STATE] = BIT(HTTP_CLOSED_STATE),
         [HTTP_CLOSED_STATE] = 0,
     };
-    /* How long each may last; a body shares the deadline that its head began. */
+    /* Each state's timeout. A body shares the deadline of its head. */
     static const enum http_wait waits[] = {
         [HTTP_HEAD_STATE] = HTTP_WAIT_IDLE,      [HTTP_HANDLING_STATE] = HTTP_WAIT_NOTHING,
         [HTTP_FLUSHING_STATE] = HTTP_WAIT_WRITE, [HTTP_LINGERING_STATE] = HTTP_WAIT_LINGER,
@@ -97,7 +97,7 @@ void http_connection_free(struct http_connection *connection)
     free(connection);
 }
 
-/* Frees it now, unless its own loop is on the stack and will do it. */
+/* Frees the connection, unless http_connection_run is on the stack and will do so. */
 static void reap(struct http_connection *connection)
 {
     if (connection->state == HTTP_CLOSED_STATE && !connection->running)
@@ -110,7 +110,6 @@ static void close_now(struct http_connection *connection)
     http_connection_move(connection, HTTP_CLOSED_STATE);
 }
 
-/* The connection is of no more use; a request that the handler has outlives it. */
 void http_connection_abandon(struct http_connection *connection)
 {
     if (connection->state == HTTP_HANDLING_STATE)
@@ -131,7 +130,7 @@ size_t http_connection_unsent(const struct http_connection *connection)
     return connection->stream != NULL ? unsent_bytes(connection) : 0;
 }
 
-/* Small answers leave as one piece: the kernel takes that faster than a list of two. */
+/* Small responses are copied into one buffer, which the kernel sends faster than two. */
 static ssize_t send_parts(int fd, struct iovec *parts, size_t parts_count)
 {
     const int flags = MSG_NOSIGNAL | MSG_DONTWAIT;
@@ -149,8 +148,8 @@ static ssize_t send_parts(int fd, struct iovec *parts, size_t parts_count)
     return send(fd, chunk, bytes, flags);
 }
 
-/* Straight to the socket; what it does not take is left in `parts`. Saves the event loop a round
- * and two epoll_ctl calls an answer. False: the connection broke. */
+/* Writes directly to the socket, leaving the remainder in `parts`. Saves a loop iteration and two
+ * epoll_ctl calls per response. Returns false if the connection broke. */
 static bool send_direct(struct http_connection *connection, struct iovec *parts, size_t parts_count)
 {
     const ssize_t sent = send_parts(connection->fd, parts, parts_count);
@@ -166,7 +165,7 @@ static bool send_direct(struct http_connection *connection, struct iovec *parts,
     return true;
 }
 
-/* The same, but what is not taken waits already. */
+/* The same for TLS, where the remainder is already buffered. */
 static bool send_record(struct http_connection *connection, struct iovec *parts, size_t parts_count)
 {
     size_t bytes = 0;
@@ -180,7 +179,7 @@ static bool send_record(struct http_connection *connection, struct iovec *parts,
     return sent;
 }
 
-/* Leaves to libevent what the socket did not take. */
+/* Hands the remainder to libevent. */
 static bool send_later(struct http_connection *connection, const struct iovec *part,
                        const struct http_shared *shared)
 {
@@ -197,12 +196,12 @@ static bool send_later(struct http_connection *connection, const struct iovec *p
     return false;
 }
 
-/* With more requests waiting, answers are gathered instead, to leave in one piece. */
+/* While more requests are pending, responses are batched into one write. */
 bool http_connection_send(struct http_connection *connection, const struct iovec *parts,
                           size_t parts_count)
 {
     struct iovec rest[2];
-    const struct http_shared *shared = connection->shared; /* behind its head */
+    const struct http_shared *shared = connection->shared; /* follows the head */
     connection->shared = NULL;
     CHECK(parts_count <= sizeof rest / sizeof rest[0]);
     for (size_t i = 0; i < parts_count; i++) {
@@ -229,7 +228,7 @@ static void linger(struct http_connection *connection)
         http_connection_move(connection, HTTP_LINGERING_STATE);
 }
 
-/* The answer is on its way, or among those gathered. */
+/* Called once the response is sent or buffered. */
 static void answered(struct http_connection *connection)
 {
     if (connection->closing)
@@ -260,7 +259,7 @@ bool http_connection_will_close(struct http_connection *connection)
     return connection->closing;
 }
 
-/* Where an answered request leaves its connection. */
+/* Chooses the connection's next state after a response. */
 static void settle(struct http_connection *connection, bool sent)
 {
     if (!sent) {
@@ -276,7 +275,7 @@ static void settle(struct http_connection *connection, bool sent)
         http_connection_move(connection, HTTP_FLUSHING_STATE);
 }
 
-/* Refusals of ours are at once, and would only hide how long the handler takes. */
+/* The server's own rejections are immediate, and would skew the handler's latency. */
 static void count_answer(const struct http_connection *connection)
 {
     struct http_server *server = connection->server;
@@ -315,7 +314,7 @@ void http_connection_leave(struct http_connection *connection, struct http_strea
     struct http_server *server = connection->server;
     const size_t unsent = unsent_bytes(connection);
     struct evbuffer *output = bufferevent_get_output(connection->stream);
-    (void)evbuffer_unfreeze(output, 1); /* else only libevent takes from it */
+    (void)evbuffer_unfreeze(output, 1); /* otherwise only libevent may drain it */
     const int taken = evbuffer_remove(output, ret_stream->first, unsent);
     CHECK(taken == (int)unsent);
     http_server_tick(server);
@@ -333,7 +332,7 @@ void http_connection_leave(struct http_connection *connection, struct http_strea
     reap(connection);
 }
 
-/* Nothing more will come. */
+/* Handles the end of the input. */
 static void finish(struct http_connection *connection)
 {
     switch (connection->state) {
@@ -379,11 +378,11 @@ static enum http_step take_step(struct http_connection *connection)
     UNREACHABLE();
 }
 
-/* The loop has nothing more to do for now. */
+/* Called when the state machine has to wait. */
 static void pause_run(struct http_connection *connection)
 {
-    /* The run of pipelined requests is over: its answers go out before the next one begins, so
-     * that a deadline applies to them. */
+    /* Flush the responses to this batch of pipelined requests before the next batch, so that a
+     * deadline applies to them. */
     if (connection->state == HTTP_HEAD_STATE && unsent_bytes(connection) > 0)
         http_connection_move(connection, HTTP_FLUSHING_STATE);
     if (connection->ended)
@@ -400,9 +399,9 @@ static bool listen_to(const struct http_connection *connection, bool on)
                : bufferevent_disable(connection->stream, EV_READ)) == 0;
 }
 
-/* What a client sends ahead beyond this stays in the kernel. A head that is not complete is always
- * shorter, so one that we wait for can come. A read watermark would say the same, but libevent 2.1
- * then calls the read callback over and over for as long as the input is full. */
+/* Backpressure: pipelined input beyond the limit stays in the kernel. An incomplete head is always
+ * shorter, so it can still complete. A read watermark is not used, because libevent 2.1 then calls
+ * the read callback repeatedly while the input is full. */
 static void regulate_input(struct http_connection *connection)
 {
     if (connection->stream == NULL || connection->ended)
@@ -438,10 +437,9 @@ void http_connection_run(struct http_connection *connection)
 
 /* Events of the socket or the stream. */
 
-/* The bytes have been read; what they are is looked at when all that is readable has been read
- * likewise. A socket with unread bytes would be reported again, and at some cost, each time that
- * the loop looks for urgent events between two portions of requests: with thousands of connections
- * the processor did little else. */
+/* Parsing is deferred until all readable sockets have been read. Otherwise each unread socket would
+ * be reported again whenever the loop polls for urgent events between time slices, which with
+ * thousands of connections takes nearly all the CPU. */
 void http_connection_look(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
@@ -487,13 +485,13 @@ static void on_input(struct bufferevent *stream, void *context)
         http_connection_break(connection);
 }
 
-/* All output has been taken. */
+/* Called when the output is drained. */
 static void on_output(struct bufferevent *stream, void *context)
 {
     (void)stream;
     struct http_connection *connection = context;
     http_server_tick(connection->server);
-    /* With TLS this is told a moment later, and more may wait by now. */
+    /* With TLS this callback is deferred, and more output may have been added since. */
     if (unsent_bytes(connection) > 0)
         return;
     if (connection->state == HTTP_FLUSHING_STATE)
@@ -527,7 +525,7 @@ static bool made_progress(struct http_connection *connection)
 
 void http_connection_expire(struct http_connection *connection)
 {
-    /* Something has come, and waits to be looked at. */
+    /* Input has arrived and is waiting to be parsed. */
     if (connection->resuming && connection->wait == HTTP_WAIT_IDLE) {
         http_server_await(connection, HTTP_WAIT_IDLE);
         return;

@@ -1,13 +1,12 @@
-/* Web pages of other origins may read an answer where a header of it says so (the Fetch standard,
- * 3.2, "CORS protocol"). The headers go on every answer, refusals of broken requests too, or a page
- * could not tell a refusal from a network that is down. Credentials are never allowed: a token is a
- * header that the page must have. */
+/* CORS response headers (the Fetch standard, 3.2). They are added to every response, including
+ * those to malformed requests; otherwise a page could not tell a rejection from a network failure.
+ * Credentials are never allowed: a page must send its token explicitly in a header. */
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "node/http/http_connection.h"
 
-/* Besides those that a page may always read. */
+/* In addition to the CORS-safelisted headers. */
 #define EXPOSED "ETag, Retry-After, Allow, Accept-Encoding, WWW-Authenticate"
 
 static bool is_listed(const struct http_settings *settings, const char *origin)
@@ -38,7 +37,7 @@ static bool is_shared_with(const struct http_request *request, const char *origi
     return server->shares != NULL && server->shares(server->shares_context, origin);
 }
 
-/* What Access-Control-Allow-Origin says; NULL: nothing. */
+/* Returns the value of Access-Control-Allow-Origin, or NULL for none. */
 static const char *allowed_origin(const struct http_request *request, bool any)
 {
     const char *origin = http_request_header(request, "origin");
@@ -66,7 +65,7 @@ size_t http_cors_headers(const struct http_request *request,
         return 0;
     const bool any = is_listed(settings, "*");
     const char *allowed = allowed_origin(request, any);
-    /* A cache must not give one origin's answer to another. */
+    /* A cache must not serve one origin's response to another. */
     if (!any)
         headers[count++] = (struct http_header){"Vary", "Origin"};
     if (allowed != NULL) {

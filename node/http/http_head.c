@@ -10,24 +10,24 @@
 static const struct http_fault malformed = {400, "malformed_request",
                                             "the request line or a header is malformed"};
 static const struct http_fault bad_version = {400, "unsupported_version",
-                                              "only HTTP/1.0 and HTTP/1.1 are spoken here"};
+                                              "only HTTP/1.0 and HTTP/1.1 are supported"};
 static const struct http_fault bad_method = {400, "unknown_method", "the method is unknown"};
 static const struct http_fault bad_target = {400, "malformed_target",
                                              "the request target is malformed"};
 static const struct http_fault bad_host = {
     400, "malformed_host", "there must be exactly one Host header, and it must be well-formed"};
-static const struct http_fault bad_framing = {
-    400, "ambiguous_length", "the length of the body is malformed or said in two ways"};
+static const struct http_fault bad_framing = {400, "ambiguous_length",
+                                              "the body length is malformed or specified twice"};
 static const struct http_fault repeated = {400, "repeated_header",
                                            "a header that may occur once is repeated"};
-static const struct http_fault tunnelling = {400, "upgrade_refused", "CONNECT is refused"};
+static const struct http_fault tunnelling = {400, "upgrade_refused", "CONNECT is not supported"};
 static const struct http_fault unexpected = {417, "expectation_failed",
-                                             "the only expectation known is 100-continue"};
+                                             "only Expect: 100-continue is supported"};
 static const struct http_fault lengthless = {
     411, "length_required", "a Content-Length or the chunked transfer coding is required"};
 static const struct http_fault crowded = {431, "headers_too_large", "there are too many headers"};
 
-/* A whole line, from its first byte to its LF. */
+/* Validates one line, including its LF. */
 static bool line_is_sound(const char *line, size_t bytes)
 {
     if (bytes < 2 || line[bytes - 2] != '\r')
@@ -53,7 +53,7 @@ enum status http_head_scan(struct http_scan *scan, const char *data, size_t size
             return STATUS_INVALID;
         scan->seen = next;
         scan->line_at = next;
-        /* Empty lines before the request line are forgiven, as RFC 9112 2.2 asks. */
+        /* Empty lines before the request line are ignored (RFC 9112 2.2). */
         if (line_bytes == 2 && scan->started) {
             *ret_bytes = next;
             return STATUS_OK;
@@ -75,7 +75,7 @@ bool http_text_equal(const char *a, size_t a_bytes, const char *b)
     return strlen(b) == a_bytes && strncasecmp(a, b, a_bytes) == 0;
 }
 
-/* What the library's callbacks fill in: the lines and fields of the head, and this. */
+/* State of the library's callbacks. */
 struct parse {
     struct http_head *head;
     const char *block;
@@ -180,8 +180,8 @@ static int take_end(http_parser *parser)
 {
     struct parse *parse = parser->data;
     parse->complete = true;
-    /* An offer to go on in another protocol may be passed over (RFC 9110 7.8). Java's client makes
-     * one with each request. */
+    /* An Upgrade header may be ignored (RFC 9110 7.8). Java's client sends one with every
+     * request. */
     parse->tunnel = parser->method == HTTP_CONNECT;
     parse->major = parser->http_major;
     parse->minor = parser->http_minor;
@@ -190,7 +190,7 @@ static int take_end(http_parser *parser)
     lines->method = http_method_str((enum http_method)parser->method);
     lines->version_1_0 = parser->http_minor == 0;
     lines->keeps_alive = http_should_keep_alive(parser) != 0;
-    return 1; /* no body: framing it is our business */
+    return 1; /* skip the body: we do the framing */
 }
 
 static const struct http_fault *run_library(struct parse *parse, const char *block, size_t bytes)
@@ -225,7 +225,7 @@ static const struct http_fault *run_library(struct parse *parse, const char *blo
     }
 }
 
-/* Digits only; 18 of them fit and are beyond any limit. */
+/* Accepts digits only. 18 cannot overflow, and exceed any limit. */
 static bool read_length(uint64_t *ret_length, const char *text, size_t bytes)
 {
     uint64_t length = 0;
@@ -240,7 +240,7 @@ static bool read_length(uint64_t *ret_length, const char *text, size_t bytes)
     return true;
 }
 
-/* The headers that we act on, or that would be ambiguous twice. */
+/* Headers that we act on, or that are ambiguous if repeated. */
 enum known { HOST, LENGTH, CODING, EXPECT, TYPE, AUTHORIZATION, KNOWN_COUNT };
 
 static enum known known_field(const char *name, size_t bytes)
@@ -286,7 +286,7 @@ static const struct http_fault *repetition_of(enum known known)
     return known == LENGTH || known == CODING ? &bad_framing : &repeated;
 }
 
-/* What the rules made of the same fields before. */
+/* Reuses the results for the cached head. */
 static void apply_last(struct http_head *head, const char *block)
 {
     head->chunked = head->lines.chunked;
@@ -321,7 +321,7 @@ static const struct http_fault *apply_fields(struct http_head *head, const char 
     return apply_framing(head, block, fields);
 }
 
-/* The absolute form is what a proxy is sent; a server must take it too (RFC 9112 3.2.2). */
+/* The absolute form is meant for proxies, but servers must accept it (RFC 9112 3.2.2). */
 static size_t skip_authority(const char *target, size_t bytes)
 {
     static const char *const schemes[] = {"http://", "https://"};
@@ -344,7 +344,7 @@ static const struct http_fault *apply_target(struct http_head *head, char *targe
     char *query = path + strcspn(path, "?");
     if (*query == '?')
         *query++ = '\0';
-    /* "http://host" asks for "/", for which there is room where the scheme was. */
+    /* "http://host" means "/", which is written over the scheme. */
     if (path != target && *path == '\0') {
         memcpy(target, "/", 2);
         path = target;
@@ -363,14 +363,15 @@ static void terminate_texts(const struct http_head *head, char *block)
     }
 }
 
-/* One space on each side of the target, and nothing behind the version: the library takes more. */
+/* Requires one space on each side of the target and nothing after the version. The library is more
+ * lenient. */
 static bool line_is_exact(const char *block, const struct http_lines *lines)
 {
     const char *target = block + lines->target_at;
     const char *end = target + lines->target_bytes;
     if (lines->target_at < 2 || target[-1] != ' ' || target[-2] == ' ')
         return false;
-    /* " HTTP/1.1" and its line's end; the head is longer than that, or it would not be one. */
+    /* " HTTP/1.1" and CR. A complete head is always long enough for this. */
     return strncmp(end, " HTTP/1.", 8) == 0 && end[9] == '\r';
 }
 
@@ -400,7 +401,7 @@ static void keep(struct http_head *head, const char *block, size_t bytes)
                    field < end ? field->value_bytes : 0);
 }
 
-/* The library's view, and what it takes too lightly. */
+/* Runs the library, then the checks on which it is too lenient. */
 static const struct http_fault *read_lines(struct http_head *head, const char *block, size_t bytes)
 {
     struct parse parse = {.head = head, .block = block};
@@ -429,7 +430,7 @@ const struct http_fault *http_head_parse(struct http_head *ret_head, char *block
     ret_head->method = lines->method;
     ret_head->keeps_alive = lines->keeps_alive;
     if (fault != NULL)
-        return fault; /* its fields' texts have no ends yet */
+        return fault; /* the fields are not terminated yet */
     ret_head->version_1_0 = lines->version_1_0;
     ret_head->fields_count = lines->fields_count;
     terminate_texts(ret_head, block);

@@ -1,9 +1,9 @@
-/* node/http/http_head.h -- The head of a request: where it ends, and what it says.
+/* node/http/http_head.h -- The parser of request heads.
  *
- * Two steps. The scan finds the end and looks at the raw line endings, which the http-parser
- * library takes lightly in the build that Debian ships: a bare LF that we took for a line's end and
- * a proxy before us did not is how requests are smuggled. The parse runs the library over the whole
- * head in one contiguous piece, then applies our own rules about what frames the body. */
+ * It has two steps. The scan finds the end of the head and checks the raw line endings, on which
+ * Debian's build of http-parser is lenient: disagreeing with a proxy about a bare LF allows request
+ * smuggling. The parse runs the library over the contiguous head, then applies our own framing
+ * rules. */
 #ifndef CAIRN_NODE_HTTP_HTTP_HEAD_H
 #define CAIRN_NODE_HTTP_HTTP_HEAD_H
 
@@ -15,10 +15,10 @@
 #include "node/http/http.h"
 #include "node/http/http_last.h"
 
-/* More than any browser or proxy sends; over it 431. */
+/* More than any browser or proxy sends; 431 beyond. */
 #define HTTP_FIELDS_MAX 100
 
-/* A reason to refuse a request; always a constant. */
+/* A reason to reject a request; always a constant. */
 struct http_fault {
     int status;
     const char *code;
@@ -27,14 +27,14 @@ struct http_fault {
 
 /* All zero at the start of a request. */
 struct http_scan {
-    size_t seen;    /* bytes looked at before */
-    size_t line_at; /* where the line that is not finished begins */
-    bool started;   /* the request line is behind us */
+    size_t seen;    /* bytes already scanned */
+    size_t line_at; /* start of the incomplete line */
+    bool started;   /* the request line has been seen */
 };
 
-/* Looks at `data`, which is what it had the last time and more.
- * STATUS_OK: the head is the first *ret_bytes. STATUS_TRUNCATED: it goes on.
- * STATUS_INVALID: a bare CR or LF, a zero, or a folded line. */
+/* Continues scanning `data`, which extends the previous call's. STATUS_OK: the head is the first
+ * *ret_bytes. STATUS_TRUNCATED: incomplete. STATUS_INVALID: a bare CR or LF, a zero byte, or a
+ * folded line. */
 MUST_USE enum status http_head_scan(struct http_scan *scan, const char *data, size_t size,
                                     size_t *ret_bytes);
 
@@ -46,7 +46,7 @@ struct http_field {
     uint16_t value_bytes;
 };
 
-/* What a head says besides its fields, its target and the length of its body. */
+/* The parsed head, apart from its fields, target and body length. */
 struct http_lines {
     enum http_verb verb;
     const char *method;
@@ -61,7 +61,7 @@ struct http_lines {
     uint16_t type_at; /* the value of Content-Type; 0: there is none */
 };
 
-/* All zero before the first of a connection. */
+/* All zero before a connection's first request. */
 struct http_head {
     enum http_verb verb;
     const char *method; /* a constant */
@@ -77,21 +77,21 @@ struct http_head {
     uint16_t fields_count;
     struct http_field fields[HTTP_FIELDS_MAX];
 
-    /* Of the last head that was sound; its fields are those above. */
+    /* The last valid head, whose fields are those above. */
     struct http_last last;
     struct http_lines lines;
 };
 
-/* A request of which nothing is known yet, but what the one before it was like. */
+/* Resets the head for a new request, keeping the cached previous one. */
 void http_head_init(struct http_head *head);
 
-/* Reads one complete head and writes zeros between its parts.
- * NULL: acceptable. Otherwise why not, and *ret_head says verb, version and fields as far as they
- * were read. */
+/* Parses one complete head, and zero-terminates its parts in place. Returns NULL if it is
+ * acceptable. Otherwise returns the fault, and *ret_head has the verb, version and fields parsed so
+ * far. */
 MUST_USE const struct http_fault *http_head_parse(struct http_head *ret_head, char *block,
                                                   size_t bytes);
 
-/* Equal but for the case of letters, which are those of ASCII: no program of ours sets a locale. */
+/* Compares ignoring ASCII case. None of our programs sets a locale. */
 bool http_text_equal(const char *a, size_t a_bytes, const char *b);
 
 #endif

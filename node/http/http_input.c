@@ -5,11 +5,11 @@
 
 #include "cluster/base/check.h"
 
-/* Room for the head and body of most requests; what grew beyond is given back after the answer, so
- * that ten thousand idle connections stay small. */
+/* Enough for most requests. A larger buffer is freed after the response, so that ten thousand idle
+ * connections stay small. */
 #define MESSAGE_BYTES      1024
 #define MESSAGE_BYTES_KEPT 4096
-/* What is read and dropped after a refusal. */
+/* Limit on input discarded after a rejection. */
 #define DROPPED_BYTES_MAX (UINT64_C(8) << 20)
 
 static const struct http_fault bad_lines = {
@@ -23,15 +23,15 @@ static const struct http_fault long_trailer = {431, "headers_too_large",
                                                "the trailers or chunk extensions are too large"};
 static const struct http_fault crowded = {503, "too_many_connections",
                                           "there are too many connections"};
-static const struct http_fault misplaced = {
-    400, "malformed_request", "this port speaks HTTPS: the address begins with https://"};
+static const struct http_fault misplaced = {400, "malformed_request",
+                                            "this port serves HTTPS: use https://"};
 
 size_t http_input_bytes(const struct http_connection *connection)
 {
     return connection->received.to - connection->received.from;
 }
 
-/* The message: head and body in one piece, with room for a zero behind. */
+/* The message: contiguous head and body, with space for a terminating zero. */
 
 static bool message_reserve(struct http_connection *connection, size_t bytes)
 {
@@ -72,7 +72,7 @@ static bool message_take(struct http_connection *connection, size_t bytes)
     return true;
 }
 
-/* Ready for the next request. The memory of a large one is given back. */
+/* Prepares for the next request, freeing a large buffer. */
 void http_input_clear(struct http_connection *connection)
 {
     connection->head_bytes = 0;
@@ -84,8 +84,6 @@ void http_input_clear(struct http_connection *connection)
     }
 }
 
-/* Answers for the handler, and closes afterwards: what follows cannot be trusted, or is too much.
- */
 enum http_step http_input_refuse(struct http_connection *connection, const struct http_fault *fault)
 {
     connection->server->counters.malformed++;
@@ -120,7 +118,7 @@ static enum http_step hand_over(struct http_connection *connection)
     return HTTP_STEP_MORE;
 }
 
-/* The head is good. Says 100 to a client that waits for it before it sends the body. */
+/* Called after a valid head. Sends 100 Continue if the client expects it. */
 static enum http_step start_body(struct http_connection *connection)
 {
     static const char go_on[] = "HTTP/1.1 100 Continue\r\n\r\n";
@@ -138,7 +136,7 @@ static enum http_step start_body(struct http_connection *connection)
     return HTTP_STEP_MORE;
 }
 
-/* The first bytes of a request start its clock. */
+/* The first bytes of a request start its timeout. */
 static void begin(struct http_connection *connection)
 {
     if (connection->begun)
@@ -149,7 +147,7 @@ static void begin(struct http_connection *connection)
         http_server_await(connection, HTTP_WAIT_REQUEST);
 }
 
-/* Most heads are the last one again, and end where that did. */
+/* Fast path: most heads match the previous one, and have the same length. */
 static enum status find_end(struct http_connection *connection, const char *data, size_t size,
                             size_t *ret_bytes)
 {
@@ -234,7 +232,7 @@ enum http_step http_input_drop(struct http_connection *connection)
         return HTTP_STEP_WAIT;
     connection->dropped_bytes += bytes;
     input_drop(connection, bytes);
-    /* Whoever sends no more may still be taking the answer. */
+    /* A client that has sent EOF may still be reading the response. */
     const bool over = connection->ended && connection->state == HTTP_LINGERING_STATE;
     if (connection->dropped_bytes > DROPPED_BYTES_MAX || over)
         http_connection_abandon(connection);

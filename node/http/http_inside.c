@@ -1,5 +1,5 @@
-/* Requests that another node passes on: a connection without a socket holds each, so that handlers
- * see no difference, and a server that stops waits for them too. */
+/* Requests forwarded by other nodes. Each gets a socketless connection, so handlers see no
+ * difference and a graceful stop waits for them. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,7 +19,7 @@ void http_inside_answer(const struct http_connection *connection, const struct i
                        with_body ? parts[1].iov_base : NULL, with_body ? parts[1].iov_len : 0);
 }
 
-/* The message is in one piece, and nothing follows it. */
+/* The message must be complete, with nothing after it. */
 static bool read_message(struct http_connection *connection, size_t bytes)
 {
     struct http_head *head = &connection->request.head;

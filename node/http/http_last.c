@@ -4,7 +4,7 @@
 
 #include "cluster/base/check.h"
 
-/* They fit a u64 with room to spare. */
+/* Cannot overflow a u64. */
 #define DIGITS_MAX 18
 
 static bool are_digits(const char *text, size_t bytes)

@@ -1,9 +1,8 @@
-/* node/http/http_last.h -- The last head that came on a connection, to know the next one by.
+/* node/http/http_last.h -- A per-connection cache of the last head.
  *
- * A client sends the same head with each of its requests, and a server the same one with each of
- * its answers within a second, but for the digits that say how long the body is. What such a head
- * says has been read before: to read it again would take a parser longer than anything else that a
- * small request needs outside of the kernel. */
+ * A client repeats the same head with each request, as does a server with its responses within one
+ * second, apart from the digits of Content-Length. Parsing it again would be the largest user-space
+ * cost of a small request. */
 #ifndef CAIRN_NODE_HTTP_HTTP_LAST_H
 #define CAIRN_NODE_HTTP_HTTP_LAST_H
 
@@ -11,26 +10,27 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Longer heads are not kept, and read each time; nor are those whose length is no plain number. */
+/* Longer heads are not cached, nor are those whose length is not a plain number. */
 #define HTTP_LAST_BYTES 512
 
-/* All zero: none is known. */
+/* All zero: empty. */
 struct http_last {
     uint16_t bytes;
-    uint16_t length_at; /* the digits of Content-Length; both 0: it must be the same in all bytes */
+    uint16_t length_at; /* the digits of Content-Length; both 0: every byte must match */
     uint16_t length_bytes;
     char head[HTTP_LAST_BYTES];
 };
 
-/* Takes the place of the last one. `length` is the value of its Content-Length; NULL, of no bytes:
- * it has none. */
+/* Replaces the cached head. `length` is its Content-Length value, or NULL with 0 bytes if it has
+ * none. */
 void http_last_keep(struct http_last *last, const char *head, size_t bytes, const char *length,
                     size_t length_bytes);
 void http_last_forget(struct http_last *last);
 
-/* The data begin with that head, but for other digits, and as many of them. */
+/* Returns true if the data begin with the cached head. The length's digits may differ, but not
+ * their count. */
 bool http_last_matches(const struct http_last *last, const char *data, size_t bytes);
-/* What they say then; 0 without any. */
+/* Returns the Content-Length of a matching head, or 0 if it has none. */
 uint64_t http_last_length(const struct http_last *last, const char *data);
 
 #endif

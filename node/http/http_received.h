@@ -1,25 +1,26 @@
-/* node/http/http_received.h -- What has come on a connection and belongs to no request yet.
+/* node/http/http_received.h -- A connection's input buffer: bytes received but not yet part of a
+ * request.
  *
- * It lies in one piece, so that a head is looked at where it is. The memory is kept from one
- * request to the next while it is small. */
+ * It is contiguous, so a head can be scanned in place. A small buffer is reused between
+ * requests. */
 #ifndef CAIRN_NODE_HTTP_HTTP_RECEIVED_H
 #define CAIRN_NODE_HTTP_HTTP_RECEIVED_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-/* All zero: nothing has come. */
+/* All zero: empty. */
 struct http_received {
-    char *data; /* NULL: there was nothing yet, or much */
+    char *data; /* NULL before first use, and after a large buffer is freed */
     size_t capacity;
-    size_t from, to; /* what is there */
+    size_t from, to; /* the unconsumed bytes */
 };
 
 void http_received_fini(struct http_received *received);
 
-/* Copies them behind what is there, which may move. False: no memory. */
+/* Appends bytes, which may move the buffer. Returns false if out of memory. */
 bool http_received_add(struct http_received *received, const void *data, size_t bytes);
-/* So many from the front are used. */
+/* Consumes bytes from the front. */
 void http_received_drop(struct http_received *received, size_t bytes);
 
 #endif

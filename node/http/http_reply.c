@@ -10,9 +10,9 @@
 #include "node/http/http_connection.h"
 #include "node/http/http_stream.h"
 
-/* Most heads fit; those that echo something long get memory of their own. */
+/* Most heads fit; longer ones are allocated. */
 #define HEAD_BYTES 1024
-/* Status line, Date, Content-Length, Connection and the empty line, with room to spare. */
+/* Upper bound for the status line, Date, Content-Length, Connection and the empty line. */
 #define HEAD_BYTES_FIXED 256
 
 static const char *reason(int status)
@@ -55,7 +55,7 @@ static const char *reason(int status)
     return status < 400 ? "OK" : "Error";
 }
 
-/* A head being written; the room was computed before. */
+/* A head being written into a buffer of precomputed size. */
 struct http_reply_head {
     char *data;
     size_t capacity;
@@ -69,7 +69,7 @@ static inline void put(struct http_reply_head *head, const char *text, size_t by
     head->used += bytes;
 }
 
-/* For constants, whose length is known before the program runs. */
+/* For string literals. */
 #define PUT(head, text) put((head), (text), sizeof(text) - 1)
 
 static void put_text(struct http_reply_head *head, const char *text)
@@ -110,7 +110,7 @@ static size_t headers_bytes(const struct http_header *headers, size_t count)
     return bytes;
 }
 
-/* Those that the request's origin brings. */
+/* The CORS headers for the request's origin. */
 struct cors {
     struct http_header headers[HTTP_CORS_HEADERS_MAX];
     size_t count;
@@ -127,13 +127,13 @@ static size_t head_bytes(const struct http_answer *answer, const struct cors *co
            headers_bytes(cors->headers, cors->count);
 }
 
-/* 204 and 304 end with their head (RFC 9110 6.4.1). */
+/* 204 and 304 have no body (RFC 9110 6.4.1). */
 static bool has_body(int status)
 {
     return status != 204 && status != 304;
 }
 
-/* How the client knows where the body ends. */
+/* Writes the header that delimits the body. */
 static void put_framing(struct http_reply_head *head, const struct http_connection *connection,
                         const struct http_answer *answer)
 {
@@ -185,7 +185,7 @@ void http_reply(struct http_request *request, const struct http_answer *answer)
     cors.count = http_cors_headers(request, cors.headers);
     const size_t bytes = head_bytes(answer, &cors);
     char *allocated = bytes > sizeof local ? malloc(bytes) : NULL;
-    /* Out of memory, a lesser answer beats none. */
+    /* If out of memory, a bare 500 is better than no response. */
     const struct http_answer bare = {.status = 500};
     if (bytes > sizeof local && allocated == NULL) {
         answer = &bare;
@@ -233,7 +233,7 @@ bool http_reply_stream(struct http_request *request, const struct http_answer *a
     return true;
 }
 
-/* JSON text of bytes that a client may have chosen: what is not UTF-8 becomes '?'. */
+/* Makes a JSON string of untrusted bytes, replacing invalid UTF-8 with '?'. */
 static json_t *text_value(const char *text)
 {
     json_t *value = json_string(text);

@@ -35,7 +35,7 @@ const char *http_request_query(const struct http_request *request)
     return request->connection->message + request->head.query_at;
 }
 
-/* The next field of that name from *at on; NULL: none. */
+/* Returns the next field of that name from *at on, or NULL. */
 static const char *next_field(const struct http_request *request, const char *name, size_t *at)
 {
     const char *block = request->connection->message;
@@ -61,7 +61,7 @@ bool http_request_is_type(const struct http_request *request, const char *type)
 {
     const char *value = request->connection->message + request->head.type_at;
     const size_t bytes = strlen(type);
-    /* Short of so many bytes its zero is no letter of the type's. */
+    /* A shorter value fails the comparison at its zero, so value[bytes] is in bounds. */
     return request->head.type_at != 0 && strncasecmp(value, type, bytes) == 0 &&
            strchr("; \t", value[bytes]) != NULL;
 }
@@ -72,7 +72,7 @@ bool http_request_is_last(const struct http_request *request)
     return connection->ended || (connection->stream == NULL && connection->inside == NULL);
 }
 
-/* The kernel knows of both before the end of the input is read here. */
+/* Asks the kernel, which sees the disconnect before the server reads EOF. */
 bool http_request_is_overdue(const struct http_request *request)
 {
     const struct http_connection *connection = request->connection;
@@ -84,7 +84,7 @@ bool http_request_is_overdue(const struct http_request *request)
            info.tcpi_state != TCP_ESTABLISHED && info.tcpi_last_data_recv >= HTTP_OVERDUE_MS;
 }
 
-/* Thousandths of a weight: "0.5" is 500; 0 for what is none. */
+/* Parses a q-value in thousandths: "0.5" is 500. Returns 0 if it is invalid. */
 static unsigned read_weight(const char *text, size_t bytes)
 {
     unsigned weight = 0;
@@ -102,7 +102,7 @@ static unsigned read_weight(const char *text, size_t bytes)
     return weight <= 1000 ? weight : 0;
 }
 
-/* What follows a member's name (RFC 9110 12.4.2); without a weight it has all of it. */
+/* Returns the weight in a member's parameters (RFC 9110 12.4.2); the default is the maximum. */
 static unsigned weight_of(const char *parameters, size_t bytes)
 {
     size_t at = 0;
@@ -115,7 +115,7 @@ static unsigned weight_of(const char *parameters, size_t bytes)
     return read_weight(parameters + at + 2, bytes - at - 2);
 }
 
-/* The weight of the first member of that name in a comma-separated list; -1: it is not there. */
+/* Returns the weight of the first such member of a comma-separated list, or -1. */
 static int list_weight(const char *list, const char *token)
 {
     while (*list != '\0') {
@@ -129,7 +129,7 @@ static int list_weight(const char *list, const char *token)
     return -1;
 }
 
-/* The weight that fields of this name give to a token; -1: they do not name it. */
+/* Returns the weight that headers of this name give to a token, or -1. */
 static int field_weight(const struct http_request *request, const char *name, const char *token)
 {
     size_t at = 0;
@@ -204,7 +204,7 @@ bool http_request_names_loopback(const struct http_request *request)
     struct address address;
     if (host == NULL)
         return true;
-    /* The port may be left out, behind an address with colons in brackets, too. */
+    /* The port is optional, also after a bracketed IPv6 address. */
     const char *colon = strrchr(host, ':');
     const bool has_port = colon != NULL && strchr(colon, ']') == NULL;
     const int bytes = snprintf(text, sizeof text, "%s%s", host, has_port ? "" : ":80");

@@ -1,6 +1,5 @@
-/* TLS on the server's connections. Their handshakes are made elsewhere (handshakes.h); from then on
- * libevent reads and writes records as it else does bytes, and only small answers take a shorter
- * way. */
+/* TLS on server connections. After the handshake (handshakes.h), libevent reads and writes the
+ * records; only small responses bypass it. */
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -46,7 +45,7 @@ enum status http_secure_start(struct http_server *server)
         .context = server,
     };
     server->certificate = certificate_share(server->settings.certificate);
-    server->settings.certificate = NULL; /* it was the caller's */
+    server->settings.certificate = NULL; /* not owned */
     server->handshakes = handshakes_new(&settings);
     return server->handshakes != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
@@ -80,16 +79,16 @@ const struct certificate *http_server_certificate(const struct http_server *serv
     return server->handshakes != NULL ? &server->certificate : NULL;
 }
 
-/* Its callbacks come from the loop alone, so that each may free what libevent was working with. */
+/* Callbacks are deferred to the loop, so they may free what libevent was using. */
 struct bufferevent *http_secure_stream(const struct http_connection *connection)
 {
     return bufferevent_openssl_socket_new(connection->server->base, connection->fd, connection->ssl,
                                           BUFFEREVENT_SSL_OPEN, BEV_OPT_DEFER_CALLBACKS);
 }
 
-/* One record, and one packet, for head and body. When the socket takes nothing of it, OpenSSL wants
- * to be given the same bytes again in one piece, which is how an empty buffer keeps what is added
- * to it at once. */
+/* Sends head and body as one record and one packet. If the write would block, OpenSSL requires a
+ * retry with the same contiguous bytes; a single append to an empty buffer keeps them
+ * contiguous. */
 bool http_secure_send(struct http_connection *connection, const struct iovec *parts,
                       size_t parts_count)
 {

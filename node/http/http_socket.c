@@ -1,5 +1,5 @@
-/* Connections without TLS read their socket themselves: libevent would ask the kernel how much
- * there is before each read. What the socket does not take at once is still libevent's to write. */
+/* Plain connections read their socket directly, because libevent would query the available size
+ * before each read. libevent still writes whatever the socket does not accept at once. */
 #include <errno.h>
 #include <sys/socket.h>
 
@@ -8,7 +8,7 @@
 #include "cluster/base/check.h"
 #include "node/http/http_connection.h"
 
-/* What is read at a time; the rest waits for the next round of the loop. */
+/* Bytes per read; the rest waits for the next loop iteration. */
 #define READ_BYTES 16384
 
 static void on_readable(evutil_socket_t fd, short what, void *context)

@@ -15,8 +15,8 @@ static int hex_digit(char digit)
     return -1;
 }
 
-/* One character at *at, decoded; -1 for a bad sequence or a control character, which no name of
- * ours holds and which would only confuse whoever reads it in a log. */
+/* Decodes one character at *at. Returns -1 for a bad sequence or a control character, which no
+ * valid name has and which would garble logs. */
 static int decode_one(const char **at)
 {
     const char *text = *at;
@@ -49,7 +49,7 @@ static enum status output_put(struct http_target_output *output, int value)
     return STATUS_OK;
 }
 
-/* Decodes up to one of `stops` or the end of the text, and puts a zero behind. */
+/* Decodes up to one of `stops` or the end of the text, and appends a zero. */
 static enum status decode(struct http_target_output *output, const char **at, const char *stops,
                           bool form)
 {

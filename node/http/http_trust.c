@@ -16,7 +16,7 @@
 
 struct http_trust {
     SSL_CTX *context;
-    BIO_METHOD *quiet; /* a socket that gives no SIGPIPE: it is not for us to decide who gets it */
+    BIO_METHOD *quiet; /* a socket BIO that raises no SIGPIPE, which is the program's to handle */
 };
 
 static int send_quietly(BIO *bio, const char *bytes, int count)
@@ -30,7 +30,7 @@ static int send_quietly(BIO *bio, const char *bytes, int count)
     return (int)sent;
 }
 
-/* OpenSSL's own socket in all else. */
+/* Otherwise identical to OpenSSL's socket BIO. */
 static BIO_METHOD *make_quiet(void)
 {
     const BIO_METHOD *socket = BIO_s_socket();
@@ -80,7 +80,7 @@ void http_trust_free(struct http_trust *trust)
 
 /* --- Sessions --------------------------------------------------------------------------------- */
 
-/* Certificates name addresses and names apart, and only names are told beforehand (RFC 6066 3). */
+/* Addresses and names are verified differently, and only names are sent in SNI (RFC 6066 3). */
 static bool expect_host(SSL *ssl, const char *host)
 {
     unsigned char address[sizeof(struct in6_addr)];
@@ -88,7 +88,7 @@ static bool expect_host(SSL *ssl, const char *host)
         inet_pton(AF_INET, host, address) == 1 || inet_pton(AF_INET6, host, address) == 1;
     if (numeric)
         return X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host) == 1;
-    char name[TLSEXT_MAXLEN_host_name + 1]; /* which that macro takes for one to be changed */
+    char name[TLSEXT_MAXLEN_host_name + 1]; /* the SNI macro takes a non-const pointer */
     const int length = snprintf(name, sizeof name, "%s", host);
     return length > 0 && (size_t)length < sizeof name && SSL_set_tlsext_host_name(ssl, name) == 1 &&
            SSL_set1_host(ssl, host) == 1;
@@ -117,8 +117,7 @@ void http_session_free(struct ssl_st *session)
     ERR_clear_error();
 }
 
-/* What a call gave, as of a socket. What OpenSSL says of a failure stays for http_session_problem.
- */
+/* Converts a result to socket conventions. OpenSSL's error is kept for http_session_problem. */
 static ssize_t result_of(const SSL *ssl, int result)
 {
     if (result > 0)

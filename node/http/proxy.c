@@ -10,7 +10,7 @@
 
 #define FORWARDED_HEADER "Cairn-Forwarded"
 
-/* Connections to one node, and requests that wait for one of them. */
+/* Pool and queue sizes per upstream node. */
 #define CONNECTIONS_MAX 8
 #define WAITING_MAX     256
 
@@ -19,16 +19,16 @@
 #define HEADERS_BYTES 4096
 #define TARGET_BYTES  8192
 
-/* A request under way, or waiting. The server calls it off by release(). */
+/* A queued or in-flight request. The server cancels it by releasing the request. */
 struct proxy_exchange {
-    struct proxy_exchange *next;  /* while it waits */
-    struct http_request *request; /* NULL: called off */
+    struct proxy_exchange *next;  /* while queued */
+    struct http_request *request; /* NULL: cancelled */
 };
 
 struct connection {
     struct proxy_upstream *upstream;
     struct http_client *client;
-    struct proxy_exchange *exchange; /* NULL: it is free */
+    struct proxy_exchange *exchange; /* NULL: idle */
 };
 
 /* Another node. */
@@ -56,7 +56,7 @@ struct proxy *proxy_new(struct event_base *base)
     return proxy;
 }
 
-/* Takes it out of the list at `link`. */
+/* Unlinks and frees the upstream at `link`. */
 static void free_upstream(struct proxy_upstream **link)
 {
     struct proxy_upstream *upstream = *link;
@@ -113,14 +113,14 @@ static void refuse(struct http_request *request, const char *code, const char *d
                        &(struct http_problem){.status = 503, .code = code, .detail = detail});
 }
 
-/* The request is over: answered by us, or called off by the server that closes. */
+/* Called when the request is answered, or cancelled by a closing server. */
 static void let_go(void *state)
 {
     struct proxy_exchange *exchange = state;
     exchange->request = NULL;
 }
 
-/* --- Answering -------------------------------------------------------------------------------- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
 #define ANSWER_HEADERS_MAX 5
 
@@ -143,7 +143,7 @@ static void pass_back(struct http_request *request, const struct http_response *
     count = add_header(headers, count, "ETag", response->etag);
     count = add_header(headers, count, "Cache-Control", response->cache_control);
     count = add_header(headers, count, "Content-Encoding", response->content_coding);
-    /* The other node's "Origin" is its own matter; our server adds ours. */
+    /* Drop the upstream's "Vary: Origin"; our server adds its own. */
     const bool varies = strstr(response->vary, "Accept-Encoding") != NULL;
     count = add_header(headers, count, "Vary", varies ? "Accept-Encoding" : "");
     count = add_header(headers, count, "Retry-After", retry_after);
@@ -170,10 +170,10 @@ static void answered(void *context, const struct http_response *response)
     if (request != NULL && response->failure == HTTP_FAILURE_NONE && response->status >= 200)
         pass_back(request, response);
     else if (request != NULL && response->failure == HTTP_FAILURE_TOO_LARGE)
-        refuse(request, "no_leader", "the answer is too large to be passed on; ask another node");
+        refuse(request, "no_leader", "the response is too large to forward; try another node");
     else if (request != NULL)
-        refuse(request, "no_leader", "the node that knows does not answer");
-    free(exchange); /* the answer has let go of it */
+        refuse(request, "no_leader", "the upstream node did not respond");
+    free(exchange); /* the reply has released it */
     while (connection->exchange == NULL && upstream->first != NULL) {
         struct proxy_exchange *next = upstream->first;
         upstream->first = next->next;
@@ -184,9 +184,9 @@ static void answered(void *context, const struct http_response *response)
     }
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
-/* What the other node must know of the request besides its line and body. */
+/* Writes the headers to forward. */
 static bool write_headers(const struct http_request *request, char *text, size_t bytes)
 {
     static const char *const names[] = {"Accept-Encoding", "If-None-Match", "Authorization",
@@ -222,14 +222,14 @@ static void begin(struct connection *connection, struct proxy_exchange *exchange
     }
     if (!write_headers(request, headers, sizeof headers) ||
         !write_target(request, target, sizeof target)) {
-        refuse(exchange->request, "no_leader", "the request is too long to be passed on");
+        refuse(exchange->request, "no_leader", "the request is too large to forward");
         free(exchange);
         return;
     }
     connection->exchange = exchange;
     const size_t body_bytes = http_request_body_bytes(request);
     const struct http_call call = {
-        /* The body of an answer to HEAD is left out when we pass it back. */
+        /* For HEAD, this node omits the body when it replies. */
         .method =
             http_request_verb(request) == HTTP_VERB_HEAD ? "GET" : http_request_method(request),
         .target = target,
@@ -267,7 +267,7 @@ static struct proxy_upstream *find_upstream(struct proxy *proxy, const char *add
     return make_upstream(proxy, address);
 }
 
-/* NULL: all are busy, or there is no memory. */
+/* Returns an idle connection, or NULL if all are busy or memory is short. */
 static struct connection *free_connection(struct proxy_upstream *upstream)
 {
     for (uint32_t i = 0; i < CONNECTIONS_MAX; i++) {
@@ -295,7 +295,7 @@ void proxy_forward(struct proxy *proxy, struct http_request *request, const char
     struct proxy_exchange *exchange = calloc(1, sizeof *exchange);
     if (upstream == NULL || exchange == NULL) {
         free(exchange);
-        refuse(request, "no_leader", "the node that knows cannot be asked");
+        refuse(request, "no_leader", "cannot forward the request to the upstream node");
         return;
     }
     exchange->request = request;
@@ -303,7 +303,7 @@ void proxy_forward(struct proxy *proxy, struct http_request *request, const char
     struct connection *connection = free_connection(upstream);
     if (connection == NULL && upstream->waiting == WAITING_MAX) {
         free(exchange);
-        refuse(request, "overloaded", "too many requests wait for another node");
+        refuse(request, "overloaded", "too many requests are queued for another node");
         return;
     }
     http_request_hold(request, exchange, let_go);

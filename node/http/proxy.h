@@ -1,11 +1,10 @@
-/* node/http/proxy.h -- Requests that another node answers: they are asked of it over HTTP, as they
- * came, and its answer is passed back.
+/* node/http/proxy.h -- A reverse proxy that forwards requests to another node over HTTP.
  *
- * A request that was passed on says so ("Cairn-Forwarded"), and is not passed on again: whoever
- * gets it by a wrong hint answers 503, and the client asks again. Connections are kept, a few to
- * each node; what finds none free waits in a bounded queue, and is 503 where that is full.
+ * A forwarded request carries "Cairn-Forwarded" and is never forwarded again: a node that gets it
+ * through a stale hint returns 503, and the client retries. Each node has a small connection pool
+ * and a bounded queue; overflow gets 503.
  *
- * Thinking thread. */
+ * Event-loop thread only. */
 #ifndef CAIRN_NODE_HTTP_PROXY_H
 #define CAIRN_NODE_HTTP_PROXY_H
 
@@ -18,19 +17,19 @@ struct event_base;
 struct http_request;
 struct proxy;
 
-/* NULL: no memory. */
+/* Returns NULL if out of memory. */
 struct proxy *proxy_new(struct event_base *base);
-/* Requests that wait are released by their server. Accepts NULL. */
+/* Pending requests are released by their server. Accepts NULL. */
 void proxy_free(struct proxy *proxy);
 
-/* Answers the request with what the server at `address` ("127.0.0.1:7802") answers. */
+/* Forwards the request to `address` ("127.0.0.1:7802") and relays the response. */
 void proxy_forward(struct proxy *proxy, struct http_request *request, const char *address);
 
 /* Closes the connections to addresses that were not used for PROXY_IDLE_MS, such as those of
  * removed members, and forgets them. To be called regularly, with a monotonic time. */
 void proxy_tick(struct proxy *proxy, uint64_t now_ms);
 
-/* Another node has passed it on. */
+/* Returns true if another node forwarded the request. */
 bool proxy_was_passed(const struct http_request *request);
 
 #endif

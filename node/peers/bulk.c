@@ -89,7 +89,7 @@ void bulk_send(struct bulk_conn *conn, struct bulk_message *message, size_t byte
     *message = (struct bulk_message){0};
 }
 
-/* --- Connections --- */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 /* Runs on an nng thread. Rejects the connections that nng makes by redialling. */
 static void on_connecting(nng_pipe pipe, nng_pipe_ev event, void *context)
@@ -169,7 +169,7 @@ void bulk_hang_up(struct bulk_conn *conn)
         closer_take(conn->bulk->closer, conn);
 }
 
-/* --- Lifecycle --- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 enum status bulk_open(struct bulk **ret_bulk, void (*wake)(void *context), void *context)
 {

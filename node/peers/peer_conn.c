@@ -144,7 +144,7 @@ static void on_readable(void *context)
         conn->changed(conn->context);
 }
 
-/* --- Lifecycle --- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 static int take_error(int fd)
 {

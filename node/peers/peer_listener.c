@@ -269,7 +269,7 @@ static void on_again(void *context)
         offer_again(listener);
 }
 
-/* --- Connections --- */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 /* Returns a slot for a new connection, or NULL. */
 static struct guest *find_place(struct peer_listener *listener)
@@ -381,7 +381,7 @@ void peer_listener_watch(struct peer_listener *listener, uint64_t at_ms)
     }
 }
 
-/* --- Lifecycle --- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 static enum status start_listening(struct peer_listener *listener, const char *listen_at)
 {

@@ -475,7 +475,7 @@ void peers_flush(struct peers *peers, uint64_t stamp)
     }
 }
 
-/* --- Lifecycle --- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 static enum status begin(struct peers *peers)
 {

@@ -79,7 +79,7 @@ static void drop_stale(const struct link *link, struct frame_queue *queue, uint6
         peers_log_drop(link, DROP_STALE, dropped);
 }
 
-/* --- Bulk on its own connection --- */
+/* --- Bulk on its own connection --------------------------------------------------------------- */
 
 /* Returns true if the known boot of the peer offered a bulk connection. An older program would
  * treat bulk numbers as newer than all later messages, so the message must name this boot and be
@@ -138,7 +138,7 @@ static void send_bulk(struct peers *peers, struct link *link, uint64_t now_ms)
     }
 }
 
-/* --- Bulk on the main connection --- */
+/* --- Bulk on the main connection -------------------------------------------------------------- */
 
 /* At most two messages with bulk are in flight; one that is unacknowledged for a second counts as
  * lost. A joining node cannot acknowledge yet, and needs the cluster's state. */

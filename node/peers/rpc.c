@@ -118,7 +118,7 @@ static struct rpc_node *sender_of(struct rpc *rpc, struct rpc_peer from)
     return node;
 }
 
-/* --- Control frames --- */
+/* --- Control frames --------------------------------------------------------------------------- */
 
 /* A frame that cannot be queued is treated as lost in transit. */
 static void send_small(struct rpc *rpc, uint64_t node, const struct peer_frame *frame)
@@ -168,7 +168,7 @@ bool rpc_supported(const struct rpc *rpc, uint64_t node)
     return known != NULL && known->answers;
 }
 
-/* --- Receiving --- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
 /* Acknowledges the HELLO if the sender still needs that. */
 static bool take_hello(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)

@@ -11,7 +11,7 @@
 #include "node/http/http_head.h"
 #include "proto/player_token.h"
 
-/* --- Requests --- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 /* Headers that may affect the response. */
 static const char *const passed_on[] = {"Accept",   "Accept-Encoding", "Content-Encoding",
@@ -101,7 +101,7 @@ char *rpc_write_head(const struct http_request *request, bool sees_all, size_t *
     return text;
 }
 
-/* --- Responses --- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
 #define ANSWER_HEADERS_MAX 16
 

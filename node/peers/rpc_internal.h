@@ -20,7 +20,7 @@
 /* Size of the per-node deduplication window. Older call numbers are treated as duplicates. */
 #define BEGUN_MAX 4096
 
-/* --- Payloads --- */
+/* --- Payloads --------------------------------------------------------------------------------- */
 
 /* A payload being sent. */
 struct rpc_outgoing {
