@@ -28,6 +28,7 @@
 #include "cluster/values/caps.h"
 #include "cluster/values/effects.h"
 #include "cluster/values/now.h"
+#include "cluster/values/levels.h"
 
 /* Long enough to see how the last node does that was upgraded, and to go back with it. */
 #define LEVEL_WAIT_MS UINT32_C(600000)
@@ -301,26 +302,6 @@ const struct settings *cluster_settings(const struct cluster *cluster);
  * which they are judged (values/record.h). What needs a higher one is refused with its level named.
  */
 uint32_t cluster_level(const struct cluster *cluster);
-
-/* From this one on organisers pause, resume, correct: older programs do not know those records. */
-#define HUNT_COMMANDS_LEVEL 3
-
-/* From this one on replicas move: older programs do not know LEAVE, GONE, LEAD and STANDING. */
-#define MOVES_LEVEL 3
-
-/* From this one on it is known when the last backup was taken: older programs do not know BACKUP.
- */
-#define BACKUP_LEVEL 3
-
-/* From this one on players are corrected by hand: older programs do not know BAN, ADJUST and VOID.
- */
-#define CORRECTIONS_LEVEL 3
-
-/* From this one on members tell where browsers reach them: older programs read no such address. */
-#define PUBLIC_LEVEL 4
-
-/* From this one on treasures have codes, and claims bring them: older programs read neither. */
-#define CODES_LEVEL 4
 
 /* What the next level waits for; the first that applies. */
 enum level_waits {

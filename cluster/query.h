@@ -15,6 +15,7 @@
 #include "cluster/values/player_command.h"
 #include "cluster/values/hunt_event.h"
 #include "cluster/values/result.h"
+#include "cluster/values/levels.h"
 
 enum query_kind {
     QUERY_PLAYER = 1, /* a player's page; asks the leader of his range */
@@ -191,8 +192,7 @@ struct list_answer {
  * when something may have happened. Then each event comes once, from each range in the order of its
  * log. Another node can be asked as well: positions are of the ranges, not of who answers.
  *
- * From this level on; before, the answer is UNSUPPORTED. */
-#define EVENTS_LEVEL 4
+ * Requires LEVEL_EVENTS; below it the status is UNSUPPORTED. */
 struct events_answer {
     const struct hunt_event *list; /* to `limit`; fewer, even none, though there is `more` */
     uint32_t count;

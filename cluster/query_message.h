@@ -26,7 +26,7 @@ enum ask_kind {
     ASK_AROUND = 4,  /* who stands nearest to a place now */
     ASK_PLAYERS = 5, /* who plays */
     ASK_FINDERS = 6, /* who claimed a treasure */
-    ASK_EVENTS = 7,  /* what has happened since; from EVENTS_LEVEL on */
+    ASK_EVENTS = 7,  /* what has happened since; from LEVEL_EVENTS on */
 };
 
 /* Treasures that all lines of an answer name together. It is more than one player can have. */

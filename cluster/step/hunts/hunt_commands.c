@@ -27,7 +27,7 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
 {
     const uint8_t extends = command->extends;
     struct record record = {.hunt = command->hunt};
-    if (cluster_level(cluster) < HUNT_COMMANDS_LEVEL) {
+    if (cluster_level(cluster) < LEVEL_HUNT_COMMANDS) {
         rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
         return;
     }

@@ -47,7 +47,7 @@ static void send_part(struct cluster *cluster, uint64_t node, const struct summa
 void summary_parts_send(struct cluster *cluster, uint64_t node, const struct summary *summary,
                         bool whole)
 {
-    if (summary->size > SUMMARY_PART_BYTES && level_shared(cluster, node) >= SUMMARY_PARTS_LEVEL) {
+    if (summary->size > SUMMARY_PART_BYTES && level_shared(cluster, node) >= LEVEL_SUMMARY_PARTS) {
         send_part(cluster, node, summary, whole, 0);
         return;
     }

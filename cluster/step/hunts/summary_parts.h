@@ -21,8 +21,6 @@
 struct cluster;
 struct summary_transfer;
 
-#define SUMMARY_PARTS_LEVEL 6
-
 /* For each range at most one incoming summary with boards and one without, so that new boards
  * cannot starve the old ledgers that settling waits for. */
 struct summary_parts {

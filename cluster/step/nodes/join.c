@@ -42,9 +42,9 @@ static uint32_t write_member(const struct cluster *cluster, const struct member 
     struct writer writer;
     writer_init(&writer, body, BODY_BYTES_MAX);
     member_encode(member, &writer);
-    if (cluster_level(cluster) >= MOVES_LEVEL)
+    if (cluster_level(cluster) >= LEVEL_MOVES)
         zone_encode(&member->zone, &writer);
-    if (cluster_level(cluster) >= PUBLIC_LEVEL)
+    if (cluster_level(cluster) >= LEVEL_PUBLIC_ADDRESS)
         public_encode(member, &writer);
     CHECK(writer_ok(&writer));
     return (uint32_t)writer.used;
@@ -75,8 +75,9 @@ static bool is_listed(const struct cluster *cluster, const struct member *member
     const struct member *known = system_state_find_member(cluster->system, member->id);
     return known != NULL && known->boot == member->boot && strcmp(known->http, member->http) == 0 &&
            strcmp(known->peer, member->peer) == 0 &&
-           (cluster_level(cluster) < MOVES_LEVEL || name_equal(&known->zone, &member->zone)) &&
-           (cluster_level(cluster) < PUBLIC_LEVEL || strcmp(known->public, member->public) == 0);
+           (cluster_level(cluster) < LEVEL_MOVES || name_equal(&known->zone, &member->zone)) &&
+           (cluster_level(cluster) < LEVEL_PUBLIC_ADDRESS ||
+            strcmp(known->public, member->public) == 0);
 }
 
 /* The system group's leader is known, and where it is; or the state is another node's. */
@@ -285,7 +286,7 @@ static bool replaces_dead(struct cluster *cluster, const struct member *member)
     const uint64_t applied = group_applied(cluster->system_replica->group);
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct member *known = system_state_member(cluster->system, i);
-        if (!name_equal(&known->name, &member->name) || cluster_level(cluster) < MOVES_LEVEL ||
+        if (!name_equal(&known->name, &member->name) || cluster_level(cluster) < LEVEL_MOVES ||
             !is_dead(cluster, known, member) || member_states_waited_for(cluster, known->id))
             continue;
         if (cluster->joining.index <= applied)

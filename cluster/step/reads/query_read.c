@@ -17,7 +17,7 @@ bool query_reads(const struct cluster *cluster, uint32_t range)
     /* Nobody leads it: what replicas know is all that there is. */
     if (cluster_behind_since_ms(cluster, range) != 0)
         return true;
-    if (cluster_level(cluster) >= ASK_LEVEL)
+    if (cluster_level(cluster) >= LEVEL_SCATTER)
         return group_leads(local->replica.group);
     /* It hears from a leader: what is settled is settled here, and what is present is behind by a
      * heartbeat at most. */
@@ -243,7 +243,7 @@ static void read_around(const struct query_reading *reading, struct query_reply_
 
 /* A range that lags behind what is asked says nothing: an old leader that is cut off may not have
  * settled yet what others have, or lack the end of an epoch that the board counts. Where nobody
- * else could be asked, below ASK_LEVEL or without a leader, a replica says what it knows. */
+ * else could be asked, below LEVEL_SCATTER or without a leader, a replica says what it knows. */
 static bool has_come_so_far(const struct cluster *cluster, const struct query_message *ask,
                             uint32_t range)
 {
@@ -258,7 +258,8 @@ static bool has_come_so_far(const struct cluster *cluster, const struct query_me
     case ASK_PLAYERS:
     case ASK_FINDERS:
     case ASK_EVENTS:
-        return cluster_level(cluster) < ASK_LEVEL || cluster_behind_since_ms(cluster, range) != 0 ||
+        return cluster_level(cluster) < LEVEL_SCATTER ||
+               cluster_behind_since_ms(cluster, range) != 0 ||
                epoch_start(range_state_open_epoch(state), cluster_settings(cluster)->epoch_ms) >=
                    ask->before;
     }

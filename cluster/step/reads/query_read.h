@@ -9,10 +9,6 @@
 
 struct cluster;
 
-/* Older programs do not know the question, so below this level only a node that holds all ranges
- * answers, by its replicas. */
-#define ASK_LEVEL 3
-
 /* Whether this node may speak for the range now. */
 bool query_reads(const struct cluster *cluster, uint32_t range);
 

@@ -115,7 +115,7 @@ uint64_t cluster_whole_node(const struct cluster *cluster, uint64_t but)
 {
     if (cluster_settings(cluster) == NULL)
         return 0;
-    const bool all_can = cluster_level(cluster) >= ASK_LEVEL;
+    const bool all_can = cluster_level(cluster) >= LEVEL_SCATTER;
     if ((all_can && cluster->started) || reads_all(cluster))
         return cluster->config.node;
     const struct placement *placement = system_state_placement(cluster->system);
@@ -651,12 +651,12 @@ void scatter_start(struct cluster *cluster, const struct query *query)
     CHECK(query->limit >= 1);
     CHECK(query->limit <= QUERY_LIMIT_MAX);
     struct scatter *scatter = NULL;
-    if (query->kind == QUERY_EVENTS && cluster_level(cluster) < EVENTS_LEVEL) {
+    if (query->kind == QUERY_EVENTS && cluster_level(cluster) < LEVEL_EVENTS) {
         query_answer(cluster, query->token, query_new_reply(cluster, STATUS_UNSUPPORTED));
         return;
     }
     const bool can_ask =
-        cluster->started && (cluster_level(cluster) >= ASK_LEVEL || reads_all(cluster));
+        cluster->started && (cluster_level(cluster) >= LEVEL_SCATTER || reads_all(cluster));
     const enum status status = cluster_settings(cluster) != NULL && can_ask
                                    ? open_scatter(cluster, query, &scatter)
                                    : STATUS_NOT_LEADER;

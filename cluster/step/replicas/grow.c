@@ -245,7 +245,7 @@ static const struct replica *first_in_turn(const struct cluster *cluster,
 static const struct replica *preferred_leader(const struct cluster *cluster,
                                               const struct group_view *view, uint32_t range)
 {
-    if (cluster_level(cluster) < MOVES_LEVEL)
+    if (cluster_level(cluster) < LEVEL_MOVES)
         return first_in_turn(cluster, view, range);
     const struct placed_replica *leader =
         placement_leader(system_state_placement(cluster->system), range);

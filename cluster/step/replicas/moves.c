@@ -80,7 +80,7 @@ void moves_tick(struct cluster *cluster)
     const bool led = system != NULL && group_leader_node(system->group) != 0;
     if (system == NULL || (led && cluster_settings(cluster) != NULL) || moves->led_ms == 0)
         moves->led_ms = now_ms;
-    if (cluster_settings(cluster) == NULL || cluster_level(cluster) < MOVES_LEVEL ||
+    if (cluster_settings(cluster) == NULL || cluster_level(cluster) < LEVEL_MOVES ||
         now_ms < moves->tell_ms)
         return;
     moves->tell_ms = now_ms + TELL_MS;
@@ -108,7 +108,7 @@ void moves_received(struct cluster *cluster, const struct left_message *message)
     const struct settings *settings = cluster_settings(cluster);
     const struct local_replica *system = cluster->system_replica;
     if (settings == NULL || system == NULL || !group_leads(system->group) ||
-        cluster_level(cluster) < MOVES_LEVEL ||
+        cluster_level(cluster) < LEVEL_MOVES ||
         (message->group >= settings->ranges && message->group != GROUP_SYSTEM))
         return;
     if (moves->gone_index <= group_applied(system->group))
@@ -225,7 +225,7 @@ bool moves_lost(const struct cluster *cluster)
 {
     const struct moves *moves = &cluster->moves;
     return cluster->system_replica != NULL &&
-           (cluster->levels.marked >= MOVES_LEVEL || cluster_settings(cluster) == NULL) &&
+           (cluster->levels.marked >= LEVEL_MOVES || cluster_settings(cluster) == NULL) &&
            moves->led_ms != 0 && cluster_now_ms(cluster) - moves->led_ms >= LOST_MS;
 }
 

@@ -150,7 +150,7 @@ static bool next_step(const struct cluster *cluster, const struct placement *pla
                       const struct plan_nodes *nodes, struct plan_step *ret_step)
 {
     const uint32_t replicas = cluster_settings(cluster)->replicas;
-    const bool moves = cluster_level(cluster) >= MOVES_LEVEL && replicas >= MOVED_REPLICAS_MIN;
+    const bool moves = cluster_level(cluster) >= LEVEL_MOVES && replicas >= MOVED_REPLICAS_MIN;
     return moves ? plan_next(placement, nodes, replicas, ret_step)
                  : next_place(placement, nodes, replicas, ret_step);
 }
@@ -229,7 +229,7 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
         planning->tell_ms = planning->look_ms = now_ms + WAITS_MS;
         planning->waits_for[0] = '\0';
     }
-    if (now_ms < planning->look_ms || cluster_level(cluster) < MOVES_LEVEL ||
+    if (now_ms < planning->look_ms || cluster_level(cluster) < LEVEL_MOVES ||
         replicas < MOVED_REPLICAS_MIN)
         return;
     struct plan_wait found;

@@ -163,7 +163,7 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
     if (cluster_settings(cluster) == NULL)
         return TAKEN_ELSEWHERE;
     /* Not yet in the log, and to no other node. */
-    if (code_given(&action->code) && cluster_level(cluster) < CODES_LEVEL) {
+    if (code_given(&action->code) && cluster_level(cluster) < LEVEL_CODES) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;
     }

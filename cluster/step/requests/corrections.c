@@ -56,7 +56,7 @@ static struct range_replica *slot_of(const struct cluster *cluster, const struct
 void corrections_take(struct cluster *cluster, const struct cluster_event *event)
 {
     struct range_replica *local = slot_of(cluster, &event->correct.correction->player);
-    if (cluster_level(cluster) < CORRECTIONS_LEVEL || local == NULL) {
+    if (cluster_level(cluster) < LEVEL_CORRECTIONS || local == NULL) {
         refuse(cluster, event->correct.token,
                local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
         return;
