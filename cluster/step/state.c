@@ -43,7 +43,7 @@ bool cluster_has_work(const struct cluster *cluster)
     for (uint32_t i = 0; i < cluster->range_end; i++) {
         const struct range_replica *local = cluster->range_replicas[i];
         if (local != NULL && (local->actions.batch.count > 0 || local->actions.flights != NULL ||
-                              local->waiting || local->corrections))
+                              local->waiters != NULL))
             return true;
     }
     return !rollout_finished(cluster) || cluster->forwards.count > 0 ||

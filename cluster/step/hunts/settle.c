@@ -11,6 +11,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/given.h"
 #include "cluster/step/replicas/groups.h"
+#include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
 /* The budget for the ledgers that a node holds for settling. What does not fit stays with the
@@ -239,7 +240,9 @@ void settle_tick_range(struct cluster *cluster, struct range_replica *local)
     if (cluster->settling.diverged || !choose_run(cluster, local, &through))
         return;
     const uint32_t decided = engine_undecided(range_state_engine(local->state), through);
-    if (decided > 0 && actions_must_hold(cluster, local, decided))
+    if (decided > 0 &&
+        proposal_must_hold(cluster, local, hlc_now(&cluster->hlc, cluster->now.physical_us),
+                           decided))
         return;
     const struct settlement *settlement = settlement_for(cluster, local, through);
     if (settlement == NULL)

@@ -369,7 +369,7 @@ static void fall_silent(struct cluster *cluster)
             group_retire(replica->group);
         if (replica != NULL && i < cluster->range_end) {
             actions_check_term(cluster, cluster->range_replicas[i]);
-            query_check_term(cluster, cluster->range_replicas[i]);
+            proposals_check_term(cluster, cluster->range_replicas[i], WAITER_READ);
         }
     }
     cluster->started = false;

@@ -9,7 +9,13 @@
 #include "cluster/base/hash.h"
 #include "cluster/step/replicas/groups.h"
 #include "cluster/step/reads/scatter.h"
+#include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
+
+struct waiting_query {
+    struct waiter waiter;
+    struct query query;
+};
 
 void query_answer(struct cluster *cluster, uint64_t token, const struct query_reply *reply)
 {
@@ -24,6 +30,11 @@ struct query_reply *query_new_reply(struct cluster *cluster, enum status status)
     memset(reply, 0, sizeof *reply);
     reply->status = status;
     return reply;
+}
+
+void query_reject(struct cluster *cluster, uint64_t token, enum status status)
+{
+    query_answer(cluster, token, query_new_reply(cluster, status));
 }
 
 /* The slot of the player's range, where it may be read; NULL: elsewhere, if at all. */
@@ -208,7 +219,7 @@ static void answer_now(struct cluster *cluster, const struct range_replica *loca
     const struct engine *engine = range_state_engine(local->state);
     if (query->generation != 0 &&
         query->generation != engine_generation(engine, query->hunt, &query->player))
-        query_answer(cluster, query->token, query_new_reply(cluster, STATUS_CONFLICT));
+        query_reject(cluster, query->token, STATUS_CONFLICT);
     else if (query->before != 0)
         query_answer_before(cluster, local, query);
     else if (query->kind == QUERY_PLAYER)
@@ -258,16 +269,17 @@ static void wait_for_barrier(struct cluster *cluster, struct range_replica *loca
         .kind = RECORD_BARRIER,
     };
     struct waiting_query *waiting = malloc(sizeof *waiting);
-    if (waiting == NULL ||
-        groups_propose(cluster, local->replica.group, &record, &waiting->index) != STATUS_OK) {
+    struct proposal proposal;
+    if (waiting == NULL || !proposal_submit(cluster, local, &record, &proposal)) {
         free(waiting);
-        query_answer(cluster, query->token, query_new_reply(cluster, STATUS_NOT_LEADER));
+        query_reject(cluster, query->token, STATUS_NOT_LEADER);
         return;
     }
-    waiting->term = group_term(local->replica.group);
-    waiting->query = *query;
-    waiting->next = local->waiting;
-    local->waiting = waiting;
+    *waiting = (struct waiting_query){
+        .waiter = {.kind = WAITER_READ, .token = query->token, .proposal = proposal},
+        .query = *query,
+    };
+    proposals_wait(local, &waiting->waiter);
 }
 
 void query_take(struct cluster *cluster, const struct query *query)
@@ -282,57 +294,17 @@ void query_take(struct cluster *cluster, const struct query *query)
     }
     struct range_replica *local = replica_to_read(cluster, &query->player);
     if (local == NULL)
-        query_answer(cluster, query->token, query_new_reply(cluster, STATUS_NOT_LEADER));
+        query_reject(cluster, query->token, STATUS_NOT_LEADER);
     else if (query->consistent)
         wait_for_barrier(cluster, local, query);
     else
         answer_now(cluster, local, query);
 }
 
-void query_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
-                   uint64_t term)
+void query_applied(struct cluster *cluster, const struct range_replica *local,
+                   const struct waiter *waiter)
 {
-    struct waiting_query **link = &local->waiting;
-    while (*link != NULL) {
-        struct waiting_query *waiting = *link;
-        if (waiting->index != index) {
-            link = &waiting->next;
-            continue;
-        }
-        *link = waiting->next;
-        if (waiting->term == term)
-            answer_now(cluster, local, &waiting->query);
-        else
-            query_answer(cluster, waiting->query.token,
-                         query_new_reply(cluster, STATUS_NOT_LEADER));
-        free(waiting);
-    }
-}
-
-void query_check_term(struct cluster *cluster, struct range_replica *local)
-{
-    const bool leads = group_role(local->replica.group) == GROUP_LEADER;
-    const uint64_t term = group_term(local->replica.group);
-    struct waiting_query **link = &local->waiting;
-    while (*link != NULL && cluster_has_capacity(cluster)) {
-        struct waiting_query *waiting = *link;
-        if (leads && waiting->term == term) {
-            link = &waiting->next;
-            continue;
-        }
-        *link = waiting->next;
-        query_answer(cluster, waiting->query.token, query_new_reply(cluster, STATUS_NOT_LEADER));
-        free(waiting);
-    }
-}
-
-void query_free(struct range_replica *local)
-{
-    while (local->waiting != NULL) {
-        struct waiting_query *waiting = local->waiting;
-        local->waiting = waiting->next;
-        free(waiting);
-    }
+    answer_now(cluster, local, &((const struct waiting_query *)waiter)->query);
 }
 
 bool cluster_hunt_began(const struct cluster *cluster, uint16_t hunt, uint64_t *ret_epoch)

@@ -12,24 +12,17 @@
 
 struct cluster;
 struct range_replica;
-
-/* A question that waits until the barrier at `index` is applied. */
-struct waiting_query {
-    struct waiting_query *next;
-    uint64_t index, term;
-    struct query query;
-};
+struct waiter;
 
 void query_take(struct cluster *cluster, const struct query *query);
-void query_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
-                   uint64_t term);
-/* Questions that wait for an entry of a term that is over are answered: this node does not lead. */
-void query_check_term(struct cluster *cluster, struct range_replica *local);
-void query_free(struct range_replica *local);
+/* Serves a consistent read whose barrier has been applied. */
+void query_applied(struct cluster *cluster, const struct range_replica *local,
+                   const struct waiter *waiter);
 
 /* For answers. */
 struct query_reply *query_new_reply(struct cluster *cluster, enum status status);
 void query_answer(struct cluster *cluster, uint64_t token, const struct query_reply *reply);
+void query_reject(struct cluster *cluster, uint64_t token, enum status status);
 
 /* The board of the newest complete epoch. */
 struct board_view {

@@ -652,7 +652,7 @@ void scatter_start(struct cluster *cluster, const struct query *query)
     CHECK(query->limit <= QUERY_LIMIT_MAX);
     struct scatter *scatter = NULL;
     if (query->kind == QUERY_EVENTS && cluster_level(cluster) < LEVEL_EVENTS) {
-        query_answer(cluster, query->token, query_new_reply(cluster, STATUS_UNSUPPORTED));
+        query_reject(cluster, query->token, STATUS_UNSUPPORTED);
         return;
     }
     const bool can_ask =
@@ -661,7 +661,7 @@ void scatter_start(struct cluster *cluster, const struct query *query)
                                    ? open_scatter(cluster, query, &scatter)
                                    : STATUS_NOT_LEADER;
     if (status != STATUS_OK) {
-        query_answer(cluster, query->token, query_new_reply(cluster, status));
+        query_reject(cluster, query->token, status);
         return;
     }
     begin(cluster, scatter, first_kind(query->kind));

@@ -102,8 +102,7 @@ void groups_free_range(struct range_replica *local)
     if (local == NULL)
         return;
     actions_free(&local->actions);
-    query_free(local);
-    corrections_free_range(local);
+    proposals_free(local);
     group_free(local->replica.group);
     range_state_free(local->state);
     range_state_free(local->restored);
@@ -423,9 +422,7 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
     rollout_applied_range(local, index);
     settle_applied(cluster, &applied);
     actions_applied(cluster, local, index, entry->term, &applied);
-    query_applied(cluster, local, index, entry->term);
-    player_commands_applied(cluster, local, index, entry->term, &applied);
-    corrections_applied(cluster, local, index, entry->term, &applied);
+    proposals_applied(cluster, local, index, entry->term, &applied);
     return epochs_applied(cluster, local, &applied);
 }
 
@@ -471,8 +468,7 @@ static enum status apply_all(struct cluster *cluster)
                 return status;
         }
         actions_check_term(cluster, local);
-        query_check_term(cluster, local);
-        corrections_check_term(cluster, local);
+        proposals_check_term(cluster, local, WAITER_ANY);
     }
     return STATUS_OK;
 }

@@ -11,6 +11,7 @@
 #include "cluster/ranges/range_state.h"
 #include "cluster/step/requests/actions.h"
 #include "cluster/step/requests/corrections.h"
+#include "cluster/step/requests/proposals.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
@@ -34,8 +35,7 @@ struct range_replica {
     struct range_state *state;    /* NULL until the settings are known */
     struct range_state *restored; /* from a snapshot; becomes the state with the settings */
     struct range_actions actions;
-    struct waiting_query *waiting;
-    struct waiting_correction *corrections;
+    struct waiter *waiters;
     uint64_t spread_after_ms; /* the range is not handed to where it belongs before */
     uint64_t reports_due_ms;  /* when promises are told again */
     uint64_t pauses_due_ms;   /* and pauses */

@@ -132,7 +132,7 @@ static bool let_go(struct cluster *cluster, const struct local_replica *replica)
     const bool system = replica->number == GROUP_SYSTEM;
     const struct range_replica *local = system ? NULL : cluster->range_replicas[replica->number];
     if (system ? !rollout_finished(cluster)
-               : !actions_finished(&local->actions) || local->waiting != NULL)
+               : !actions_finished(&local->actions) || proposals_waiting(local, WAITER_READ) > 0)
         return false;
     /* The answer would be taken for one to the next replica's question. */
     if (group_reads(replica->group))

@@ -6,4 +6,5 @@ cairn_sources(cairn_cluster
     join_quota.c
     leaders.c
     player_commands.c
+    proposals.c
     router.c)

@@ -16,6 +16,7 @@
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
+#include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
 /* Actions of one range that may wait at a time, gathered and in the log. */
@@ -215,23 +216,6 @@ void actions_take(struct cluster *cluster, const struct cluster_event *event)
     }
 }
 
-static bool must_hold(const struct cluster *cluster, const struct range_replica *local,
-                      uint64_t stamp, uint32_t count)
-{
-    const uint64_t promise = rollout_promise(local);
-    if (promise == PROMISE_NONE)
-        return false;
-    const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
-    const uint64_t last = range_state_last_hlc(local->state);
-    const uint64_t first = stamp > last ? stamp : hlc_add(last, 1);
-    return epoch_of(hlc_add(first, count), epoch_ms) > promise;
-}
-
-bool actions_must_hold(struct cluster *cluster, const struct range_replica *local, uint32_t count)
-{
-    return must_hold(cluster, local, hlc_now(&cluster->hlc, cluster->now.physical_us), count);
-}
-
 /* The batch's keys and origins go over to the flight. NULL: no memory. */
 static struct flight *make_flight(const struct batch *batch)
 {
@@ -254,7 +238,7 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
     if (batch->count == 0 || local->state == NULL || !group_leads(local->replica.group))
         return;
     const uint64_t stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
-    if (must_hold(cluster, local, stamp, batch->count))
+    if (proposal_must_hold(cluster, local, stamp, batch->count))
         return;
     struct flight *flight = make_flight(batch);
     if (flight == NULL)

@@ -68,10 +68,6 @@ enum taken_actions {
 MUST_USE enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
                                              struct origin origin, struct result *ret_refusal);
 
-/* An entry that decides so many things must not be stamped now: the epoch it falls in may not open
- * yet. */
-bool actions_must_hold(struct cluster *cluster, const struct range_replica *local, uint32_t count);
-
 /* Puts the range's batch into its log. */
 void actions_flush(struct cluster *cluster, struct range_replica *local);
 

@@ -5,44 +5,41 @@
 
 #include <stdlib.h>
 
-#include "cluster/base/check.h"
 #include "cluster/base/hash.h"
-#include "cluster/step/requests/actions.h"
+#include "cluster/step/requests/proposals.h"
 #include "cluster/step/replicas/groups.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/state.h"
 
-static void refuse(struct cluster *cluster, uint64_t token, enum status status)
-{
-    query_answer(cluster, token, query_new_reply(cluster, status));
-}
+struct waiting_correction {
+    struct waiter waiter;
+    struct correction correction;
+};
 
-/* False: it cannot be logged now. */
-static bool put(struct cluster *cluster, struct range_replica *local,
-                struct waiting_correction *waiting)
+/* Returns false if the correction cannot be proposed yet. */
+static bool propose(struct cluster *cluster, struct range_replica *local,
+                    struct waiting_correction *waiting)
 {
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction_write(&waiting->correction, body, &record);
-    if (actions_must_hold(cluster, local, 1) ||
-        groups_propose(cluster, local->replica.group, &record, &waiting->index) != STATUS_OK) {
-        waiting->index = 0;
-        return false;
-    }
-    waiting->term = group_term(local->replica.group);
-    return true;
+    const uint64_t stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
+    return !proposal_must_hold(cluster, local, stamp, 1) &&
+           proposal_submit(cluster, local, &record, &waiting->waiter.proposal);
 }
 
 void corrections_tick_range(struct cluster *cluster, struct range_replica *local)
 {
-    struct waiting_correction *waiting = local->corrections;
-    for (; waiting != NULL && cluster_has_capacity(cluster); waiting = waiting->next) {
-        if (waiting->index == 0 && !put(cluster, local, waiting))
+    struct waiter *waiter = local->waiters;
+    for (; waiter != NULL && cluster_has_capacity(cluster); waiter = waiter->next) {
+        if (waiter->kind == WAITER_CORRECTION && waiter->proposal.index == 0 &&
+            !propose(cluster, local, (struct waiting_correction *)waiter))
             return;
     }
 }
 
-static struct range_replica *slot_of(const struct cluster *cluster, const struct player_id *player)
+static struct range_replica *led_replica(const struct cluster *cluster,
+                                         const struct player_id *player)
 {
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL || cluster->stopping)
@@ -55,79 +52,34 @@ static struct range_replica *slot_of(const struct cluster *cluster, const struct
 
 void corrections_take(struct cluster *cluster, const struct cluster_event *event)
 {
-    struct range_replica *local = slot_of(cluster, &event->correct.correction->player);
+    struct range_replica *local = led_replica(cluster, &event->correct.correction->player);
     if (cluster_level(cluster) < LEVEL_CORRECTIONS || local == NULL) {
-        refuse(cluster, event->correct.token,
-               local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
+        query_reject(cluster, event->correct.token,
+                     local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
         return;
     }
-    struct waiting_correction **link = &local->corrections;
-    uint32_t count = 0;
-    for (; *link != NULL; link = &(*link)->next)
-        count++;
+    const uint32_t count = proposals_waiting(local, WAITER_CORRECTION);
     struct waiting_correction *waiting =
         count < CORRECTIONS_WAITING_MAX ? malloc(sizeof *waiting) : NULL;
     if (waiting == NULL) {
-        refuse(cluster, event->correct.token, STATUS_FULL);
+        query_reject(cluster, event->correct.token, STATUS_FULL);
         return;
     }
-    *waiting = (struct waiting_correction){.token = event->correct.token,
-                                           .correction = *event->correct.correction};
-    *link = waiting;
+    *waiting = (struct waiting_correction){
+        .waiter = {.kind = WAITER_CORRECTION, .token = event->correct.token},
+        .correction = *event->correct.correction,
+    };
+    proposals_wait(local, &waiting->waiter);
     corrections_tick_range(cluster, local);
 }
 
-static void answer(struct cluster *cluster, const struct waiting_correction *waiting,
-                   const struct engine_corrected *corrected)
+bool corrections_applied(struct cluster *cluster, const struct waiter *waiter,
+                         const struct range_applied *applied)
 {
+    if (applied->corrected == NULL)
+        return false;
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    reply->corrected = *corrected;
-    query_answer(cluster, waiting->token, reply);
-}
-
-void corrections_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
-                         uint64_t term, const struct range_applied *applied)
-{
-    struct waiting_correction **link = &local->corrections;
-    while (*link != NULL && (*link)->index != index)
-        link = &(*link)->next;
-    struct waiting_correction *waiting = *link;
-    if (waiting == NULL)
-        return;
-    if (waiting->term == term && applied->corrected == NULL) {
-        waiting->index = 0; /* void: its epoch could not be opened yet */
-        return;
-    }
-    *link = waiting->next;
-    if (waiting->term == term)
-        answer(cluster, waiting, applied->corrected);
-    else
-        refuse(cluster, waiting->token, STATUS_NOT_LEADER);
-    free(waiting);
-}
-
-void corrections_check_term(struct cluster *cluster, struct range_replica *local)
-{
-    const bool leads = group_role(local->replica.group) == GROUP_LEADER;
-    const uint64_t term = group_term(local->replica.group);
-    struct waiting_correction **link = &local->corrections;
-    while (*link != NULL && cluster_has_capacity(cluster)) {
-        struct waiting_correction *waiting = *link;
-        if (leads && (waiting->index == 0 || waiting->term == term)) {
-            link = &waiting->next;
-            continue;
-        }
-        *link = waiting->next;
-        refuse(cluster, waiting->token, STATUS_NOT_LEADER);
-        free(waiting);
-    }
-}
-
-void corrections_free_range(struct range_replica *local)
-{
-    while (local->corrections != NULL) {
-        struct waiting_correction *waiting = local->corrections;
-        local->corrections = waiting->next;
-        free(waiting);
-    }
+    reply->corrected = *applied->corrected;
+    query_answer(cluster, waiter->token, reply);
+    return true;
 }

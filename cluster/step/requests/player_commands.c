@@ -23,7 +23,7 @@
 #include "cluster/step/requests/leaders.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/reads/query.h"
-#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
 /* At a time; one more is refused at once. */
@@ -41,7 +41,7 @@ struct waiting_player_command {
     uint64_t number;    /* the asker's; or the request's token */
     uint64_t deadline_ms, not_before_ms;
     uint64_t node, sent_ms, sent_number; /* where it was sent; 0: it was not */
-    uint64_t index, term;                /* in the log of the range; 0: it is not there */
+    struct proposal proposal;
 };
 
 /* --- Answers ---------------------------------------------------------------------------------- */
@@ -106,7 +106,7 @@ static void finish(struct cluster *cluster, struct waiting_player_command *waiti
 {
     if (waiting->requester == 0 && asks_first(&waiting->command, done)) {
         waiting->node = 0;
-        waiting->index = 0;
+        waiting->proposal.index = 0;
         return;
     }
     if (waiting->requester == 0)
@@ -133,16 +133,6 @@ static bool leads(const struct cluster *cluster, uint32_t range)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
     return local != NULL && local->state != NULL && group_leads(local->replica.group);
-}
-
-/* The epoch that the stamp falls in may not open yet. */
-static bool must_hold(const struct cluster *cluster, const struct range_replica *local,
-                      uint64_t stamp)
-{
-    const uint64_t promise = rollout_promise(local);
-    const uint64_t last = hlc_add(range_state_last_hlc(local->state), 1);
-    return promise != PROMISE_NONE &&
-           epoch_of(stamp > last ? stamp : last, cluster_settings(cluster)->epoch_ms) > promise;
 }
 
 /* Whether it may be logged; else it waits, or was answered. */
@@ -185,12 +175,8 @@ static void put_into_log(struct cluster *cluster, struct waiting_player_command 
         .body = command->body,
         .body_bytes = command->bytes,
     };
-    uint64_t index;
-    if (must_hold(cluster, local, record.stamp) ||
-        groups_propose(cluster, local->replica.group, &record, &index) != STATUS_OK)
-        return;
-    waiting->index = index;
-    waiting->term = group_term(local->replica.group);
+    if (!proposal_must_hold(cluster, local, record.stamp, 0))
+        (void)proposal_submit(cluster, local, &record, &waiting->proposal);
 }
 
 void player_commands_applied(struct cluster *cluster, const struct range_replica *local,
@@ -199,10 +185,11 @@ void player_commands_applied(struct cluster *cluster, const struct range_replica
     struct waiting_player_command *waiting = cluster->player_commands.first;
     while (waiting != NULL) {
         struct waiting_player_command *next = waiting->next;
-        if (waiting->range == local->replica.number && waiting->index != 0 &&
-            waiting->index <= index) {
-            const bool ours = waiting->index == index && waiting->term == term && !applied->ignored;
-            waiting->index = 0;
+        if (waiting->range == local->replica.number && waiting->proposal.index != 0 &&
+            waiting->proposal.index <= index) {
+            const bool ours =
+                proposal_matches(&waiting->proposal, index, term) && !applied->ignored;
+            waiting->proposal.index = 0;
             /* Others had the last places: perhaps there are more. */
             if (ours && applied->done.status != STATUS_TOO_LARGE)
                 finish(cluster, waiting, &applied->done);
@@ -264,7 +251,7 @@ void player_commands_tick(struct cluster *cluster)
             take_back(cluster, waiting);
         if (cluster_now_ms(cluster) >= waiting->deadline_ms)
             give_up(cluster, waiting);
-        else if (waiting->node == 0 && waiting->index == 0)
+        else if (waiting->node == 0 && waiting->proposal.index == 0)
             go_on(cluster, waiting);
         waiting = next;
     }
