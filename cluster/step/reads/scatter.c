@@ -22,6 +22,7 @@
 #include "cluster/step/reads/stale_reads.h"
 #include "cluster/step/replicas/groups.h"
 #include "cluster/step/requests/leaders.h"
+#include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/reads/query_events.h"
@@ -32,12 +33,6 @@
 
 /* Each holds up to 500 KB. */
 #define SCATTERS_MAX 256
-
-/* As long as a claim waits for a leader: an election, and one more. */
-#define HOLD_MS 3000
-
-/* An answer that has not come is asked for again. */
-#define RESEND_MS 1000
 
 /* What one node was asked for, and has not answered. */
 struct asked {
@@ -323,8 +318,8 @@ static void ask_others(struct cluster *cluster, struct scatter *scatter)
     for (uint32_t range = 0; range < ranges; range++) {
         if (!range_set_has(&scatter->ask.ranges, range))
             continue;
-        const uint64_t leader = leaders_to_ask(cluster, range);
-        if (leader == 0 || leader == cluster->config.node || membership_gone(cluster, leader))
+        const uint64_t leader = leader_retry_peer(cluster, range);
+        if (leader == 0)
             continue;
         struct asked *asked = find_asked(scatter, first, leader);
         if (asked == NULL)
@@ -713,10 +708,9 @@ void scatter_answered(struct cluster *cluster, uint64_t node,
 /* Those who are silent, or gone, are not waited for. */
 static void recall(struct cluster *cluster, struct scatter *scatter)
 {
-    const uint64_t now_ms = cluster_now_ms(cluster);
     for (uint32_t i = scatter->asked_count; i-- > 0;) {
         struct asked *asked = &scatter->asked[i];
-        if (now_ms - asked->sent_ms < RESEND_MS && !membership_gone(cluster, asked->node))
+        if (!leader_retry_overdue(cluster, asked->node, asked->sent_ms))
             continue;
         take_back(cluster, scatter, &asked->ranges, asked->node);
         drop_asked(scatter, asked);

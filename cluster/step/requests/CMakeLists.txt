@@ -4,6 +4,7 @@ cairn_sources(cairn_cluster
     forward.c
     hunt_numbers.c
     join_quota.c
+    leader_retry.c
     leaders.c
     player_commands.c
     proposals.c

@@ -20,6 +20,7 @@
 #include "cluster/step/requests/leaders.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/requests/router.h"
+#include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/state.h"
 
 /* Actions that may be on their way at a time; one more is unavailable at once. */
@@ -28,12 +29,6 @@
 /* After so many attempts an action pauses for LEADERS_TURN_MS: nodes whose views are out of date
  * may each name another one. */
 #define ATTEMPTS_AT_ONCE 3
-
-/* So long an action waits for a range to have a leader: an election, and one more. */
-#define HOLD_MS 3000
-
-/* An answer that has not come is asked for again. */
-#define RESEND_MS 1000
 
 /* --- Places ----------------------------------------------------------------------------------- */
 
@@ -265,8 +260,7 @@ static void recall(struct cluster *cluster)
     while (forward != NULL) {
         struct forward *next = forward->next;
         const uint64_t leader = cluster_range_leader(cluster, forward->range);
-        const bool silent =
-            now_ms - forward->sent_ms >= RESEND_MS || membership_gone(cluster, forward->node);
+        const bool silent = leader_retry_overdue(cluster, forward->node, forward->sent_ms);
         if (silent)
             router_forget(&cluster->router, forward->range, forward->node);
         /* While the known leader is gone, a holder of the range is asked in its place. */
@@ -477,10 +471,8 @@ void forward_answered(struct cluster *cluster, uint64_t node, const struct resul
             answered(cluster, forward, answer);
             continue;
         }
-        router_forget(&cluster->router, forward->range, node);
-        if (answer->leader.node != node)
-            router_learn(&cluster->router, forward->range, answer->leader.node,
-                         answer->leader.term);
+        leader_retry_redirect(cluster, forward->range, node, answer->leader.node,
+                              answer->leader.term);
         /* The leader that was named may be gone, so that the same node would be asked again. */
         const uint64_t next = leaders_to_ask(cluster, forward->range);
         if (next == 0 || next == node)

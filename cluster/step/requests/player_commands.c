@@ -21,17 +21,13 @@
 #include "cluster/step/requests/join_quota.h"
 #include "cluster/step/replicas/groups.h"
 #include "cluster/step/requests/leaders.h"
-#include "cluster/step/nodes/membership.h"
+#include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
 /* At a time; one more is refused at once. */
 #define PLAYER_COMMANDS_MAX 256
-
-/* As actions wait for a leader: an election, and one more. */
-#define HOLD_MS   3000
-#define RESEND_MS 1000
 
 struct waiting_player_command {
     struct waiting_player_command *next;
@@ -224,9 +220,8 @@ static void go_on(struct cluster *cluster, struct waiting_player_command *waitin
         give_up(cluster, waiting);
         return;
     }
-    const uint64_t node = leaders_to_ask(cluster, waiting->range);
-    if (node != 0 && node != cluster->config.node && !membership_gone(cluster, node) &&
-        cluster_now_ms(cluster) >= waiting->not_before_ms)
+    const uint64_t node = leader_retry_peer(cluster, waiting->range);
+    if (node != 0 && cluster_now_ms(cluster) >= waiting->not_before_ms)
         send_on(cluster, waiting, node);
 }
 
@@ -234,8 +229,7 @@ static void go_on(struct cluster *cluster, struct waiting_player_command *waitin
 static void take_back(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     const uint64_t leader = cluster_range_leader(cluster, waiting->range);
-    const bool silent = cluster_now_ms(cluster) - waiting->sent_ms >= RESEND_MS ||
-                        membership_gone(cluster, waiting->node);
+    const bool silent = leader_retry_overdue(cluster, waiting->node, waiting->sent_ms);
     if (silent)
         router_forget(&cluster->router, waiting->range, waiting->node);
     if (silent || (leader != 0 && leader != waiting->node))
@@ -270,9 +264,7 @@ void player_commands_answered(struct cluster *cluster, uint64_t node,
         finish(cluster, waiting, &message->done);
         return;
     }
-    router_forget(&cluster->router, waiting->range, node);
-    if (message->leader != node)
-        router_learn(&cluster->router, waiting->range, message->leader, message->leader_term);
+    leader_retry_redirect(cluster, waiting->range, node, message->leader, message->leader_term);
     waiting->node = 0;
     waiting->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;
 }

@@ -1,0 +1,25 @@
+#include "cluster/step/requests/leader_retry.h"
+
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/requests/leaders.h"
+#include "cluster/step/requests/router.h"
+#include "cluster/step/state.h"
+
+uint64_t leader_retry_peer(const struct cluster *cluster, uint32_t range)
+{
+    const uint64_t node = leaders_to_ask(cluster, range);
+    return node == 0 || node == cluster->config.node || membership_gone(cluster, node) ? 0 : node;
+}
+
+bool leader_retry_overdue(const struct cluster *cluster, uint64_t node, uint64_t sent_ms)
+{
+    return cluster_now_ms(cluster) - sent_ms >= RESEND_MS || membership_gone(cluster, node);
+}
+
+void leader_retry_redirect(struct cluster *cluster, uint32_t range, uint64_t node, uint64_t leader,
+                           uint64_t term)
+{
+    router_forget(&cluster->router, range, node);
+    if (leader != node)
+        router_learn(&cluster->router, range, leader, term);
+}

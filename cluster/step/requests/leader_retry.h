@@ -1,0 +1,29 @@
+/* cluster/step/requests/leader_retry.h -- The retry policy for requests to a range's leader.
+ *
+ * Forwarded actions, player commands and scatter queries are idempotent. Each is sent to the
+ * presumed leader, retried after a redirect or a timeout, and fails after HOLD_MS. */
+#ifndef CAIRN_CLUSTER_STEP_REQUESTS_LEADER_RETRY_H
+#define CAIRN_CLUSTER_STEP_REQUESTS_LEADER_RETRY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct cluster;
+
+/* The deadline of a request: long enough for two elections. */
+#define HOLD_MS 3000
+
+/* The timeout of one attempt. */
+#define RESEND_MS 1000
+
+/* Returns the peer to send to, or 0 if the presumed leader is unknown, dead or this node. */
+uint64_t leader_retry_peer(const struct cluster *cluster, uint32_t range);
+
+/* Returns true if the attempt sent to `node` at `sent_ms` has timed out or the node is dead. */
+bool leader_retry_overdue(const struct cluster *cluster, uint64_t node, uint64_t sent_ms);
+
+/* Records that `node` rejected a request and named `leader` (0: none) for `term`. */
+void leader_retry_redirect(struct cluster *cluster, uint32_t range, uint64_t node, uint64_t leader,
+                           uint64_t term);
+
+#endif
