@@ -14,7 +14,8 @@
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/requests/forward.h"
 #include "cluster/step/hunts/frozen.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/dispatch.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/hunt_commands.h"
 #include "cluster/step/nodes/inquiry.h"
 #include "cluster/step/snapshots/snapshot_recv.h"
@@ -76,7 +77,7 @@ void cluster_free(struct cluster *cluster)
     moves_turn_end(cluster);
     scatter_free(cluster);
     player_commands_free(cluster);
-    groups_free(cluster);
+    replicas_free(cluster);
     forward_free(cluster);
     membership_free(cluster);
     system_copy_free(cluster);
@@ -98,7 +99,7 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     const struct message *message = event->received.message;
     switch (message->kind) {
     case MESSAGE_GROUP:
-        groups_receive(cluster, &message->group);
+        dispatch_message(cluster, &message->group);
         break;
     case MESSAGE_LEARNED:
         rollout_received(cluster, &message->learned);
@@ -236,12 +237,12 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
     switch (event->kind) {
     case EVENT_TICK:
         membership_tick(cluster);
-        groups_sweep(cluster, SWEEP_TICK);
+        dispatch_sweep(cluster, SWEEP_TICK);
         return starts_tick(cluster);
     case EVENT_CONTINUE:
         return STATUS_OK;
     case EVENT_FLUSH:
-        groups_sweep(cluster, SWEEP_FLUSH);
+        dispatch_sweep(cluster, SWEEP_FLUSH);
         return STATUS_OK;
     case EVENT_FORWARD:
         forward_flush(cluster);
@@ -259,10 +260,10 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
             cluster->persisted_ticket = event->ticket;
         level_persisted(cluster);
         watermark_persisted(cluster, event->write);
-        groups_sweep(cluster, SWEEP_PERSISTED);
+        dispatch_sweep(cluster, SWEEP_PERSISTED);
         return STATUS_OK;
     case EVENT_LOG_READ:
-        groups_log_read(cluster, event);
+        dispatch_log_read(cluster, event);
         return STATUS_OK;
     case EVENT_QUERY:
     case EVENT_CORRECT:
@@ -281,7 +282,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
         starts_former(cluster, event);
         return STATUS_OK;
     case EVENT_FOUND:
-        return groups_found(cluster, event);
+        return replicas_found(cluster, event);
     case EVENT_RESTORE:
         return restore_group(cluster, &event->restore);
     case EVENT_RESTORE_SNAPSHOT:
@@ -323,7 +324,7 @@ enum status cluster_step(struct cluster *cluster, const struct now *now,
     const bool gathered = (event->kind == EVENT_ACTIONS || event->kind == EVENT_FORWARD) &&
                           cluster->proposed_bytes == proposed_bytes;
     if (status == STATUS_OK && cluster->started && !gathered && !quiesce_keeps(cluster, event))
-        status = groups_work(cluster);
+        status = dispatch_work(cluster);
     /* Before anything is written that older programs do not know, or with it. */
     if (cluster->started) {
         level_mark(cluster, cluster_level(cluster));
@@ -393,7 +394,7 @@ void cluster_memory(const struct cluster *cluster, struct cluster_memory *ret_me
     if (cluster->settling.ledgers != NULL)
         memory.ledgers_bytes = ledgers_bytes(cluster->settling.ledgers);
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL)
             memory.tails_bytes += group_tail_bytes(replica->group);
     }
@@ -408,7 +409,7 @@ struct range_state *cluster_range_state(const struct cluster *cluster, uint32_t 
 
 bool cluster_leads(const struct cluster *cluster, uint32_t group, uint64_t *ret_term)
 {
-    const struct group *found = groups_find(cluster, group);
+    const struct group *found = replicas_group(cluster, group);
     if (found == NULL || group_role(found) != GROUP_LEADER)
         return false;
     *ret_term = group_term(found);
@@ -423,7 +424,7 @@ bool cluster_serves(const struct cluster *cluster, uint32_t range)
 
 uint32_t cluster_voters(const struct cluster *cluster, uint32_t group)
 {
-    const struct group *found = groups_find(cluster, group);
+    const struct group *found = replicas_group(cluster, group);
     if (found == NULL)
         return 0;
     struct group_view view;
@@ -436,7 +437,7 @@ uint32_t cluster_voters(const struct cluster *cluster, uint32_t group)
 
 uint64_t cluster_applied(const struct cluster *cluster, uint32_t range)
 {
-    const struct group *found = groups_find(cluster, range);
+    const struct group *found = replicas_group(cluster, range);
     return found != NULL ? group_applied(found) : 0;
 }
 
@@ -468,7 +469,7 @@ static const char *replicas_reason(const struct cluster *cluster)
 {
     const char *reason = NULL;
     for (uint32_t i = cluster->range_end + 1; i-- > 0;) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica == NULL)
             continue;
         if (!is_led(replica->group))

@@ -2,7 +2,7 @@
 #include "cluster/step/hunts/epochs.h"
 
 #include "cluster/step/hunts/exchange.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/state.h"
@@ -45,7 +45,7 @@ void epochs_tick_range(struct cluster *cluster, struct range_replica *local)
         .epoch = through,
     };
     uint64_t index;
-    if (groups_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
+    if (replicas_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
         local->logged.close_through = through;
 }
 

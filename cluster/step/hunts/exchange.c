@@ -10,7 +10,7 @@
 
 #include "cluster/step/hunts/epochs.h"
 #include "cluster/step/hunts/frozen.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/state.h"
 #include "cluster/step/hunts/summary_parts.h"

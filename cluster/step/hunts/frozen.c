@@ -7,7 +7,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/hunts/exchange.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
 #define LOOK_MS 250

@@ -1,7 +1,7 @@
 #include "cluster/step/hunts/hunt_commands.h"
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/state.h"
 
@@ -72,8 +72,8 @@ void hunt_commands_tick(struct cluster *cluster)
         if (hunt->ended_from == 0 || hunt->freed || settled < hunt->ended_from + BOARDS_KEPT)
             continue;
         const struct record record = {.kind = RECORD_FREE, .hunt = hunt->number};
-        (void)(groups_propose(cluster, cluster->system_replica->group, &record,
-                              &cluster->rollout.free_index) == STATUS_OK);
+        (void)(replicas_propose(cluster, cluster->system_replica->group, &record,
+                                &cluster->rollout.free_index) == STATUS_OK);
         return;
     }
 }

@@ -11,7 +11,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/ranges/range_pauses.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
@@ -31,7 +31,7 @@ static void put_pause(struct cluster *cluster, struct range_replica *local, cons
     const struct record record =
         range_pause_record(hunt->number, hunt->pause.number, hunt->pause.since_us, body);
     uint64_t index;
-    if (groups_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
+    if (replicas_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
         local->logged.pauses[hunt->number] = hunt->pause.number;
 }
 

@@ -14,7 +14,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/hunt_commands.h"
 #include "cluster/step/hunts/pausing.h"
 #include "cluster/step/state.h"
@@ -89,7 +89,7 @@ uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct r
     }
     uint64_t index;
     struct group *group = cluster->system_replica->group;
-    const enum status status = groups_propose(cluster, group, record, &index);
+    const enum status status = replicas_propose(cluster, group, record, &index);
     if (status != STATUS_OK) {
         rollout_refuse(cluster, token, status == STATUS_TOO_LARGE ? status : STATUS_NOT_LEADER);
         return 0;
@@ -253,7 +253,7 @@ static void put_learn(struct cluster *cluster, struct range_replica *local, cons
     };
     record.body = encode_definition(cluster, version->definition, &record.body_bytes);
     uint64_t index;
-    if (groups_propose(cluster, local->replica.group, &record, &index) != STATUS_OK)
+    if (replicas_propose(cluster, local->replica.group, &record, &index) != STATUS_OK)
         return;
     local->logged.rollout.learn_version[hunt->number] = version->version;
     local->logged.rollout.learn_index = index;
@@ -286,7 +286,7 @@ static void put_resolve(struct cluster *cluster, struct range_replica *local,
         .epoch = active ? version->active_from_epoch : RECORD_NO_EPOCH,
     };
     uint64_t index;
-    if (groups_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
+    if (replicas_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
         local->logged.rollout.resolve_version[learned->hunt] = learned->version;
 }
 
@@ -394,7 +394,7 @@ static void decide(struct cluster *cluster, const struct hunt *hunt, struct lear
         .epoch = kind == RECORD_ACTIVATE ? hlc_add(learning->promise, 1) : 0,
     };
     uint64_t index;
-    if (groups_propose(cluster, cluster->system_replica->group, &record, &index) == STATUS_OK)
+    if (replicas_propose(cluster, cluster->system_replica->group, &record, &index) == STATUS_OK)
         learning->decided = true;
 }
 

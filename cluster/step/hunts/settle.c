@@ -10,7 +10,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/given.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
@@ -201,7 +201,7 @@ static void log_parts(struct cluster *cluster, struct range_replica *local,
             .body = cluster->settling.body,
             .body_bytes = writer.used,
         };
-        if (groups_propose(cluster, local->replica.group, &record, &run->index) != STATUS_OK)
+        if (replicas_propose(cluster, local->replica.group, &record, &run->index) != STATUS_OK)
             return;
         run->logged++;
     }

@@ -17,7 +17,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
 #define JUDGE_US UINT64_C(1000000)
@@ -88,7 +88,7 @@ static bool find_apart(const struct cluster *cluster, struct members_view *ret_v
 static bool lacks_leader(const struct cluster *cluster)
 {
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL && group_leader_node(replica->group) == 0)
             return true;
     }

@@ -2,7 +2,7 @@
  * and which have lost their majority. */
 #include "cluster/step/nodes/health.h"
 
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 
@@ -12,7 +12,7 @@ uint32_t health_voters(const struct cluster *cluster, uint32_t place,
                        uint64_t nodes[REPLICA_SET_MAX])
 {
     const bool system = place == cluster_settings(cluster)->ranges;
-    const struct group *group = groups_find(cluster, system ? GROUP_SYSTEM : place);
+    const struct group *group = replicas_group(cluster, system ? GROUP_SYSTEM : place);
     struct group_view view = {0};
     uint32_t count = 0;
     if (group != NULL)
@@ -118,7 +118,7 @@ void cluster_range_move(const struct cluster *cluster, uint32_t range,
     const struct placed *placed = &placement->groups[range];
     const uint32_t wanted =
         placement_voters(cluster_settings(cluster)->replicas, placement_staying(placement, range));
-    const struct group *group = groups_find(cluster, range);
+    const struct group *group = replicas_group(cluster, range);
     struct group_view view = {0};
     if (group != NULL)
         group_view(group, &view);

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/watermark.h"
 
@@ -296,7 +296,7 @@ static void retire_contact(struct cluster *cluster, uint32_t place)
 static bool has_waiting_group(const struct cluster *cluster)
 {
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL && !group_started(replica->group))
             return true;
     }

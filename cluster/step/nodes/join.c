@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/inquiry.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/level.h"
@@ -265,7 +265,7 @@ static void log_member(struct cluster *cluster, const struct member *member, enu
         .body = body,
         .body_bytes = write_member(cluster, member, body),
     };
-    if (groups_propose(cluster, cluster->system_replica->group, &record, &joining->index) ==
+    if (replicas_propose(cluster, cluster->system_replica->group, &record, &joining->index) ==
         STATUS_OK)
         joining->proposed++;
 }

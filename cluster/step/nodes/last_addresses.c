@@ -15,7 +15,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/join.h"
 #include "cluster/step/nodes/links.h"
 #include "cluster/step/state.h"
@@ -110,7 +110,7 @@ void last_addresses_found(struct cluster *cluster, const struct member *members,
 static bool shares_a_group(const struct cluster *cluster, uint64_t node)
 {
     for (uint32_t place = 0; place <= cluster->range_end; place++) {
-        const struct local_replica *replica = groups_at(cluster, place);
+        const struct local_replica *replica = replicas_at(cluster, place);
         struct group_view view = {0};
         if (replica != NULL)
             group_view(replica->group, &view);

@@ -18,7 +18,7 @@
 #include "cluster/step/nodes/level.h"
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
@@ -502,7 +502,7 @@ static void log_level(struct cluster *cluster, uint32_t next)
         .body_bytes = writer.used,
     };
     const enum status logged =
-        groups_propose(cluster, cluster->system_replica->group, &record, &cluster->levels.index);
+        replicas_propose(cluster, cluster->system_replica->group, &record, &cluster->levels.index);
     (void)logged; /* what could not be logged is tried again */
 }
 

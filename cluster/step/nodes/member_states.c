@@ -9,7 +9,7 @@
 #include "cluster/step/nodes/member_states.h"
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/moves.h"
 #include "cluster/step/hunts/rollout.h"
@@ -153,5 +153,6 @@ bool member_states_log(struct cluster *cluster, uint64_t node, enum member_state
 {
     uint8_t body[MEMBER_STATE_BYTES];
     const struct record record = write_command(node, member_state, body);
-    return groups_propose(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
+    return replicas_propose(cluster, cluster->system_replica->group, &record, ret_index) ==
+           STATUS_OK;
 }

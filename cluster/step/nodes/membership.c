@@ -17,7 +17,8 @@
 #include "cluster/base/check.h"
 #include "cluster/step/nodes/clocks.h"
 #include "cluster/step/requests/forward.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/dispatch.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/links.h"
 #include "cluster/step/state.h"
@@ -130,7 +131,7 @@ static void tell_change(struct cluster *cluster, const struct members_change *ch
     const bool failed = change->after.liveness == LIVENESS_FAILED;
     cluster->membership.failures += failed;
     if (failed)
-        groups_node_gone(cluster, change->id);
+        dispatch_node_gone(cluster, change->id);
     cluster_note(cluster, failed ? NOTE_WARNING : NOTE_INFO, "node %s %s", view.details->name.text,
                  what_happened(change));
 }

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/values/player_command.h"
@@ -18,6 +18,6 @@ void secret_tick(struct cluster *cluster)
         return;
     const struct record record = {.kind = RECORD_SECRET, .body = drawn, .body_bytes = SECRET_BYTES};
     const enum status logged =
-        groups_propose(cluster, cluster->system_replica->group, &record, &cluster->secret_index);
+        replicas_propose(cluster, cluster->system_replica->group, &record, &cluster->secret_index);
     (void)logged; /* what could not be logged is tried again */
 }

@@ -1,6 +1,6 @@
 #include "cluster/stalls.h"
 
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/health.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
@@ -179,7 +179,7 @@ void cluster_stalls(const struct cluster *cluster, struct cluster_stalls *ret_st
     if (cluster_stays_out(cluster) || cluster->levels.left_out)
         return;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL)
             look_at_replica(cluster, replica, ret_stalls->list);
     }

@@ -14,7 +14,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/requests/actions.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/replicas/grow.h"
 #include "cluster/step/nodes/inquiry.h"
 #include "cluster/step/nodes/join.h"
@@ -186,7 +186,7 @@ static uint32_t votes_among(const struct cluster *cluster, const struct group *g
 bool starts_votes(const struct cluster *cluster)
 {
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL && votes_among(cluster, replica->group) > 0)
             return true;
     }
@@ -197,7 +197,7 @@ bool starts_votes(const struct cluster *cluster)
 static bool is_irreplaceable(const struct cluster *cluster)
 {
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL && votes_among(cluster, replica->group) == 1)
             return true;
     }
@@ -223,7 +223,7 @@ bool cluster_rejoins(const struct cluster *cluster)
         return false;
     const struct start_view view = view_of(cluster);
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         struct group_view state;
         if (replica == NULL || votes_among(cluster, replica->group) == 0)
             continue;
@@ -266,7 +266,7 @@ static enum status start_groups(struct cluster *cluster, const struct start_view
 {
     uint32_t waiting = 0;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica == NULL || group_started(replica->group))
             continue;
         if (!effects_capacity(cluster->effects, 2 * GROUP_EFFECTS_MAX) ||
@@ -274,7 +274,7 @@ static enum status start_groups(struct cluster *cluster, const struct start_view
             waiting++;
             continue;
         }
-        const enum status status = groups_start_one(cluster, replica);
+        const enum status status = replicas_start_one(cluster, replica);
         if (status != STATUS_OK)
             return status;
     }
@@ -364,7 +364,7 @@ static void fall_silent(struct cluster *cluster)
 {
     snapshot_file_stop(cluster);
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL)
             group_retire(replica->group);
         if (replica != NULL && i < cluster->range_end) {
@@ -584,10 +584,10 @@ enum status starts_restored(struct cluster *cluster)
     cluster->started = true;
     grow_replicas_due(cluster);
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica == NULL)
             continue;
-        const enum status status = groups_start_one(cluster, replica);
+        const enum status status = replicas_start_one(cluster, replica);
         if (status != STATUS_OK)
             return status;
     }

@@ -7,7 +7,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/hunts/epochs.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/replicas/grow.h"
 #include "cluster/step/nodes/join.h"
 #include "cluster/step/replicas/restore.h"

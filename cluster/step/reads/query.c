@@ -7,7 +7,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/scatter.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"

@@ -1,7 +1,7 @@
 /* Questions about players of a hunt that is frozen: as things were at the end of the last epoch
  * whose board everybody may see. */
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/reads/scatter.h"
 #include "cluster/step/state.h"

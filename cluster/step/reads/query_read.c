@@ -3,7 +3,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/reads/stale_reads.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query_events.h"
 #include "cluster/step/reads/query_list.h"
 #include "cluster/step/reads/query_merge.h"

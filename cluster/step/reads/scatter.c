@@ -20,7 +20,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/step/reads/stale_reads.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/leaders.h"
 #include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/nodes/membership.h"

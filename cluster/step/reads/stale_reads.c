@@ -5,7 +5,7 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/raft/group.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"

@@ -1,7 +1,8 @@
 cairn_sources(cairn_cluster
-    groups.c
+    dispatch.c
     grow.c
     moves.c
     planning.c
     quiesce.c
+    replicas.c
     restore.c)

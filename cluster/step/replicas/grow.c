@@ -13,7 +13,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/nodes/clocks.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/moves.h"
 #include "cluster/step/state.h"
@@ -37,7 +37,7 @@ static uint32_t place_of(const struct cluster *cluster, uint32_t group)
 
 static enum status make_replica(struct cluster *cluster, uint32_t group, uint64_t number)
 {
-    const enum status added = groups_add(cluster, group, number);
+    const enum status added = replicas_add(cluster, group, number);
     if (added != STATUS_OK)
         return added;
     cluster_note(cluster, NOTE_INFO, "this node holds a replica of %s now (number %llu)",
@@ -53,7 +53,7 @@ static enum status make_replica(struct cluster *cluster, uint32_t group, uint64_
         return STATUS_NO_MEMORY;
     const struct hard_state nothing = {.replica = number};
     const struct group_turn turn = cluster_group_turn(cluster);
-    return group_start(groups_find(cluster, group), &turn, &nothing);
+    return group_start(replicas_group(cluster, group), &turn, &nothing);
 }
 
 void grow_replicas_due(struct cluster *cluster)
@@ -71,7 +71,8 @@ enum status grow_make_replicas(struct cluster *cluster)
         const uint32_t group = i + 1 == placement->group_count ? GROUP_SYSTEM : i;
         uint64_t number;
         if (!placement_find(placement, i, cluster->config.node, &number) ||
-            placement_replica(placement, i, number)->leaving || groups_find(cluster, group) != NULL)
+            placement_replica(placement, i, number)->leaving ||
+            replicas_group(cluster, group) != NULL)
             continue;
         if (!cluster_has_capacity(cluster))
             return STATUS_OK; /* the rest with the next step */
@@ -346,7 +347,7 @@ bool grow_handing_over(const struct cluster *cluster)
     if (!cluster->stopping || cluster_now_ms(cluster) - cluster->stopping_ms >= HAND_OVER_MS)
         return false;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL && leads_with_successor(cluster, replica->group))
             return true;
     }

@@ -42,7 +42,8 @@ bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, u
         .body = body,
         .body_bytes = writer.used,
     };
-    return groups_propose(cluster, cluster->system_replica->group, &record, ret_index) == STATUS_OK;
+    return replicas_propose(cluster, cluster->system_replica->group, &record, ret_index) ==
+           STATUS_OK;
 }
 
 /* --- A group's leader ------------------------------------------------------------------------- */
@@ -85,7 +86,7 @@ void moves_tick(struct cluster *cluster)
         return;
     moves->tell_ms = now_ms + TELL_MS;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL)
             tell_of_group(cluster, replica);
     }
@@ -194,7 +195,7 @@ bool moves_drop(struct cluster *cluster)
     const struct moves *moves = &cluster->moves;
     bool all = true;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        struct local_replica *replica = groups_at(cluster, i);
+        struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL && is_gone(cluster, replica) && !drop(cluster, replica))
             all = false;
     }
@@ -206,8 +207,8 @@ void moves_turn_end(struct cluster *cluster)
 {
     struct moves *moves = &cluster->moves;
     while (moves->buried_count > 0)
-        groups_free_range(moves->buried[--moves->buried_count]);
-    groups_free_system(moves->buried_system);
+        replicas_free_range(moves->buried[--moves->buried_count]);
+    replicas_free_system(moves->buried_system);
     moves->buried_system = NULL;
 }
 

@@ -2,7 +2,7 @@
 
 #include "cluster/step/nodes/clocks.h"
 #include "cluster/step/hunts/epochs.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 
@@ -84,7 +84,7 @@ static uint64_t next_group_us(const struct cluster *cluster)
 {
     uint64_t next_ms = UINT64_MAX / 1000;
     for (uint32_t place = 0; place <= cluster->range_end; place++) {
-        const struct local_replica *replica = groups_at(cluster, place);
+        const struct local_replica *replica = replicas_at(cluster, place);
         if (replica != NULL)
             next_ms = earlier(next_ms, group_next_tick(replica->group));
     }

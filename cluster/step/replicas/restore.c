@@ -2,7 +2,7 @@
 #include "cluster/step/replicas/restore.h"
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/state.h"
 #include "cluster/step/snapshots/state_reader.h"
@@ -18,11 +18,11 @@ static enum status find_or_add(struct cluster *cluster, uint32_t number,
 {
     if (!number_ok(number))
         return STATUS_CORRUPT;
-    if (groups_find(cluster, number) != NULL)
+    if (replicas_group(cluster, number) != NULL)
         return STATUS_OK;
     if (hard_state->replica == 0 || hard_state->replica >= RAFT_NUMBER_LIMIT)
         return STATUS_CORRUPT;
-    return groups_add(cluster, number, hard_state->replica);
+    return replicas_add(cluster, number, hard_state->replica);
 }
 
 static void note_stamp(struct cluster *cluster, uint64_t stamp)
@@ -55,7 +55,7 @@ static enum status finish_restoring(struct cluster *cluster, const struct restor
         return added;
     struct read_state read;
     state_reader_finish(&restoring->reader, &read);
-    struct local_replica *replica = groups_replica(cluster, chunk->group);
+    struct local_replica *replica = replicas_find(cluster, chunk->group);
     replica->hard_state = chunk->hard_state;
     replica->snapshot.bytes = restoring->bytes;
     if (read.system != NULL) {
@@ -79,7 +79,7 @@ enum status restore_snapshot(struct cluster *cluster, const struct restored_chun
     if (!number_ok(chunk->group))
         return STATUS_CORRUPT;
     if (chunk->chunk == 0) {
-        if (state_reader_reads(&restoring->reader) || groups_find(cluster, chunk->group) != NULL)
+        if (state_reader_reads(&restoring->reader) || replicas_group(cluster, chunk->group) != NULL)
             return STATUS_CORRUPT;
         restoring->group = chunk->group;
         restoring->bytes = 0;
@@ -113,7 +113,7 @@ enum status restore_group(struct cluster *cluster, const struct restored_group *
     enum status status = find_or_add(cluster, restored->group, &restored->hard_state);
     if (status != STATUS_OK)
         return status;
-    struct group *group = groups_find(cluster, restored->group);
+    struct group *group = replicas_group(cluster, restored->group);
     if (restored->count > 0)
         status = group_restore_first(group, restored->first);
     for (uint32_t i = 0; i < restored->count && status == STATUS_OK; i++) {
@@ -127,7 +127,7 @@ enum status restore_group(struct cluster *cluster, const struct restored_group *
         }
         status = group_restore(group, entry);
     }
-    groups_replica(cluster, restored->group)->hard_state = restored->hard_state;
+    replicas_find(cluster, restored->group)->hard_state = restored->hard_state;
     return status;
 }
 

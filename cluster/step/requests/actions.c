@@ -12,7 +12,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/step/requests/forward.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
@@ -250,7 +250,7 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
         .body = batch->bytes,
         .body_bytes = batch->used,
     };
-    if (groups_propose(cluster, local->replica.group, &record, &flight->index) != STATUS_OK) {
+    if (replicas_propose(cluster, local->replica.group, &record, &flight->index) != STATUS_OK) {
         /* Full, or handing over: they stay gathered until the next flush. */
         free(flight);
         return;

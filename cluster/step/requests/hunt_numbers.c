@@ -1,7 +1,7 @@
 #include "cluster/hunt_numbers.h"
 
 #include "cluster/base/hash.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
 #define CURRENT_MS 1000

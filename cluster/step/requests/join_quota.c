@@ -1,7 +1,7 @@
 #include "cluster/step/requests/join_quota.h"
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 
@@ -68,6 +68,6 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
         .kind = RECORD_JOIN_QUOTA, .hunt = message->hunt, .body = body, .body_bytes = sizeof body};
     uint64_t index;
     const enum status logged =
-        groups_propose(cluster, cluster->system_replica->group, &record, &index);
+        replicas_propose(cluster, cluster->system_replica->group, &record, &index);
     (void)logged; /* it asks again */
 }

@@ -2,7 +2,7 @@
  * tell. Any of it may be old; a node that is asked in vain says who leads, as far as it knows. */
 #include "cluster/step/requests/leaders.h"
 
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/join.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/requests/router.h"
@@ -89,7 +89,7 @@ uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range)
 {
     /* Without a replica here only answers to claims tell who leads, and there may have been none
      * since that changed. Leaders say so themselves. */
-    const bool here = groups_find(cluster, range) != NULL;
+    const bool here = replicas_group(cluster, range) != NULL;
     if (here && cluster_behind_since_ms(cluster, range) != 0)
         return cluster->config.node;
     const uint64_t hinted = here ? 0 : membership_hint(cluster, range);

@@ -19,7 +19,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/step/requests/join_quota.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/leaders.h"
 #include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/reads/query.h"

@@ -4,7 +4,7 @@
 
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/reads/query.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/corrections.h"
 #include "cluster/step/requests/player_commands.h"
 #include "cluster/step/state.h"
@@ -25,7 +25,7 @@ bool proposal_submit(struct cluster *cluster, struct range_replica *local,
                      const struct record *record, struct proposal *ret_proposal)
 {
     uint64_t index;
-    if (groups_propose(cluster, local->replica.group, record, &index) != STATUS_OK)
+    if (replicas_propose(cluster, local->replica.group, record, &index) != STATUS_OK)
         return false;
     *ret_proposal = (struct proposal){.index = index, .term = group_term(local->replica.group)};
     return true;

@@ -1,7 +1,7 @@
 #include "cluster/step/snapshots/backup.h"
 
 #include "cluster/ranges/range_backup.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/state.h"
@@ -49,7 +49,7 @@ bool backup_holds(const struct cluster *cluster, uint64_t bytes, uint64_t least)
 bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoch,
                     struct cluster_backup *ret_backup)
 {
-    const struct local_replica *replica = groups_replica(cluster, group);
+    const struct local_replica *replica = replicas_find(cluster, group);
     if (replica == NULL || !group_started(replica->group) || snapshots_store(cluster, group))
         return false;
     struct cluster_backup backup = {

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "cluster/step/hunts/epochs.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/snapshots/snapshot_file.h"
 #include "cluster/step/snapshots/snapshots.h"
@@ -26,7 +26,7 @@
 static void tell_taken(struct cluster *cluster, const struct snapshot_message *message,
                        uint64_t node, uint32_t chunks)
 {
-    const struct group *group = groups_find(cluster, message->group);
+    const struct group *group = replicas_group(cluster, message->group);
     struct group_view view;
     group_view(group, &view);
     const struct message answer = {
@@ -122,7 +122,7 @@ static void take(struct cluster *cluster, const struct snapshot_message *message
 void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
                          const struct snapshot_message *message)
 {
-    const struct group *group = groups_find(cluster, message->group);
+    const struct group *group = replicas_group(cluster, message->group);
     if (group == NULL || !cluster->started || cluster->stopping || message->from_node != node ||
         message->to != group_replica(group) || message->index >= RAFT_NUMBER_LIMIT ||
         !group_follows(group, node, message->raft_term) || !cluster_has_capacity(cluster))
@@ -153,7 +153,7 @@ void snapshot_recv_tick(struct cluster *cluster)
         return;
     const struct snapshot_recv *recv = &cluster->snapshot_recv;
     const struct snapshot_file *file = &cluster->snapshot_file;
-    const struct group *group = groups_find(cluster, file->group);
+    const struct group *group = replicas_group(cluster, file->group);
     if (!group_lacks(group, &file->base))
         snapshot_file_give_up(cluster, "the log has it by now");
     else if (group_term(group) != recv->raft_term)
@@ -183,13 +183,13 @@ static enum status adopt_system(struct cluster *cluster, uint64_t index)
 
 bool snapshot_recv_useful(const struct cluster *cluster)
 {
-    return group_lacks(groups_find(cluster, cluster->snapshot_file.group),
+    return group_lacks(replicas_group(cluster, cluster->snapshot_file.group),
                        &cluster->snapshot_recv.state.base);
 }
 
 enum status snapshot_recv_stored(struct cluster *cluster, uint64_t bytes)
 {
-    struct local_replica *replica = groups_replica(cluster, cluster->snapshot_file.group);
+    struct local_replica *replica = replicas_find(cluster, cluster->snapshot_file.group);
     const struct group_base *base = &cluster->snapshot_recv.state.base;
     const struct range_state *range = cluster->snapshot_recv.state.range;
     struct snapshot_mark mark = {.bytes = bytes};

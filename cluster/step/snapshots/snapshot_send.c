@@ -18,7 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/state.h"
 #include "cluster/step/snapshots/state_writer.h"
@@ -172,7 +172,7 @@ static void look_for_one(struct cluster *cluster)
         return;
     for (uint32_t i = 0; i < cluster->range_end; i++) {
         const uint32_t range = (rotation->range + i) % cluster->range_end;
-        if (begin_for(cluster, groups_at(cluster, range))) {
+        if (begin_for(cluster, replicas_at(cluster, range))) {
             rotation->range = range + 1;
             return;
         }
@@ -184,7 +184,7 @@ static void look_for_one(struct cluster *cluster)
 
 static bool leads_still(const struct cluster *cluster)
 {
-    const struct group *group = groups_find(cluster, cluster->snapshot_send.group);
+    const struct group *group = replicas_group(cluster, cluster->snapshot_send.group);
     return group_role(group) == GROUP_LEADER && group_term(group) == cluster->snapshot_send.term;
 }
 
@@ -200,8 +200,8 @@ void snapshot_send_tick(struct cluster *cluster)
     if (send->active && (!leads_still(cluster) || cluster->stopping))
         end(cluster);
     if (send->active &&
-        group_match(groups_find(cluster, send->group), send->replica) >= send->base.index) {
-        groups_replica(cluster, send->group)->snapshot.sent = true;
+        group_match(replicas_group(cluster, send->group), send->replica) >= send->base.index) {
+        replicas_find(cluster, send->group)->snapshot.sent = true;
         end(cluster); /* the receiver has it, or what is in it */
     }
     if (send->active && now_ms - send->moved_ms >= PATIENCE_MS) {

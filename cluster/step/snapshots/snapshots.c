@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "cluster/step/snapshots/backup.h"
-#include "cluster/step/replicas/groups.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/snapshots/snapshot_file.h"
 #include "cluster/step/state.h"
 #include "cluster/step/snapshots/state_writer.h"
@@ -93,7 +93,7 @@ void snapshots_tick(struct cluster *cluster)
         return;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const uint32_t place = (snapshots->place + i) % (cluster->range_end + 1);
-        const struct local_replica *replica = groups_at(cluster, place);
+        const struct local_replica *replica = replicas_at(cluster, place);
         if (replica == NULL || !state_writer_possible(cluster, replica) ||
             !is_due(cluster, replica))
             continue;
@@ -145,7 +145,7 @@ static void write_chunk(struct cluster *cluster)
 static void commit(struct cluster *cluster)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
-    const struct group *group = groups_find(cluster, file->group);
+    const struct group *group = replicas_group(cluster, file->group);
     if (group_broken(group))
         snapshot_file_give_up(cluster, "the group is broken");
     else if (group_durable(group) >= file->base.index)
@@ -181,7 +181,7 @@ void snapshots_mark(const struct cluster *cluster, struct local_replica *replica
 void snapshots_stored(struct cluster *cluster, uint64_t bytes)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
-    struct local_replica *replica = groups_replica(cluster, file->group);
+    struct local_replica *replica = replicas_find(cluster, file->group);
     snapshots_mark(cluster, replica,
                    &(struct snapshot_mark){.bytes = bytes,
                                            .log_mark = cluster->snapshots.log_mark,
@@ -201,7 +201,7 @@ void snapshots_ended(struct cluster *cluster)
 bool cluster_snapshot(const struct cluster *cluster, uint32_t group,
                       struct cluster_snapshot *ret_snapshot)
 {
-    const struct local_replica *replica = groups_replica(cluster, group);
+    const struct local_replica *replica = replicas_find(cluster, group);
     if (replica == NULL)
         return false;
     *ret_snapshot = (struct cluster_snapshot){
@@ -218,7 +218,7 @@ uint64_t cluster_log_bytes(const struct cluster *cluster)
 {
     uint64_t bytes = 0;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const struct local_replica *replica = groups_at(cluster, i);
+        const struct local_replica *replica = replicas_at(cluster, i);
         bytes += replica != NULL ? bytes_behind(replica) : 0;
     }
     return bytes;

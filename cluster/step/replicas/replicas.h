@@ -1,7 +1,6 @@
-/* cluster/step/replicas/groups.h -- Stepping all groups of this node: ticks, persisted writes,
- * messages, and applying what is committed. */
-#ifndef CAIRN_CLUSTER_STEP_REPLICAS_GROUPS_H
-#define CAIRN_CLUSTER_STEP_REPLICAS_GROUPS_H
+/* cluster/step/replicas/replicas.h -- The replicas on this node: lookup, creation, proposing. */
+#ifndef CAIRN_CLUSTER_STEP_REPLICAS_REPLICAS_H
+#define CAIRN_CLUSTER_STEP_REPLICAS_REPLICAS_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -51,47 +50,28 @@ struct range_replica {
     } logged;
 };
 
-/* Work over all groups that may need more than one step. */
-enum sweep_kind {
-    SWEEP_PERSISTED,
-    SWEEP_TICK,
-    SWEEP_FLUSH,
-    SWEEP_COUNT,
-};
-
-struct sweep {
-    bool active, again;
-    uint32_t next; /* place: ranges first, then the system group */
-};
-
 /* All replicas of this node: the ranges' from place 0, and at range_end the system group's. NULL:
  * there is none at this place. */
-struct local_replica *groups_at(const struct cluster *cluster, uint32_t place);
+struct local_replica *replicas_at(const struct cluster *cluster, uint32_t place);
 
 /* By number; NULL: this node has no replica of it. */
-struct local_replica *groups_replica(const struct cluster *cluster, uint32_t number);
-struct group *groups_find(const struct cluster *cluster, uint32_t number);
+struct local_replica *replicas_find(const struct cluster *cluster, uint32_t number);
+struct group *replicas_group(const struct cluster *cluster, uint32_t number);
 struct range_replica *cluster_range_replica(const struct cluster *cluster, uint32_t range);
 
-void groups_free(struct cluster *cluster);
+void replicas_free(struct cluster *cluster);
 /* What is on no list any more. Both accept NULL. */
-void groups_free_range(struct range_replica *local);
-void groups_free_system(struct local_replica *replica);
-MUST_USE enum status groups_add(struct cluster *cluster, uint32_t number, uint64_t replica);
-MUST_USE enum status groups_found(struct cluster *cluster, const struct cluster_event *event);
+void replicas_free_range(struct range_replica *local);
+void replicas_free_system(struct local_replica *replica);
+MUST_USE enum status replicas_add(struct cluster *cluster, uint32_t number, uint64_t replica);
+MUST_USE enum status replicas_found(struct cluster *cluster, const struct cluster_event *event);
 /* Starts a restored group. */
-MUST_USE enum status groups_start_one(struct cluster *cluster, const struct local_replica *replica);
-
-void groups_sweep(struct cluster *cluster, enum sweep_kind kind);
-MUST_USE enum status groups_work(struct cluster *cluster);
-/* A node is dead, the others say: what it led needs another leader. */
-void groups_node_gone(struct cluster *cluster, uint64_t node);
-void groups_receive(struct cluster *cluster, const struct group_message *message);
-void groups_log_read(struct cluster *cluster, const struct cluster_event *event);
+MUST_USE enum status replicas_start_one(struct cluster *cluster,
+                                        const struct local_replica *replica);
 
 /* Puts a record into a group's log, with the present level and stamp where it names none. */
-MUST_USE enum status groups_propose(struct cluster *cluster, struct group *group,
-                                    const struct record *record, uint64_t *ret_index);
+MUST_USE enum status replicas_propose(struct cluster *cluster, struct group *group,
+                                      const struct record *record, uint64_t *ret_index);
 
 /* It leads, and has applied what leaders before it committed. */
 bool group_leads(const struct group *group);

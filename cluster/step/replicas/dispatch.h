@@ -1,0 +1,35 @@
+/* cluster/step/replicas/dispatch.h -- Dispatch of ticks, completed writes and Raft messages to the
+ * local replicas, and the loop that applies committed entries. */
+#ifndef CAIRN_CLUSTER_STEP_REPLICAS_DISPATCH_H
+#define CAIRN_CLUSTER_STEP_REPLICAS_DISPATCH_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/base/status.h"
+
+struct cluster;
+struct cluster_event;
+struct group_message;
+
+/* Work over all groups that may need more than one step. */
+enum sweep_kind {
+    SWEEP_PERSISTED,
+    SWEEP_TICK,
+    SWEEP_FLUSH,
+    SWEEP_COUNT,
+};
+
+struct sweep {
+    bool active, again;
+    uint32_t next; /* place: ranges first, then the system group */
+};
+
+void dispatch_sweep(struct cluster *cluster, enum sweep_kind kind);
+MUST_USE enum status dispatch_work(struct cluster *cluster);
+/* A node is dead, the others say: what it led needs another leader. */
+void dispatch_node_gone(struct cluster *cluster, uint64_t node);
+void dispatch_message(struct cluster *cluster, const struct group_message *message);
+void dispatch_log_read(struct cluster *cluster, const struct cluster_event *event);
+
+#endif
