@@ -1,4 +1,5 @@
 cairn_sources(cairn_cluster
+    gather.c
     query.c
     query_as_of.c
     query_events.c

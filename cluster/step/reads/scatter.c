@@ -19,50 +19,18 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
-#include "cluster/step/reads/stale_reads.h"
+#include "cluster/step/reads/gather.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/leaders.h"
 #include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/reads/query_events.h"
-#include "cluster/step/reads/query_list.h"
-#include "cluster/step/reads/query_merge.h"
 #include "cluster/step/reads/query_read.h"
 #include "cluster/step/state.h"
 
 /* Each holds up to 500 KB. */
 #define SCATTERS_MAX 256
-
-/* What one node was asked for, and has not answered. */
-struct asked {
-    uint64_t node, number;
-    uint64_t sent_ms;
-    struct range_set ranges;
-};
-
-struct scatter {
-    struct scatter *next;
-    struct query query;
-    uint64_t deadline_ms;
-    uint64_t not_before_ms;   /* is anybody asked again */
-    struct board_view view;   /* AROUND, PLAYERS; FINDERS: where there are some */
-    struct query_message ask; /* what is being asked; `ranges`: of whom nobody is yet */
-    uint32_t asked_count;
-    struct asked asked[NODES_MAX];
-
-    /* What they have said. */
-    uint64_t behind_since_ms;
-    uint64_t settled_next;
-    bool known;
-    struct neighbour self;
-    struct merged_winners winners;
-    struct neighbours above, below;
-    struct lines lines;
-    struct events *events;
-    uint32_t supply[TREASURE_NUMBERS_MAX], awarded[TREASURE_NUMBERS_MAX];
-    void *buffer; /* of the lists */
-};
 
 /* --- Whether, and whom to ask ----------------------------------------------------------------- */
 
@@ -178,91 +146,6 @@ static void refuse(struct cluster *cluster, struct scatter *scatter, enum status
     end_scatter(cluster, scatter, query_new_reply(cluster, status));
 }
 
-static bool is_list(const struct query *query)
-{
-    return query->kind == QUERY_PLAYERS || query->kind == QUERY_FINDERS;
-}
-
-/* Room for the lists, which are of one kind. False: no memory. */
-static bool ensure_capacity(struct scatter *scatter)
-{
-    const uint32_t limit = scatter->ask.limit;
-    if (scatter->query.kind == QUERY_EVENTS) {
-        scatter->events = events_new(&scatter->query);
-        if (scatter->events != NULL)
-            scatter->ask.told = events_from(scatter->events);
-        return scatter->events != NULL;
-    }
-    if (is_list(&scatter->query)) {
-        scatter->buffer = malloc(lines_bytes(limit));
-        if (scatter->buffer != NULL)
-            lines_init(&scatter->lines, limit, scatter->buffer);
-        return scatter->buffer != NULL;
-    }
-    const size_t winners = 2 * limit * sizeof(struct award_winner);
-    const size_t neighbours = 4 * limit * sizeof(struct neighbour);
-    scatter->buffer = malloc(scatter->query.kind == QUERY_AWARDS ? winners : neighbours);
-    if (scatter->buffer == NULL)
-        return false;
-    struct award_winner *list = scatter->buffer;
-    struct neighbour *side = scatter->buffer;
-    if (scatter->query.kind == QUERY_AWARDS) {
-        scatter->winners =
-            (struct merged_winners){.capacity = limit, .list = list, .spare = list + limit};
-        return true;
-    }
-    scatter->above =
-        (struct neighbours){.above = true, .capacity = limit, .list = side, .spare = side + limit};
-    scatter->below =
-        (struct neighbours){.capacity = limit, .list = side + 2 * limit, .spare = side + 3 * limit};
-    return true;
-}
-
-/* --- What they say ---------------------------------------------------------------------------- */
-
-static void take_awards(struct scatter *scatter, const struct query_reply_message *told)
-{
-    winners_merge(&scatter->winners, told->winners, told->winner_count);
-    /* A version becomes active everywhere in the same epoch, which ranges open within a moment. */
-    for (uint32_t i = 0; i < told->treasure_count; i++) {
-        const struct treasure_report *treasure = &told->treasures[i];
-        uint32_t *supply = &scatter->supply[treasure->treasure];
-        uint32_t *awarded = &scatter->awarded[treasure->treasure];
-        *supply = treasure->supply > *supply ? treasure->supply : *supply;
-        *awarded = treasure->awarded > *awarded ? treasure->awarded : *awarded;
-    }
-}
-
-static void take(struct scatter *scatter, const struct query_reply_message *told)
-{
-    scatter->behind_since_ms = stale_reads_earlier(scatter->behind_since_ms, told->behind_since_ms);
-    switch (told->kind) {
-    case ASK_SETTLED:
-        if (told->settled_next < scatter->settled_next)
-            scatter->settled_next = told->settled_next;
-        return;
-    case ASK_AWARDS:
-        take_awards(scatter, told);
-        return;
-    case ASK_PLACE:
-        scatter->known = told->known;
-        scatter->self = told->self;
-        return;
-    case ASK_AROUND:
-        neighbours_merge(&scatter->above, told->above, told->above_count);
-        neighbours_merge(&scatter->below, told->below, told->below_count);
-        return;
-    case ASK_PLAYERS:
-    case ASK_FINDERS:
-        lines_take(&scatter->lines, told);
-        return;
-    case ASK_EVENTS:
-        events_take(scatter->events, told);
-        return;
-    }
-    UNREACHABLE();
-}
-
 /* --- Asking ----------------------------------------------------------------------------------- */
 
 /* Of a node that leads nothing of what was asked for there is nothing to read. */
@@ -273,7 +156,7 @@ static void read_here(struct cluster *cluster, struct scatter *scatter)
     if (range_set_empty(&told.ranges))
         return;
     range_set_remove(&scatter->ask.ranges, &told.ranges);
-    take(scatter, &told);
+    gather_add(scatter, &told);
 }
 
 /* Where to note that the node is asked for one more range now; NULL: no place is left. */
@@ -361,50 +244,6 @@ static void begin(struct cluster *cluster, struct scatter *scatter, enum ask_kin
         range_set_add(&scatter->ask.ranges, range);
 }
 
-/* The treasures of a page reach from the one it goes on after to the one of its last winner, on the
- * last page to the end. */
-static void list_treasures(struct cluster *cluster, const struct scatter *scatter,
-                           struct awards_answer *awards)
-{
-    const struct engine_award_position *after = &scatter->query.after;
-    const uint32_t end = awards->more
-                             ? awards->winners[awards->winner_count - 1].award.treasure + 1U
-                             : TREASURE_NUMBERS_MAX;
-    struct treasure_awards *list = arena_take(&cluster->arena, TREASURE_NUMBERS_MAX * sizeof *list);
-    uint32_t winner = 0;
-    for (uint32_t number = after->treasure; number < end; number++) {
-        struct treasure_awards *treasure = &list[awards->treasure_count];
-        *treasure = (struct treasure_awards){.treasure = (uint16_t)number,
-                                             .supply = scatter->supply[number],
-                                             .awarded = scatter->awarded[number],
-                                             .first = winner};
-        while (winner < awards->winner_count && awards->winners[winner].award.treasure == number)
-            winner++;
-        treasure->winners = winner - treasure->first;
-        const bool told_before = number == after->treasure && after->place > 0;
-        if (treasure->winners > 0 ||
-            (!told_before && (treasure->supply > 0 || treasure->awarded > 0)))
-            awards->treasure_count++;
-    }
-    awards->treasures = list;
-}
-
-static void answer_awards(struct cluster *cluster, struct scatter *scatter)
-{
-    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    reply->behind_since_ms = scatter->behind_since_ms;
-    struct awards_answer *awards = &reply->awards;
-    const uint32_t limit = scatter->query.limit;
-    const uint64_t settled_next = scatter->ask.settled_next;
-    awards->settled = settled_next > cluster_settings(cluster)->first_epoch;
-    awards->settled_through = settled_next > 0 ? settled_next - 1 : 0;
-    awards->more = scatter->winners.count > limit;
-    awards->winners = scatter->winners.list;
-    awards->winner_count = awards->more ? limit : scatter->winners.count;
-    list_treasures(cluster, scatter, awards);
-    end_scatter(cluster, scatter, reply);
-}
-
 /* As of which epoch: a pinned one, if that is settled, else the last. What is before the first one
  * is settled, too: a recovered cluster has awards from there. False: it was refused. */
 static bool choose_epoch(struct cluster *cluster, struct scatter *scatter)
@@ -418,101 +257,6 @@ static bool choose_epoch(struct cluster *cluster, struct scatter *scatter)
     return true;
 }
 
-/* Who was near may have moved, and he himself too since his place was asked for. */
-static uint32_t leave_out(struct neighbours *side, const struct player_id *player)
-{
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < side->count; i++) {
-        if (!player_id_equal(&side->list[i].entry.player, player))
-            side->list[kept++] = side->list[i];
-    }
-    side->count = kept;
-    return kept;
-}
-
-static struct around_entry rank_one(const struct scatter *scatter,
-                                    const struct neighbour *neighbour)
-{
-    struct around_entry entry = {.entry = neighbour->entry};
-    if (neighbour->counted)
-        entry.rank = global_board_rank(scatter->view.board, scatter->query.hunt, neighbour->score,
-                                       &neighbour->entry.player);
-    return entry;
-}
-
-static uint32_t least(uint32_t a, uint32_t b)
-{
-    return a < b ? a : b;
-}
-
-/* Himself in the middle; what one side has not, the other fills. */
-static void list_around(struct cluster *cluster, struct scatter *scatter,
-                        struct around_answer *around)
-{
-    const uint32_t limit = scatter->query.limit;
-    const uint32_t above_count = leave_out(&scatter->above, &scatter->query.player);
-    const uint32_t below_count = leave_out(&scatter->below, &scatter->query.player);
-    struct around_entry *list = arena_take(&cluster->arena, limit * sizeof *list);
-    const uint32_t half = least(above_count, limit / 2);
-    const uint32_t below = least(below_count, limit - 1 - half);
-    const uint32_t above = least(above_count, limit - 1 - below);
-    for (uint32_t i = above; i > 0; i--)
-        list[around->count++] = rank_one(scatter, &scatter->above.list[i - 1]);
-    list[around->count++] = rank_one(scatter, &scatter->self);
-    around->rank = list[above].rank;
-    for (uint32_t i = 0; i < below; i++)
-        list[around->count++] = rank_one(scatter, &scatter->below.list[i]);
-    CHECK(around->count <= limit);
-    around->entries = list;
-}
-
-static void answer_around(struct cluster *cluster, struct scatter *scatter)
-{
-    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    reply->behind_since_ms = scatter->behind_since_ms;
-    struct around_answer *around = &reply->around;
-    const struct board_view *view = &scatter->view;
-    const struct global_hunt *played = global_board_hunt(view->board, scatter->query.hunt);
-    around->epoch = view->epoch;
-    around->players = played != NULL ? played->players : 0;
-    if (scatter->known)
-        list_around(cluster, scatter, around);
-    end_scatter(cluster, scatter, reply);
-}
-
-static void answer_list(struct cluster *cluster, struct scatter *scatter)
-{
-    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    const struct board_view *view = &scatter->view;
-    struct lines *lines = &scatter->lines;
-    reply->behind_since_ms = scatter->behind_since_ms;
-    reply->list = lines_page(lines, scatter->query.limit);
-    reply->list.epoch = view->epoch;
-    for (uint32_t i = 0; scatter->query.kind == QUERY_PLAYERS && i < reply->list.count; i++) {
-        struct list_line *line = &lines->list[i];
-        line->rank =
-            global_board_rank(view->board, scatter->query.hunt, line->score, &line->player);
-    }
-    end_scatter(cluster, scatter, reply);
-}
-
-static struct range_set silent_ranges(const struct scatter *scatter)
-{
-    struct range_set silent = scatter->ask.ranges;
-    for (uint32_t i = 0; i < scatter->asked_count; i++)
-        range_set_unite(&silent, &scatter->asked[i].ranges);
-    return silent;
-}
-
-static void answer_events(struct cluster *cluster, struct scatter *scatter)
-{
-    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
-    const struct range_set silent = silent_ranges(scatter);
-    reply->behind_since_ms = scatter->behind_since_ms;
-    events_answer(cluster, scatter->events, &silent, &reply->events);
-    end_scatter(cluster, scatter, reply);
-}
-
 /* All ranges have spoken. False: that was the answer, and the question has ended. */
 static bool next(struct cluster *cluster, struct scatter *scatter)
 {
@@ -523,7 +267,7 @@ static bool next(struct cluster *cluster, struct scatter *scatter)
         begin(cluster, scatter, ASK_AWARDS);
         return true;
     case ASK_AWARDS:
-        answer_awards(cluster, scatter);
+        end_scatter(cluster, scatter, gather_awards(cluster, scatter));
         return false;
     case ASK_PLACE:
         if (scatter->known) {
@@ -531,17 +275,17 @@ static bool next(struct cluster *cluster, struct scatter *scatter)
             begin(cluster, scatter, ASK_AROUND);
             return true;
         }
-        answer_around(cluster, scatter);
+        end_scatter(cluster, scatter, gather_around(cluster, scatter));
         return false;
     case ASK_AROUND:
-        answer_around(cluster, scatter);
+        end_scatter(cluster, scatter, gather_around(cluster, scatter));
         return false;
     case ASK_PLAYERS:
     case ASK_FINDERS:
-        answer_list(cluster, scatter);
+        end_scatter(cluster, scatter, gather_list(cluster, scatter));
         return false;
     case ASK_EVENTS:
-        answer_events(cluster, scatter);
+        end_scatter(cluster, scatter, gather_events(cluster, scatter));
         return false;
     }
     UNREACHABLE();
@@ -606,7 +350,7 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
         if (query->before == 0)
             scatter->ask.until = UINT64_MAX;
     }
-    if (scatter == NULL || !ensure_capacity(scatter)) {
+    if (scatter == NULL || !gather_init(scatter)) {
         free(scatter);
         if (view.board != NULL)
             query_board_view_close(&view);
@@ -699,7 +443,7 @@ void scatter_answered(struct cluster *cluster, uint64_t node,
     range_set_remove(&left, &told->ranges);
     drop_asked(scatter, asked);
     if (!range_set_empty(&told->ranges))
-        take(scatter, told);
+        gather_add(scatter, told);
     take_back(cluster, scatter, &left, node);
     if (is_answered(scatter))
         go_on(cluster, scatter);
@@ -721,11 +465,11 @@ static void recall(struct cluster *cluster, struct scatter *scatter)
 static void give_up(struct cluster *cluster, struct scatter *scatter)
 {
     if (scatter->query.kind == QUERY_EVENTS && cluster->started) {
-        answer_events(cluster, scatter);
+        end_scatter(cluster, scatter, gather_events(cluster, scatter));
         return;
     }
     struct query_reply *reply = query_new_reply(cluster, STATUS_NOT_LEADER);
-    const struct range_set left = silent_ranges(scatter);
+    const struct range_set left = gather_missing(scatter);
     uint32_t *list = arena_take(&cluster->arena, RANGES_MAX * sizeof *list);
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         if (range_set_has(&left, range))

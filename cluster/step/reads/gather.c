@@ -1,0 +1,228 @@
+#include "cluster/step/reads/gather.h"
+
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "cluster/step/reads/stale_reads.h"
+#include "cluster/step/state.h"
+
+static bool is_list(const struct query *query)
+{
+    return query->kind == QUERY_PLAYERS || query->kind == QUERY_FINDERS;
+}
+
+bool gather_init(struct scatter *scatter)
+{
+    const uint32_t limit = scatter->ask.limit;
+    if (scatter->query.kind == QUERY_EVENTS) {
+        scatter->events = events_new(&scatter->query);
+        if (scatter->events != NULL)
+            scatter->ask.told = events_from(scatter->events);
+        return scatter->events != NULL;
+    }
+    if (is_list(&scatter->query)) {
+        scatter->buffer = malloc(lines_bytes(limit));
+        if (scatter->buffer != NULL)
+            lines_init(&scatter->lines, limit, scatter->buffer);
+        return scatter->buffer != NULL;
+    }
+    const size_t winners = 2 * limit * sizeof(struct award_winner);
+    const size_t neighbours = 4 * limit * sizeof(struct neighbour);
+    scatter->buffer = malloc(scatter->query.kind == QUERY_AWARDS ? winners : neighbours);
+    if (scatter->buffer == NULL)
+        return false;
+    struct award_winner *list = scatter->buffer;
+    struct neighbour *side = scatter->buffer;
+    if (scatter->query.kind == QUERY_AWARDS) {
+        scatter->winners =
+            (struct merged_winners){.capacity = limit, .list = list, .spare = list + limit};
+        return true;
+    }
+    scatter->above =
+        (struct neighbours){.above = true, .capacity = limit, .list = side, .spare = side + limit};
+    scatter->below =
+        (struct neighbours){.capacity = limit, .list = side + 2 * limit, .spare = side + 3 * limit};
+    return true;
+}
+
+static void take_awards(struct scatter *scatter, const struct query_reply_message *told)
+{
+    winners_merge(&scatter->winners, told->winners, told->winner_count);
+    /* A version becomes active everywhere in the same epoch, which ranges open within a moment. */
+    for (uint32_t i = 0; i < told->treasure_count; i++) {
+        const struct treasure_report *treasure = &told->treasures[i];
+        uint32_t *supply = &scatter->supply[treasure->treasure];
+        uint32_t *awarded = &scatter->awarded[treasure->treasure];
+        *supply = treasure->supply > *supply ? treasure->supply : *supply;
+        *awarded = treasure->awarded > *awarded ? treasure->awarded : *awarded;
+    }
+}
+
+void gather_add(struct scatter *scatter, const struct query_reply_message *told)
+{
+    scatter->behind_since_ms = stale_reads_earlier(scatter->behind_since_ms, told->behind_since_ms);
+    switch (told->kind) {
+    case ASK_SETTLED:
+        if (told->settled_next < scatter->settled_next)
+            scatter->settled_next = told->settled_next;
+        return;
+    case ASK_AWARDS:
+        take_awards(scatter, told);
+        return;
+    case ASK_PLACE:
+        scatter->known = told->known;
+        scatter->self = told->self;
+        return;
+    case ASK_AROUND:
+        neighbours_merge(&scatter->above, told->above, told->above_count);
+        neighbours_merge(&scatter->below, told->below, told->below_count);
+        return;
+    case ASK_PLAYERS:
+    case ASK_FINDERS:
+        lines_take(&scatter->lines, told);
+        return;
+    case ASK_EVENTS:
+        events_take(scatter->events, told);
+        return;
+    }
+    UNREACHABLE();
+}
+
+/* The treasures of a page reach from the one it goes on after to the one of its last winner, on the
+ * last page to the end. */
+static void list_treasures(struct cluster *cluster, const struct scatter *scatter,
+                           struct awards_answer *awards)
+{
+    const struct engine_award_position *after = &scatter->query.after;
+    const uint32_t end = awards->more
+                             ? awards->winners[awards->winner_count - 1].award.treasure + 1U
+                             : TREASURE_NUMBERS_MAX;
+    struct treasure_awards *list = arena_take(&cluster->arena, TREASURE_NUMBERS_MAX * sizeof *list);
+    uint32_t winner = 0;
+    for (uint32_t number = after->treasure; number < end; number++) {
+        struct treasure_awards *treasure = &list[awards->treasure_count];
+        *treasure = (struct treasure_awards){.treasure = (uint16_t)number,
+                                             .supply = scatter->supply[number],
+                                             .awarded = scatter->awarded[number],
+                                             .first = winner};
+        while (winner < awards->winner_count && awards->winners[winner].award.treasure == number)
+            winner++;
+        treasure->winners = winner - treasure->first;
+        const bool told_before = number == after->treasure && after->place > 0;
+        if (treasure->winners > 0 ||
+            (!told_before && (treasure->supply > 0 || treasure->awarded > 0)))
+            awards->treasure_count++;
+    }
+    awards->treasures = list;
+}
+
+struct query_reply *gather_awards(struct cluster *cluster, struct scatter *scatter)
+{
+    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
+    reply->behind_since_ms = scatter->behind_since_ms;
+    struct awards_answer *awards = &reply->awards;
+    const uint32_t limit = scatter->query.limit;
+    const uint64_t settled_next = scatter->ask.settled_next;
+    awards->settled = settled_next > cluster_settings(cluster)->first_epoch;
+    awards->settled_through = settled_next > 0 ? settled_next - 1 : 0;
+    awards->more = scatter->winners.count > limit;
+    awards->winners = scatter->winners.list;
+    awards->winner_count = awards->more ? limit : scatter->winners.count;
+    list_treasures(cluster, scatter, awards);
+    return reply;
+}
+
+/* Who was near may have moved, and he himself too since his place was asked for. */
+static uint32_t leave_out(struct neighbours *side, const struct player_id *player)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < side->count; i++) {
+        if (!player_id_equal(&side->list[i].entry.player, player))
+            side->list[kept++] = side->list[i];
+    }
+    side->count = kept;
+    return kept;
+}
+
+static struct around_entry rank_one(const struct scatter *scatter,
+                                    const struct neighbour *neighbour)
+{
+    struct around_entry entry = {.entry = neighbour->entry};
+    if (neighbour->counted)
+        entry.rank = global_board_rank(scatter->view.board, scatter->query.hunt, neighbour->score,
+                                       &neighbour->entry.player);
+    return entry;
+}
+
+static uint32_t least(uint32_t a, uint32_t b)
+{
+    return a < b ? a : b;
+}
+
+/* Himself in the middle; what one side has not, the other fills. */
+static void list_around(struct cluster *cluster, struct scatter *scatter,
+                        struct around_answer *around)
+{
+    const uint32_t limit = scatter->query.limit;
+    const uint32_t above_count = leave_out(&scatter->above, &scatter->query.player);
+    const uint32_t below_count = leave_out(&scatter->below, &scatter->query.player);
+    struct around_entry *list = arena_take(&cluster->arena, limit * sizeof *list);
+    const uint32_t half = least(above_count, limit / 2);
+    const uint32_t below = least(below_count, limit - 1 - half);
+    const uint32_t above = least(above_count, limit - 1 - below);
+    for (uint32_t i = above; i > 0; i--)
+        list[around->count++] = rank_one(scatter, &scatter->above.list[i - 1]);
+    list[around->count++] = rank_one(scatter, &scatter->self);
+    around->rank = list[above].rank;
+    for (uint32_t i = 0; i < below; i++)
+        list[around->count++] = rank_one(scatter, &scatter->below.list[i]);
+    CHECK(around->count <= limit);
+    around->entries = list;
+}
+
+struct query_reply *gather_around(struct cluster *cluster, struct scatter *scatter)
+{
+    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
+    reply->behind_since_ms = scatter->behind_since_ms;
+    struct around_answer *around = &reply->around;
+    const struct board_view *view = &scatter->view;
+    const struct global_hunt *played = global_board_hunt(view->board, scatter->query.hunt);
+    around->epoch = view->epoch;
+    around->players = played != NULL ? played->players : 0;
+    if (scatter->known)
+        list_around(cluster, scatter, around);
+    return reply;
+}
+
+struct query_reply *gather_list(struct cluster *cluster, struct scatter *scatter)
+{
+    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
+    const struct board_view *view = &scatter->view;
+    struct lines *lines = &scatter->lines;
+    reply->behind_since_ms = scatter->behind_since_ms;
+    reply->list = lines_page(lines, scatter->query.limit);
+    reply->list.epoch = view->epoch;
+    for (uint32_t i = 0; scatter->query.kind == QUERY_PLAYERS && i < reply->list.count; i++) {
+        struct list_line *line = &lines->list[i];
+        line->rank =
+            global_board_rank(view->board, scatter->query.hunt, line->score, &line->player);
+    }
+    return reply;
+}
+
+struct range_set gather_missing(const struct scatter *scatter)
+{
+    struct range_set silent = scatter->ask.ranges;
+    for (uint32_t i = 0; i < scatter->asked_count; i++)
+        range_set_unite(&silent, &scatter->asked[i].ranges);
+    return silent;
+}
+
+struct query_reply *gather_events(struct cluster *cluster, struct scatter *scatter)
+{
+    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
+    const struct range_set silent = gather_missing(scatter);
+    reply->behind_since_ms = scatter->behind_since_ms;
+    events_answer(cluster, scatter->events, &silent, &reply->events);
+    return reply;
+}
