@@ -1,5 +1,5 @@
-/* cluster/query.h -- Questions to the core, and what they bring. Answers live until the end
- * of the turn. */
+/* cluster/query.h -- Queries to the core and their replies. A reply is valid until the end of the
+ * turn. */
 #ifndef CAIRN_CLUSTER_QUERY_H
 #define CAIRN_CLUSTER_QUERY_H
 
@@ -18,24 +18,24 @@
 #include "cluster/values/levels.h"
 
 enum query_kind {
-    QUERY_PLAYER = 1, /* a player's page; asks the leader of his range */
-    QUERY_RECEIPT,    /* the result of one of his actions; the same */
-    QUERY_DONE,       /* what was done to him by hand; the same */
-    QUERY_RANGES,     /* this node's replicas, the system group's last */
-    /* Those that ask the leaders of all ranges. */
-    QUERY_AWARDS,  /* who won the limited treasures */
-    QUERY_AROUND,  /* who stands nearest to a player */
-    QUERY_PLAYERS, /* who plays, in the order in which they came */
-    QUERY_FINDERS, /* who claimed a treasure, in the published order */
-    QUERY_EVENTS,  /* what has happened in a hunt since the asker was told last */
+    QUERY_PLAYER = 1, /* a player's page, from their range's leader */
+    QUERY_RECEIPT,    /* the result of one action, likewise */
+    QUERY_DONE,       /* a player's audit trail, likewise */
+    QUERY_RANGES,     /* the local replicas, the system group last */
+    /* Scatter queries, sent to the leaders of all ranges. */
+    QUERY_AWARDS,  /* the winners of limited treasures */
+    QUERY_AROUND,  /* a player's neighbours on the board */
+    QUERY_PLAYERS, /* the players, in order of first action */
+    QUERY_FINDERS, /* the claims on a treasure, in the published order */
+    QUERY_EVENTS,  /* a hunt's events after a cursor */
 };
 
 #define QUERY_LIMIT_MAX 1000
 
-/* A place in a list of all ranges that is in the order of stamps, then of ranges. */
+/* A position in a cross-range list ordered by (stamp, range). */
 struct list_place {
     uint64_t hlc;
-    uint32_t range; /* RANGES_MAX: behind those of all ranges */
+    uint32_t range; /* RANGES_MAX: after all ranges */
 };
 
 static inline bool list_place_before(const struct list_place *a, const struct list_place *b)
@@ -43,8 +43,8 @@ static inline bool list_place_before(const struct list_place *a, const struct li
     return a->hlc != b->hlc ? a->hlc < b->hlc : a->range < b->range;
 }
 
-/* Up to which stamp of each range its events have been told: none is missing, and none of them is
- * told again. All zeros: from the beginning. */
+/* An event cursor: for each range, the stamp through which all events have been delivered. All
+ * zeros means the beginning. */
 struct event_positions {
     uint64_t through[RANGES_MAX];
 };
@@ -54,153 +54,151 @@ struct query {
     uint64_t token;
     uint16_t hunt;
     struct player_id player;
-    uint16_t generation; /* PLAYER, RECEIPT: of the player's own token that it came with; 0: none */
+    uint16_t generation; /* PLAYER, RECEIPT: of the request's player token; 0: none */
     uint32_t seq;
-    bool consistent; /* wait for a barrier in the log, so that the answer is linearizable */
-    uint32_t limit;  /* AWARDS: winners; AROUND: players, himself among them; PLAYERS, FINDERS: of
-                      * them; to QUERY_LIMIT_MAX */
+    bool consistent; /* wait for a log barrier, for a linearizable read */
+    uint32_t limit;  /* the page size, up to QUERY_LIMIT_MAX; for AROUND it includes the player */
 
-    /* AWARDS: goes on after this place; {0, 0}: from the start. Pinned: only claims of epochs up to
-     * `epoch` count, so that a list can be read page by page while others win. */
+    /* AWARDS: continue after this position; {0, 0} is the start. If pinned, only claims up to
+     * `epoch` count, so that pages stay consistent while others win. */
     struct engine_award_position after;
     bool pinned;
     uint64_t epoch;
 
-    /* PLAYERS, FINDERS: goes on after this place; {0, 0}: from the start. PLAYERS, pinned: as the
-     * board of `epoch` counts them, while that is kept; else the newest one. */
+    /* PLAYERS, FINDERS: continue after this position; {0, 0} is the start. A pinned PLAYERS query
+     * uses the board of `epoch` while it is retained, and otherwise the newest. */
     struct list_place beyond;
     uint16_t treasure; /* FINDERS */
 
-    /* PLAYER, RECEIPT: as it was before this stamp, an epoch's start, for the hunt is frozen since;
-     * 0: as it is. EVENTS: only those before it. */
+    /* PLAYER, RECEIPT: read a frozen hunt as of this stamp, the start of an epoch; 0 reads the
+     * current state. EVENTS: return only earlier events. */
     uint64_t before;
 
-    /* EVENTS: of these types (a bit for each), those behind `told`, range by range. `newest`: the
-     * last `limit` of all, and `told` is not looked at. */
+    /* EVENTS: the events after `told` whose type is in the bit mask `types`. With `newest`, the
+     * last `limit` events, ignoring `told`. */
     uint32_t types;
     bool newest;
-    const struct event_positions *told; /* only during the step; NULL: from the beginning */
+    const struct event_positions *told; /* valid during the step; NULL: the beginning */
 };
 
-/* A treasure that is open to a player, or locked, as it is now. */
+/* The current state of a treasure that is open or locked for a player. */
 struct open_treasure {
-    uint32_t points;            /* what it would bring */
-    uint32_t supply_left;       /* where it is limited */
-    uint32_t reactions_missing; /* 0: it is not locked */
+    uint32_t points;            /* its current value */
+    uint32_t supply_left;       /* if limited */
+    uint32_t reactions_missing; /* 0: unlocked */
 };
 
 struct player_answer {
     struct player_page page;
-    const struct open_treasure *open;   /* of page.open, place by place */
-    const struct open_treasure *locked; /* of page.locked */
-    uint32_t received_count;            /* kinds of emoji that he received */
+    const struct open_treasure *open;   /* parallel to page.open */
+    const struct open_treasure *locked; /* parallel to page.locked */
+    uint32_t received_count;            /* distinct emoji received */
     struct engine_received received[RECEIVED_KINDS_MAX];
     const struct definition *definition; /* the active version's; NULL: none */
     uint32_t version;                    /* its number, or 0 */
-    uint64_t epoch;                      /* the range's open one */
-    /* His rank on the board of the newest complete epoch (0: there is none); false: that does not
-     * count him. */
+    uint64_t epoch;                      /* the range's open epoch */
+    /* The rank on the newest complete board (rank_epoch 0: none). `ranked` is false if the player
+     * is not on it. */
     bool ranked;
     uint64_t rank, rank_epoch;
-    bool settled; /* some epoch is, in his range */
+    bool settled; /* the range has settled an epoch */
     uint64_t settled_through;
 };
 
-/* By rising stamp. */
+/* A player's audit trail, in stamp order. */
 struct done_answer {
     uint32_t range;
-    const struct engine_audit *list; /* the newest ones */
+    const struct engine_audit *list; /* the newest entries */
     uint32_t count, all;
 };
 
 struct award_winner {
     uint32_t range;
     struct engine_award award;
-    struct player_name name; /* the winner's, as it is now; "": he has none */
+    struct player_name name; /* the winner's current name; "": none */
 };
 
-/* A limited treasure, with those of its winners that are on this page. */
+/* A limited treasure and its winners on this page. */
 struct treasure_awards {
     uint16_t treasure;
-    uint32_t supply;         /* in the active version; 0: it is not in that */
-    uint32_t awarded;        /* in the whole cluster */
-    uint32_t first, winners; /* place in the list of winners, and how many */
+    uint32_t supply;         /* in the active version; 0: not in it */
+    uint32_t awarded;        /* cluster-wide */
+    uint32_t first, winners; /* offset and count in the list of winners */
 };
 
-/* Winners by rising (treasure, place). What is awarded and who won belong together: both as of the
- * same epoch, which all ranges have settled. */
+/* Winners in (treasure, place) order. Counts and winners are as of one epoch that all ranges have
+ * settled. */
 struct awards_answer {
-    bool settled; /* false: no epoch is; who has won did so before the cluster was recovered */
+    bool settled; /* false: no epoch is settled, and any winners predate a recovery */
     uint64_t settled_through;
-    const struct treasure_awards *treasures; /* by rising number */
+    const struct treasure_awards *treasures; /* in number order */
     uint32_t treasure_count;
     const struct award_winner *winners;
     uint32_t winner_count;
-    bool more; /* there are winners after the last one */
+    bool more; /* another page follows */
 };
 
-/* A player as he stands now, and his rank on the board. */
+/* A player's current entry, and their rank on the board. */
 struct around_entry {
     struct board_entry entry;
-    uint64_t rank; /* 0: the board does not count him */
+    uint64_t rank; /* 0: not on the board */
 };
 
-/* Himself and his nearest neighbours in their present order, so the ranks, which are of an epoch,
- * need not rise. An unknown player has none. */
+/* The player and their neighbours in current score order. Ranks are as of an epoch, so they need
+ * not ascend. Empty for an unknown player. */
 struct around_answer {
     uint64_t epoch;   /* of the board */
-    uint64_t players; /* that it counts */
-    uint64_t rank;    /* his; 0: it does not count him */
+    uint64_t players; /* on that board */
+    uint64_t rank;    /* the player's; 0: not on the board */
     const struct around_entry *entries;
     uint32_t count;
 };
 
-/* A player as a board counts him, or a claim on a treasure as it stands now. */
+/* One row of a list: a player as of a board, or the current state of a claim. */
 struct list_line {
-    struct list_place place; /* of his first action, or of the claim */
+    struct list_place place; /* of the player's first action, or of the claim */
     struct player_id player;
-    struct player_name name; /* as it is now; "": he has none */
+    struct player_name name; /* the current name; "": none */
     /* PLAYERS. */
     int64_t score;
     uint64_t rank;
     bool banned;               /* since the board was made */
-    uint16_t found, won;       /* how many treasures */
-    const uint16_t *treasures; /* those that he found, then those that he won */
+    uint16_t found, won;       /* numbers of treasures */
+    const uint16_t *treasures; /* those found, then those won */
     /* FINDERS. */
     uint32_t seq;
-    uint32_t points; /* that it brings, or would bring */
+    uint32_t points; /* awarded or potential */
     enum outcome outcome;
     bool voided;
     uint64_t log_index;
 };
 
-/* A page, which may have fewer lines than were asked for, even none, though more follow: what it
- * costs is bounded. */
+/* One page. Work per page is bounded, so it may be short or empty even though more follows. */
 struct list_answer {
     uint64_t epoch; /* PLAYERS: of the board */
-    bool final;     /* PLAYERS: the hunt is over, and all that happened is counted */
+    bool final;     /* PLAYERS: the hunt is over and the results are complete */
     const struct list_line *lines;
     uint32_t count;
-    bool more; /* after this place */
+    bool more; /* continue after `next` */
     struct list_place next;
 };
 
-/* What a hunt's ranges know now, by rising (hlc, range). Nobody is waited for: a range that does
- * not answer soon is left where it was, and its events come with a later question.
+/* A page of events in (hlc, range) order. A range that does not respond in time keeps its cursor,
+ * and a later query returns its events.
  *
- * Whoever follows a hunt keeps `told` and asks with it again: at once where there is `more`, else
- * when something may have happened. Then each event comes once, from each range in the order of its
- * log. Another node can be asked as well: positions are of the ranges, not of who answers.
+ * A consumer passes `told` to its next query: at once if `more` is set, otherwise when there may be
+ * new events. Each event is then delivered once, in its range's log order. A cursor is valid on any
+ * node.
  *
  * Requires LEVEL_EVENTS; below it the status is UNSUPPORTED. */
 struct events_answer {
-    const struct hunt_event *list; /* to `limit`; fewer, even none, though there is `more` */
+    const struct hunt_event *list; /* up to `limit`; may be short or empty despite `more` */
     uint32_t count;
-    const struct event_positions *told; /* with this list; never less than it was */
-    uint64_t complete;                  /* the lowest of them: up to it nothing is missing at all.
-                                         * A quiet range moves it once an epoch */
-    bool more;                          /* ranges have more already */
-    struct range_set silent;            /* who did not answer */
+    const struct event_positions *told; /* the new cursor; never moves back */
+    uint64_t complete; /* the minimum of `told`, through which nothing is missing. An idle range
+                          advances it once per epoch */
+    bool more;         /* more events are available */
+    struct range_set silent; /* ranges that did not respond */
 };
 
 struct range_answer {
@@ -212,17 +210,16 @@ struct range_answer {
 };
 
 struct query_reply {
-    /* OK; CONFLICT: the token is not the player's present one; NOT_LEADER: another node leads the
-     * range, or none does, and of questions to all those in `missing` have not answered; NOT_FOUND:
-     * no such receipt, no complete board, or the pinned epoch is not settled yet; TRUNCATED: the
-     * receipt is not kept any more; FULL: too many such questions are open here. */
+    /* OK; CONFLICT (the player token is outdated); NOT_LEADER (this node does not lead the range,
+     * or the ranges in `missing` did not respond to a scatter query); NOT_FOUND (no such receipt,
+     * no complete board, or the pinned epoch is not settled); TRUNCATED (the receipt has expired);
+     * FULL (too many open queries). */
     enum status status;
-    uint64_t behind_since_ms; /* what was acknowledged since may be missing
-                               * (cluster_behind_since_ms); 0: nothing is */
-    struct player_name name;  /* of PLAYER and RECEIPT: his, as it is now; "": he has none */
+    uint64_t behind_since_ms; /* for a stale read, cluster_behind_since_ms; otherwise 0 */
+    struct player_name name;  /* PLAYER, RECEIPT: the current name; "": none */
     union {
         struct {
-            const uint32_t *list; /* by rising number */
+            const uint32_t *list; /* ascending */
             uint32_t count;
         } missing;
         struct player_answer player;

@@ -14,10 +14,10 @@
 struct cluster;
 
 enum stall_kind {
-    STALL_SYSTEM_QUORUM,  /* the system group has none; nodes: its voters that are gone */
+    STALL_SYSTEM_QUORUM,  /* it has no quorum; nodes: its dead voters */
     STALL_NO_LEADER,      /* for seconds, although a quorum is alive; nodes: the live voters */
     STALL_NOT_STARTED,    /* replicas here wait to hear from other voters; nodes: those voters */
-    STALL_REPLICA_FAILED, /* replicas here have stopped after an error */
+    STALL_REPLICA_FAILED, /* local replicas have stopped after an error */
     STALL_VOTER_LAGS,     /* in groups that are led here; nodes: the live voters that lag */
     STALL_SETTLING,       /* see settling_cause */
     STALL_COUNT,
@@ -25,41 +25,41 @@ enum stall_kind {
 
 struct stall {
     bool present;
-    bool system; /* it concerns the system group */
+    bool system; /* the system group is affected */
     uint32_t range_count;
     bool ranges[RANGES_MAX];
     uint32_t node_count;
     uint64_t nodes[NODES_MAX];
 };
 
-/* What the ranges of STALL_SETTLING have to do with it. */
+/* The cause of STALL_SETTLING, which gives its ranges their meaning. */
 enum settling_cause {
-    SETTLING_DIVERGED,   /* no ranges: nodes disagree, and settling has stopped for good */
-    SETTLING_NO_SUMMARY, /* they do not report the ends of epochs to this node */
+    SETTLING_DIVERGED,   /* no ranges: nodes disagree, and settlement has stopped permanently */
+    SETTLING_NO_SUMMARY, /* their summaries do not reach this node */
     SETTLING_NO_LEDGER,  /* a range that is led here lacks their ledgers */
-    SETTLING_NOT_LOGGED, /* their replicas here have no result; no ranges: it is others' ranges */
+    SETTLING_NOT_LOGGED, /* their local replicas have no result; no ranges: remote ones lag */
 };
 
-/* Why a node that asks to join is not a member yet. */
+/* Why a joining node is not a member yet. */
 enum join_stall {
     JOIN_STALL_NONE,
-    JOIN_STALL_STARTING,   /* its start waits for others, as to found a cluster: join_detail */
+    JOIN_STALL_STARTING,   /* start-up is waiting for peers; see join_detail */
     JOIN_STALL_REJECTED,   /* join_detail */
-    JOIN_STALL_TRANSFER,   /* the cluster's state has come in part */
+    JOIN_STALL_TRANSFER,   /* the system state is partly transferred */
     JOIN_STALL_UNANSWERED, /* it was neither admitted nor rejected */
 };
 
-/* Texts are valid until the next step. */
+/* Strings are valid until the next step. */
 struct cluster_stalls {
     struct stall list[STALL_COUNT];
     enum settling_cause settling_cause;
     uint64_t unsettled_epochs; /* STALL_SETTLING */
     enum join_stall join;
     const char *join_detail;
-    const char *moves; /* at the system group's leader, what moves wait for; "": nothing */
+    const char *moves; /* on the system group's leader, why moves are stalled, or "" */
 };
 
-/* Some of them are normal in the first seconds after a start. */
+/* Some stalls are normal in the first seconds after a start. */
 void cluster_stalls(const struct cluster *cluster, struct cluster_stalls *ret_stalls);
 
 #endif

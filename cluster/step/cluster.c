@@ -40,7 +40,7 @@
 #include "cluster/step/nodes/system_copy.h"
 #include "cluster/step/nodes/watermark.h"
 
-/* Kept between turns, so that usual turns allocate nothing. */
+/* Arena memory retained between turns, so that a typical turn does not allocate. */
 #define TURN_BYTES_KEPT ((size_t)2 << 20)
 
 struct cluster *cluster_new(const struct cluster_config *config)
@@ -93,7 +93,7 @@ void cluster_free(struct cluster *cluster)
     free(cluster);
 }
 
-/* What may change a state, or asks for one. */
+/* Handles the messages that read or change replicated state. */
 static enum status receive_work(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct message *message = event->received.message;
@@ -152,7 +152,7 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     case MESSAGE_GOSSIP:
     case MESSAGE_LEVEL:
     case MESSAGE_WATERMARK:
-        UNREACHABLE(); /* receive() takes them */
+        UNREACHABLE(); /* handled by receive() */
     case MESSAGE_QUOTA_REQUEST:
         join_quota_requested(cluster, &message->quota_request);
         break;
@@ -170,8 +170,8 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     return STATUS_OK;
 }
 
-/* Levels, witnesses and gossip are taken whatever the clocks say: it is by gossip that a node
- * learns that its own is off. Nothing of them touches the HLC. */
+/* Level, watermark and gossip messages are accepted regardless of clock skew, because gossip is how
+ * a node learns that its clock is wrong. They do not advance the HLC. */
 static enum status receive(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct message *message = event->received.message;
@@ -190,7 +190,7 @@ static enum status receive(struct cluster *cluster, const struct cluster_event *
         membership_received(cluster, event);
         return STATUS_OK;
     }
-    /* Until it acts, a node wants to know nothing but where the others are. */
+    /* Before it has started, a node only collects peer addresses. */
     if (!cluster->started && message->kind == MESSAGE_JOIN)
         join_received(cluster, event->received.node, &message->join);
     if (!cluster->started || !level_takes(cluster, event))
@@ -202,7 +202,7 @@ static enum status receive(struct cluster *cluster, const struct cluster_event *
     return receive_work(cluster, event);
 }
 
-/* What somebody asks, or wants done. */
+/* Handles queries and commands. */
 static void take_order(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
@@ -320,12 +320,12 @@ enum status cluster_step(struct cluster *cluster, const struct now *now,
 
     const size_t proposed_bytes = cluster->proposed_bytes;
     enum status status = dispatch(cluster, event);
-    /* Actions that were only gathered have changed no group, and there are thousands in a turn. */
+    /* Batching an action changes no group, and happens thousands of times per turn. */
     const bool gathered = (event->kind == EVENT_ACTIONS || event->kind == EVENT_FORWARD) &&
                           cluster->proposed_bytes == proposed_bytes;
     if (status == STATUS_OK && cluster->started && !gathered && !quiesce_keeps(cluster, event))
         status = dispatch_work(cluster);
-    /* Before anything is written that older programs do not know, or with it. */
+    /* Mark the directory no later than the first write that older programs cannot read. */
     if (cluster->started) {
         level_mark(cluster, cluster_level(cluster));
         level_hold_back(cluster);
@@ -441,15 +441,15 @@ uint64_t cluster_applied(const struct cluster *cluster, uint32_t range)
     return found != NULL ? group_applied(found) : 0;
 }
 
-/* The replica has a leader, and can serve or follow it. */
+/* Returns true if the replica has a leader and can serve or follow. */
 static bool is_led(const struct group *group)
 {
     struct group_view view;
     group_view(group, &view);
-    /* A new leader takes nothing before it has applied what was there when it was elected. */
+    /* A new leader serves nothing until it has applied the entries of earlier terms. */
     const bool takes = view.role != GROUP_LEADER || group_ready_to_lead(group);
-    /* What founds a group is applied before it is on disk; a cluster that a power cut could still
-     * undo is not ready. */
+    /* The founding entries are applied before they are durable. A cluster that a power cut could
+     * still undo is not ready. */
     const bool founded = view.durable_index > 0;
     return view.leader != 0 && takes && founded;
 }
@@ -464,7 +464,7 @@ bool cluster_system_read(const struct cluster *cluster)
     return is_led(group) && group_in_sync(group) && view.applied_index == view.commit_index;
 }
 
-/* Why the replicas on this node are not ready; NULL: they are. */
+/* Returns why the local replicas are not ready, or NULL. */
 static const char *replicas_reason(const struct cluster *cluster)
 {
     const char *reason = NULL;

@@ -6,9 +6,9 @@
 #include "cluster/step/replicas/grow.h"
 #include "cluster/step/hunts/rollout.h"
 
-/* A turn hands out, and puts into the logs, at most about this much; what is left goes on in the
- * next one. What a turn writes is one write of the store, which takes four times as much and ends
- * the node that wants more. */
+/* The approximate limit on a turn's arena use and proposed bytes; remaining work continues in the
+ * next turn. A turn is one write batch, and the store treats a batch of over four times this size
+ * as fatal. */
 #define TURN_BYTES_MAX (UINT32_C(8) << 20)
 
 uint64_t cluster_now_ms(const struct cluster *cluster)
@@ -28,7 +28,7 @@ struct group_turn cluster_group_turn(struct cluster *cluster)
 
 bool cluster_has_capacity(const struct cluster *cluster)
 {
-    /* Applying one entry makes a few effects besides the group's own. */
+    /* Applying an entry adds a few effects to the group's own. */
     const struct caps *caps = &cluster->config.caps;
     return effects_capacity(cluster->effects, 2 * GROUP_EFFECTS_MAX) &&
            cluster->effects->count < caps_or(caps->step_effects, EFFECTS_MAX) &&
@@ -65,7 +65,7 @@ void cluster_note(struct cluster *cluster, enum note_level level, const char *fo
 {
     enum { TEXT_BYTES = 512 };
     if (!effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
-        return; /* a note is never worth the room of something that must be done */
+        return; /* log messages must not displace required effects */
     char *text = arena_take(&cluster->arena, TEXT_BYTES);
     va_list arguments;
     va_start(arguments, format);

@@ -1,7 +1,7 @@
-/* cluster/step/state.h -- The state of the core, and what all files of the step use.
+/* cluster/step/state.h -- The core's state, and helpers shared by all of cluster/step.
  *
- * Each part belongs to the file that its header is named after, which alone writes it; others read
- * it, or call that file's functions. Nobody outside of this folder includes these headers. */
+ * Each member is written only by the module that declares its type; others read it or call that
+ * module. These headers are private to cluster/step. */
 #ifndef CAIRN_CLUSTER_STEP_STATE_H
 #define CAIRN_CLUSTER_STEP_STATE_H
 
@@ -50,28 +50,28 @@ struct cluster {
     struct hlc hlc;
     struct now now;          /* of this step */
     struct effects *effects; /* of this step */
-    bool page_answered;      /* in this step: the page points into the state as it is now */
+    bool page_answered;      /* a reply of this step points into the current state */
     struct arena arena;      /* of this turn */
     uint64_t ticket, persisted_ticket;
-    size_t proposed_bytes; /* put into logs in this turn */
+    size_t proposed_bytes; /* proposed in this turn */
     uint64_t next_tick_us;
     struct quiesce quiesce;
-    uint64_t skewed_messages; /* stamped too far ahead, and dropped */
+    uint64_t skewed_messages; /* dropped for stamps too far ahead */
     bool started, stopping;
-    uint64_t stopping_ms; /* since */
+    uint64_t stopping_ms; /* when stopping began */
 
-    struct system_state *system;          /* what this node knows of the cluster */
-    struct system_state *system_next;     /* our own replica's, while it is behind a copy */
-    uint64_t system_index;                /* of the copy that `system` is; 0: it is our replica's */
-    struct local_replica *system_replica; /* NULL: none is on this node */
-    uint64_t secret_index;                /* of our newest SECRET in its log */
-    uint64_t system_term;                 /* the newest that this node led the system group in */
+    struct system_state *system;          /* the newest known system state */
+    struct system_state *system_next;     /* the local replica's, while it is behind a copy */
+    uint64_t system_index;                /* of the copy in `system`; 0: it is the replica's */
+    struct local_replica *system_replica; /* NULL: none */
+    uint64_t secret_index;                /* of the last SECRET proposed here */
+    uint64_t system_term;                 /* the last term as the system group's leader */
     uint32_t range_end;                   /* highest range + 1 */
-    struct range_replica *range_replicas[RANGES_MAX]; /* ranges; NULL: no replica is on this node */
+    struct range_replica *range_replicas[RANGES_MAX]; /* NULL: no local replica */
     struct sweep sweeps[SWEEP_COUNT];
     struct flow flow;
 
-    /* Claims. */
+    /* Requests. */
     struct router router;
     struct stale_reads stale_reads;
     struct forwards forwards;
@@ -115,19 +115,19 @@ struct cluster {
 uint64_t cluster_now_ms(const struct cluster *cluster);
 struct group_turn cluster_group_turn(struct cluster *cluster);
 
-/* True when the list, the turn's memory and its write have room for one more piece of work on a
- * group. */
+/* Returns true if the effect list, the arena and the turn's write batch have capacity for one more
+ * operation on a group. */
 bool cluster_has_capacity(const struct cluster *cluster);
-/* Something was accepted, or is led, that this node has not done with. */
+/* Returns true while requests, rollouts or leadership transfers are unfinished. */
 bool cluster_has_work(const struct cluster *cluster);
 
-/* Sends a copy of the message. What it points to must last until the end of the turn. Node 0: the
- * caller fills in an address. */
+/* Sends a shallow copy of the message; its referents must live until the end of the turn. With node
+ * 0 the caller fills in an address. */
 struct effect *cluster_send(struct cluster *cluster, uint64_t node, const struct message *message);
 
 PRINTF_LIKE(3, 4)
 void cluster_note(struct cluster *cluster, enum note_level level, const char *format, ...);
-/* "range 3", "the system group": until the end of the turn. */
+/* Returns "range 3" or "the system group", valid until the end of the turn. */
 const char *cluster_group_name(struct cluster *cluster, uint32_t group);
 
 #endif

@@ -1,4 +1,4 @@
-/* tests/unit/test_router.c -- Who leads a range, by what is heard. */
+/* tests/unit/test_router.c -- Tests of the leader cache. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

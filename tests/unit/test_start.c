@@ -1,4 +1,4 @@
-/* tests/unit/test_start.c -- What a start may do: stories, one a line. */
+/* tests/unit/test_start.c -- Table-driven tests of the start-up decision. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -10,11 +10,11 @@
 #include "cluster/step/nodes/start.h"
 
 #define US    UINT64_C(50)
-#define WRITE UINT64_C(1000) /* our directory's last */
+#define WRITE UINT64_C(1000) /* the directory's watermark */
 
-#define NOBODY UINT32_MAX /* waits for nobody in particular */
+#define NOBODY UINT32_MAX /* waits for no particular peer */
 
-/* --- What others say -------------------------------------------------------------------------- */
+/* --- Peer responses --------------------------------------------------------------------------- */
 
 #define SILENT                                                                                     \
     {                                                                                              \
@@ -126,7 +126,7 @@ static void of_several_empty_nodes_one_founds(void **state)
     spoken_to.overheard = true;
     const struct story stories[] = {
         {"one is silent", both, {EMPTY(60), SILENT}, START_WAITS, 1, 0},
-        {"one does not know the question", both, {MUTE(1), EMPTY(60)}, START_WAITS, 0, 0},
+        {"one does not support probes", both, {MUTE(1), EMPTY(60)}, START_WAITS, 0, 0},
         {"all are empty, and it is the only one to found",
          both,
          {EMPTY(10), EMPTY(60)},
@@ -189,7 +189,7 @@ static void a_name_founds_only_with_the_expected_nodes(void **state)
     TELL(stories);
 }
 
-/* --- A used one ------------------------------------------------------------------------------- */
+/* --- A used directory ------------------------------------------------------------------------- */
 
 static void a_used_directory_is_compared_with_what_others_heard(void **state)
 {
@@ -199,21 +199,16 @@ static void a_used_directory_is_compared_with_what_others_heard(void **state)
     known_old.old = true;
     const struct story stories[] = {
         {"nobody answers", member, {SILENT, SILENT}, START_WAITS, NOBODY, 0},
-        {"one heard just that much", member, {SILENT, HEARD(1, WRITE)}, START_GOES_ON, 0, 0},
-        {"one heard nothing", member, {HEARD(1, 0), SILENT}, START_GOES_ON, 0, 0},
-        {"one heard more",
+        {"a peer saw the same watermark", member, {SILENT, HEARD(1, WRITE)}, START_GOES_ON, 0, 0},
+        {"a peer saw no watermark", member, {HEARD(1, 0), SILENT}, START_GOES_ON, 0, 0},
+        {"a peer saw a later watermark",
          member,
          {HEARD(1, WRITE), HEARD(2, WRITE + 1)},
          START_IS_OLD,
          0,
          WRITE + 1},
-        {"it was old before", known_old, {SILENT, HEARD(1, 0)}, START_IS_OLD, 0, 0},
-        {"the other one has forgotten as well",
-         member,
-         {FORGOT(1), SILENT},
-         START_WAITS,
-         NOBODY,
-         0},
+        {"a rollback was detected earlier", known_old, {SILENT, HEARD(1, 0)}, START_IS_OLD, 0, 0},
+        {"the peer was rolled back too", member, {FORGOT(1), SILENT}, START_WAITS, NOBODY, 0},
         {"only older versions are there", member, {MUTE(1), MUTE(2)}, START_GOES_ON, 0, 0},
         {"another process runs under its id",
          member,
@@ -304,7 +299,7 @@ static void a_replica_takes_part_when_it_makes_a_majority_with_those_who_answere
     assert_false(takes_part("vvvvv", one, 2));
     assert_false(takes_part("vvvvv", twice, 2));
     assert_true(takes_part("vvvvv", two, 2));
-    /* What a learner acknowledged counts for its leader. */
+    /* A learner's acknowledgements count for its leader. */
     assert_false(takes_part("lv", nobody, 2));
     assert_true(takes_part("lv", one, 2));
 }

@@ -1,4 +1,3 @@
-/* Closing epochs in the logs, and making the global boards of what the ranges closed. */
 #include "cluster/step/hunts/epochs.h"
 
 #include "cluster/step/hunts/exchange.h"
@@ -7,8 +6,8 @@
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/state.h"
 
-/* After the boundary of an epoch its board may wait this long for the last range, at most half an
- * epoch; then it is shown with the missing ranges named. */
+/* How long after an epoch's end its board waits for the last range (at most half an epoch) before
+ * it is published as partial. */
 #define PARTIAL_AFTER_US 1000000
 
 enum status epochs_begin(struct cluster *cluster)
@@ -23,7 +22,7 @@ void epochs_free(struct cluster *cluster)
     merge_free(cluster->boards.merge);
 }
 
-/* A quiet range logs CLOSE when the clock has passed the boundary. */
+/* An idle range proposes CLOSE once the clock has passed the epoch boundary. */
 void epochs_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
@@ -64,7 +63,7 @@ static void publish(struct cluster *cluster, uint64_t epoch)
     const enum status status = merge_board(cluster->boards.merge, epoch, &board);
     if (status == STATUS_CORRUPT)
         cluster_note(cluster, NOTE_ERROR,
-                     "a range has diverged: not all break ties alike in epoch %llu",
+                     "a range has diverged: the ranges use different tie-break rules in epoch %llu",
                      (unsigned long long)epoch);
     if (status != STATUS_OK)
         return;
@@ -76,14 +75,14 @@ static void publish(struct cluster *cluster, uint64_t epoch)
 static enum status take_summary(struct cluster *cluster, struct summary *summary)
 {
     const enum status added = merge_add(cluster->boards.merge, summary);
-    /* Boards that differ come of claims that do, so what would be settled is in doubt as well. */
+    /* Different boards imply different claims, so settlement is unsafe too. */
     if (added == STATUS_CONFLICT)
         settle_diverged(cluster, summary->range, summary->from);
     const enum status settled = settle_summary(cluster, summary);
     return added == STATUS_NO_MEMORY ? added : settled;
 }
 
-/* The newest complete epoch, or one before the first. */
+/* Returns the epoch after the newest complete one, or 0. */
 static uint64_t complete_next(const struct cluster *cluster)
 {
     uint64_t complete;
@@ -124,7 +123,7 @@ enum status epochs_applied(struct cluster *cluster, const struct range_replica *
     return status;
 }
 
-/* Boards are made of those that have them, and what is not settled everywhere is known again. */
+/* Restores the ledgers of the retained summaries, and the boards of those that have them. */
 static enum status take_kept(struct cluster *cluster, const struct range_state *state)
 {
     uint32_t count, whole;
@@ -166,7 +165,7 @@ enum status epochs_adopted(struct cluster *cluster, const struct range_replica *
     uint32_t count, whole;
     struct summary *const *kept = range_state_kept(local->state, &count, &whole);
     for (uint32_t i = 0; i < count; i++) {
-        /* Where boards are gone, runs may begin and end elsewhere than those that were heard of. */
+        /* Summaries without boards may span different epochs from those already received. */
         const enum status status =
             i >= whole ? take_summary(cluster, kept[i]) : settle_fill(cluster, kept[i]);
         if (status != STATUS_OK)

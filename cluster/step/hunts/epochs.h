@@ -1,4 +1,4 @@
-/* cluster/step/hunts/epochs.h -- Closing epochs, and the global boards. */
+/* cluster/step/hunts/epochs.h -- Closing epochs and publishing the global boards. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H
 
@@ -17,27 +17,27 @@ struct epoch_boards {
     struct merge *merge; /* NULL until the settings are known */
     uint64_t published_epoch;
     bool published_any;
-    uint64_t partial_epoch; /* the last one published in part */
+    uint64_t partial_epoch; /* the last epoch published as partial */
 };
 
 MUST_USE enum status epochs_begin(struct cluster *cluster);
 void epochs_free(struct cluster *cluster);
 void epochs_tick(struct cluster *cluster);
 void epochs_tick_range(struct cluster *cluster, struct range_replica *local);
-/* When the present epoch ends, by the monotonic clock; UINT64_MAX: there are none yet. */
+/* The monotonic time at which the current epoch ends; UINT64_MAX until the settings are known. */
 uint64_t epochs_next_us(const struct cluster *cluster);
 
-/* Takes over the references to the summaries. */
+/* Takes ownership of the references to the summaries. */
 MUST_USE enum status epochs_applied(struct cluster *cluster, const struct range_replica *local,
                                     const struct range_applied *applied);
 
-/* One that another node made; false: of boards it says nothing. */
+/* Adds a summary from another node. Unless `whole`, only its ledger is used. */
 MUST_USE enum status epochs_received(struct cluster *cluster, struct summary *summary, bool whole);
 
-/* What the restored ranges have closed and not settled everywhere. STATUS_CORRUPT: it cannot be. */
+/* Loads the summaries that the restored ranges retain. Returns STATUS_CORRUPT if they conflict. */
 MUST_USE enum status epochs_restored(struct cluster *cluster);
 
-/* The same of one range that has another state now. */
+/* Does the same for one range that has installed a snapshot. */
 MUST_USE enum status epochs_adopted(struct cluster *cluster, const struct range_replica *local);
 
 #endif

@@ -1,9 +1,8 @@
-/* Summaries between nodes: pushed by the leader of a range when its epochs are over, and pulled by
- * a node that lacks one, for what was sent may not have come. Large ones travel in parts
- * (summary_parts.h).
+/* A range's leader pushes each summary when its epochs close. Pushes can be lost, so nodes also
+ * pull what they lack. Large summaries travel in parts (summary_parts.h).
  *
- * A node that holds all ranges makes all summaries itself; what others push is then compared with
- * its own, and a difference is the alarm that a range has diverged. */
+ * A node with a replica computes the summary itself and compares it with the pushed one. A
+ * difference raises the alarm that the range has diverged. */
 #include "cluster/step/hunts/exchange.h"
 
 #include <string.h>
@@ -15,18 +14,17 @@
 #include "cluster/step/state.h"
 #include "cluster/step/hunts/summary_parts.h"
 
-/* What is missing is asked for so often, and so many ranges' at a time. */
+/* The pull interval, and the limit on requests per interval. */
 #define PULL_MS  250
 #define PULL_MAX 64
 
 /* Ledgers taken from one local replica at a time. */
 #define FILL_MAX 256
 
-/* After the boundary the leaders have so long to push. */
+/* How long after an epoch's end to wait for pushes before pulling. */
 #define PUSH_US UINT64_C(300000)
 
-/* The range's state keeps a reference at least until it is settled, so for longer than this turn.
- */
+/* The range's state holds a reference until settlement, so the summary outlives this turn. */
 void exchange_push(struct cluster *cluster, const struct range_replica *local,
                    const struct range_applied *applied)
 {
@@ -35,7 +33,7 @@ void exchange_push(struct cluster *cluster, const struct range_replica *local,
     for (uint32_t i = 0; i < applied->summary_count; i++) {
         for (uint32_t at = 0; at < system_state_members(cluster->system); at++) {
             const uint64_t node = system_state_member(cluster->system, at)->id;
-            /* What has no room now is pulled. */
+            /* A push that does not fit is pulled later. */
             if (node != cluster->config.node &&
                 effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
                 summary_parts_send(cluster, node, applied->summaries[i], true);
@@ -43,10 +41,10 @@ void exchange_push(struct cluster *cluster, const struct range_replica *local,
     }
 }
 
-/* --- Asked ------------------------------------------------------------------------------------ */
+/* --- Serving pulls ---------------------------------------------------------------------------- */
 
-/* The range's summary that covers the epoch, from what its replica here keeps. Of one that is kept
- * because a hunt is frozen only the ledger is to be believed by who settles: others were joined. */
+/* Finds the local replica's summary that covers the epoch. One that is retained for a frozen hunt
+ * may have been merged with others, so settlement may trust only its ledger. */
 static const struct summary *find_kept(const struct cluster *cluster,
                                        const struct pull_message *pull, bool *ret_whole)
 {
@@ -96,11 +94,11 @@ void exchange_part_pulled(struct cluster *cluster, uint64_t node, const struct s
     summary_parts_answer(cluster, node, place, is_wanted(summary, place) ? summary : NULL);
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
-/* The leader, who has it first, and every other time one of those who hold the range: whom this
- * node takes for the leader may be dead, and nothing but claims would tell it. 0: nobody this time.
- */
+/* Alternates between the leader, which has the summary first, and the other replicas: without
+ * claims, this node would not notice that its cached leader is dead. Returns 0 to skip this
+ * round. */
 static uint64_t whom_to_ask(const struct cluster *cluster, uint32_t range)
 {
     const uint64_t leader = cluster_range_leader(cluster, range);
@@ -124,8 +122,7 @@ bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch)
     return true;
 }
 
-/* The epochs whose boards this node should have by now: the newest is over for long enough for the
- * pushes to have come. False: there is none. */
+/* Finds the epochs whose pushes should have arrived by now. Returns false if there are none. */
 static bool epochs_due(const struct cluster *cluster, uint64_t *ret_oldest, uint64_t *ret_newest)
 {
     const struct settings *settings = cluster_settings(cluster);
@@ -142,8 +139,8 @@ static bool epochs_due(const struct cluster *cluster, uint64_t *ret_oldest, uint
     return true;
 }
 
-/* Boards: of each range the newest epoch that is missing. A range that is silent lacks the newest,
- * so it is asked for once, and one that was missed while it was pushed is made up for later. */
+/* Pulls each range's newest missing epoch. A silent range is thus asked only once per round, and
+ * older gaps are filled later. */
 static uint32_t pull_boards(struct cluster *cluster)
 {
     uint64_t oldest, newest;
@@ -165,7 +162,7 @@ static uint32_t pull_boards(struct cluster *cluster)
     return asked;
 }
 
-/* The first epoch that a range of this node has not settled; false: it holds none. */
+/* Finds the first epoch that a local range has not settled. Returns false without local ranges. */
 static bool first_unsettled(const struct cluster *cluster, uint64_t *ret_epoch)
 {
     uint64_t first = UINT64_MAX;
@@ -174,15 +171,15 @@ static bool first_unsettled(const struct cluster *cluster, uint64_t *ret_epoch)
         if (local != NULL && local->state != NULL && range_state_settle_next(local->state) < first)
             first = range_state_settle_next(local->state);
     }
-    /* A replica that lags needs nothing that all ranges have settled: its log has the result. */
+    /* A lagging replica needs no ledger that all ranges have settled: its log has the result. */
     const uint64_t oldest = ledgers_oldest(cluster->settling.ledgers);
     *ret_epoch = first > oldest ? first : oldest;
     return first != UINT64_MAX;
 }
 
-/* Takes missing ledgers from the local replica of the range, which retains those that found no room
- * when they were new. A leader has no other source. Returns false when the replica has the first
- * missing one, so that asking another node is of no use. */
+/* Fills missing ledgers from the local replica, which retains those that did not fit when they were
+ * new. A leader has no other source. Returns false if the replica has the first missing ledger, so
+ * that asking a peer is pointless. */
 static bool fill_locally(struct cluster *cluster, uint32_t range, uint64_t *unknown)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
@@ -198,12 +195,12 @@ static bool fill_locally(struct cluster *cluster, uint32_t range, uint64_t *unkn
             return false;
         *unknown = ledgers_unknown(cluster->settling.ledgers, range, *unknown);
         if (*unknown <= kept[i]->through)
-            return false; /* no room yet */
+            return false; /* no capacity yet */
     }
     return true;
 }
 
-/* Ledgers: of each range the first that is not known, from where the ranges here must settle on. */
+/* Pulls each range's first missing ledger that local settlement needs. */
 static void pull_ledgers(struct cluster *cluster, uint32_t asked)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
@@ -229,7 +226,7 @@ void exchange_tick(struct cluster *cluster)
     pull_ledgers(cluster, pull_boards(cluster));
 }
 
-/* --- Answered --------------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
 /* False for epochs that cannot have ended yet, allowing HLC_MAX_OFFSET_US of clock error. */
 static bool can_be_over(const struct cluster *cluster, const struct summary *summary)
@@ -239,7 +236,7 @@ static bool can_be_over(const struct cluster *cluster, const struct summary *sum
     return summary->through < epoch_of(latest, epoch_ms);
 }
 
-/* The first epoch whose ledger of this range is needed here, is over, and is not known. */
+/* Finds the first closed epoch whose ledger of this range is needed here and missing. */
 static bool first_missing(const struct cluster *cluster, uint32_t range, uint64_t *ret_epoch)
 {
     uint64_t from, newest;

@@ -1,4 +1,4 @@
-/* cluster/step/hunts/exchange.h -- Summaries between nodes, pushed and pulled. */
+/* cluster/step/hunts/exchange.h -- The exchange of epoch summaries between nodes. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_EXCHANGE_H
 #define CAIRN_CLUSTER_STEP_HUNTS_EXCHANGE_H
 
@@ -12,7 +12,7 @@ struct cluster;
 struct range_replica;
 
 struct exchange {
-    uint64_t pull_ms; /* when what is missing is asked for again */
+    uint64_t pull_ms; /* when to pull missing summaries next */
 };
 
 void exchange_push(struct cluster *cluster, const struct range_replica *local,
@@ -24,7 +24,7 @@ void exchange_part_pulled(struct cluster *cluster, uint64_t node,
                           const struct summary_place *place);
 MUST_USE enum status exchange_part_received(struct cluster *cluster, uint64_t node,
                                             const struct summary_part_message *part);
-/* Asks whoever knows for the range's summary that covers the epoch; false: nobody this time. */
+/* Requests the range's summary that covers the epoch. Returns false if no request was sent. */
 bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch);
 void exchange_tick(struct cluster *cluster);
 

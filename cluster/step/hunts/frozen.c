@@ -1,6 +1,6 @@
-/* A hunt may be frozen for much longer than boards are kept, and nodes start again meanwhile. So
- * each node holds on to the board that was the last, or makes it again of what the ranges keep of
- * it (ranges/range_frozen.h): its own ones' at once, others' are pulled as any summary is. */
+/* A freeze can outlast board retention and node restarts. Each node therefore pins the last public
+ * board, or rebuilds it from the summaries that the ranges retain (ranges/range_frozen.h), pulling
+ * those of remote ranges. */
 #include "cluster/step/hunts/frozen.h"
 
 #include <stdlib.h>
@@ -11,7 +11,8 @@
 #include "cluster/step/state.h"
 
 #define LOOK_MS 250
-/* Ranges that have not answered by then may have nothing: they were frozen too late. */
+/* After LOOKS_OFTEN attempts, make only one in LOOKS_SELDOM: a range that learned of the freeze too
+ * late has no summary. */
 #define LOOKS_OFTEN  40
 #define LOOKS_SELDOM 40
 
@@ -45,7 +46,7 @@ void frozen_free(struct cluster *cluster)
         drop(cluster, i);
 }
 
-/* NULL: no memory. */
+/* Returns NULL if out of memory. */
 static struct frozen_hunt *make(struct cluster *cluster, uint32_t hunt, uint64_t last)
 {
     struct frozen_hunt *frozen = calloc(1, sizeof *frozen);
@@ -61,7 +62,7 @@ static struct frozen_hunt *make(struct cluster *cluster, uint32_t hunt, uint64_t
     return frozen;
 }
 
-/* The last one that comes makes the board. */
+/* Adds a summary, and builds the board once all ranges are present. */
 static void take(struct cluster *cluster, struct frozen_hunt *frozen, struct summary *summary)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
@@ -79,7 +80,7 @@ static void take(struct cluster *cluster, struct frozen_hunt *frozen, struct sum
     const enum status status = global_board_new(&input, &frozen->board);
     if (status != STATUS_OK)
         frozen->board = NULL;
-    /* Without memory it is tried again from the beginning. */
+    /* If out of memory, collection starts over. */
     for (uint32_t i = 0; i < ranges; i++) {
         summary_release(frozen->summaries[i]);
         frozen->summaries[i] = NULL;
@@ -95,7 +96,7 @@ void frozen_received(struct cluster *cluster, struct summary *summary)
     }
 }
 
-/* What ranges of this node keep is taken, and others are asked. */
+/* Takes the local ranges' summaries and requests the others. */
 static void gather(struct cluster *cluster, struct frozen_hunt *frozen)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
@@ -120,7 +121,7 @@ static void look_at(struct cluster *cluster, const struct hunt *hunt, uint64_t p
 {
     struct frozen_hunt *frozen = cluster->frozen.hunts[hunt->number];
     uint64_t last, complete;
-    /* Of epochs before the first, too: ranges that were recovered have kept them. */
+    /* This includes epochs before the first, which recovered ranges retain. */
     const bool wanted = cluster_frozen(cluster, hunt, present, &last) &&
                         merge_complete(cluster->boards.merge, &complete) && complete >= last;
     if (frozen != NULL && (!wanted || frozen->last != last)) {

@@ -1,4 +1,4 @@
-/* cluster/step/hunts/frozen.h -- The boards that everybody sees of hunts that are frozen. */
+/* cluster/step/hunts/frozen.h -- The public boards of frozen hunts. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 #define CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 
@@ -11,10 +11,10 @@ struct cluster;
 
 struct frozen_hunt {
     uint64_t last;
-    struct global_board *board; /* NULL: summaries are being gathered */
-    struct summary **summaries; /* by range */
+    struct global_board *board; /* NULL: still collecting summaries */
+    struct summary **summaries; /* indexed by range */
     uint32_t count;
-    uint32_t looked; /* how often summaries were looked for */
+    uint32_t looked; /* collection attempts */
 };
 
 struct frozen {
@@ -24,7 +24,7 @@ struct frozen {
 
 void frozen_free(struct cluster *cluster);
 void frozen_tick(struct cluster *cluster);
-/* A range's summary has come, with its boards. */
+/* Offers a received summary that includes boards. */
 void frozen_received(struct cluster *cluster, struct summary *summary);
 
 #endif

@@ -7,7 +7,7 @@
 
 /* DELETE applies only to a hunt with an active version, and only DELETE makes the ranges drop what
  * they learned of it. So a cancelled hunt first gets a placeholder version, which never opens. If
- * the leader fails in between, the placeholder is listed, and the repeated order deletes it. */
+ * the leader fails in between, the placeholder is listed, and the retried command deletes it. */
 static void delete_cancelled(struct cluster *cluster, uint64_t token, const struct hunt *hunt)
 {
     const struct definition *cancelled = hunt->versions[hunt->version_count - 1].definition;
@@ -59,8 +59,8 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
     rollout_propose(cluster, command->token, &record);
 }
 
-/* All ranges have settled what was before, and forgotten the hunt with that; and no board that it
- * was on is kept any more, so nobody sees it as another one's. */
+/* A number can be reused once all ranges have settled past the deletion and dropped the hunt, and
+ * no retained board includes it. */
 void hunt_commands_tick(struct cluster *cluster)
 {
     uint64_t settled;

@@ -1,10 +1,8 @@
-/* How a pause comes to all ranges.
+/* After PAUSE in the system log, each range's leader logs PAUSED, which takes effect from that
+ * record. For YOUNG_US it also reports this to the system group's leader.
  *
- *   PAUSE in the system group's log -> each range's leader logs PAUSED in its range, where it holds
- *   from that record on, and tells the system group's leader for as long as the pause is young.
- *
- * Nobody waits for a range without a leader: it is named in the answer, and its next leader logs
- * the pause. A version ends it (rollout.c). */
+ * A leaderless range does not block the pause: the reply lists it, and its next leader logs PAUSED.
+ * A new version ends the pause (rollout.c). */
 #include "cluster/step/hunts/pausing.h"
 
 #include <stdlib.h>
@@ -17,7 +15,7 @@
 #include "cluster/step/nodes/system.h"
 
 #define REPORT_MS 50
-#define ANSWER_MS 2000 /* then ranges that were not heard of are missing */
+#define ANSWER_MS 2000 /* the deadline for the ranges' reports */
 #define YOUNG_US  10000000
 
 static bool is_young(const struct cluster *cluster, const struct hunt_pause *pause)
@@ -88,7 +86,7 @@ void pausing_received(struct cluster *cluster, const struct paused_message *mess
     reports->taken[message->range] = true;
 }
 
-/* A new leader has not heard of ranges that took an old pause: those that are led have it. */
+/* An old pause is not reported any more, so assume that every range with a leader has it. */
 static bool is_missing(const struct cluster *cluster, const struct hunt *hunt, uint32_t range)
 {
     const struct pause_reports *reports = cluster->pausing.reports[hunt->number];

@@ -1,5 +1,4 @@
-/* cluster/step/hunts/pausing.h -- A pause of a hunt comes into the log of each range, and whoever
- * paused it hears which ranges have not taken it yet. */
+/* cluster/step/hunts/pausing.h -- Propagation of a hunt's pause to every range's log. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_PAUSING_H
 #define CAIRN_CLUSTER_STEP_HUNTS_PAUSING_H
 
@@ -13,7 +12,7 @@
 struct cluster;
 struct range_replica;
 
-/* The ranges that have taken the newest pause of a hunt, as the system group's leader has heard. */
+/* On the system group's leader: the ranges that have applied a hunt's newest pause. */
 struct pause_reports {
     uint32_t number;
     uint32_t count;
@@ -21,18 +20,18 @@ struct pause_reports {
 };
 
 struct pausing {
-    struct pause_reports *reports[HUNTS_MAX]; /* NULL: nothing was heard */
+    struct pause_reports *reports[HUNTS_MAX]; /* NULL: no reports */
 };
 
 void pausing_free(struct cluster *cluster);
 
-/* As a range's leader. */
+/* Runs on a range's leader. */
 void pausing_tick_range(struct cluster *cluster, struct range_replica *local);
 
-/* As the system group's leader. */
+/* Runs on the system group's leader. */
 void pausing_received(struct cluster *cluster, const struct paused_message *message);
-/* Whether somebody who waits since a moment is to be answered now, and with which ranges missing.
- */
+/* Returns true, and lists the missing ranges, if a request that has waited since `since_ms` should
+ * be replied to. */
 bool pausing_done(struct cluster *cluster, uint16_t hunt, uint64_t since_ms,
                   struct effect *ret_what);
 

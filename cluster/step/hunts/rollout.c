@@ -1,14 +1,14 @@
-/* One epoch for all ranges: how a new version of a hunt becomes active everywhere at once.
+/* A rollout resembles a two-phase commit, coordinated by the system group's leader:
  *
- *   PUT -> DEFINE in the system group's log: the version has its number, and is undecided
- *       -> each range's leader logs LEARN(v, text) in its range and tells the system group's leader
- *          its promise p: no epoch after p opens in this range before RESOLVE
- *       -> with all promises: ACTIVATE(v, max p + 1) in the system group's log;
- *          after DECIDE_MS without all: CANCEL
- *       -> each range's leader logs RESOLVE(v, epoch or none) in its range.
+ *   1. DEFINE in the system log numbers the version, which is undecided.
+ *   2. Each range's leader logs LEARN(v, definition) and reports a promise p: the range opens
+ *      no epoch after p before RESOLVE.
+ *   3. With all promises, the coordinator logs ACTIVATE(v, max p + 1); after DECIDE_MS without
+ *      them, CANCEL.
+ *   4. Each range's leader logs RESOLVE(v, epoch or none).
  *
- * Only what stands in a range's own log moves its replicas. Whatever is lost on the way is sent
- * again: LEARN and RESOLVE once in each term, promises every REPORT_MS until they are answered. */
+ * A range's replicas act only on their own log. LEARN and RESOLVE are retried once per term, and
+ * promises every REPORT_MS until the decision. */
 #include "cluster/step/hunts/rollout.h"
 
 #include <stdlib.h>
@@ -64,7 +64,7 @@ bool rollout_has_capacity(const struct cluster *cluster)
     return false;
 }
 
-/* The canonical form, in the turn's memory. */
+/* Encodes the canonical form into the turn's arena. */
 static const uint8_t *encode_definition(struct cluster *cluster,
                                         const struct definition *definition, size_t *ret_bytes)
 {
@@ -120,7 +120,7 @@ void rollout_define(struct cluster *cluster, const struct cluster_event *event)
 void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
                                 const struct definition *definition)
 {
-    struct defining *defining = free_defining(cluster); /* the one that the proposal takes */
+    struct defining *defining = free_defining(cluster); /* the slot that the proposal will use */
     if (propose_definition(cluster, token, definition) != 0)
         defining->deletes = true;
 }
@@ -137,7 +137,7 @@ static void propose_deletions(struct cluster *cluster)
     }
 }
 
-/* The ranges whose promise for this version is not in. */
+/* Lists the ranges that have not promised. */
 static void list_missing(struct cluster *cluster, const struct learning *learning,
                          struct effect *what)
 {
@@ -176,15 +176,14 @@ static void reply_decided(struct cluster *cluster, const struct system_change *c
     }
 }
 
-/* There is more to come of it than the record. */
+/* Returns true if the reply waits for more than the record being applied. */
 static bool is_under_way(enum record_kind kind)
 {
     return kind == RECORD_DEFINE || kind == RECORD_RESUME || kind == RECORD_DELETE ||
            kind == RECORD_PAUSE;
 }
 
-/* Somebody asks once more to resume a hunt in the same way, whose first answer may be lost: he
- * waits for the version that does it, too. */
+/* Returns true for a retry of a RESUME in progress. It waits for the same version. */
 static bool is_being_resumed(const struct cluster *cluster, const struct defining *defining,
                              const struct system_change *change)
 {
@@ -196,8 +195,8 @@ static bool is_being_resumed(const struct cluster *cluster, const struct definin
            (undecided->definition->paused_at_ms != 0) == defining->extends;
 }
 
-/* What somebody waits for was applied; a version is not decided by that yet, and a pause is for the
- * ranges to take. */
+/* Replies to the request for an applied record, unless it must also wait for a rollout or for the
+ * ranges to pause. */
 static void answer_applied(struct cluster *cluster, uint64_t index, uint64_t term,
                            const struct system_change *change)
 {
@@ -236,7 +235,7 @@ void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
 uint64_t rollout_promise(const struct range_replica *local)
 {
     const uint64_t promise = range_state_promise(local->state);
-    /* One of ours that is not applied yet will promise at least the epoch of its stamp. */
+    /* An unapplied LEARN will promise at least the epoch of its stamp. */
     if (local->logged.rollout.learn_index != 0 && local->logged.rollout.learn_epoch < promise)
         return local->logged.rollout.learn_epoch;
     return promise;
@@ -260,7 +259,7 @@ static void put_learn(struct cluster *cluster, struct range_replica *local, cons
     local->logged.rollout.learn_epoch = epoch_of(record.stamp, cluster_settings(cluster)->epoch_ms);
 }
 
-/* What this range has not heard of goes into its log. */
+/* Proposes LEARN for the undecided versions that this range lacks. */
 static void learn_new(struct cluster *cluster, struct range_replica *local)
 {
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
@@ -309,14 +308,14 @@ static void report(struct cluster *cluster, const struct range_replica *local,
     cluster_send(cluster, leader, &(struct message){.kind = MESSAGE_LEARNED, .learned = report});
 }
 
-/* A version of this range that is not resolved: its end is logged, or its promise told again. */
+/* Proposes RESOLVE for an unresolved version that is decided, or repeats its promise. */
 static void settle_learned(struct cluster *cluster, struct range_replica *local,
                            const struct range_learned *learned, bool reports_due)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, learned->hunt);
     if (hunt == NULL || learned->version > hunt->newest)
         return;
-    /* One that is forgotten was cancelled: for any other this range's promise was needed. */
+    /* A forgotten version was cancelled: activation would have needed this range's promise. */
     const struct hunt_version *version = hunt_version(hunt, learned->version);
     if (version != NULL && version->state == VERSION_DEFINED) {
         if (reports_due)
@@ -343,11 +342,11 @@ void rollout_tick_range(struct cluster *cluster, struct range_replica *local)
     if (any && reports_due)
         local->reports_due_ms = now_ms + REPORT_MS;
     else if (!any)
-        local->reports_due_ms = 0; /* the next one is told at once */
+        local->reports_due_ms = 0; /* report the next promise at once */
     learn_new(cluster, local);
 }
 
-/* The gathering of one hunt's undecided version; made when first needed. */
+/* Returns the promises for a hunt's undecided version, allocating on first use. */
 static struct learning *learning_of(struct cluster *cluster, const struct hunt *hunt)
 {
     struct learning *learning = cluster->rollout.learning[hunt->number];
@@ -375,7 +374,8 @@ void rollout_received(struct cluster *cluster, const struct learned_message *mes
     struct learning *learning = learning_of(cluster, hunt);
     if (learning == NULL)
         return;
-    /* A new leader of the range may have learned it again, later: the largest promise counts. */
+    /* A new range leader may have learned the version again later, so the largest promise
+     * counts. */
     if (message->promise > learning->promise)
         learning->promise = message->promise;
     if (!learning->reported[message->range]) {
@@ -424,7 +424,7 @@ static void drop_defining(struct cluster *cluster)
     }
 }
 
-/* Those who pause a hunt wait until the ranges have taken that. */
+/* Replies to the pause requests whose ranges have reported or timed out. */
 static void reply_paused(struct cluster *cluster)
 {
     for (uint32_t i = 0; i < DEFINING_MAX; i++) {

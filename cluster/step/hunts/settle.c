@@ -1,9 +1,7 @@
-/* Settling: who has won, logged by each range for itself.
- *
- * There is no coordinator. Every node collects the ledgers of all ranges; when all are in through
- * an epoch, each range's leader computes the same settlement from them and logs its own share:
- * SETTLE, which its replicas apply without ever seeing a ledger of another range. Ledgers are
- * forgotten when all ranges have settled. */
+/* Settlement has no coordinator. Every node collects the ledgers of all ranges. Once they are
+ * complete through an epoch, each range's leader computes the same result and logs its own share as
+ * SETTLE, so followers need no other range's ledger. Ledgers are dropped when all ranges have
+ * settled. */
 #include "cluster/step/hunts/settle.h"
 
 #include <stdlib.h>
@@ -14,8 +12,8 @@
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
-/* The budget for the ledgers that a node holds for settling. What does not fit stays with the
- * range's replicas, and is pulled when there is room (exchange.c). */
+/* The budget for the ledgers that a node holds. Any that do not fit stay with their range's
+ * replicas and are pulled later (exchange.c). */
 #define LEDGER_BYTES_SHARED ((size_t)64 << 20)
 #define LEDGER_BYTES_RANGE  ((size_t)4 << 20)
 _Static_assert(GIVEN_MAX * sizeof(struct ledger_reaction) < LEDGER_BYTES_RANGE,
@@ -59,11 +57,11 @@ void settle_diverged(struct cluster *cluster, uint32_t range, uint64_t epoch)
     if (cluster->settling.diverged)
         return;
     cluster->settling.diverged = true;
-    cluster_note(cluster, NOTE_ERROR, "range %u has diverged in epoch %llu: nothing is settled",
+    cluster_note(cluster, NOTE_ERROR, "range %u has diverged in epoch %llu: settlement has stopped",
                  range, (unsigned long long)epoch);
 }
 
-/* True at most once in NOTE_MS. */
+/* Returns true at most once per NOTE_MS. */
 static bool note_due(const struct cluster *cluster, uint64_t *due_ms)
 {
     if (cluster_now_ms(cluster) < *due_ms)
@@ -77,17 +75,17 @@ bool settle_admits(struct cluster *cluster, const struct range_replica *local,
 {
     struct settle_progress *settling = &cluster->settling;
     const bool reaction = action->kind == ACTION_REACTION;
-    /* Reactions are shed first, so that a flood of them keeps nobody from a prize. */
+    /* Reactions are shed first, so that a flood of them cannot block claims. */
     const size_t limit = (reaction ? 1 : 2) * settling->backlog_bytes_max;
     if (range_state_backlog_bytes(local->state) < limit ||
         !engine_needs_settling(range_state_engine(local->state), action))
         return true;
     if (note_due(cluster, &settling->backlog_note_ms[reaction]))
-        cluster_note(
-            cluster, NOTE_WARNING,
-            "range %u rejects %s: %zu KiB wait to be settled, which needs a leader for every range",
-            local->replica.number, reaction ? "reactions" : "claims of limited treasures",
-            range_state_backlog_bytes(local->state) >> 10);
+        cluster_note(cluster, NOTE_WARNING,
+                     "range %u rejects %s: %zu KiB are awaiting settlement, which needs a leader "
+                     "for every range",
+                     local->replica.number, reaction ? "reactions" : "claims of limited treasures",
+                     range_state_backlog_bytes(local->state) >> 10);
     return false;
 }
 
@@ -96,7 +94,8 @@ static enum status taken(struct cluster *cluster, const struct summary *summary,
     if (status == STATUS_CONFLICT)
         settle_diverged(cluster, summary->range, summary->from);
     if (status == STATUS_FULL && note_due(cluster, &cluster->settling.full_note_ms))
-        cluster_note(cluster, NOTE_WARNING, "no room for the ledger of range %u, epoch %llu",
+        cluster_note(cluster, NOTE_WARNING,
+                     "ledger memory is full: deferring the ledger of range %u, epoch %llu",
                      summary->range, (unsigned long long)summary->from);
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
@@ -134,7 +133,7 @@ void settle_tick(struct cluster *cluster)
     ledgers_drop_before(cluster->settling.ledgers, settled.next);
 }
 
-/* What this range knows as awarded, in the turn's memory. */
+/* Lists the award counts known to this range, in the turn's arena. */
 static void list_awarded(struct cluster *cluster, const struct engine *engine,
                          struct settle_input *input)
 {
@@ -145,7 +144,7 @@ static void list_awarded(struct cluster *cluster, const struct engine *engine,
     input->awarded_count = count;
 }
 
-/* Most ranges settle the same run at the same time: it is computed once. */
+/* Most ranges settle the same run at the same time, so the result is cached. */
 static bool settled_before(const struct cluster *cluster, const struct settle_input *input)
 {
     const struct settlement *kept = cluster->settling.last;
@@ -153,7 +152,7 @@ static bool settled_before(const struct cluster *cluster, const struct settle_in
            cluster->settling.last_after == input->settled_digest;
 }
 
-/* NULL: it cannot be had now. */
+/* Returns NULL if the settlement cannot be computed now. */
 static const struct settlement *settlement_for(struct cluster *cluster,
                                                const struct range_replica *local, uint64_t through)
 {
@@ -185,8 +184,8 @@ static const struct settlement *settlement_for(struct cluster *cluster,
     return computed;
 }
 
-/* Logs the parts of the run that are not in the log yet, as many as there is room for: what waits
- * for the disk is bounded, and a share is not. */
+/* Proposes the run's remaining parts while the turn has capacity: a write batch is bounded, but a
+ * share is not. */
 static void log_parts(struct cluster *cluster, struct range_replica *local,
                       const struct settle_share *share)
 {
@@ -207,15 +206,15 @@ static void log_parts(struct cluster *cluster, struct range_replica *local,
     }
 }
 
-/* Some parts of the range's next run are in the log, and others are not. */
+/* Returns true if the next run is only partly proposed. */
 static bool half_logged(const struct range_replica *local)
 {
     const struct settle_run *run = &local->logged.settle_run;
     return run->logged < run->parts && run->from == range_state_settle_next(local->state);
 }
 
-/* The end of the run that is to be logged now: of the one that is half in the log, else of all that
- * is complete. False: there is nothing to do. */
+/* Finds the last epoch of the run to propose: the partly proposed one, or else everything complete.
+ * Returns false if there is none. */
 static bool choose_run(const struct cluster *cluster, const struct range_replica *local,
                        uint64_t *ret_through)
 {
@@ -252,7 +251,7 @@ void settle_tick_range(struct cluster *cluster, struct range_replica *local)
         .range = local->replica.number,
         .all_settled_next = cluster->settling.all_settled_next,
     };
-    /* All parts of a run say the same of all ranges. */
+    /* All parts of a run must carry the same all_settled_next. */
     if (half_logged(local))
         share.all_settled_next = run->all_settled_next;
     else

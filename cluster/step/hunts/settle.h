@@ -1,4 +1,5 @@
-/* cluster/step/hunts/settle.h -- Who has won the limited treasures: each range logs its share. */
+/* cluster/step/hunts/settle.h -- Settlement of limited treasures and reactions, with
+ * backpressure. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 #define CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 
@@ -15,21 +16,21 @@ struct range_replica;
 
 struct settle_progress {
     struct ledgers *ledgers;                   /* NULL until the settings are known */
-    uint8_t *body;                             /* where a part is written, SETTLE_PART_BYTES_MAX */
+    uint8_t *body;                             /* a buffer of SETTLE_PART_BYTES_MAX */
     struct settlement *last;                   /* the last one computed */
     uint64_t last_after;                       /* settled_digest before it */
-    uint64_t all_settled_next;                 /* all ranges have settled what is before */
-    size_t backlog_bytes_max;                  /* of one range: see settle_admits */
-    uint64_t full_note_ms, backlog_note_ms[2]; /* a full budget is not logged again before */
-    bool diverged; /* two nodes say different things: nothing is settled any more */
+    uint64_t all_settled_next;                 /* all ranges have settled earlier epochs */
+    size_t backlog_bytes_max;                  /* per range; see settle_admits */
+    uint64_t full_note_ms, backlog_note_ms[2]; /* rate limits of the warnings */
+    bool diverged;                             /* nodes disagree, and settlement has stopped */
 };
 
-/* The epochs that a leader settled last, or is settling. */
+/* The run of epochs that a leader is settling, or settled last. */
 struct settle_run {
     uint64_t from, through;
-    uint64_t all_settled_next; /* as its first part says it */
-    uint32_t logged, parts;    /* those in the log, and all */
-    uint64_t index;            /* of the last one; the next run waits until it is applied */
+    uint64_t all_settled_next; /* as in its first part */
+    uint32_t logged, parts;    /* parts proposed, and in total */
+    uint64_t index;            /* of the last part; the next run waits until it is applied */
 };
 
 MUST_USE enum status settle_begin(struct cluster *cluster);
@@ -37,18 +38,17 @@ void settle_free(struct cluster *cluster);
 void settle_tick(struct cluster *cluster);
 void settle_tick_range(struct cluster *cluster, struct range_replica *local);
 
-/* Backpressure, at the range's leader. False: the action would add to the range's unsettled
- * ledgers, which are above their budget (for a claim: twice that), and is to be rejected as
- * unavailable. */
+/* Backpressure on a range's leader. Returns false if the action must be rejected as unavailable,
+ * because it would add to unsettled ledgers that exceed their budget (twice the budget for a
+ * claim). */
 bool settle_admits(struct cluster *cluster, const struct range_replica *local,
                    const struct action *action);
 
 MUST_USE enum status settle_summary(struct cluster *cluster, const struct summary *summary);
-/* One whose boards are gone. */
+/* Adds a summary that has no boards. */
 MUST_USE enum status settle_fill(struct cluster *cluster, const struct summary *summary);
 
-/* Two nodes say different things of one epoch of the range: settling stops, and it is said, once.
- */
+/* Stops settlement because nodes disagree about an epoch of the range. Logs it once. */
 void settle_diverged(struct cluster *cluster, uint32_t range, uint64_t epoch);
 
 void settle_applied(struct cluster *cluster, const struct range_applied *applied);

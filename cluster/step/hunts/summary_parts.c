@@ -115,7 +115,7 @@ static enum status append(struct summary_transfer *transfer,
     return STATUS_OK;
 }
 
-/* Takes the part that the transfer waits for. */
+/* Appends the expected part, then requests the next or decodes the summary. */
 static enum status advance(struct cluster *cluster, struct summary_transfer **slot,
                            const struct summary_part_message *part, struct summary **ret_summary)
 {

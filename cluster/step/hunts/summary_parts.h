@@ -32,16 +32,16 @@ void summary_parts_free(struct cluster *cluster);
 /* Sends the summary, or its first part. The summary must last until the end of the turn. */
 void summary_parts_send(struct cluster *cluster, uint64_t node, const struct summary *summary,
                         bool whole);
-/* Answers a request for a further part; `summary` is NULL when this node no longer has it. */
+/* Responds to a request for a further part. `summary` is NULL if this node has dropped it. */
 void summary_parts_answer(struct cluster *cluster, uint64_t node, const struct summary_place *place,
                           const struct summary *summary);
 
-/* Takes a part. After the last one *ret_summary is the summary, with a reference for the caller,
- * and *ret_whole what its first part said; else it is NULL. STATUS_NO_MEMORY. */
+/* Adds a part. After the last one, sets *ret_summary to a new reference and *ret_whole from the
+ * first part; otherwise sets *ret_summary to NULL. May return STATUS_NO_MEMORY. */
 MUST_USE enum status summary_parts_received(struct cluster *cluster, uint64_t node,
                                             const struct summary_part_message *part,
                                             struct summary **ret_summary, bool *ret_whole);
-/* Whether a summary of the range that covers the epoch is being received. */
+/* Returns true if a summary of the range that covers the epoch is being received. */
 bool summary_parts_coming(const struct cluster *cluster, uint32_t range, uint64_t epoch);
 /* Retries lost requests, and drops transfers that have stalled. */
 void summary_parts_tick(struct cluster *cluster);

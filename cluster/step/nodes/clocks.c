@@ -1,17 +1,14 @@
-/* Whose clock is off.
+/* A message stamped more than HLC_MAX_OFFSET_US ahead is dropped (cluster.c), so no node adopts a
+ * bad clock's time. To find out whose clock is wrong, membership pings carry clock readings that
+ * are only compared. A node that is far ahead of or behind most others considers itself skewed
+ * (members/skew.h), and:
  *
- * A message stamped more than HLC_MAX_OFFSET_US ahead of our clock is dropped whole (cluster.c), so
- * nobody adopts a bad clock's time. Who is right is another question, which pings and acks of
- * membership answer: they carry the clock as a number that is only compared. A node that finds most
- * others far to one side of it is itself the one (members/skew.h), fast or slow, and stands aside:
+ * - transfers its leaderships; if peers drop its messages, they elect a new leader anyway;
+ * - starts no elections (group_set_passive);
+ * - reports itself not ready, and tells its peers, which then transfer nothing to it.
  *
- *   - it hands over what it leads, where somebody hears it; a leader whose messages nobody takes
- *     is replaced after an election time-out all the same;
- *   - its groups ask for no votes (group_set_passive);
- *   - it is not ready, says why, and tells the others, who hand nothing to it.
- *
- * It goes on voting and following: what it acknowledges are terms and bytes, not times. Of two
- * nodes neither is believed, so both only report. */
+ * It still votes and follows, since neither depends on time. With two nodes there is no majority,
+ * so both only warn. */
 #include "cluster/step/nodes/clocks.h"
 
 #include <inttypes.h>
@@ -22,10 +19,10 @@
 
 #define JUDGE_US UINT64_C(1000000)
 
-/* That clocks leave groups without a leader is said again after so long. */
+/* The repeat interval of the warning that skew prevents elections. */
 #define STALLED_AGAIN_US UINT64_C(60000000)
 
-/* Offsets are told to others in steps: a new number is a rumour that goes around. */
+/* Gossiped offsets are rounded to this step, because every change must be disseminated. */
 #define HINT_CLOCK_US 10000
 
 bool clocks_skewed(const struct cluster *cluster)
@@ -42,7 +39,7 @@ bool clocks_skewed_node(const struct cluster *cluster, uint64_t node)
 static void tell_verdict(struct cluster *cluster, enum skew_verdict before)
 {
     struct clocks *clocks = &cluster->clocks;
-    /* By the middle of the samples; the majority is at least that far away. */
+    /* This is the median; a majority is at least that far away. */
     const int64_t off_ms = -clocks->own.offset_us / 1000;
     if (clocks_skewed(cluster))
         (void)snprintf(clocks->skew_reason, sizeof clocks->skew_reason,
@@ -50,15 +47,16 @@ static void tell_verdict(struct cluster *cluster, enum skew_verdict before)
     if (before == clocks->skew.verdict)
         return;
     if (clocks_skewed(cluster))
-        cluster_note(cluster, NOTE_WARNING,
-                     "this node's clock is off by %" PRId64
-                     " ms from most others': it leads nothing until it has been right for a while",
-                     off_ms);
+        cluster_note(
+            cluster, NOTE_WARNING,
+            "this node's clock is off by %" PRId64
+            " ms from most others': it will not lead until its clock has been correct for a while",
+            off_ms);
     else
-        cluster_note(cluster, NOTE_INFO, "this node's clock is right again");
+        cluster_note(cluster, NOTE_INFO, "this node's clock is back in sync");
 }
 
-/* Somebody's clock is off, and it may be ours: said once, until all is well. */
+/* Warns once per episode that clocks differ, whichever is wrong. */
 static void tell_apart(struct cluster *cluster, uint32_t apart)
 {
     const bool new = apart > 0 && cluster->clocks.apart == 0;
@@ -69,7 +67,7 @@ static void tell_apart(struct cluster *cluster, uint32_t apart)
                      apart, SKEW_OUT_US / 1000);
 }
 
-/* A member whose clock is far from ours; false: there is none. */
+/* Finds a member whose clock differs greatly from ours. Returns false if there is none. */
 static bool find_apart(const struct cluster *cluster, struct members_view *ret_view)
 {
     const struct members *members = cluster->membership.members;
@@ -95,8 +93,8 @@ static bool lacks_leader(const struct cluster *cluster)
     return false;
 }
 
-/* Messages of Raft that are stamped too far ahead are dropped like others. Where the rest of the
- * voters is away, that leaves no majority, and whose clock is wrong only an operator can see. */
+/* Raft messages stamped too far ahead are dropped too. If the other voters are down this loses the
+ * quorum, and only an operator can tell which clock is wrong. */
 static void tell_stalled(struct cluster *cluster)
 {
     struct clocks *clocks = &cluster->clocks;
@@ -106,12 +104,12 @@ static void tell_stalled(struct cluster *cluster)
     if (clocks->apart == 0 || clocks_skewed(cluster) || !find_apart(cluster, &view))
         return;
     const int64_t ahead_ms = view.clock_offset_us / 1000;
-    (void)snprintf(clocks->apart_reason, sizeof clocks->apart_reason,
-                   "no leader: the clock of node %s is %" PRId64
-                   " ms %s this node's, so they do not "
-                   "listen to each other; set the wrong one right",
-                   view.details->name.text, ahead_ms > 0 ? ahead_ms : -ahead_ms,
-                   ahead_ms > 0 ? "ahead of" : "behind");
+    (void)snprintf(
+        clocks->apart_reason, sizeof clocks->apart_reason,
+        "no leader: the clock of node %s is %" PRId64
+        " ms %s this node's, so messages between them are dropped; correct the wrong clock",
+        view.details->name.text, ahead_ms > 0 ? ahead_ms : -ahead_ms,
+        ahead_ms > 0 ? "ahead of" : "behind");
     if (!lacks_leader(cluster) ||
         (clocks->apart_told_us != 0 && now_us - clocks->apart_told_us < STALLED_AGAIN_US))
         return;
@@ -129,7 +127,7 @@ static void judge_clock(struct cluster *cluster)
         .live = members_live(cluster->membership.members),
     };
     if (view.live == 0)
-        return; /* we have left, and are no member among others any more */
+        return; /* this node has left the cluster */
     const enum skew_verdict before = clocks->skew.verdict;
     (void)skew_step(&clocks->skew, cluster->now.monotonic_us, &view);
     clocks->measured = skew_median(&view, &clocks->own);

@@ -1,4 +1,4 @@
-/* cluster/step/nodes/clocks.h -- Whose clock is off, ours or another node's. */
+/* cluster/step/nodes/clocks.h -- Clock skew detection. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_CLOCKS_H
 #define CAIRN_CLUSTER_STEP_NODES_CLOCKS_H
 
@@ -11,24 +11,24 @@
 struct cluster;
 
 struct clocks {
-    uint64_t judge_us; /* clocks are judged next */
+    uint64_t judge_us; /* when to check the clocks next */
     struct skew skew;
-    uint32_t apart;         /* members whose clocks are far from ours */
+    uint32_t apart;         /* members whose clocks differ greatly from ours */
     char skew_reason[64];   /* why this node is not ready */
-    char apart_reason[320]; /* why its groups may lack a leader; "": clocks are no reason */
-    uint64_t apart_told_us; /* that they do, and why */
-    struct skew_sample own; /* what the others' clocks say of ours */
+    char apart_reason[320]; /* why skew may prevent elections; "": it does not */
+    uint64_t apart_told_us; /* when apart_reason was last logged */
+    struct skew_sample own; /* the peers' median offset from our clock */
     bool measured;
 };
 
-/* Once a second: whose clock is off. */
+/* Checks the clocks once a second. */
 void clocks_tick(struct cluster *cluster);
 
-/* Our clock is: this node leads nothing. */
+/* Returns true if this node's clock is skewed, so that it must not lead. */
 bool clocks_skewed(const struct cluster *cluster);
-/* The node says that its clock is off: nothing is handed to it. */
+/* Returns true if the node reports a skewed clock, so that it must not be given leadership. */
 bool clocks_skewed_node(const struct cluster *cluster, uint64_t node);
-/* What the others shall know of our clock. */
+/* Adds this node's clock status to its gossip hints. */
 void clocks_hint(const struct cluster *cluster, struct member_hints *hints);
 
 #endif

@@ -1,13 +1,11 @@
-/* How well the ranges are kept, as far as this node knows: how many replicas can answer for each,
- * and which have lost their majority. */
 #include "cluster/step/nodes/health.h"
 
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 
-/* The voters of a group, as its replica here knows them. Where there is none here, those that came
- * first: one that is to go votes until the others can do without it, and they may never. */
+/* Uses the local replica's configuration, or else the oldest placed replicas: a leaving replica
+ * votes until the others can do without it, which may be never. */
 uint32_t health_voters(const struct cluster *cluster, uint32_t place,
                        uint64_t nodes[REPLICA_SET_MAX])
 {
@@ -133,7 +131,7 @@ void cluster_range_move(const struct cluster *cluster, uint32_t range,
         else
             ret_move->joining[ret_move->joining_count++] = replica->node;
     }
-    /* Of two replicas the second has no vote. */
+    /* The second of two replicas is never promoted. */
     if (view.replica_count == 0 || voters >= wanted)
         ret_move->joining_count = 0;
 }

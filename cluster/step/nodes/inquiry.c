@@ -10,13 +10,13 @@
 #define ASK_MS       100
 #define ASK_LATER_MS 1000
 
-/* An empty node may have joined a cluster since it said that it was. */
+/* A response of "empty" expires, since the node may have joined a cluster. */
 #define EMPTY_MS 1000
 
-/* So an empty node asks often enough for those answers not to expire in between. */
+/* An empty node probes often enough to keep those responses fresh. */
 #define ASK_EMPTY_MS 300
 
-/* `count`: there is none. */
+/* Returns `count` if not found. */
 static uint32_t find_place(const struct inquiry *inquiry, uint64_t to)
 {
     uint32_t place = 0;
@@ -25,7 +25,7 @@ static uint32_t find_place(const struct inquiry *inquiry, uint64_t to)
     return place;
 }
 
-/* The place of `to`; START_PEERS_MAX: there is no room. */
+/* Returns the slot of `to`, or START_PEERS_MAX if the table is full. */
 static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address, enum asked_kind kind)
 {
     const uint32_t known = find_place(inquiry, to), place = find_place(inquiry, 0);
@@ -39,11 +39,11 @@ static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address, e
     *asked = (struct inquiry_asked){.to = to, .kind = kind};
     (void)snprintf(asked->address, sizeof asked->address, "%s", address);
     inquiry->peers[place] = (struct start_peer){.says = START_SAYS_NOTHING};
-    inquiry->ask_ms = 0; /* with the next tick */
+    inquiry->ask_ms = 0; /* probe on the next tick */
     return place;
 }
 
-/* Answers name their place, so the others keep theirs. */
+/* Responses carry their slot index, so slots are never moved. */
 static void free_place(struct inquiry *inquiry, uint32_t place)
 {
     inquiry->asked[place] = (struct inquiry_asked){0};
@@ -62,7 +62,7 @@ bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *
     uint32_t competitors = 0;
     for (uint32_t i = 0; i < inquiry->count; i++)
         competitors += inquiry->asked[i].kind == ASKED_COMPETITOR && inquiry->asked[i].to != node;
-    /* They must not take the places of contacts. */
+    /* Competitors must not use up the slots of contacts. */
     const uint32_t place =
         competitors < NODES_MAX ? add(inquiry, node, address, ASKED_COMPETITOR) : START_PEERS_MAX;
     if (place == START_PEERS_MAX)
@@ -76,7 +76,7 @@ static const char *address_of_contact(const struct cluster_event *event, uint32_
     return event->join.addresses != NULL ? event->join.addresses[at] : "another node";
 }
 
-/* The number of a contact that is gone may have been given to another address. */
+/* A removed contact's handle may have been reused for another address. */
 static bool is_contact_kept(const struct inquiry_asked *asked, const struct cluster_event *event)
 {
     for (uint32_t i = 0; i < event->join.count; i++) {
@@ -101,7 +101,7 @@ void inquiry_set_contacts(struct cluster *cluster, const struct cluster_event *e
     }
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 static void ask(struct cluster *cluster, uint32_t place)
 {
@@ -122,20 +122,21 @@ static void ask(struct cluster *cluster, uint32_t place)
         cluster_send(cluster, asked->to, &message);
 }
 
-/* Its answer is one that lasts. Not for a node that is out: it must know who else is. */
+/* Returns true if the response is final. A node that stays out keeps probing, to learn which peers
+ * are out too. */
 static bool has_answered(const struct cluster *cluster, uint32_t place)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
     const struct start_peer *peer = &inquiry->peers[place];
     const struct inquiry_asked *asked = &inquiry->asked[place];
-    /* A late answer may be from the contact that had this place before. */
+    /* A late response may be from the slot's previous contact. */
     return cluster->starting.asks && !cluster->starting.out && peer->says == START_SAYS_MEMBER &&
            !peer->hears_us && !peer->forgot &&
            (asked->kind == ASKED_CONTACT || peer->node == asked->to);
 }
 
-/* An address that led to this node may be a name, and lead elsewhere later. Once the node runs, it
- * would reject its own question. */
+/* An address that reached this node may be a name that later resolves elsewhere, so it is probed
+ * until the start is decided. After that the node would reject its own probe. */
 static bool is_own(const struct cluster *cluster, uint32_t place)
 {
     return cluster->inquiry.peers[place].says == START_SAYS_OURSELVES && !cluster_listens(cluster);
@@ -150,7 +151,8 @@ static void ask_all(struct cluster *cluster)
     }
 }
 
-/* It is linked, speaks to us, and never answers: a node of the first release. */
+/* Returns true for a peer that is linked and active but never responds: it runs the first
+ * release. */
 static bool is_mute(const struct inquiry_asked *asked, uint64_t now_ms)
 {
     return !asked->can_answer && asked->linked_ms != 0 &&
@@ -164,7 +166,7 @@ static bool may_meet_first_release(const struct cluster *cluster)
     return cluster->starting.asks && cluster->levels.marked == RULES_FIRST;
 }
 
-/* What silence means by now. */
+/* Applies the timeouts of silent peers. */
 static void look_at_silence(struct cluster *cluster)
 {
     struct inquiry *inquiry = &cluster->inquiry;
@@ -199,7 +201,7 @@ void inquiry_tick(struct cluster *cluster)
     look_at_silence(cluster);
 }
 
-/* --- Hearing ---------------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
 bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer)
 {
@@ -239,15 +241,15 @@ void inquiry_link(struct cluster *cluster, const struct cluster_event *event)
         }
         if (asked->linked_ms == 0)
             asked->linked_ms = cluster_now_ms(cluster);
-        inquiry->ask_ms = 0; /* with the next tick */
+        inquiry->ask_ms = 0; /* probe on the next tick */
     }
 }
 
 void inquiry_overheard(struct cluster *cluster, uint64_t node)
 {
     struct inquiry *inquiry = &cluster->inquiry;
-    /* The node behind a contact is not known, so any member may be the one. A mute contact lets
-     * this node fetch the member list, and counts towards the quorum of no group. */
+    /* The node behind a contact is unknown, so it could be any of them. A mute contact lets this
+     * node fetch the member list, but counts towards no group's quorum. */
     for (uint32_t i = 0; i < inquiry->count; i++) {
         if (inquiry->asked[i].kind == ASKED_CONTACT || inquiry->asked[i].to == node)
             inquiry->asked[i].spoke_ms = cluster_now_ms(cluster);
@@ -279,9 +281,9 @@ uint64_t inquiry_route(const struct cluster *cluster, uint64_t node)
     return 0;
 }
 
-/* --- Members that come and go ----------------------------------------------------------------- */
+/* --- Member list changes ---------------------------------------------------------------------- */
 
-/* The link to the contact is closed. Its answer stays valid for the member that gave it. */
+/* Moves a contact's response to the member that gave it, as the contact's link is closing. */
 static void retire_contact(struct cluster *cluster, uint32_t place)
 {
     struct inquiry *inquiry = &cluster->inquiry;

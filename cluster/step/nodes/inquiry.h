@@ -1,9 +1,9 @@
-/* cluster/step/nodes/inquiry.h -- The questions of a starting node to its peers, and their answers,
- * by which starting.c decides.
+/* cluster/step/nodes/inquiry.h -- The start-up probes that a node sends to its peers. starting.c
+ * acts on the responses.
  *
- * A node without a replica of the system group knows only addresses at first (its contacts). Once
- * it has the member list it asks the members by id, because its fellow voters may not be among the
- * contacts, or may start later. */
+ * A node without a system replica knows only addresses at first (its contacts). Once it has the
+ * member list it probes the members by id, because its fellow voters may not be among the contacts,
+ * or may start later. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_INQUIRY_H
 #define CAIRN_CLUSTER_STEP_NODES_INQUIRY_H
 
@@ -16,52 +16,52 @@
 struct cluster;
 struct cluster_event;
 
-/* A rival that neither asks nor answers for so long is no longer waited for. */
+/* A competitor that is silent for this long is forgotten. */
 #define INQUIRY_COMPETITOR_MS 10000
 
 enum asked_kind {
-    ASKED_MEMBER,     /* by its id */
-    ASKED_CONTACT,    /* an address, whose link is open while cluster_needs_contacts */
-    ASKED_COMPETITOR, /* an empty node that has asked this one, and may found in its place */
+    ASKED_MEMBER,     /* by node id */
+    ASKED_CONTACT,    /* an address, linked while cluster_needs_contacts */
+    ASKED_COMPETITOR, /* an empty node that probed this one and may found instead */
 };
 
-/* The two tables have the same places. */
+/* `peers` and `asked` are parallel arrays. */
 struct inquiry {
-    uint64_t ask_ms;  /* when the question is repeated */
-    bool listed_here; /* at the start, the member list had this node at its present address */
+    uint64_t ask_ms;  /* when to probe again */
+    bool listed_here; /* at the start, the member list had this node's current address */
     uint32_t count;
     struct start_peer peers[START_PEERS_MAX];
     struct inquiry_asked {
-        uint64_t to; /* a node, or what stands for an address; 0: the place is free */
+        uint64_t to; /* a node id or contact handle; 0: a free slot */
         enum asked_kind kind;
-        bool can_answer; /* it has sent a MESSAGE_WATERMARK, so its program knows the question */
+        bool can_answer; /* it has sent a MESSAGE_WATERMARK, so it supports probes */
         char address[ADDRESS_LENGTH_MAX + 1];
-        uint64_t linked_ms, answered_ms; /* 0: it is not; it did not */
-        uint64_t spoke_ms; /* to this start of ours or an earlier one; 0: it did not */
+        uint64_t linked_ms, answered_ms; /* 0: not linked; no response */
+        uint64_t spoke_ms;               /* its last message to any boot of this node; 0: none */
     } asked[START_PEERS_MAX];
 };
 
-/* Asks a node from now on. Both accept one that is asked already. False: there is no room. */
+/* Add a node to probe; both are idempotent. The second returns false if the table is full. */
 void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *address);
 bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *address);
-/* Asks the contacts of EVENT_JOIN, and no others. Those that stay keep their answers. */
+/* Replaces the contacts with those of EVENT_JOIN. Unchanged ones keep their responses. */
 void inquiry_set_contacts(struct cluster *cluster, const struct cluster_event *event);
-/* Repeats the question to those that have not answered, and notes who never will. */
+/* Repeats unanswered probes, and detects peers that will never respond. */
 void inquiry_tick(struct cluster *cluster);
 
-/* False: the answer is to no question that is still open. */
+/* Records a response. Returns false if it matches no open probe. */
 bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer);
 void inquiry_link(struct cluster *cluster, const struct cluster_event *event);
-/* The node speaks to an earlier start of this one. */
+/* Records that the node sent a message meant for an earlier boot of this one. */
 void inquiry_overheard(struct cluster *cluster, uint64_t node);
 
-/* The member list has changed: members are asked in place of contacts. */
+/* Switches from contacts to members after the member list has changed. */
 void inquiry_list_changed(struct cluster *cluster);
-/* The node is not a member, and is no longer asked. */
+/* Stops probing a node that is not a member. */
 void inquiry_forget(struct cluster *cluster, uint64_t node);
-/* A message of this kind has come from the node. */
+/* Records a message from the node. */
 void inquiry_heard(struct cluster *cluster, uint64_t node, enum message_kind kind);
-/* The destination over which the node has answered, for cluster_send; 0: it has not. */
+/* Returns the cluster_send destination through which the node responded, or 0. */
 uint64_t inquiry_route(const struct cluster *cluster, uint64_t node);
 
 #endif

@@ -1,11 +1,10 @@
-/* Joining: how a node comes onto the members' list, and how its entry stays true.
+/* A new node repeatedly sends JOIN to its contacts, which forward it to the system group's leader
+ * to be logged. Once the node is listed, its next JOIN is answered with the first chunks of the
+ * system state, and SYSTEM_PULL fetches the rest (system_copy.c). It then serves and forwards
+ * claims, and creates the replicas that are placed on it.
  *
- * A node without a cluster asks its contacts to be entered (JOIN), again and again. A node that is
- * asked passes it on to the system group's leader, which logs it; and when the member is on the
- * list, its next JOIN brings the beginning of the system group's state, and SYSTEM_PULL the rest
- * (system_copy.c). From then on the node is a member: it takes claims and forwards them, and makes
- * the replicas that are placed on it. A member that has moved asks in the same way, and so does
- * one that restarts and reaches none of the members that its snapshot names. */
+ * A member uses the same path when its address has changed, or when it restarts and reaches none of
+ * the members in its snapshot. */
 #include "cluster/step/nodes/join.h"
 
 #include <string.h>
@@ -25,17 +24,18 @@
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/nodes/system_copy.h"
 
-/* A refusal is told so often. */
+/* A rejection is logged at most this often. */
 #define REFUSED_TOLD_MS 5000
 
-/* A contact that has the member list is preferred for this long, in all but one of these turns. */
+/* A contact that has the member list is preferred for this long, in all but one of INFORMED_TURNS
+ * attempts. */
 #define INFORMED_MS    2000
 #define INFORMED_TURNS 4
 
 #define BODY_BYTES_MAX (MEMBER_BYTES_MAX + ZONE_BYTES_MAX + PUBLIC_BYTES_MAX)
 
-/* Older programs take no member with a zone or a public address. Who joins does not know the level
- * yet, and says these when it does. */
+/* Older programs reject a member with a zone or a public address. A joining node does not know the
+ * level yet, and sends these later. */
 static uint32_t write_member(const struct cluster *cluster, const struct member *member,
                              uint8_t body[BODY_BYTES_MAX])
 {
@@ -68,7 +68,7 @@ static void dial(struct cluster *cluster, const struct member *member)
         links_dial(cluster, member->id, member->peer);
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 static bool is_listed(const struct cluster *cluster, const struct member *member)
 {
@@ -80,7 +80,8 @@ static bool is_listed(const struct cluster *cluster, const struct member *member
             strcmp(known->public, member->public) == 0);
 }
 
-/* The system group's leader is known, and where it is; or the state is another node's. */
+/* Returns true if the system group's leader and its address are known, or the state is a peer's
+ * copy. */
 static bool is_in_touch(const struct cluster *cluster)
 {
     if (cluster_settings(cluster) == NULL)
@@ -116,8 +117,8 @@ void join_heard(struct cluster *cluster, uint64_t node, const struct message *me
     cluster->joining.informed_ms = cluster_now_ms(cluster);
 }
 
-/* After a restart of a large cluster most contacts know as little as this node does, and asking
- * them in turn would take many seconds. */
+/* After a large cluster restarts, most contacts know as little as this node, and plain rotation
+ * would take many seconds. */
 static uint64_t choose_contact(const struct cluster *cluster)
 {
     const struct joining *joining = &cluster->joining;
@@ -130,7 +131,7 @@ static uint64_t choose_contact(const struct cluster *cluster)
                : joining->contacts[turn / INFORMED_TURNS % joining->contact_count];
 }
 
-/* This node wants to be on the list as it is now. */
+/* Sends JOIN unless the member list has this node's current details. */
 static void announce(struct cluster *cluster)
 {
     const struct member *self = &cluster->config.self;
@@ -153,7 +154,7 @@ void join_introduce(struct cluster *cluster, const struct cluster_event *event)
         send_member(cluster, event->link.node, &cluster->config.self);
 }
 
-/* True when no node that holds the system group, as far as this node knows, is reachable. */
+/* Returns true if no known holder of the system group is reachable. */
 static bool holders_gone(const struct cluster *cluster)
 {
     const struct placed *placed =
@@ -170,7 +171,7 @@ static void pull(struct cluster *cluster)
 {
     const bool lost = moves_lost(cluster);
     if (system_is_ours(cluster) && !lost)
-        return; /* our own replica tells */
+        return; /* the local replica is current */
     if (system_copy_ask_giver(cluster) || cluster_settings(cluster) == NULL)
         return;
     const uint64_t node =
@@ -207,7 +208,7 @@ enum status join_begin(struct cluster *cluster, const struct cluster_event *even
     CHECK(event->join.count <= CONTACTS_MAX);
     struct joining *joining = &cluster->joining;
     const uint32_t capacity = CONTACTS_MAX - event->join.count;
-    /* Those that are named now are asked in any case. */
+    /* The event's contacts take priority. */
     if (joining->member_count > capacity)
         joining->member_count = capacity;
     joining->contact_count = joining->member_count;
@@ -222,7 +223,7 @@ void join_tick(struct cluster *cluster)
     last_addresses_dial(cluster);
     if (!cluster->joining.in_touch && is_in_touch(cluster)) {
         cluster->joining.in_touch = true;
-        cluster->joining.dial_due = true; /* members are asked in place of the contacts */
+        cluster->joining.dial_due = true; /* switch from contacts to members */
     }
     if (cluster->joining.dial_due && cluster_has_capacity(cluster)) {
         cluster->joining.dial_due = false;
@@ -237,7 +238,7 @@ void join_tick(struct cluster *cluster)
     pull(cluster);
 }
 
-/* --- At the members --------------------------------------------------------------------------- */
+/* --- Handling join requests ------------------------------------------------------------------- */
 
 static void refuse(struct cluster *cluster, uint64_t node, enum status status)
 {
@@ -245,10 +246,9 @@ static void refuse(struct cluster *cluster, uint64_t node, enum status status)
                  &(struct message){.kind = MESSAGE_REFUSED, .refused = {.status = status}});
 }
 
-/* The system group's leader: the member is entered, or its entry changed. A JOIN is checked against
- * the applied list, so it waits for earlier changes. Entries are updated many at a time: after a
- * full restart every member needs that before it is sent the state. What is not proposed now is
- * asked for again. */
+/* Proposes JOIN or MEMBER. A JOIN is checked against the applied list, so it waits for earlier
+ * changes. MEMBER records are pipelined, because after a full restart every member needs one before
+ * it is sent the state. A skipped request is retried by its sender. */
 static void log_member(struct cluster *cluster, const struct member *member, enum record_kind kind)
 {
     const uint64_t applied = group_applied(cluster->system_replica->group);
@@ -270,8 +270,8 @@ static void log_member(struct cluster *cluster, const struct member *member, enu
         joining->proposed++;
 }
 
-/* Nobody can listen where another process does, so that one has ended; of others that are not heard
- * it takes longer to be sure. */
+/* The old process has certainly ended if the new one listens at its address. Otherwise wait for the
+ * replacement timeout. */
 static bool is_dead(const struct cluster *cluster, const struct member *known,
                     const struct member *next)
 {
@@ -279,8 +279,8 @@ static bool is_dead(const struct cluster *cluster, const struct member *known,
            (strcmp(known->peer, next->peer) == 0 || planning_given_up(cluster, known->id));
 }
 
-/* A dead member's name and place are free for a node with an empty disk, unless ranges wait for
- * what is on the old one: it may only not be mounted. */
+/* Removes a dead member so that an empty node can take its name, unless ranges need its data for a
+ * quorum: the old disk may merely be unmounted. */
 static bool replaces_dead(struct cluster *cluster, const struct member *member)
 {
     const uint64_t applied = group_applied(cluster->system_replica->group);
@@ -292,7 +292,7 @@ static bool replaces_dead(struct cluster *cluster, const struct member *member)
         if (cluster->joining.index <= applied)
             (void)member_states_log(cluster, known->id, MEMBER_STATE_REMOVED,
                                     &cluster->joining.index);
-        return true; /* it asks again */
+        return true; /* the node retries */
     }
     return false;
 }
@@ -301,7 +301,7 @@ static void enter(struct cluster *cluster, const struct member *member)
 {
     const enum status level = level_admits(cluster, member);
     if (level == STATUS_NOT_FOUND)
-        return; /* it asks again, and will have said */
+        return; /* its level is unknown; the node retries */
     if (level != STATUS_OK) {
         refuse(cluster, member->id, level);
         return;
@@ -334,13 +334,13 @@ void join_member(struct cluster *cluster, uint64_t from, const struct member *me
     if (cluster_settings(cluster) == NULL ||
         (!own && system_state_find_member(cluster->system, from) == NULL))
         return;
-    /* What was long on its way says where the member was before it started again. */
+    /* Ignore a delayed request from an earlier boot. */
     const struct member *known = system_state_find_member(cluster->system, member->id);
     if (known != NULL && known->boot > member->boot)
         return;
     const bool holds = system_is_ours(cluster);
     if (holds && is_listed(cluster, member)) {
-        dial(cluster, member); /* so that it can be answered */
+        dial(cluster, member); /* for the response */
         system_copy_send(cluster, member->id, &(struct system_pull_message){0});
     } else if (holds && system_leads(cluster)) {
         dial(cluster, member);
@@ -354,8 +354,8 @@ void join_member(struct cluster *cluster, uint64_t from, const struct member *me
     }
 }
 
-/* The system group may have moved, while the member was away, to nodes that it has never heard of.
- * A JOIN on its behalf makes one of them send it the state. */
+/* While the member was down, the system group may have moved to nodes that it does not know. A JOIN
+ * on its behalf makes one of them send it the state. */
 void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pull_message *wanted)
 {
     const struct member *member = system_state_find_member(cluster->system, from);
@@ -365,7 +365,7 @@ void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pul
         pass_on(cluster, member);
 }
 
-/* What one that did not know the level yet leaves out is as it was. */
+/* Fields that the sender omitted, not knowing the level yet, keep their values. */
 static bool read_member(const struct cluster *cluster, const struct join_message *message,
                         struct member *ret_member)
 {
@@ -393,11 +393,11 @@ void join_refused(struct cluster *cluster, const struct refused_message *message
 {
     if (cluster_settings(cluster) != NULL || cluster->levels.left_out)
         return;
-    const char *why = "it has as many members as it may";
+    const char *why = "the member limit is reached";
     if (message->status == STATUS_CONFLICT)
-        why = "a member has its name already";
+        why = "another member has the same name";
     else if (message->status == STATUS_UNSUPPORTED)
-        why = "its level is higher than this program knows";
+        why = "the cluster's level is higher than this program supports";
     struct joining *joining = &cluster->joining;
     joining->refusal = why;
     joining->refusal_ms = cluster_now_ms(cluster);

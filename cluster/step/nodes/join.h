@@ -1,4 +1,4 @@
-/* cluster/step/nodes/join.h -- Members that come, and members that have moved. */
+/* cluster/step/nodes/join.h -- Joining a cluster, and keeping a member's entry up to date. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_JOIN_H
 #define CAIRN_CLUSTER_STEP_NODES_JOIN_H
 
@@ -13,51 +13,51 @@
 struct cluster;
 struct cluster_event;
 
-/* A joining node asks so often, and a member without the system group for news. */
+/* The interval of join requests, and of system state pulls by members without a replica. */
 #define JOIN_ASK_MS 200
 
-/* A restarted node goes by the addresses in its snapshot for so long before it asks contacts too.
- */
+/* How long a restarted node relies on its snapshot's addresses before it also tries its
+ * contacts. */
 #define JOIN_FALLBACK_MS 2000
 
 struct joining {
-    uint64_t contacts[CONTACTS_MAX]; /* to join by, or to tell that we are back */
+    uint64_t contacts[CONTACTS_MAX]; /* for joining, or announcing a restart */
     uint32_t contact_count;
-    uint32_t member_count; /* the first so many are members, the rest are addresses */
-    bool in_touch;         /* this node has founded the cluster or reached it, since its start */
-    uint64_t informed;     /* the contact that last showed that it has the member list; 0: none */
-    uint64_t informed_ms;  /* when it did */
-    uint64_t ask_ms;       /* when we ask again, to be entered or for the system's state */
-    uint64_t refused_ms;   /* a refusal was told; not again before */
-    const char *refusal;   /* why the cluster last rejected this node's JOIN; NULL: it has not */
-    uint64_t refusal_ms;   /* when it did */
-    uint64_t index;        /* of the newest JOIN or MEMBER of ours */
-    uint32_t proposed;     /* such records since all were applied; at most NODES_MAX */
-    bool dial_due;         /* the members' list has changed */
+    uint32_t member_count; /* this many are node ids, the rest addresses */
+    bool in_touch;         /* has founded or reached the cluster since boot */
+    uint64_t informed;     /* the last contact seen to have the member list, or 0 */
+    uint64_t informed_ms;  /* when it was seen */
+    uint64_t ask_ms;       /* when to send the next JOIN or pull */
+    uint64_t refused_ms;   /* the rate limit for logging rejections */
+    const char *refusal;   /* why the last JOIN was rejected, or NULL */
+    uint64_t refusal_ms;   /* when it was rejected */
+    uint64_t index;        /* of the last JOIN or MEMBER proposed */
+    uint32_t proposed;     /* since all were applied; at most NODES_MAX */
+    bool dial_due;         /* the member list has changed */
 };
 
 MUST_USE enum status join_begin(struct cluster *cluster, const struct cluster_event *event);
 void join_tick(struct cluster *cluster);
 
-/* A member that can be asked to enter us; before any EVENT_JOIN. */
+/* Adds a known member as a contact. Call it before any EVENT_JOIN. */
 void join_add_contact(struct cluster *cluster, uint64_t node);
-/* This node has founded the cluster: nobody needs to be asked. */
+/* Called after founding, when contacts are not needed. */
 void join_forget_contacts(struct cluster *cluster);
-/* The members' list has changed. */
+/* Called when the member list has changed. */
 void join_list_changed(struct cluster *cluster);
-/* All that was asked for has come: more is asked for with the next tick. */
+/* Makes the next tick send the next pull. */
 void join_ask_soon(struct cluster *cluster);
 
-/* Any message has come from the node. */
+/* Called for every message received. */
 void join_heard(struct cluster *cluster, uint64_t node, const struct message *message);
 
-/* A link to a node was made: it is told where we are, which it may know of old only. */
+/* Sends this node's current address over a new link, as the peer's may be outdated. */
 void join_introduce(struct cluster *cluster, const struct cluster_event *event);
 
-/* A member wants to be entered, or changed; `from` is itself or the member that passes it on. */
+/* Handles a request to add or update a member. `from` is that member or a forwarder. */
 void join_member(struct cluster *cluster, uint64_t from, const struct member *member);
 void join_received(struct cluster *cluster, uint64_t from, const struct join_message *message);
-/* A member asks for the system group's state. A node without a replica forwards the request. */
+/* Handles a pull of the system state. A node without a replica forwards it. */
 void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pull_message *wanted);
 void join_refused(struct cluster *cluster, const struct refused_message *message);
 

@@ -1,15 +1,12 @@
-/* Where the members were when this node was last alive.
+/* A restarted node knows only its system snapshot. Later entries are applied once a leader confirms
+ * that they are committed, but no leader can be elected or reached until the nodes connect. So the
+ * addresses in the restored log, committed or not, are dialled as hints. If a hint is wrong, the
+ * member sends its address once it links to this node (join_introduce), and applied entries replace
+ * the hint.
  *
- * A node that starts knows what its snapshot of the system group says, and no more: what stands in
- * the log behind it is applied when it is known to be committed, and it takes a leader to say so.
- * But nobody is elected, and no leader answered, before the nodes can reach each other. So the
- * addresses that the restored log names are taken as hints, committed or not: they are dialled, and
- * told that this node is back and where. Where a hint is wrong nobody hears us there; then a member
- * that has a link to us says where it is (join_introduce), and what is applied later replaces it.
- *
- * The log names every node that was a member since the snapshot, which may be many more than
- * NODES_MAX. Removed ones give up their slots. The removal itself may be uncommitted, so a removed
- * node is still dialled while a local replica has it in its configuration. */
+ * The log may name many more than NODES_MAX nodes, so removed ones give up their slots. A removal
+ * may be uncommitted, so a removed node is still dialled while it is in a local replica's
+ * configuration. */
 #include "cluster/step/nodes/last_addresses.h"
 
 #include <string.h>
@@ -20,7 +17,7 @@
 #include "cluster/step/nodes/links.h"
 #include "cluster/step/state.h"
 
-/* `count`: there is none. */
+/* Returns `count` if not found. */
 static uint32_t find(const struct last_addresses *known, uint64_t node)
 {
     uint32_t at = 0;

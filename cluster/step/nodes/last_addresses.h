@@ -1,4 +1,5 @@
-/* cluster/step/nodes/last_addresses.h -- Where members were, as the restored log names them. */
+/* cluster/step/nodes/last_addresses.h -- Member addresses recovered from the stored system log,
+ * used to reconnect after a restart. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_LAST_ADDRESSES_H
 #define CAIRN_CLUSTER_STEP_NODES_LAST_ADDRESSES_H
 
@@ -22,19 +23,19 @@ struct last_addresses {
     } list[NODES_MAX];
 };
 
-/* The system group's snapshot at this index has been restored. */
+/* Called when the system group's snapshot at this index has been restored. */
 void last_addresses_snapshot(struct cluster *cluster, uint64_t index);
-/* A record of the system group, as it is restored. */
+/* Called for each restored record of the system group. */
 void last_addresses_note(struct cluster *cluster, uint64_t index, const struct record *record);
 void last_addresses_found(struct cluster *cluster, const struct member *members, uint32_t count);
-/* All is restored. */
+/* Called when everything is restored. */
 void last_addresses_begin(struct cluster *cluster);
 void last_addresses_dial(struct cluster *cluster);
-/* A node says itself where it is. */
+/* Records an address that a member reported itself. */
 void last_addresses_heard(struct cluster *cluster, const struct member *member);
-/* Where the node is, if that is known of a later start than `boot`; else NULL. */
+/* Returns the node's address if it is from a boot later than `boot`, or NULL. */
 const char *last_addresses_after(const struct cluster *cluster, uint64_t node, uint64_t boot);
-/* The node is not a member. */
+/* Forgets a node that is not a member. */
 void last_addresses_forget(struct cluster *cluster, uint64_t node);
 
 #endif

@@ -1,20 +1,18 @@
-/* The level: from when on newer records are written into the logs (values/record.h).
+/* A program silently skips records that it does not know (values/record.h), and would diverge.
+ * Newer records are therefore written only when no older program can run any more. Nodes can be
+ * upgraded one by one, in any order:
  *
- * A program passes over records that it does not know, in silence, and goes on with another state.
- * So nothing newer is written before no such program can run any more, and nodes are upgraded one
- * by one, in any order:
+ *   1. Each node advertises the highest level that it supports (MESSAGE_LEVEL). One that has
+ *      not done so in its current boot counts as level 1.
+ *   2. When all members support the next level, none has restarted recently and no operator
+ *      holds it, the system group's leader has every data directory marked. Older programs
+ *      refuse a marked directory; until then a node can be rolled back.
+ *   3. When all marks are confirmed, the leader logs LEVEL with the excluded members.
+ *   4. Once LEVEL is applied, the leaders of all groups write records of that level.
  *
- *   1. Each node tells the others which level its program knows (MESSAGE_LEVEL). Who says nothing
- *      of it in its present start knows level 1, as the programs before this one do.
- *   2. All members know the next level, no node was restarted lately, and no operator holds it
- *      back: the system group's leader has every directory marked. From then on no older program
- *      starts with it; until then each node can still go back.
- *   3. All have said that theirs is: the leader logs LEVEL, with the members that do not count.
- *   4. Once LEVEL is applied, leaders write records of its version, in all groups.
- *
- * From level 2 on a node is listened to, and told what is new, only when it has said in its present
- * start that it knows the level. That stops an older program on a copy of an old directory. What
- * the level is stands in the system group's log; all else here may be forgotten at any time. */
+ * From level 2 on, a peer is ignored and sent no entries until its current boot has advertised the
+ * level. This stops an older program on a copy of an old directory. Only the level in the system
+ * log is authoritative; everything else here is soft state. */
 #include "cluster/step/nodes/level.h"
 
 #include "cluster/base/check.h"
@@ -23,19 +21,19 @@
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 
-/* All are told again so often: what was lost on the way is mended by it. */
+/* The advertisement interval, which also repairs lost messages. */
 #define TELL_MS 1000
 
-/* One that we do not listen to is asked, or told why, so often. */
+/* The rate limit for advertisements to an ignored peer. */
 #define ASK_MS 50
 
-/* A node that keeps sending messages for this long without saying what it knows is taken for an
- * older program. A gap between two messages counts for GAP_MS at most: either side may have been
- * paused, or the link down. */
+/* A peer that is active for this long without advertising a level is taken for an older program. A
+ * gap between messages counts for at most GAP_MS, as either side may have been paused or
+ * disconnected. */
 #define SILENT_MS 2000
 #define GAP_MS    500
 
-/* What an operator should look at is said again after this long. */
+/* The repeat interval of warnings. */
 #define NOTE_MS 60000
 
 static uint32_t known_here(const struct cluster *cluster)
@@ -43,9 +41,9 @@ static uint32_t known_here(const struct cluster *cluster)
     return cluster->config.level_known != 0 ? cluster->config.level_known : RULES_NEWEST;
 }
 
-/* --- What others know ------------------------------------------------------------------------- */
+/* --- Peer levels ------------------------------------------------------------------------------ */
 
-/* peer_count: there is none. */
+/* Returns peer_count if not found. */
 static uint32_t find_place(const struct levels *levels, uint64_t node)
 {
     uint32_t at = 0;
@@ -113,7 +111,7 @@ uint32_t level_shared(const struct cluster *cluster, uint64_t node)
     return known < known_here(cluster) ? known : known_here(cluster);
 }
 
-/* What a member has said in its present start. */
+/* Returns what a member has advertised in its current boot. */
 static struct level_peer said_by(const struct cluster *cluster, const struct member *member)
 {
     if (member->id == cluster->config.node)
@@ -129,7 +127,7 @@ static struct level_peer said_by(const struct cluster *cluster, const struct mem
     return (struct level_peer){.node = member->id, .known = RULES_FIRST, .marked = RULES_FIRST};
 }
 
-/* --- Saying what this node knows -------------------------------------------------------------- */
+/* --- Advertising ------------------------------------------------------------------------------ */
 
 static void send(struct cluster *cluster, uint64_t to, const struct level_message *level)
 {
@@ -158,7 +156,7 @@ static void tell(struct cluster *cluster, uint64_t to)
          });
 }
 
-/* Out of turn: it is not listened to, or has asked. */
+/* Advertises ahead of schedule, to a peer that asked or is being ignored. */
 static void tell_soon(struct cluster *cluster, struct level_peer *peer)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
@@ -204,18 +202,16 @@ static void tell_all(struct cluster *cluster)
     }
 }
 
-/* --- Hearing ---------------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
 static void hear_left_out(struct cluster *cluster)
 {
     if (cluster->levels.left_out)
         return;
     cluster->levels.left_out = true;
-    cluster_note(
-        cluster, NOTE_ERROR,
-        "this node was removed, or the cluster's level rose without it, and it is not "
-        "listened to any more: start it with an empty data directory, and it joins as a new "
-        "member");
+    cluster_note(cluster, NOTE_ERROR,
+                 "this node was removed, or the cluster's level rose without it, and its peers "
+                 "ignore it: start it with an empty data directory to join as a new member");
 }
 
 static void hear_command(struct cluster *cluster, const struct level_command *command)
@@ -241,7 +237,7 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
     if (level->node != from)
         return;
     hear_command(cluster, level->command);
-    /* One that has started again knows no members before something is committed. */
+    /* A restarted node knows no members until an entry is committed. */
     const bool starting = cluster_settings(cluster) == NULL;
     const bool member = system_state_find_member(cluster->system, from) != NULL;
     if ((member || starting) && level->left_out)
@@ -252,7 +248,7 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
         tell_soon(cluster, peer);
 }
 
-/* --- Who is listened to ----------------------------------------------------------------------- */
+/* --- Filtering peers -------------------------------------------------------------------------- */
 
 static void note_older(struct cluster *cluster, uint64_t node, uint32_t known)
 {
@@ -264,17 +260,17 @@ static void note_older(struct cluster *cluster, uint64_t node, uint32_t known)
     cluster_note(cluster, NOTE_WARNING,
                  "node %s (%016llx) is not listened to: its program knows level %u, and the "
                  "cluster's is %u",
-                 member != NULL ? member->name.text : "that joins", (unsigned long long)node, known,
+                 member != NULL ? member->name.text : "(joining)", (unsigned long long)node, known,
                  cluster_level(cluster));
 }
 
-/* It has had time to say what it knows, and has not. */
+/* Returns true if the peer has advertised its level or had time to, so that a low level is real. */
 static bool is_older(const struct level_peer *peer)
 {
     return peer->known > RULES_FIRST || peer->active_ms >= SILENT_MS;
 }
 
-/* Whether messages that may change a state come from this node, and go to it. */
+/* Returns true if state-changing messages may be exchanged with this node. */
 static bool is_heard(const struct cluster *cluster, uint64_t node)
 {
     const struct level_peer *peer = find_peer(cluster, node);
@@ -289,13 +285,13 @@ bool level_takes(struct cluster *cluster, const struct cluster_event *event)
     if (cluster_level(cluster) == RULES_FIRST)
         return true;
     if (peer->boot != event->received.boot)
-        return false; /* of an earlier start, which a later one speaks for */
+        return false; /* from an earlier boot */
     if (is_heard(cluster, peer->node))
         return true;
     tell_soon(cluster, peer);
     if (is_older(peer) && !system_state_left_out(cluster->system, peer->node))
         note_older(cluster, peer->node, peer->known);
-    /* Who asks to be entered is answered; who refuses us may be heard. */
+    /* Join requests and their rejections are always processed. */
     return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED;
 }
 
@@ -312,7 +308,7 @@ enum status level_admits(struct cluster *cluster, const struct member *member)
     if (!is_older(peer))
         return STATUS_NOT_FOUND;
     note_older(cluster, member->id, peer->known);
-    /* The first programs know no other reason. */
+    /* Level-1 programs understand no other status. */
     return peer->known > RULES_FIRST ? STATUS_UNSUPPORTED : STATUS_CONFLICT;
 }
 
@@ -365,11 +361,11 @@ void level_persisted(struct cluster *cluster)
     levels->marked = levels->marking;
     levels->tell_ms = 0;
     cluster_note(cluster, NOTE_INFO,
-                 "the data directory is marked: only programs that know level %u start with it",
+                 "the data directory is marked: it requires a program that supports level %u",
                  levels->marked);
 }
 
-/* --- Rising ----------------------------------------------------------------------------------- */
+/* --- Raising the level ------------------------------------------------------------------------ */
 
 static bool is_named(const struct level_command *command, uint64_t node)
 {
@@ -380,14 +376,14 @@ static bool is_named(const struct level_command *command, uint64_t node)
     return false;
 }
 
-/* It does not know the level, or died before it marked its directory. */
+/* Returns true if the member lacks the level, or died before marking its directory. */
 static bool holds_back(const struct cluster *cluster, const struct level_peer *said, uint32_t next)
 {
     return said->known < next || (said->marked < next && membership_gone(cluster, said->node));
 }
 
 /* Exclusion is permanent, so it must not cost any group its quorum. The route checks this too, but
- * nodes may fail between the order and the LEVEL record. */
+ * nodes may fail between the command and the LEVEL record. */
 static bool can_exclude(const struct cluster *cluster, uint32_t next)
 {
     uint64_t nodes[NODES_MAX];
@@ -400,7 +396,8 @@ static bool can_exclude(const struct cluster *cluster, uint32_t next)
     return cluster_can_spare(cluster, nodes, count);
 }
 
-/* One that an operator leaves out counts all the same when it is back and knows the level. */
+/* Returns true if the level must wait for this member. One that the operator excluded still counts
+ * if it returns and supports the level. */
 static bool counts(const struct cluster *cluster, const struct level_peer *said, uint32_t next)
 {
     const struct level_command *command = &cluster->levels.command;
@@ -411,7 +408,7 @@ static bool counts(const struct cluster *cluster, const struct level_peer *said,
            !can_exclude(cluster, next);
 }
 
-/* Until when the last restart holds it back, in our monotonic time. */
+/* Returns the monotonic time at which the wait after the last restart ends. */
 static uint64_t rest_ends_ms(const struct cluster *cluster, uint32_t next)
 {
     uint64_t last_ms = 0;
@@ -423,7 +420,8 @@ static uint64_t rest_ends_ms(const struct cluster *cluster, uint32_t next)
     return last_ms + cluster->config.level_wait_ms;
 }
 
-/* Lists the members that count and lack something; 0: none does. */
+/* Lists the members that lack support for the level or, with `marks`, its mark. Returns their
+ * number. */
 static uint32_t list_lacking(const struct cluster *cluster, uint32_t next, bool marks,
                              uint64_t nodes[NODES_MAX])
 {
@@ -467,7 +465,7 @@ void cluster_level_view(const struct cluster *cluster, struct cluster_level_view
     *ret_view = view;
 }
 
-/* Those that were left out before stay so. */
+/* Earlier exclusions remain. */
 static void list_left_out(const struct cluster *cluster, uint32_t next, struct left_out *left_out)
 {
     *left_out = (struct left_out){0};
@@ -482,7 +480,7 @@ static void list_left_out(const struct cluster *cluster, uint32_t next, struct l
     }
 }
 
-/* What is logged of members must show first, and nobody else is entered meanwhile. */
+/* Waits for pending member changes. No member is added while LEVEL is pending. */
 static void log_level(struct cluster *cluster, uint32_t next)
 {
     const uint64_t applied = group_applied(cluster->system_replica->group);
@@ -503,10 +501,10 @@ static void log_level(struct cluster *cluster, uint32_t next)
     };
     const enum status logged =
         replicas_propose(cluster, cluster->system_replica->group, &record, &cluster->levels.index);
-    (void)logged; /* what could not be logged is tried again */
+    (void)logged; /* the next tick retries */
 }
 
-/* The system group's leader goes on with what comes next. */
+/* Advances the upgrade, on the system group's leader. */
 static void lead(struct cluster *cluster)
 {
     struct levels *levels = &cluster->levels;
@@ -522,8 +520,8 @@ static void lead(struct cluster *cluster)
         log_level(cluster, mark);
 }
 
-/* An order names one level, so that it cannot hurry a later upgrade. The node that took it repeats
- * it for each further level that all members know already. */
+/* A command names one level, so that it cannot rush a later upgrade. The node that accepted it
+ * repeats it for each further level that all members already support. */
 static void continue_raising(struct cluster *cluster)
 {
     struct levels *levels = &cluster->levels;

@@ -17,7 +17,7 @@ struct cluster;
 #define LINKS_LINGER_MS 5000
 
 struct links {
-    uint64_t due_ms; /* of the next search for links to close */
+    uint64_t due_ms; /* when to look for links to close */
     uint32_t count;
     struct node_link {
         uint64_t node;
@@ -25,8 +25,8 @@ struct links {
     } list[LINKS_MAX];
 };
 
-/* Opens a link to the node, or moves it to this address, which is copied. Needs room for two
- * effects: at LINKS_MAX, the link to a non-member that was needed least recently is closed. */
+/* Opens a link to the node, or moves it to this address, which is copied. Needs capacity for two
+ * effects: at LINKS_MAX, the least recently needed link to a non-member is closed. */
 void links_dial(struct cluster *cluster, uint64_t node, const char *address);
 void links_tick(struct cluster *cluster);
 

@@ -1,11 +1,12 @@
-/* Members that shall hold or lead nothing, or be members no more. What was asked for stands in the
- * system group's log (STANDING), and the plan follows it (system/plan.h), whoever leads:
+/* A member's state is stored in the system log (RECORD_MEMBER_STATE), so any leader's plan follows
+ * it (system/plan.h):
  *
- *   FULL <--> DRAINS    its replicas move to others; then it can stop, and be removed
- *   FULL <--> PASSIVE   where no others are left for its replicas: only its leaders go
- *   any  -->  REMOVED   for good, and only once it is dead: others take its place at once
+ *   FULL <--> DRAINING  its replicas move away; it can then be stopped and removed
+ *   FULL <--> PASSIVE   no node can take its replicas, so only its leaderships move
+ *   any  -->  REMOVED   permanent, and only when dead; its replicas are replaced at once
  *
- * Nobody is removed while ranges have no majority without it: they would never have one again. */
+ * A member is not removed while a range has no quorum without it, since that range could never
+ * regain one. */
 #include "cluster/step/nodes/member_states.h"
 
 #include "cluster/base/check.h"
@@ -23,7 +24,7 @@ static bool is_pending(const struct cluster *cluster, const struct proposed_memb
     return proposed->term == group_term(group) && proposed->index > group_applied(group);
 }
 
-/* The member's standing once everything in the leader's log is applied. */
+/* Returns the member's state once the leader's whole log is applied. */
 static enum member_state member_state_of(const struct cluster *cluster, const struct member *member)
 {
     for (uint32_t i = 0; i < NODES_MAX; i++) {
@@ -44,15 +45,14 @@ static void note_proposed(struct cluster *cluster, uint64_t node, enum member_st
             place = proposed;
     }
     if (place == NULL)
-        return; /* every slot has a pending order, one of them for a node that was removed since */
+        return; /* every slot has a pending command, one of them for a removed node */
     *place = (struct proposed_member_state){.node = node,
                                             .member_state = member_state,
                                             .index = index,
                                             .term = group_term(cluster->system_replica->group)};
 }
 
-/* Other members that are there and hold what they have; and, where that is asked for, may lead it.
- */
+/* Counts the other live members that can hold replicas and, with `may_lead`, lead them. */
 static uint32_t count_others(const struct cluster *cluster, uint64_t node, bool may_lead)
 {
     uint32_t others = 0;
@@ -90,7 +90,7 @@ bool member_states_waited_for(const struct cluster *cluster, uint64_t node)
     return false;
 }
 
-/* Whether it is done; the standing that it comes to. */
+/* Validates the command, and determines the resulting state. */
 static enum status judge(const struct cluster *cluster, const struct member_command *command,
                          enum member_state *ret_member_state)
 {
@@ -116,7 +116,7 @@ static enum status judge(const struct cluster *cluster, const struct member_comm
         return holds_nothing(cluster, command->node) ? STATUS_OK : STATUS_FULL;
     if (count_others(cluster, command->node, false) >= settings->replicas)
         return STATUS_OK;
-    /* Of two members only one votes, and could not hand over. */
+    /* With two remaining members only one votes, so leadership could not move. */
     *ret_member_state = MEMBER_STATE_PASSIVE;
     return command->forced && count_others(cluster, command->node, true) >= 2 ? STATUS_OK
                                                                               : STATUS_FULL;

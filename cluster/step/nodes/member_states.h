@@ -1,5 +1,5 @@
-/* cluster/step/nodes/member_states.h -- What operators want of members: to drain, to be members as
- * before, to be removed. From level 3 on. */
+/* cluster/step/nodes/member_states.h -- Operator commands that drain, restore or remove a member.
+ * Requires LEVEL_MOVES. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_MEMBER_STATES_H
 #define CAIRN_CLUSTER_STEP_NODES_MEMBER_STATES_H
 
@@ -12,8 +12,8 @@
 struct cluster;
 struct cluster_event;
 
-/* The newest order for each member that this node has proposed as the system group's leader. An
- * order is checked against those that are not applied yet: two drains may each be possible, but not
+/* The newest command for each member that this node has proposed as the system group's leader. A
+ * new command is checked against the unapplied ones: two drains may each be possible, but not
  * both. */
 struct member_commands {
     struct proposed_member_state {
@@ -23,13 +23,13 @@ struct member_commands {
     } proposed[NODES_MAX];
 };
 
-/* The system group's leader logs it, and answers with DEFINED. */
+/* Proposes the command on the system group's leader, and replies with DEFINED. */
 void member_states_command(struct cluster *cluster, const struct cluster_event *event);
 
-/* Ranges have no majority without this member: what it holds may be all there is. */
+/* Returns true if some range has no quorum without this member, whose data may be the only copy. */
 bool member_states_waited_for(const struct cluster *cluster, uint64_t node);
 
-/* Logs it. False: not now. */
+/* Proposes a member state. Returns false if Raft does not accept it. */
 bool member_states_log(struct cluster *cluster, uint64_t node, enum member_state member_state,
                        uint64_t *ret_index);
 

@@ -1,14 +1,9 @@
-/* Membership in the core: who is alive, and where.
- *
- * members/ decides all of it; here its messages become effects, its verdicts notes, and its
- * addresses links. What the core does with a verdict is small, and never a change of ownership: it
- * asks nothing of a node that is gone, and looks for leaders where they say they are. Elections,
- * placement and joining go their own ways, by logs.
+/* members/ makes the decisions. This file turns its messages into effects, its verdicts into log
+ * lines and its addresses into links. A verdict never changes ownership: the core only avoids dead
+ * nodes and follows leader hints. Elections, placement and joining (join.c) go through the logs.
  *
  *   EVENT_TICK, EVENT_LINK, MESSAGE_GOSSIP --> members --> EFFECT_SEND, EFFECT_NOTE
- *   the system group's list ---------------> members --> EFFECT_DIAL, at the newest address
- *
- * A node joins by the system group's log (join.c), and from then on is on every node's list. */
+ *   the system group's member list ----------> members --> EFFECT_DIAL, at the newest address */
 #include "cluster/step/nodes/membership.h"
 
 #include <stdlib.h>
@@ -23,16 +18,16 @@
 #include "cluster/step/nodes/links.h"
 #include "cluster/step/state.h"
 
-/* A node that stops goes on for so long after it has said so: five rounds of news, to four members
- * each. It says so when its work is done, at the latest this long after it was told to stop. */
+/* A stopping node gossips its departure for LEAVE_US: five rounds, to four members each. It begins
+ * when its work is done, or after LEAVE_LATEST_MS. */
 #define LEAVE_US        UINT64_C(100000)
 #define LEAVE_LATEST_MS 3000
 
-/* What this node does is measured so often, to be told to the others. */
+/* The sampling interval of the load figures in gossip. */
 #define MEASURE_US UINT64_C(1000000)
 
-/* A member that died before this node started is never heard of, and so never suspected either.
- * After as long as the slowest suspicion takes, it counts as gone. */
+/* A member that died before this node started is never heard from, and so never suspected. It
+ * counts as dead after the longest suspicion timeout. */
 #define MISSING_US UINT64_C(10000000)
 
 enum status membership_begin(struct cluster *cluster)
@@ -59,7 +54,7 @@ void membership_free(struct cluster *cluster)
     free(cluster->membership.output);
 }
 
-/* --- What members wants done ------------------------------------------------------------------ */
+/* --- Output of the failure detector ----------------------------------------------------------- */
 
 static void *copy(struct cluster *cluster, const void *from, size_t bytes)
 {
@@ -68,8 +63,7 @@ static void *copy(struct cluster *cluster, const void *from, size_t bytes)
     return to;
 }
 
-/* What messages point to changes with the next call of members; effects last until the end of the
- * turn. */
+/* The output is overwritten by the next call to members, but effects must last for the turn. */
 static const struct rumour *copy_rumours(struct cluster *cluster)
 {
     const struct members_output *output = cluster->membership.output;
@@ -114,7 +108,7 @@ static const char *what_happened(const struct members_change *change)
     }
     switch (change->before.liveness) {
     case LIVENESS_SUSPECT:
-        return "is alive after all";
+        return "is no longer suspected";
     case LIVENESS_FAILED:
     case LIVENESS_LEFT:
         return "is back";
@@ -160,7 +154,7 @@ static void count_gone(struct cluster *cluster)
         const struct members_view view = members_at(membership->members, i);
         membership->gone += is_gone(&view) || is_missing(membership, &view);
     }
-    /* What was sent to them is sent to others now. */
+    /* Retry the actions that were forwarded to them. */
     if (membership->gone > 0)
         forward_node_gone(cluster);
 }
@@ -183,11 +177,10 @@ static void carry_out(struct cluster *cluster)
     }
 }
 
-/* --- Where they are --------------------------------------------------------------------------- */
+/* --- Dialling --------------------------------------------------------------------------------- */
 
-/* Dials the member if its newest life is not linked to yet: at the address that it said itself,
- * unless the list knows of a later start. After a restart both may be older than the last address.
- */
+/* Dials a member's newest incarnation at the address from gossip, unless the member list has a
+ * later boot. After a restart, last_addresses may be newer than both. */
 static void follow(struct cluster *cluster, const struct member *member, struct dialled *dialled)
 {
     if (member->id == cluster->config.node)
@@ -221,7 +214,7 @@ static void miss(struct cluster *cluster, const struct member *member, struct di
         return;
     dialled->missing = true;
     cluster->membership.failures++;
-    cluster_note(cluster, NOTE_WARNING, "node %s has not been heard of since this node started",
+    cluster_note(cluster, NOTE_WARNING, "node %s has not been heard from since this node started",
                  member->name.text);
     count_gone(cluster);
 }
@@ -255,12 +248,13 @@ void membership_list(struct cluster *cluster)
     }
     if (members_list(membership->members, &cluster->now, list, count, membership->output) !=
         STATUS_OK)
-        cluster_note(cluster, NOTE_WARNING, "more nodes are talked of than can be known");
+        cluster_note(cluster, NOTE_WARNING,
+                     "the membership table is full: gossip names too many nodes");
     carry_out(cluster);
     follow_all(cluster);
 }
 
-/* --- What the others shall know of us --------------------------------------------------------- */
+/* --- Gossip hints ----------------------------------------------------------------------------- */
 
 void membership_count_actions(struct cluster *cluster, uint32_t count)
 {
@@ -271,7 +265,7 @@ static void measure_work(struct cluster *cluster)
 {
     struct membership *membership = &cluster->membership;
     const uint64_t now_us = cluster->now.monotonic_us;
-    /* The first second has no beginning: nothing has been judged in it. */
+    /* The first sample has no start time, and no actions either. */
     const uint64_t elapsed_us =
         membership->measured_us > 0 ? now_us - membership->measured_us : MEASURE_US;
     if (elapsed_us < MEASURE_US)
@@ -306,7 +300,7 @@ static void say_hints(struct cluster *cluster)
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
-/* Our work is done, or others have not taken it over in time: we say that we go. */
+/* Announces the departure once the work is done or the handover has timed out. */
 static void leave(struct cluster *cluster)
 {
     struct membership *membership = &cluster->membership;

@@ -1,4 +1,5 @@
-/* cluster/step/nodes/membership.h -- Who is alive, and where. */
+/* cluster/step/nodes/membership.h -- The core's adapter for the gossip failure detector
+ * (members/). */
 #ifndef CAIRN_CLUSTER_STEP_NODES_MEMBERSHIP_H
 #define CAIRN_CLUSTER_STEP_NODES_MEMBERSHIP_H
 
@@ -12,46 +13,46 @@
 struct cluster;
 struct cluster_event;
 
-/* Where a link was asked for: the address of that life. */
+/* The incarnation of a member whose address was last dialled. */
 struct dialled {
     uint64_t node, boot, incarnation;
-    uint64_t since_us; /* on the list, for this start of ours */
-    bool missing;      /* never heard of in all that time */
+    uint64_t since_us; /* when this boot first saw it listed */
+    bool missing;      /* not heard from for MISSING_US */
 };
 
 struct membership {
     struct members *members;
     struct members_output *output;
     uint64_t tick_us;
-    struct dialled dialled[NODES_MAX]; /* as the members' list goes */
+    struct dialled dialled[NODES_MAX]; /* parallel to the member list */
     uint32_t gone;                     /* members failed or left */
     uint64_t failures, sent, received;
     bool usurped_told;
-    uint64_t left_us; /* we have said that we leave; 0: not yet */
+    uint64_t left_us; /* when this node announced leaving; 0: not yet */
 
-    uint64_t measured_us;             /* when the figures below were taken last */
-    uint64_t actions, actions_before; /* judged by ranges that we lead; of them a second ago */
+    uint64_t measured_us;             /* when the load was last sampled */
+    uint64_t actions, actions_before; /* judged as leader: in total, and at the last sample */
     uint32_t actions_per_s, players;
 };
 
 MUST_USE enum status membership_begin(struct cluster *cluster);
 void membership_free(struct cluster *cluster);
 void membership_tick(struct cluster *cluster);
-/* When it has something to do at a tick again. */
+/* Returns when membership next needs a tick. */
 uint64_t membership_next_us(const struct cluster *cluster);
 void membership_received(struct cluster *cluster, const struct cluster_event *event);
 void membership_link(struct cluster *cluster, const struct cluster_event *event);
 
-/* The members' list has changed: links to all of it, and its members are watched. */
+/* Dials and monitors the members after the list has changed. */
 void membership_list(struct cluster *cluster);
-/* This node has judged so many actions. */
+/* Adds to the number of actions that this node has judged. */
 void membership_count_actions(struct cluster *cluster, uint32_t count);
 
-/* The node has failed or left: nothing is asked of it. */
+/* Returns true if the node has failed, left or been removed, so that no request should go to it. */
 bool membership_gone(const struct cluster *cluster, uint64_t node);
-/* A node that says that it leads the range; 0: none does. It may be wrong. */
+/* Returns a node that claims in gossip to lead the range, or 0. It may be stale. */
 uint64_t membership_hint(const struct cluster *cluster, uint32_t range);
-/* Others still have to hear that this node stops. */
+/* Returns true while this node's departure is still being announced. */
 bool membership_leaving(const struct cluster *cluster);
 
 #endif

@@ -19,5 +19,5 @@ void secret_tick(struct cluster *cluster)
     const struct record record = {.kind = RECORD_SECRET, .body = drawn, .body_bytes = SECRET_BYTES};
     const enum status logged =
         replicas_propose(cluster, cluster->system_replica->group, &record, &cluster->secret_index);
-    (void)logged; /* what could not be logged is tried again */
+    (void)logged; /* the next tick retries */
 }

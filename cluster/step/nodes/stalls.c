@@ -5,12 +5,12 @@
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 
-/* Settling is stalled when more epochs than this are over and not settled, for at least this long.
- * A node learns of other nodes' ranges an epoch late. */
+/* Settlement is stalled when it is more than this many epochs, and at least this long, behind. A
+ * node learns of remote ranges an epoch late. */
 #define SETTLING_EPOCHS 3
 #define SETTLING_MS     5000
 
-/* A rejected node asks again several times a second. */
+/* How long a rejection stays current. A rejected node retries several times a second. */
 #define REJECTED_MS 10000
 
 static void add_group(struct stall *stall, uint32_t group)
@@ -125,7 +125,7 @@ static enum settling_cause find_settling_cause(const struct cluster *cluster, ui
 {
     if (cluster->settling.diverged)
         return SETTLING_DIVERGED;
-    /* Those of the epoch that has just ended may be on their way. */
+    /* The summaries of the last epoch may still be in transit. */
     if (lacks_summaries(cluster, present - 2, stall))
         return SETTLING_NO_SUMMARY;
     if (lacks_ledgers(cluster, unsettled, stall))
@@ -175,7 +175,7 @@ static void look_at_joining(const struct cluster *cluster, struct cluster_stalls
 void cluster_stalls(const struct cluster *cluster, struct cluster_stalls *ret_stalls)
 {
     *ret_stalls = (struct cluster_stalls){.join_detail = "", .moves = cluster->planning.waits_for};
-    /* Then cluster_ready tells all that there is to know. */
+    /* cluster_ready already reports these. */
     if (cluster_stays_out(cluster) || cluster->levels.left_out)
         return;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {

@@ -12,7 +12,7 @@ static bool is_member(const struct start_peer *peer)
     return peer->says == START_SAYS_MEMBER;
 }
 
-/* Without addresses to ask there is only listening. */
+/* With no address to probe, the node can only listen. */
 static struct start_decision decide_alone(const struct start_view *view)
 {
     if (view->overheard)
@@ -43,8 +43,8 @@ static bool are_all_present(const struct start_view *view)
     return view->expect != 0 ? empty == view->expect : !view->named || empty > 1;
 }
 
-/* All must have said that they are empty; then the smallest id of those that may found does, and
- * they all know which that is. */
+/* Once all report empty, the candidate with the smallest id founds. They all agree which that
+ * is. */
 static struct start_decision decide_together(const struct start_view *view)
 {
     if (view->overheard)
@@ -74,18 +74,18 @@ static struct start_decision decide_empty(const struct start_view *view)
     return view->joins ? (struct start_decision){.verdict = START_JOINS} : waits_for(view->count);
 }
 
-/* Its word that it heard nothing counts. */
+/* Returns true if the peer's response can vouch for this directory. */
 static bool answers(const struct start_peer *peer)
 {
     return peer->says == START_SAYS_MUTE || (is_member(peer) && !peer->forgot && !peer->hears_us);
 }
 
-/* What the members say together. */
+/* The members' combined responses. */
 struct start_report {
-    uint64_t heard;    /* the highest write of ours */
-    uint32_t answered; /* so many count */
-    uint32_t running; /* the place of one that hears another process with our id; the count: none */
-    bool votes;       /* somebody else votes */
+    uint64_t heard;    /* our highest watermark */
+    uint32_t answered; /* responses that count */
+    uint32_t running;  /* a peer that sees another process with our id, or `count` */
+    bool votes;        /* another node votes */
 };
 
 static struct start_report listen(const struct start_view *view)
@@ -108,7 +108,7 @@ static struct start_decision decide_used(const struct start_view *view)
     const struct start_report said = listen(view);
     const bool runs = said.running < view->count;
     const bool old = view->old || said.heard > view->write;
-    /* An old directory may say that it is the only one, and have been right when it was copied. */
+    /* A rolled-back directory may have been the only voter when it was copied, but not since. */
     const bool irreplaceable = view->irreplaceable && !said.votes && !runs;
     if (old && !irreplaceable)
         return (struct start_decision){.verdict = START_IS_OLD, .heard = said.heard};
@@ -162,7 +162,7 @@ bool start_takes_part(const struct start_view *view, const struct replica *repli
         votes |= replicas[i].node == view->node;
         others += replicas[i].node != view->node && node_answers(view, replicas[i].node);
     }
-    /* A learner may be a voter by a configuration that it has not got yet, so it counts as one; but
-     * what it acknowledged counts too, and somebody must tell of that. */
+    /* A learner counts as a voter, since it may have been promoted without knowing. Its
+     * acknowledgements count too, so at least one voter must vouch for it. */
     return others + 1 > voters / 2 && (votes || others > 0 || voters == 0);
 }

@@ -1,10 +1,6 @@
-/* What a start may do: the others are asked, and start.h decides.
- *
- * A node with a used directory says nothing but the question until somebody has answered it: it
- * links to the members that its log names, bears no id (cluster_acts), and none of its replicas
- * takes part. Then each group starts when enough have answered. A node that has not answered yet
- * goes on being asked: an answer that comes late may still show that the directory is old.
- * inquiry.c does the asking. */
+/* A node with a used directory links to the members in its log and sends only probes (inquiry.c),
+ * without its id (cluster_acts), until one responds. Each group then starts once enough peers have
+ * responded. Silent peers are still probed afterwards, as a late response may reveal a rollback. */
 #include "cluster/step/nodes/starting.h"
 
 #include <inttypes.h>
@@ -29,16 +25,17 @@
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/nodes/watermark.h"
 
-/* While it does not act, the core wants a tick so often. */
+/* The tick interval before the node has started. */
 #define TICK_US 10000
 
-/* Nodes of the cluster that ours was recovered from are told so one by one; they go on speaking. */
+/* The rate limit for notifying nodes of the former cluster. They keep sending, so all are
+ * reached. */
 #define FORMER_MS 20
 
-/* Several directories may have been put back together, and the others have not noticed yet. */
+/* The delay before rejoining: peers may have been rolled back too, and not have noticed yet. */
 #define REJOIN_AFTER_MS 3000
 
-/* What a start waits for is said when it has waited so long, and again after a minute. */
+/* The delay before logging what start-up waits for, and between repeats. */
 #define TOLD_AFTER_MS 1000
 #define TOLD_AGAIN_MS 60000
 
@@ -63,9 +60,9 @@ static struct start_view view_of(const struct cluster *cluster)
     const struct starting *starting = &cluster->starting;
     return (struct start_view){
         .node = cluster->config.node,
-        /* What we said ourselves in this start is no news. */
+        /* Watermarks that this boot has sent are no sign of a rollback. */
         .write = starting->asks ? cluster->watermarks.own : 0,
-        /* Also when what it has written since has reached the number that was heard of. */
+        /* It stays rolled back even if its new writes reach the peers' watermark. */
         .old = cluster->config.directory.old || starting->out,
         .replaced = starting->replaced_by != 0,
         .irreplaceable = starting->irreplaceable,
@@ -75,7 +72,7 @@ static struct start_view view_of(const struct cluster *cluster)
         .named = starting->named,
         .unresolved = starting->unresolved[0] != '\0',
         .hidden = starting->hidden,
-        /* A member may have taken this node in before it answered the question. */
+        /* A member may have admitted this node before responding to the probe. */
         .overheard =
             starting->overheard != 0 || (starting->joins && cluster_settings(cluster) != NULL),
         .waited_ms = cluster_now_ms(cluster) - starting->began_ms,
@@ -84,7 +81,7 @@ static struct start_view view_of(const struct cluster *cluster)
     };
 }
 
-/* --- Saying what it waits for ----------------------------------------------------------------- */
+/* --- Status messages -------------------------------------------------------------------------- */
 
 PRINTF_LIKE(2, 3)
 static void set_reason(struct cluster *cluster, const char *format, ...)
@@ -111,7 +108,7 @@ static void tell_reason(struct cluster *cluster)
     cluster_note(cluster, NOTE_WARNING, "%s", starting->reason);
 }
 
-/* Every known address has answered. */
+/* Called when every known address has responded. */
 static void wait_for_founders(struct cluster *cluster, const struct start_view *view)
 {
     const uint32_t empty = start_count_empty(view);
@@ -136,17 +133,19 @@ static void wait_empty(struct cluster *cluster, const struct start_view *view, u
         return;
     }
     if (place == view->count && (!view->joins || view->waited_ms < START_LISTEN_MS)) {
-        set_reason(cluster, "about to found a cluster, unless another one speaks to this address");
+        set_reason(cluster,
+                   "about to found a cluster, unless an existing one contacts this address");
         return;
     }
     if (place == view->count)
         wait_for_founders(cluster, view);
     else if (view->peers[place].says == START_SAYS_EMPTY)
-        set_reason(cluster, "%s is to found the cluster", cluster->inquiry.asked[place].address);
+        set_reason(cluster, "waiting for %s to found the cluster",
+                   cluster->inquiry.asked[place].address);
     else
         set_reason(cluster,
-                   "a cluster is founded when all of cluster.join have answered that they "
-                   "are in none: %s does not answer",
+                   "waiting for every address in cluster.join to report that it is in no cluster: "
+                   "%s does not answer",
                    cluster->inquiry.asked[place].address);
     tell_reason(cluster);
 }
@@ -156,19 +155,18 @@ static void wait_used(struct cluster *cluster, uint32_t place)
     const struct inquiry *inquiry = &cluster->inquiry;
     if (place < inquiry->count)
         set_reason(cluster,
-                   "another process runs as this node, says %s: this one waits for its "
-                   "end",
+                   "another process runs as this node, according to %s: waiting for it to stop",
                    inquiry->asked[place].address);
     else if (inquiry->count == 0)
         set_reason(cluster, "the data directory names no other node: cluster.join must name one");
     else
-        set_reason(cluster, "no other node has said yet what it heard of this one");
+        set_reason(cluster, "waiting for a peer to confirm that the data directory is current");
     tell_reason(cluster);
 }
 
 /* --- Deciding --------------------------------------------------------------------------------- */
 
-/* Of a group's voters, as the replica here knows them: 0, we are none; else how many there are. */
+/* Returns the number of voters in the local configuration, or 0 if this node is not one. */
 static uint32_t votes_among(const struct cluster *cluster, const struct group *group)
 {
     struct group_view view;
@@ -193,7 +191,7 @@ bool starts_votes(const struct cluster *cluster)
     return false;
 }
 
-/* A group has no other voter. */
+/* Returns true if this node is some group's only voter. */
 static bool is_irreplaceable(const struct cluster *cluster)
 {
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
@@ -204,7 +202,8 @@ static bool is_irreplaceable(const struct cluster *cluster)
     return false;
 }
 
-/* A node without a replica of the system group has only the word of the others. */
+/* Returns true if the node's address is unchanged. Without a system replica it relies on its
+ * peers. */
 static bool was_here(const struct cluster *cluster)
 {
     const struct last_addresses *known = &cluster->last_addresses;
@@ -234,8 +233,8 @@ bool cluster_rejoins(const struct cluster *cluster)
     return true;
 }
 
-/* The voters that a replica remembers may have been replaced while its node was down, and then
- * never answer. The replicas that the system group has placed since are asked in their stead. */
+/* A replica's known voters may have been replaced while its node was down, and will never respond.
+ * The currently placed replicas then count instead. */
 static bool may_start(const struct cluster *cluster, const struct start_view *view,
                       const struct local_replica *replica)
 {
@@ -261,7 +260,7 @@ static bool may_start(const struct cluster *cluster, const struct start_view *vi
     return outdated && start_takes_part(view, voters, placed->count);
 }
 
-/* The groups that may start now; the rest waits for more answers, or for room. */
+/* Starts the groups that may start. The rest wait for more responses or for capacity. */
 static enum status start_groups(struct cluster *cluster, const struct start_view *view)
 {
     uint32_t waiting = 0;
@@ -279,7 +278,7 @@ static enum status start_groups(struct cluster *cluster, const struct start_view
             return status;
     }
     if (waiting > 0) {
-        set_reason(cluster, "not enough other nodes have said yet what they heard of this one");
+        set_reason(cluster, "waiting for more peers to confirm that the data directory is current");
         tell_reason(cluster);
     } else {
         cluster->starting.reason[0] = '\0';
@@ -304,14 +303,14 @@ static void tell_checked(struct cluster *cluster, uint64_t heard)
                      cluster->config.directory.write, heard);
     for (uint32_t i = 0; i < inquiry->count; i++) {
         if (inquiry->peers[i].says == START_SAYS_MUTE)
-            cluster_note(cluster, NOTE_INFO,
-                         "%s is of an older version and cannot say what it heard of this node: "
-                         "whether the data directory is the newest was not checked there",
-                         inquiry->asked[i].address);
+            cluster_note(
+                cluster, NOTE_INFO,
+                "%s runs an older version and cannot confirm that the data directory is current",
+                inquiry->asked[i].address);
     }
 }
 
-/* Those who want to know of a link are told once the node acts. */
+/* Passes a link event to the modules that need it once the node has started. */
 static void pass_link(struct cluster *cluster, const struct cluster_event *event)
 {
     membership_link(cluster, event);
@@ -348,7 +347,7 @@ static enum status go_on(struct cluster *cluster, const struct start_view *view,
     }
     const bool first = !cluster->started;
     cluster->started = true;
-    /* One that has heard nothing yet from its group has nothing on the disk either. */
+    /* A replica that had received nothing was not stored, and must be created again. */
     if (first) {
         grow_replicas_due(cluster);
         pass_links(cluster);
@@ -359,7 +358,7 @@ static enum status go_on(struct cluster *cluster, const struct start_view *view,
     return system_settings_known(cluster);
 }
 
-/* Clients that wait for an answer are told that nothing is known. */
+/* Stops participating. Waiting clients are told that the outcome is unknown. */
 static void fall_silent(struct cluster *cluster)
 {
     snapshot_file_stop(cluster);
@@ -398,7 +397,7 @@ static void take_no_part(struct cluster *cluster, uint64_t heard)
     cluster_note(cluster, NOTE_ERROR, "%s", starting->reason);
 }
 
-/* Nothing will change that, so nobody is asked any more. */
+/* Stays out permanently, and ends the probing. */
 static void leave_for_good(struct cluster *cluster)
 {
     struct starting *starting = &cluster->starting;
@@ -418,7 +417,7 @@ static void leave_for_good(struct cluster *cluster)
     cluster_note(cluster, NOTE_ERROR, "%s", starting->reason);
 }
 
-/* An effect that ends the asking. */
+/* Ends the probing with this effect. */
 static struct effect *decide(struct cluster *cluster, enum effect_kind kind)
 {
     cluster->starting.decided = true;
@@ -436,7 +435,7 @@ static enum status work(struct cluster *cluster)
     case START_WAITS:
         if (!starting->asks)
             wait_empty(cluster, &view, decision.waits_for);
-        else if (!cluster->started) /* what was found then holds */
+        else if (!cluster->started) /* a completed check stays valid */
             wait_used(cluster, decision.waits_for);
         return STATUS_OK;
     case START_FOUNDS:
@@ -477,9 +476,9 @@ enum status starts_tick(struct cluster *cluster)
     return work(cluster);
 }
 
-/* The answer "empty" lets a node with a smaller id found. So this node must not found before it has
- * heard from that one too, whether or not cluster.join resolves to it here; and it must not give
- * that answer once it has decided to found, or knows of a cluster. */
+/* Responding "empty" lets a node with a smaller id found. So this node must not found before it has
+ * heard from that one too, even if cluster.join does not resolve to it here. Nor may it respond
+ * "empty" once it has decided to found, or knows of a cluster. */
 bool starts_asked(struct cluster *cluster, const struct watermark_message *scatter)
 {
     const struct starting *starting = &cluster->starting;
@@ -499,7 +498,7 @@ enum status starts_answered(struct cluster *cluster, const struct watermark_mess
         return STATUS_OK;
     if (answer->replaced && answer->cluster != 0 && starting->replaced_by == 0) {
         starting->replaced_by = answer->cluster;
-        starting->decided = false; /* whatever was decided before */
+        starting->decided = false; /* overrides any earlier decision */
         return work(cluster);
     }
     if (starting->decided || !inquiry_answered(cluster, answer))
@@ -548,7 +547,7 @@ enum status starts_overheard(struct cluster *cluster, const struct cluster_event
     return work(cluster);
 }
 
-/* --- Beginning -------------------------------------------------------------------------------- */
+/* --- Starting --------------------------------------------------------------------------------- */
 
 static void begin(struct cluster *cluster)
 {
@@ -591,7 +590,7 @@ enum status starts_restored(struct cluster *cluster)
         if (status != STATUS_OK)
             return status;
     }
-    /* A system group with a snapshot knows them already. */
+    /* The settings are already known if the system group has a snapshot. */
     return cluster_settings(cluster) != NULL ? system_settings_known(cluster) : STATUS_OK;
 }
 

@@ -1,8 +1,5 @@
-/* What this node knows of the cluster.
- *
- * A node with a replica of the system group knows what that has applied. One without, and one whose
- * replica is new, has a copy from another node (system_copy.c). So a replica that begins empty
- * applies its log beside the copy, and takes over when it knows as much. */
+/* A node without a system replica, or with a new one, uses a copy from a peer (system_copy.c). A
+ * new replica applies its log alongside the copy, and takes over when it has caught up. */
 #include "cluster/step/nodes/system.h"
 
 #include "cluster/base/check.h"
@@ -63,7 +60,7 @@ uint64_t system_known_index(const struct cluster *cluster)
                                    : cluster->system_index;
 }
 
-/* --- The settings are known ------------------------------------------------------------------- */
+/* --- Initialising the ranges ------------------------------------------------------------------ */
 
 static enum status give_state(struct cluster *cluster, struct range_replica *local)
 {
@@ -95,7 +92,7 @@ enum status system_settings_known(struct cluster *cluster)
     return status == STATUS_OK ? epochs_restored(cluster) : status;
 }
 
-/* --- Whose state speaks ----------------------------------------------------------------------- */
+/* --- Replica or copy -------------------------------------------------------------------------- */
 
 void system_restored(struct cluster *cluster, struct system_state *state)
 {
@@ -104,7 +101,7 @@ void system_restored(struct cluster *cluster, struct system_state *state)
     cluster->system = state;
 }
 
-/* Another state speaks from now on: members may be elsewhere, and replicas placed here. */
+/* Replaces the state, which may change members' addresses and the local placement. */
 static enum status replace(struct cluster *cluster, struct system_state *state, bool first)
 {
     system_state_free(cluster->system);
@@ -117,13 +114,13 @@ static enum status replace(struct cluster *cluster, struct system_state *state, 
 enum status system_copied(struct cluster *cluster, struct system_state *state, uint64_t index)
 {
     const bool first = cluster_settings(cluster) == NULL;
-    /* Our replica has fallen behind: it goes on beside the copy, as a new one does. */
+    /* The local replica has fallen behind, and continues alongside the copy like a new one. */
     if (system_is_ours(cluster)) {
         cluster->system_next = cluster->system;
         cluster->system = NULL;
     }
     if (first)
-        cluster_note(cluster, NOTE_INFO, "in the cluster now, one of %u members",
+        cluster_note(cluster, NOTE_INFO, "joined the cluster, which has %u members",
                      system_state_members(state));
     cluster->system_index = index;
     return replace(cluster, state, first);

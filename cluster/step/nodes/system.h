@@ -1,5 +1,5 @@
-/* cluster/step/nodes/system.h -- What this node knows of the cluster: members, placement, settings
- * and hunts, from its own replica of the system group or as a copy from another node. */
+/* cluster/step/nodes/system.h -- This node's view of the system state (members, placement,
+ * settings, hunts), from a local replica or a peer's copy. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_SYSTEM_H
 #define CAIRN_CLUSTER_STEP_NODES_SYSTEM_H
 
@@ -12,39 +12,40 @@
 
 struct cluster;
 
-/* This node's own replica of the system group says what `cluster->system` is, and no copy of
- * another node's. */
+/* Returns true if `cluster->system` comes from the local replica rather than a copy. */
 bool system_is_ours(const struct cluster *cluster);
 
-/* This node leads the system group, and has applied what leaders before it committed. */
+/* Returns true if this node leads the system group and has applied all entries of earlier terms. */
 bool system_leads(const struct cluster *cluster);
-/* At each tick: a new leader waits for nothing that it had logged and others cut off. */
+/* Called on each tick. A new leader stops waiting for its own earlier proposals that were
+ * truncated. */
 void system_enter_term(struct cluster *cluster);
 
-/* As of which entry of the system group's log this node knows the cluster; 0: it does not. */
+/* Returns the system log index that `cluster->system` reflects, or 0. */
 uint64_t system_known_index(const struct cluster *cluster);
 
-/* A stored snapshot says this; before the start. */
+/* Installs the state from a stored snapshot, before the start. */
 void system_restored(struct cluster *cluster, struct system_state *state);
 
-/* A copy has come whole, as of an entry. */
+/* Installs a complete copy as of `index`. */
 MUST_USE enum status system_copied(struct cluster *cluster, struct system_state *state,
                                    uint64_t index);
 
-/* A replica of the system group is made on this node, with nothing in it. */
+/* Called when an empty system replica is created. */
 MUST_USE enum status system_replica_made(struct cluster *cluster);
-/* It is no replica of ours any more: what was known stays, as a copy does. */
+/* Called when the replica is dropped. Its state remains as a copy. */
 void system_replica_dropped(struct cluster *cluster);
-/* It goes on from a snapshot, as of an entry. */
+/* Installs a leader's snapshot as of `index` in the replica. */
 MUST_USE enum status system_replica_adopted(struct cluster *cluster, struct system_state *state,
                                             uint64_t index);
-/* It applies an entry. */
+/* Applies an entry to the replica's state. */
 MUST_USE enum status system_apply(struct cluster *cluster, uint64_t index,
                                   const struct log_entry *entry);
-/* It has passed all entries up to the index: once it knows as much as the copy, it takes over. */
+/* Called when the replica has applied through `index`. It replaces the copy once it has caught
+ * up. */
 MUST_USE enum status system_applied(struct cluster *cluster, uint64_t index);
 
-/* The settings are known: the ranges get their states, new ones or what was restored. */
+/* Gives the ranges their new or restored state machines once the settings are known. */
 MUST_USE enum status system_settings_known(struct cluster *cluster);
 
 #endif

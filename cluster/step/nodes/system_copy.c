@@ -1,8 +1,5 @@
-/* The system group's state for nodes that hold no replica of it: a node with a replica gives out a
- * copy in chunks, others put it together. The giver does not remember which node has got how much.
- *
- * A node asks some member for what is newer than its own copy (SYSTEM_PULL); it comes as the chunks
- * of a snapshot. */
+/* A node sends SYSTEM_PULL with the index of its copy. A node with a newer replica responds with
+ * snapshot chunks, and keeps no state per receiver. */
 #include "cluster/step/nodes/system_copy.h"
 
 #include <stdlib.h>
@@ -18,16 +15,16 @@
 #include "cluster/step/snapshots/snapshot_send.h"
 #include "cluster/step/nodes/system.h"
 
-/* Chunks that answer one question. */
+/* Chunks per response. */
 #define ANSWER_CHUNKS 8
 
-/* A giver that sends no chunk for so long is not waited for. */
+/* The timeout for a sender's next chunk. */
 #define GIVER_SILENT_MS 1000
 
 /* Transfers that stall are logged at most this often. */
 #define STALLED_NOTE_MS 10000
 
-/* --- Giving ----------------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 static void forget(struct system_copy *copy)
 {
@@ -54,7 +51,7 @@ static enum status add_chunk(struct system_copy *copy, const uint8_t *data, uint
     return STATUS_OK;
 }
 
-/* Writes the present state down. */
+/* Encodes the current state into chunks. */
 static enum status write_down(struct cluster *cluster)
 {
     struct system_copy *copy = &cluster->system_copy;
@@ -101,7 +98,7 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
                       const struct system_pull_message *wanted)
 {
     struct system_copy *copy = &cluster->system_copy;
-    /* Only a replica that knows all that is committed gives it out. */
+    /* Only a node whose own replica is authoritative serves copies. */
     if (!system_is_ours(cluster) || cluster_settings(cluster) == NULL ||
         snapshots_cuts(cluster, GROUP_SYSTEM) || snapshot_send_cuts(cluster, GROUP_SYSTEM))
         return;
@@ -111,7 +108,7 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
     const bool has = wanted->index != 0 && wanted->index == copy->index;
     if (!has && copy->index != present && write_down(cluster) != STATUS_OK)
         return;
-    /* Another one may have begun to give it: of one index there is one copy. */
+    /* A copy is determined by its index, so a transfer can resume from another sender. */
     uint32_t at = wanted->index == copy->index ? wanted->chunk : 0;
     for (uint32_t i = 0; i < caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS) &&
                          at < copy->chunk_count;
@@ -122,7 +119,7 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
     }
 }
 
-/* --- Taking ----------------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
 void system_copy_ask(struct cluster *cluster, uint64_t node)
 {
@@ -150,7 +147,7 @@ bool system_copy_ask_giver(struct cluster *cluster)
     return true;
 }
 
-/* The copy is whole: it is what this node knows from now on. */
+/* Installs the completed copy. */
 static enum status adopt(struct cluster *cluster)
 {
     struct system_copy *copy = &cluster->system_copy;
@@ -161,7 +158,7 @@ static enum status adopt(struct cluster *cluster)
     const struct settings *known = cluster_settings(cluster);
     if (known == NULL || known->cluster_id == read.settings.cluster_id)
         return system_copied(cluster, read.system, index);
-    read_state_free(&read); /* of another cluster: nothing of it is taken */
+    read_state_free(&read); /* from another cluster */
     return STATUS_OK;
 }
 
@@ -186,7 +183,7 @@ static void note_stalled(struct cluster *cluster)
                  giver != NULL ? giver->peer : "the other nodes");
 }
 
-/* Without memory for it the next copy is begun anew. */
+/* If out of memory, the next pull starts over. */
 static void begin_reading(struct system_copy *copy, uint64_t node, uint64_t index)
 {
     copy->giver = node;
@@ -201,7 +198,7 @@ bool system_copy_coming(const struct cluster *cluster)
     return copy->reading_index != 0 && cluster_now_ms(cluster) - copy->taken_ms < GIVER_SILENT_MS;
 }
 
-/* Our own replica may be gone, and its state is not being written down. */
+/* Returns true if the local replica may have been removed and no snapshot is reading its state. */
 static bool can_do_without_ours(const struct cluster *cluster)
 {
     return moves_lost(cluster) && !snapshots_cuts(cluster, GROUP_SYSTEM) &&
@@ -215,7 +212,7 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
     if ((system_is_ours(cluster) && !can_do_without_ours(cluster)) ||
         message->index <= system_known_index(cluster))
         return STATUS_OK;
-    /* The beginning of one that is coming already is a repetition, or was overtaken. */
+    /* Chunk 0 of the current or an older copy is a duplicate, unless the transfer has stalled. */
     if (message->chunk == 0 &&
         (message->index > copy->reading_index || !system_copy_coming(cluster))) {
         note_stalled(cluster);
@@ -223,7 +220,7 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
     }
     if (!state_reader_reads(&copy->reader) || message->index != copy->reading_index)
         return STATUS_OK;
-    /* What was lost on the way, or overtaken, is asked for again, from where it goes on. */
+    /* After a gap, pull again from the first missing chunk. */
     if (message->chunk != copy->reader.snapshot.chunks) {
         if (message->chunk > copy->reader.snapshot.chunks)
             join_ask_soon(cluster);

@@ -1,5 +1,4 @@
-/* cluster/step/nodes/system_copy.h -- The system group's state for nodes that hold no replica of
- * it. */
+/* cluster/step/nodes/system_copy.h -- Transfer of the system state to nodes without a replica. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_SYSTEM_COPY_H
 #define CAIRN_CLUSTER_STEP_NODES_SYSTEM_COPY_H
 
@@ -13,20 +12,20 @@
 struct cluster;
 
 struct system_copy {
-    /* As it is given to others. */
-    uint64_t index; /* of the last entry applied to it; 0: none is written down */
+    /* The sending side. */
+    uint64_t index; /* of the encoded state; 0: none */
     struct system_copy_chunk {
         uint8_t *data;
         uint32_t bytes;
     } * chunks;
     uint32_t chunk_count;
 
-    /* As it comes from another node. */
-    uint64_t reading_index; /* 0: none does */
-    uint64_t giver;         /* who sent the first chunk of it */
-    uint32_t asked;         /* the chunk that was asked for last */
-    uint64_t taken_ms;      /* when one came that it lacked */
-    uint64_t note_ms;       /* no stalled transfer is logged before */
+    /* The receiving side. */
+    uint64_t reading_index; /* 0: no transfer */
+    uint64_t giver;         /* the sender of the first chunk */
+    uint32_t asked;         /* the last chunk requested */
+    uint64_t taken_ms;      /* when a new chunk last arrived */
+    uint64_t note_ms;       /* the rate limit for stall warnings */
     struct state_reader reader;
 };
 
@@ -35,14 +34,14 @@ void system_copy_free(struct cluster *cluster);
 void system_copy_send(struct cluster *cluster, uint64_t node,
                       const struct system_pull_message *wanted);
 
-/* Asks the node for what is newer than our own, from where the copy that comes goes on. */
+/* Requests a newer state from the node, resuming any transfer in progress. */
 void system_copy_ask(struct cluster *cluster, uint64_t node);
-/* Continues a transfer from a node that is not on this node's member list, so has no link yet: it
- * is dialled at the address that the first chunks give for it. False: there is no such transfer. */
+/* Continues a transfer from a node that is not on the local member list and so has no link. Dials
+ * the address given in the first chunks. Returns false if there is no such transfer. */
 bool system_copy_ask_giver(struct cluster *cluster);
 MUST_USE enum status system_copy_received(struct cluster *cluster, uint64_t node,
                                           const struct snapshot_message *message);
-/* One is coming, and its giver has not fallen silent. */
+/* Returns true if a transfer is in progress and has not timed out. */
 bool system_copy_coming(const struct cluster *cluster);
 
 #endif

@@ -1,12 +1,11 @@
-/* How far the disks are: each node tells the others the number of its last durable write, and keeps
- * the highest that it heard of each. A directory that is put back, or copied, has a lower one.
+/* Each node reports the number of its last durable write, and keeps the highest seen from each
+ * peer. A rolled-back or cloned directory has a lower one.
  *
- * It goes out with each vote and each acknowledgement, for a node that counts on those must know
- * that they were given; and once a second to all, because that one may be gone when it matters.
- * What was heard is persisted once a second. That forces a write only while it matters most:
- * shortly after this node has logged something, which its fellow voters have logged too, and when
- * it stops. Otherwise it waits for the next write, for at most FLUSH_MS; if it did not, the writes
- * of idle nodes would cause each other for ever. */
+ * The watermark accompanies each vote and acknowledgement, since the receiver relies on them, and
+ * goes to all members once a second in case that receiver is lost. Received watermarks are
+ * persisted once a second. That forces a write only at shutdown and shortly after this node has
+ * logged something, as its fellow voters then have too. Otherwise it waits up to FLUSH_MS for
+ * another write, or idle nodes would trigger each other's writes for ever. */
 #include "cluster/step/nodes/watermark.h"
 
 #include <string.h>
@@ -65,7 +64,7 @@ static void evict_non_member(struct cluster *cluster)
         watermark_forget(cluster, watermarks->list[at].node);
 }
 
-/* NULL: not a member, or this node itself. */
+/* Returns NULL for a non-member or this node. */
 static struct watermark *find_or_add(struct cluster *cluster, uint64_t node)
 {
     struct watermarks *watermarks = &cluster->watermarks;
@@ -95,8 +94,8 @@ void watermark_begin(struct cluster *cluster)
         };
 }
 
-/* Until it is on disk that this start was checked, the next one will compare with what this one
- * found, and must not be told of anything later. */
+/* Until this start's check is durable, the next start will compare against the same old watermark,
+ * so no later one may be reported. */
 void watermark_persisted(struct cluster *cluster, uint64_t write)
 {
     struct watermarks *watermarks = &cluster->watermarks;
@@ -121,7 +120,7 @@ void watermark_heard(struct cluster *cluster, uint64_t node, uint64_t boot)
     watermark->heard_ms = cluster_now_ms(cluster);
 }
 
-/* --- Out -------------------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 static void tell(struct cluster *cluster, uint64_t node)
 {
@@ -161,7 +160,7 @@ static void tell_voters(struct cluster *cluster)
     }
 }
 
-/* After a start the list may not be applied for a while: then those that the log names. */
+/* Until the member list is applied after a start, uses the members named in the log. */
 static void tell_all(struct cluster *cluster)
 {
     const uint32_t members = system_state_members(cluster->system);
@@ -231,9 +230,9 @@ void watermark_report(struct cluster *cluster)
     }
 }
 
-/* --- In --------------------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
-/* Where the node was when it was last heard of. A process that can listen there is the only one. */
+/* Returns true if this is the node's last known address. Only one process can listen there. */
 static bool lives_at(const struct cluster *cluster, uint64_t node, const char *address)
 {
     struct members_view view;
@@ -251,7 +250,7 @@ static bool hears_another(struct cluster *cluster, const struct watermark_messag
            !lives_at(cluster, asked->node, asked->address);
 }
 
-/* The copy lasts until the end of the turn. */
+/* Copies the string into the turn's arena. */
 static const char *copy_text(struct cluster *cluster, const char *text)
 {
     const size_t bytes = strlen(text) + 1;
@@ -266,7 +265,7 @@ struct effect *watermark_send_to(struct cluster *cluster, const char *address,
     return effect;
 }
 
-/* It goes to an address: no node has a link to one that asks, and it does not use its id yet. */
+/* Responds to an address, because a probing node has no link and does not use its id yet. */
 static void answer(struct cluster *cluster, const struct watermark_message *asked)
 {
     if (asked->address[0] == '\0' || !effects_capacity(cluster->effects, 1) ||

@@ -48,7 +48,7 @@ bool gather_init(struct scatter *scatter)
 static void take_awards(struct scatter *scatter, const struct query_reply_message *told)
 {
     winners_merge(&scatter->winners, told->winners, told->winner_count);
-    /* A version becomes active everywhere in the same epoch, which ranges open within a moment. */
+    /* Ranges activate a version in the same epoch but not at the same instant. */
     for (uint32_t i = 0; i < told->treasure_count; i++) {
         const struct treasure_report *treasure = &told->treasures[i];
         uint32_t *supply = &scatter->supply[treasure->treasure];
@@ -88,8 +88,7 @@ void gather_add(struct scatter *scatter, const struct query_reply_message *told)
     UNREACHABLE();
 }
 
-/* The treasures of a page reach from the one it goes on after to the one of its last winner, on the
- * last page to the end. */
+/* A page's treasures run from the cursor's to the last winner's, or to the end on the last page. */
 static void list_treasures(struct cluster *cluster, const struct scatter *scatter,
                            struct awards_answer *awards)
 {
@@ -132,7 +131,7 @@ struct query_reply *gather_awards(struct cluster *cluster, struct scatter *scatt
     return reply;
 }
 
-/* Who was near may have moved, and he himself too since his place was asked for. */
+/* Removes the player, whose score may have changed between the two rounds. */
 static uint32_t leave_out(struct neighbours *side, const struct player_id *player)
 {
     uint32_t kept = 0;
@@ -159,7 +158,7 @@ static uint32_t least(uint32_t a, uint32_t b)
     return a < b ? a : b;
 }
 
-/* Himself in the middle; what one side has not, the other fills. */
+/* Centres the player. If one side is short, the other fills the page. */
 static void list_around(struct cluster *cluster, struct scatter *scatter,
                         struct around_answer *around)
 {

@@ -9,7 +9,7 @@
 #include "cluster/step/reads/query_list.h"
 #include "cluster/step/reads/query_merge.h"
 
-/* What one node was asked for, and has not answered. */
+/* An outstanding request to one node. */
 struct asked {
     uint64_t node, number;
     uint64_t sent_ms;
@@ -20,13 +20,13 @@ struct scatter {
     struct scatter *next;
     struct query query;
     uint64_t deadline_ms;
-    uint64_t not_before_ms;   /* is anybody asked again */
-    struct board_view view;   /* AROUND, PLAYERS; FINDERS: where there are some */
-    struct query_message ask; /* what is being asked; `ranges`: of whom nobody is yet */
+    uint64_t not_before_ms;   /* the earliest retry */
+    struct board_view view;   /* AROUND, PLAYERS; FINDERS if a board exists */
+    struct query_message ask; /* the current request; `ranges`: not yet sent */
     uint32_t asked_count;
     struct asked asked[NODES_MAX];
 
-    /* What they have said. */
+    /* The merged responses. */
     uint64_t behind_since_ms;
     uint64_t settled_next;
     bool known;
@@ -36,7 +36,7 @@ struct scatter {
     struct lines lines;
     struct events *events;
     uint32_t supply[TREASURE_NUMBERS_MAX], awarded[TREASURE_NUMBERS_MAX];
-    void *buffer; /* of the lists */
+    void *buffer; /* backs the lists */
 };
 
 /* Allocates the result buffers. Returns false if out of memory. */

@@ -1,5 +1,4 @@
-/* Reading a player's state where it is led, and the groups' present state. Questions to all ranges
- * are in scatter.c. */
+/* Single-player reads and replica status. Cross-range queries are in scatter.c. */
 #include "cluster/step/reads/query.h"
 
 #include <stdlib.h>
@@ -37,7 +36,7 @@ void query_reject(struct cluster *cluster, uint64_t token, enum status status)
     query_answer(cluster, token, query_new_reply(cluster, status));
 }
 
-/* The slot of the player's range, where it may be read; NULL: elsewhere, if at all. */
+/* Returns the replica of the player's range if it may serve reads, or NULL. */
 static struct range_replica *replica_to_read(const struct cluster *cluster,
                                              const struct player_id *player)
 {
@@ -101,7 +100,7 @@ static void rank_player(const struct cluster *cluster, const struct range_replic
     query_board_view_close(&view);
 }
 
-/* The last epoch that is settled in the slot's range; false: none is. */
+/* Finds the range's last settled epoch. Returns false if there is none. */
 static bool find_settled(const struct cluster *cluster, const struct range_replica *local,
                          uint64_t *ret_epoch)
 {
@@ -112,7 +111,8 @@ static bool find_settled(const struct cluster *cluster, const struct range_repli
     return true;
 }
 
-/* Places in the active definition, and the player and the moment that they are told about for. */
+/* Treasure indexes in the active definition, with the time and reaction count to evaluate them
+ * at. */
 struct open_places {
     uint16_t hunt;
     const struct definition *definition;
@@ -122,7 +122,7 @@ struct open_places {
     uint16_t count;
 };
 
-/* What is to be told about treasures at places of the active definition. */
+/* Describes those treasures, in the turn's arena. */
 static struct open_treasure *tell_open(struct cluster *cluster, const struct range_replica *local,
                                        const struct open_places *places)
 {
@@ -185,7 +185,7 @@ static void answer_receipt(struct cluster *cluster, const struct range_replica *
     const uint64_t behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
     enum status status = engine_receipt(range_state_engine(local->state), query->hunt,
                                         &query->player, query->seq, &result);
-    /* What is not here may have been judged all the same. */
+    /* A stale replica cannot prove that the action was never judged. */
     if (status == STATUS_NOT_FOUND && behind_since_ms != 0)
         status = STATUS_NOT_LEADER;
     struct query_reply *reply = query_new_reply(cluster, status);
@@ -261,7 +261,8 @@ static void answer_ranges(struct cluster *cluster, const struct query *query)
     query_answer(cluster, query->token, reply);
 }
 
-/* A barrier of our own shows that we still lead, and what was committed before it was asked. */
+/* Applying a barrier proves that this node still leads and has applied everything committed before
+ * the query. */
 static void wait_for_barrier(struct cluster *cluster, struct range_replica *local,
                              const struct query *query)
 {

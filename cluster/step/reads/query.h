@@ -1,5 +1,4 @@
-/* cluster/step/reads/query.h -- Questions (cluster/query.h): what one range knows, and how all do.
- */
+/* cluster/step/reads/query.h -- Query handling (cluster/query.h) and helpers for replies. */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_H
 
@@ -19,30 +18,30 @@ void query_take(struct cluster *cluster, const struct query *query);
 void query_applied(struct cluster *cluster, const struct range_replica *local,
                    const struct waiter *waiter);
 
-/* For answers. */
+/* Replies are allocated in the turn's arena. */
 struct query_reply *query_new_reply(struct cluster *cluster, enum status status);
 void query_answer(struct cluster *cluster, uint64_t token, const struct query_reply *reply);
 void query_reject(struct cluster *cluster, uint64_t token, enum status status);
 
-/* The board of the newest complete epoch. */
+/* A complete board and its epoch. */
 struct board_view {
-    struct global_board *board; /* a reference */
+    struct global_board *board; /* a counted reference */
     uint64_t epoch;
     uint64_t end; /* the first stamp after the epoch */
 };
-/* False: no epoch is complete. */
+/* Opens the newest complete board. Returns false if there is none. */
 bool query_board_view_open(const struct cluster *cluster, struct board_view *ret_view);
-/* The board of this epoch. False: it is not kept any more, or not complete. */
+/* Returns false if the epoch's board is incomplete or has expired. */
 bool query_board_view_open_at(const struct cluster *cluster, uint64_t epoch,
                               struct board_view *ret_view);
 void query_board_view_close(struct board_view *view);
 
-/* The rank of a player of the engine's range, by the score that he had when the epoch ended; 0: the
- * board does not count him. */
+/* Ranks a player of the engine's range by their score at the end of the epoch. Returns 0 if they
+ * are not on the board. */
 uint64_t query_rank(const struct board_view *view, const struct engine *engine, uint16_t hunt,
                     const struct player_id *player);
 
-/* As things were before the query's stamp (query_as_of.c). */
+/* Serves the query as of query->before (query_as_of.c). */
 void query_answer_before(struct cluster *cluster, const struct range_replica *local,
                          const struct query *query);
 

@@ -1,5 +1,4 @@
-/* Questions about players of a hunt that is frozen: as things were at the end of the last epoch
- * whose board everybody may see. */
+/* Player queries in a frozen hunt, served as of the end of the last public epoch. */
 #include "cluster/base/check.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query.h"
@@ -26,7 +25,7 @@ static void read_player(const struct cluster *cluster, const struct engine *engi
     query_board_view_close(&view);
 }
 
-/* UNSUPPORTED: it is of later, or became final later. */
+/* Returns STATUS_UNSUPPORTED if the action happened or became final after the freeze. */
 static enum status read_receipt(const struct cluster *cluster, const struct engine *engine,
                                 const struct query *query, struct result *ret_result)
 {

@@ -1,6 +1,6 @@
-/* Events are read where a replica is, whoever leads: what it has applied is what all replicas have
- * at that place of the log. So each range says up to which stamp it has told everything, and no
- * later event of it can have an earlier one. */
+/* Any replica can serve events, since all replicas agree on the applied prefix of the log. Each
+ * range reports the stamp through which its response is complete; no later event can have an
+ * earlier stamp. */
 #include "cluster/step/reads/query_events.h"
 
 #include <stdlib.h>
@@ -11,21 +11,21 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
-/* --- Making one list of several --------------------------------------------------------------- */
+/* --- Merging ---------------------------------------------------------------------------------- */
 
-/* An event, and where it is to be had. */
+/* A reference to an event. */
 struct mark {
     uint32_t range;
     struct engine_event_place place; /* in the range's engine */
-    const struct hunt_event *event;  /* or what somebody said */
+    const struct hunt_event *event;  /* or in a response */
 };
 
-/* The first `room` of all marks that were given, or the last. */
+/* The first `capacity` marks added, or the last if `newest`. */
 struct marks {
     uint32_t capacity, count;
     bool newest;
-    bool cut;                  /* there were more */
-    struct mark *list, *spare; /* twice `room` each */
+    bool cut;                  /* some were dropped */
+    struct mark *list, *spare; /* 2 * capacity each */
 };
 
 static struct marks make_marks(struct arena *arena, uint32_t capacity, bool newest)
@@ -41,7 +41,7 @@ static bool is_earlier(const struct mark *a, const struct mark *b)
     return a->place.hlc != b->place.hlc ? a->place.hlc < b->place.hlc : a->range < b->range;
 }
 
-/* Both by rising place. */
+/* Both lists must be sorted. */
 static void merge(struct marks *marks, const struct mark *more, uint32_t count)
 {
     struct mark *merged = marks->spare;
@@ -61,7 +61,7 @@ static void merge(struct marks *marks, const struct mark *more, uint32_t count)
     marks->cut = marks->cut || left_out > 0;
 }
 
-/* The list ends with its last mark: what is behind that has not been told. */
+/* Limits a range's cursor to the last mark of a truncated list. */
 static void end_at_last(const struct marks *marks, const struct event_positions *from,
                         uint32_t range, uint64_t *through)
 {
@@ -71,9 +71,9 @@ static void end_at_last(const struct marks *marks, const struct event_positions 
         *through = end > from->through[range] ? end : from->through[range];
 }
 
-/* --- What ranges of this node say ------------------------------------------------------------- */
+/* --- Reading local ranges --------------------------------------------------------------------- */
 
-/* At so many records a node looks for one answer; that takes it less than a millisecond. */
+/* The number of records scanned per response, which takes under a millisecond. */
 #define LOOKS_MAX (UINT32_C(1) << 16)
 
 static const struct engine *engine_of(const struct cluster *cluster, uint32_t range)
@@ -89,7 +89,7 @@ static uint32_t count_ranges(const struct range_set *ranges)
     return count;
 }
 
-/* A replica may be behind the one that was asked before. */
+/* Never moves the cursor back, although this replica may be behind the one queried before. */
 static uint64_t reached(const struct cluster *cluster, const struct query_message *ask,
                         uint32_t range, uint64_t through)
 {
@@ -133,7 +133,7 @@ static void find(struct cluster *cluster, const struct query_message *ask,
     }
 }
 
-/* Reads what is marked, as much as fits an answer: from the end where the newest are wanted. */
+/* Reads as many marked events as fit in a response, from the end if `newest`. */
 static void read_marked(struct cluster *cluster, struct marks *marks,
                         struct query_reply_message *told)
 {
@@ -177,13 +177,13 @@ void query_events_read(struct cluster *cluster, const struct query_message *ask,
     }
 }
 
-/* --- What all say ----------------------------------------------------------------------------- */
+/* --- Collecting responses --------------------------------------------------------------------- */
 
-/* What one node said. */
+/* One node's response. */
 struct events_report {
     struct events_report *next;
     uint32_t count;
-    struct hunt_event list[]; /* and behind them the texts of those that have some */
+    struct hunt_event list[]; /* followed by the events' texts */
 };
 
 struct events {
@@ -229,7 +229,7 @@ static uint32_t count_texts(const struct query_reply_message *told)
     return count;
 }
 
-/* False: no memory. */
+/* Returns false if out of memory. */
 static bool keep(struct events *events, const struct query_reply_message *told)
 {
     const size_t list_bytes = told->event_count * sizeof told->events[0];

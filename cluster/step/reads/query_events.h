@@ -1,5 +1,5 @@
-/* cluster/step/reads/query_events.h -- The question for a hunt's events: what ranges of this node
- * say, and how what several nodes say is made one list. */
+/* cluster/step/reads/query_events.h -- The event query: reading local ranges and merging the nodes'
+ * responses. */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_EVENTS_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_EVENTS_H
 
@@ -9,27 +9,28 @@
 
 struct cluster;
 
-/* So long a range is waited for. Whoever follows a hunt has the others' events to see. */
+/* The deadline of an event query. It is short so that one slow range does not delay the others'
+ * events. */
 #define EVENTS_HOLD_MS 300
 
-/* What is known of a question for events. */
+/* The responses collected for one query. */
 struct events;
 
-/* NULL: no memory. */
+/* Returns NULL if out of memory. */
 struct events *events_new(const struct query *query);
 void events_free(struct events *events);
 
-/* From where it goes on; as long as the question. */
+/* Returns the starting cursor, valid as long as `events`. */
 const struct event_positions *events_from(const struct events *events);
 
-/* Where there is no memory to keep it, nobody has said it. */
+/* Adds a response. If out of memory, drops it and sets `more`. */
 void events_take(struct events *events, const struct query_reply_message *told);
 
-/* All that was said, in the turn's memory; `silent` has not spoken. */
+/* Merges the responses in the turn's arena. `silent` holds the ranges that did not respond. */
 void events_answer(struct cluster *cluster, const struct events *events,
                    const struct range_set *silent, struct events_answer *ret_answer);
 
-/* What those of told->ranges say, in the turn's memory. */
+/* Reads the ranges in told->ranges into the turn's arena. */
 void query_events_read(struct cluster *cluster, const struct query_message *ask,
                        struct query_reply_message *told);
 

@@ -7,7 +7,7 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
-_Static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "each line fits, if it is alone");
+_Static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "a single row always fits");
 
 size_t lines_bytes(uint32_t capacity)
 {
@@ -31,7 +31,7 @@ static struct list_place earlier(struct list_place a, struct list_place b)
     return list_place_before(&a, &b) ? a : b;
 }
 
-/* The list ends here: what comes after `count` lines is left out, and missing. */
+/* Truncates the list to `count` rows and marks the rest as missing. */
 static void end_at(struct lines *lines, uint32_t count)
 {
     CHECK(count > 0);
@@ -39,7 +39,7 @@ static void end_at(struct lines *lines, uint32_t count)
     lines->through = earlier(lines->through, lines->list[count - 1].place);
 }
 
-/* Copies the line's treasures behind those that are `used`. False: there is no room for them. */
+/* Copies a row, appending its treasures at `used`. Returns false if they do not fit. */
 static bool copy_line(struct list_line *to, const struct list_line *from, uint16_t *treasures,
                       uint32_t *used)
 {
@@ -100,9 +100,9 @@ struct list_answer lines_page(const struct lines *lines, uint32_t limit)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-/* At so many records a node looks for one answer; that takes it less than a millisecond. */
+/* The number of records scanned per response, which takes under a millisecond. */
 #define LOOKS_MAX (UINT32_C(1) << 16)
-_Static_assert(LOOKS_MAX >= RANGES_MAX, "each range looks at one at least");
+_Static_assert(LOOKS_MAX >= RANGES_MAX, "each range scans at least one record");
 
 static const struct engine *engine_of(const struct cluster *cluster, uint32_t range)
 {
@@ -129,8 +129,8 @@ static uint32_t count_ranges(const struct cluster *cluster, const struct range_s
     return count;
 }
 
-/* Where the lines stand. What they say is read when it is known which are wanted; until then `seq`
- * is where the engine has it. */
+/* Finds the rows' positions. Contents are read after the merge; until then `seq` holds the engine's
+ * index of the row. */
 static void find_lines(struct cluster *cluster, const struct query_message *ask,
                        const struct range_set *ranges, struct lines *lines)
 {

@@ -1,5 +1,5 @@
-/* cluster/step/reads/query_merge.h -- Lists of several ranges made one, which has the first `room`
- * of all that were given. Memory is the caller's. */
+/* cluster/step/reads/query_merge.h -- Bounded merges of sorted per-range lists. Each keeps the
+ * first `capacity` items, in memory provided by the caller. */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_MERGE_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_MERGE_H
 
@@ -8,18 +8,18 @@
 
 #include "cluster/query_message.h"
 
-/* By rising (treasure, place). */
+/* In (treasure, place) order. */
 struct merged_winners {
     uint32_t capacity, count;
-    struct award_winner *list, *spare; /* `room` each */
+    struct award_winner *list, *spare; /* `capacity` each */
 };
 void winners_merge(struct merged_winners *winners, const struct award_winner *more, uint32_t count);
 
-/* The nearest first: of those above the place the last in the board's order. */
+/* Nearest first, which for `above` is reverse board order. */
 struct neighbours {
     bool above;
     uint32_t capacity, count;
-    struct neighbour *list, *spare; /* `room` each */
+    struct neighbour *list, *spare; /* `capacity` each */
 };
 void neighbours_merge(struct neighbours *neighbours, const struct neighbour *more, uint32_t count);
 

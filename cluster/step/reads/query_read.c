@@ -1,4 +1,3 @@
-/* One node's part of a question to all ranges: it reads what it leads, at once. */
 #include "cluster/step/reads/query_read.h"
 
 #include "cluster/base/check.h"
@@ -14,17 +13,16 @@ bool query_reads(const struct cluster *cluster, uint32_t range)
     const struct range_replica *local = cluster_range_replica(cluster, range);
     if (local == NULL || local->state == NULL)
         return false;
-    /* Nobody leads it: what replicas know is all that there is. */
+    /* A leaderless range serves stale reads. */
     if (cluster_behind_since_ms(cluster, range) != 0)
         return true;
     if (cluster_level(cluster) >= LEVEL_SCATTER)
         return group_leads(local->replica.group);
-    /* It hears from a leader: what is settled is settled here, and what is present is behind by a
-     * heartbeat at most. */
+    /* A follower in contact with its leader is at most a heartbeat behind. */
     return cluster_range_leader(cluster, range) != 0;
 }
 
-/* What is being read, and of which ranges. */
+/* A request, and the ranges that serve it. */
 struct query_reading {
     struct cluster *cluster;
     const struct query_message *ask;
@@ -36,7 +34,7 @@ static const struct engine *engine_of(const struct query_reading *reading, uint3
     return range_state_engine(reading->cluster->range_replicas[range]->state);
 }
 
-/* The next of the ranges from `range` on; false: there is none. */
+/* Advances to the first served range at or after *range. Returns false if there is none. */
 static bool next_range(const struct query_reading *reading, uint32_t *range)
 {
     while (*range < reading->cluster->range_end && !range_set_has(reading->ranges, *range))
@@ -60,7 +58,7 @@ static void read_settled(const struct query_reading *reading, struct query_reply
 
 /* --- Awards ----------------------------------------------------------------------------------- */
 
-/* Of a range that has settled further than was asked for, later claims are left out. */
+/* Drops awards from epochs later than the requested one. */
 static uint32_t keep_settled(const struct query_message *ask, uint32_t range,
                              const struct engine_award *own, uint32_t count,
                              struct award_winner *kept)
@@ -73,7 +71,7 @@ static uint32_t keep_settled(const struct query_message *ask, uint32_t range,
     return kept_count;
 }
 
-/* One read gives all that can be of use, unless much of it is left out. */
+/* One read suffices unless keep_settled drops awards. */
 static void read_winners_of(const struct query_reading *reading, uint32_t range,
                             struct merged_winners *winners, struct engine_award *own,
                             struct award_winner *kept)
@@ -106,7 +104,7 @@ static struct merged_winners read_winners(const struct query_reading *reading)
     return winners;
 }
 
-/* A range that has settled exactly so far; NULL: all have gone on. */
+/* Returns a range that has settled exactly to the requested epoch, or NULL if all are past it. */
 static const struct engine *find_level(const struct query_reading *reading)
 {
     for (uint32_t range = 0; next_range(reading, &range); range++) {
@@ -116,8 +114,8 @@ static const struct engine *find_level(const struct query_reading *reading)
     return NULL;
 }
 
-/* What the cluster had awarded by then: a range that stands there knows it; else the highest place
- * that was given here, and whoever asks takes the highest of all. */
+/* The cluster-wide award count at the requested epoch. A range at exactly that epoch knows it.
+ * Otherwise returns the highest local place, and the requester takes the maximum. */
 static uint32_t awarded_by_then(const struct query_reading *reading, const struct engine *level,
                                 uint16_t treasure)
 {
@@ -135,7 +133,7 @@ static uint32_t awarded_by_then(const struct query_reading *reading, const struc
     return awarded;
 }
 
-/* A page ends at its last winner, and so before the last of a full list of ours. */
+/* If the local list is full, the page cannot extend beyond its last winner's treasure. */
 static void read_treasures(const struct query_reading *reading, struct query_reply_message *told)
 {
     const struct query_message *ask = reading->ask;
@@ -174,7 +172,7 @@ static void read_awards(const struct query_reading *reading, struct query_reply_
 
 /* --- Neighbours ------------------------------------------------------------------------------- */
 
-/* What the board says of a player of these ranges. */
+/* Looks up a local player's score on the requester's board. */
 static void look_up_score(const struct query_reading *reading, struct neighbour *neighbour)
 {
     const struct query_message *ask = reading->ask;
@@ -239,11 +237,11 @@ static void read_around(const struct query_reading *reading, struct query_reply_
     tell_side(reading, &below, &told->below, &told->below_count);
 }
 
-/* --- All -------------------------------------------------------------------------------------- */
+/* --- Dispatch --------------------------------------------------------------------------------- */
 
-/* A range that lags behind what is asked says nothing: an old leader that is cut off may not have
- * settled yet what others have, or lack the end of an epoch that the board counts. Where nobody
- * else could be asked, below LEVEL_SCATTER or without a leader, a replica says what it knows. */
+/* Returns false if the range lags behind the request: a partitioned former leader may lack a
+ * settlement or the end of the board's epoch. Below LEVEL_SCATTER or without a leader no other node
+ * could serve it, so a replica responds with what it has. */
 static bool has_come_so_far(const struct cluster *cluster, const struct query_message *ask,
                             uint32_t range)
 {
@@ -266,14 +264,14 @@ static bool has_come_so_far(const struct cluster *cluster, const struct query_me
     UNREACHABLE();
 }
 
-/* A sender that has missed a hunt's deletion must not pass an empty answer off as that of the hunt
- * which has the id now. */
+/* A sender that missed a hunt's deletion must not mistake an empty result for that of a new hunt
+ * with the same id. */
 static bool is_of_ended_hunt(const struct range_replica *local, const struct query_message *ask)
 {
     return ask->kind != ASK_SETTLED && range_state_hunt_ended(local->state, ask->hunt);
 }
 
-/* What has happened each replica can tell: it may lag behind its leader, and says how far it is. */
+/* Any replica can serve events, because the response says how far it has applied. */
 static bool speaks_for(const struct cluster *cluster, const struct query_message *ask,
                        uint32_t range)
 {

@@ -1,4 +1,4 @@
-/* cluster/step/reads/query_read.h -- What ranges of this node say to a question to all ranges. */
+/* cluster/step/reads/query_read.h -- The serving side of a scatter query. */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_READ_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_READ_H
 
@@ -9,11 +9,11 @@
 
 struct cluster;
 
-/* Whether this node may speak for the range now. */
+/* Returns true if this node may serve reads of the range. Below LEVEL_SCATTER peers cannot be
+ * queried, so followers serve too. */
 bool query_reads(const struct cluster *cluster, uint32_t range);
 
-/* Answers for those of the ranges that this node may speak for; what is told is in the turn's
- * memory. */
+/* Reads those requested ranges that this node may serve, into the turn's arena. */
 void query_read(struct cluster *cluster, const struct query_message *ask,
                 struct query_reply_message *ret_told);
 

@@ -1,18 +1,17 @@
-/* Questions to all ranges at once: who won the limited treasures, who stands near a player, who
- * plays, and who claimed a treasure. No node needs to hold all ranges: whoever is asked puts the
- * answer together from what their leaders say, each node in one message for all that it leads.
+/* Any node can coordinate a query. It sends each leader one request for all of that leader's
+ * ranges, and merges the responses (gather.c). A query takes one or two rounds:
  *
- *   AWARDS   how far have you settled? -- the least of all --> who has won by then? --> answer
- *   AROUND   where does he stand?      ------ his place -----> who is nearest to it? --> answer
- *   PLAYERS, FINDERS                   ----- one question ---> who comes next? -------> answer
- *   EVENTS                             ----- one question ---> what has happened? ----> answer
+ *   AWARDS            ASK_SETTLED (take the minimum)   then ASK_AWARDS up to that epoch
+ *   AROUND            ASK_PLACE (the player's range)   then ASK_AROUND that entry
+ *   PLAYERS, FINDERS  ASK_PLAYERS, ASK_FINDERS
+ *   EVENTS            ASK_EVENTS
  *
- * So awards are of one settled epoch, which each later leader of a range has settled too. Ranks are
- * of one board, the asker's newest complete one; leaders say what it counts their players with.
+ * Awards are thus as of one settled epoch, which any later leader has settled too. Ranks come from
+ * the coordinator's newest complete board; leaders report their players' scores on it.
  *
- * Each arrow waits until every range has spoken, once. A range whose leader does not answer, or
- * does not lead any more, is asked for again; after HOLD_MS the question fails, and names it. Only
- * events are told without it. */
+ * A round ends when every range has responded once. Ranges are retried as in leader_retry.h, and at
+ * the deadline the query fails, listing the missing ranges. Only EVENTS returns a partial
+ * result. */
 #include "cluster/step/reads/scatter.h"
 
 #include <stdlib.h>
@@ -29,10 +28,10 @@
 #include "cluster/step/reads/query_read.h"
 #include "cluster/step/state.h"
 
-/* Each holds up to 500 KB. */
+/* Each query holds up to 500 KB. */
 #define SCATTERS_MAX 256
 
-/* --- Whether, and whom to ask ----------------------------------------------------------------- */
+/* --- Availability ----------------------------------------------------------------------------- */
 
 bool cluster_settled(const struct cluster *cluster, uint64_t *ret_epoch)
 {
@@ -42,7 +41,7 @@ bool cluster_settled(const struct cluster *cluster, uint64_t *ret_epoch)
     uint64_t next = UINT64_MAX;
     for (uint32_t range = 0; range < settings->ranges; range++) {
         const struct range_replica *local = cluster_range_replica(cluster, range);
-        /* Of those that are elsewhere it is known how far all have come. */
+        /* For a remote range, use the cluster-wide lower bound. */
         const bool here = local != NULL && local->state != NULL;
         const uint64_t own =
             here ? range_state_settle_next(local->state) : cluster->settling.all_settled_next;
@@ -95,7 +94,7 @@ uint64_t cluster_whole_node(const struct cluster *cluster, uint64_t but)
     return last;
 }
 
-/* --- What a question holds -------------------------------------------------------------------- */
+/* --- Lifetime --------------------------------------------------------------------------------- */
 
 static void free_scatter(struct scatter *scatter)
 {
@@ -126,7 +125,7 @@ void scatter_free(struct cluster *cluster)
     free_list(&cluster->scatters.open);
 }
 
-/* Answers, which may point into the question: it goes with the turn. */
+/* Sends the reply. It may point into the query, which is therefore freed after the turn. */
 static void end_scatter(struct cluster *cluster, struct scatter *scatter,
                         const struct query_reply *reply)
 {
@@ -146,9 +145,9 @@ static void refuse(struct cluster *cluster, struct scatter *scatter, enum status
     end_scatter(cluster, scatter, query_new_reply(cluster, status));
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
-/* Of a node that leads nothing of what was asked for there is nothing to read. */
+/* Reads the outstanding ranges that this node can serve. */
 static void read_here(struct cluster *cluster, struct scatter *scatter)
 {
     struct query_reply_message told;
@@ -159,7 +158,8 @@ static void read_here(struct cluster *cluster, struct scatter *scatter)
     gather_add(scatter, &told);
 }
 
-/* Where to note that the node is asked for one more range now; NULL: no place is left. */
+/* Finds or adds the node's request among those from `first` on. Returns NULL if the table is
+ * full. */
 static struct asked *find_asked(struct scatter *scatter, uint32_t first, uint64_t node)
 {
     for (uint32_t i = first; i < scatter->asked_count; i++) {
@@ -173,7 +173,7 @@ static struct asked *find_asked(struct scatter *scatter, uint32_t first, uint64_
     return asked;
 }
 
-/* An answer to an earlier start of this node finds nobody. */
+/* The id includes the boot number, so responses from before a restart do not match. */
 static uint64_t next_number(struct cluster *cluster)
 {
     return cluster->config.self.boot << 32 | ++cluster->scatters.last_number;
@@ -190,7 +190,7 @@ static void send_asked(struct cluster *cluster, const struct scatter *scatter, s
     cluster_send(cluster, asked->node, &(struct message){.kind = MESSAGE_QUERY, .ask = ask});
 }
 
-/* The ranges' leaders, each once for all of its ranges. */
+/* Sends each leader one request for all of its outstanding ranges. */
 static void ask_others(struct cluster *cluster, struct scatter *scatter)
 {
     const uint32_t first = scatter->asked_count;
@@ -206,7 +206,7 @@ static void ask_others(struct cluster *cluster, struct scatter *scatter)
             continue;
         struct asked *asked = find_asked(scatter, first, leader);
         if (asked == NULL)
-            break; /* the rest with a later tick */
+            break; /* a later tick sends the rest */
         range_set_add(&asked->ranges, range);
         range_set_drop(&scatter->ask.ranges, range);
     }
@@ -214,7 +214,7 @@ static void ask_others(struct cluster *cluster, struct scatter *scatter)
         send_asked(cluster, scatter, &scatter->asked[i]);
 }
 
-/* Whoever was asked leads these no more, or is silent. */
+/* Marks ranges for retry after `node` timed out or did not serve them. */
 static void take_back(struct cluster *cluster, struct scatter *scatter,
                       const struct range_set *ranges, uint64_t node)
 {
@@ -230,7 +230,7 @@ static void drop_asked(struct scatter *scatter, struct asked *asked)
     *asked = scatter->asked[--scatter->asked_count];
 }
 
-/* --- From one thing to the next --------------------------------------------------------------- */
+/* --- Rounds ----------------------------------------------------------------------------------- */
 
 static void begin(struct cluster *cluster, struct scatter *scatter, enum ask_kind kind)
 {
@@ -244,8 +244,9 @@ static void begin(struct cluster *cluster, struct scatter *scatter, enum ask_kin
         range_set_add(&scatter->ask.ranges, range);
 }
 
-/* As of which epoch: a pinned one, if that is settled, else the last. What is before the first one
- * is settled, too: a recovered cluster has awards from there. False: it was refused. */
+/* Selects the pinned epoch, or else the last settled one. Epochs before the first count as settled,
+ * since a recovered cluster has awards from them. Returns false, having rejected the query, if the
+ * pinned epoch is not settled. */
 static bool choose_epoch(struct cluster *cluster, struct scatter *scatter)
 {
     const struct query *query = &scatter->query;
@@ -257,7 +258,7 @@ static bool choose_epoch(struct cluster *cluster, struct scatter *scatter)
     return true;
 }
 
-/* All ranges have spoken. False: that was the answer, and the question has ended. */
+/* Starts the next round, or sends the reply and returns false. */
 static bool next(struct cluster *cluster, struct scatter *scatter)
 {
     switch (scatter->ask.kind) {
@@ -296,7 +297,7 @@ static bool is_answered(const struct scatter *scatter)
     return scatter->asked_count == 0 && range_set_empty(&scatter->ask.ranges);
 }
 
-/* Asks for what nobody has been asked for, and goes on as far as the answers are there. */
+/* Requests the outstanding ranges, and advances through every round that completes. */
 static void go_on(struct cluster *cluster, struct scatter *scatter)
 {
     do {
@@ -309,7 +310,7 @@ static void go_on(struct cluster *cluster, struct scatter *scatter)
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
-/* The board that an answer goes by. False: there is none, and it needs one. */
+/* Opens the board that the query uses. Returns false if it needs one and there is none. */
 static bool open_view(const struct cluster *cluster, const struct query *query,
                       struct board_view *ret_view)
 {
@@ -345,7 +346,7 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
                                               .types = query->types,
                                               .newest = query->newest,
                                               .until = query->before};
-        /* One more tells whether there is another page. */
+        /* One extra row shows whether another page follows. */
         scatter->ask.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
         if (query->before == 0)
             scatter->ask.until = UINT64_MAX;
@@ -416,7 +417,7 @@ void scatter_serve(struct cluster *cluster, uint64_t node, const struct query_me
     cluster_send(cluster, node, &(struct message){.kind = MESSAGE_QUERY_REPLY, .told = told});
 }
 
-/* NULL: it has been asked for again, or nobody wants to know any more. */
+/* Returns NULL if the request was retried or is unknown. */
 static struct asked *find_number(struct scatter *scatter, uint64_t node, uint64_t number)
 {
     for (uint32_t i = 0; i < scatter->asked_count; i++) {
@@ -449,7 +450,7 @@ void scatter_answered(struct cluster *cluster, uint64_t node,
         go_on(cluster, scatter);
 }
 
-/* Those who are silent, or gone, are not waited for. */
+/* Abandons overdue requests. */
 static void recall(struct cluster *cluster, struct scatter *scatter)
 {
     for (uint32_t i = scatter->asked_count; i-- > 0;) {
@@ -461,7 +462,7 @@ static void recall(struct cluster *cluster, struct scatter *scatter)
     }
 }
 
-/* It names the ranges that have not spoken. */
+/* Ends the query at its deadline, listing the ranges that did not respond. */
 static void give_up(struct cluster *cluster, struct scatter *scatter)
 {
     if (scatter->query.kind == QUERY_EVENTS && cluster->started) {

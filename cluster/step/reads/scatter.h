@@ -1,5 +1,5 @@
-/* cluster/step/reads/scatter.h -- Questions to all ranges together, and how their leaders are
- * asked. */
+/* cluster/step/reads/scatter.h -- Scatter queries: reads that fan out to the leaders of all
+ * ranges. */
 #ifndef CAIRN_CLUSTER_STEP_READS_SCATTER_H
 #define CAIRN_CLUSTER_STEP_READS_SCATTER_H
 
@@ -11,21 +11,21 @@ struct cluster;
 struct scatter;
 
 struct scatters {
-    struct scatter *open;  /* the newest first */
-    struct scatter *ended; /* in this turn, whose effects point into them */
-    uint32_t count;        /* open ones */
-    uint32_t last_number;  /* of what another node was asked */
+    struct scatter *open;  /* newest first */
+    struct scatter *ended; /* freed after the turn, as effects point into them */
+    uint32_t count;        /* of open queries */
+    uint32_t last_number;  /* the last request id */
 };
 
 void scatter_start(struct cluster *cluster, const struct query *query);
 
-/* Another node asks, or has answered. */
+/* Handle a peer's request and response. */
 void scatter_serve(struct cluster *cluster, uint64_t node, const struct query_message *ask);
 void scatter_answered(struct cluster *cluster, uint64_t node,
                       const struct query_reply_message *told);
 
-/* Asks again what was not answered, and gives up what has waited too long, or everything where the
- * node takes no part any more. */
+/* Retries overdue requests. Fails the queries that are past their deadline, or all of them if the
+ * node has stopped participating. */
 void scatter_tick(struct cluster *cluster);
 void scatter_turn_end(struct cluster *cluster);
 void scatter_free(struct cluster *cluster);

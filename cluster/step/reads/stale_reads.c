@@ -1,6 +1,6 @@
-/* A range without a leader takes no claims, and it may stay so: then what its replicas know is all
- * there is. They answer once it has lasted longer than any change of leaders, and name the moment
- * up to which they knew everything. The same is tracked for the system state (hunt_numbers.h). */
+/* A range may stay leaderless indefinitely. Once the outage has outlasted any election, its
+ * replicas serve reads and report the time up to which they are complete. The freshness of the
+ * system state is tracked here too (hunt_numbers.h). */
 #include "cluster/step/reads/stale_reads.h"
 
 #include "cluster/base/hlc.h"
@@ -11,16 +11,16 @@
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/nodes/system_copy.h"
 
-/* No change of leaders takes so long. */
+/* Longer than any leader change. */
 #define STALE_AFTER_MS 3000
 
-/* A follower believes in its leader for up to two election time-outs after the last word. */
+/* A follower may trust a dead leader for up to two election timeouts. */
 #define BELIEF_MS (3 * GROUP_ELECTION_MS)
 
-/* A node whose link to the system group has come back needs this long to catch up with it. */
+/* The time to catch up with the system group after reconnecting. */
 #define CATCH_UP_MS 1000
 
-/* The process was paused, so all that it believes about leaders may be old. */
+/* Returns true if the process was suspended, so that its view of the leaders may be stale. */
 static bool was_paused(const struct cluster *cluster)
 {
     const uint64_t tick_ms = cluster->stale_reads.tick_ms;
@@ -38,8 +38,8 @@ static bool reaches_system_quorum(const struct cluster *cluster)
     return 2 * reached > placed->count;
 }
 
-/* A node without a system replica is not told that its copy is current: it only gets no newer one.
- * The first copy after a boot is current. */
+/* A node without a system replica gets no confirmation that its copy is current, only the absence
+ * of a newer one. The first copy after boot is current. */
 static bool follows_system(const struct cluster *cluster)
 {
     const struct stale_reads *stale_reads = &cluster->stale_reads;
@@ -103,7 +103,7 @@ bool stale_reads_reconnected(const struct cluster *cluster)
            (reconnected_ms != 0 && cluster_now_ms(cluster) - reconnected_ms < STALE_AFTER_MS);
 }
 
-/* Not in this start: then the last stamp that was applied tells, or the newest board. */
+/* If no leader was seen since boot, falls back to the last applied stamp or the newest board. */
 static uint64_t last_known_ms(const struct cluster *cluster, uint32_t range)
 {
     const struct led *led = &cluster->stale_reads.led[range];
@@ -125,7 +125,7 @@ uint64_t cluster_behind_since_ms(const struct cluster *cluster, uint32_t range)
     const struct stale_reads *stale_reads = &cluster->stale_reads;
     const uint64_t seen_ms =
         stale_reads->led[range].ms > 0 ? stale_reads->led[range].ms : stale_reads->since_ms;
-    /* Who takes no part knows nothing of the others. */
+    /* A node that is not participating cannot tell whether the range has a leader. */
     if (!cluster->started || seen_ms == 0 || cluster_now_ms(cluster) < seen_ms + STALE_AFTER_MS)
         return 0;
     return last_known_ms(cluster, range);

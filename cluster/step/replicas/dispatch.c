@@ -51,13 +51,13 @@ void dispatch_log_read(struct cluster *cluster, const struct cluster_event *even
 void dispatch_sweep(struct cluster *cluster, enum sweep_kind kind)
 {
     struct sweep *sweep = &cluster->sweeps[kind];
-    /* One that is under way goes on to its end and is then done once more from the beginning. */
+    /* A sweep in progress finishes and then runs once more. */
     if (sweep->active)
         sweep->again = true;
     sweep->active = true;
 }
 
-/* What was put into the log in an earlier term may be lost: it is looked at afresh. */
+/* Proposals of an earlier term may be lost, so a new term forgets them. */
 static void enter_term(struct cluster *cluster, struct range_replica *local)
 {
     const uint64_t term = group_term(local->replica.group);
@@ -96,12 +96,12 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
     pausing_tick_range(cluster, local);
     corrections_tick_range(cluster, local);
     grow_tick_group(cluster, &local->replica);
-    /* What was accepted is finished first. */
+    /* A stopping node finishes accepted actions before it transfers leadership. */
     if (clocks_skewed(cluster) || (cluster->stopping && actions_finished(&local->actions)))
         grow_hand_over(cluster, local->replica.group);
 }
 
-/* Once in a sweep: the system group, and what concerns the whole node. */
+/* Ticks the system group and the node-wide modules, once per sweep. */
 static void tick_node(struct cluster *cluster)
 {
     forward_flush(cluster);
@@ -131,8 +131,7 @@ static void tick_node(struct cluster *cluster)
     snapshot_send_tick(cluster);
 }
 
-/* The part of a sweep that concerns one place: a range's, or the last one, with the system group
- * and the node. */
+/* Sweeps one position: a range or, at range_end, the system group and the node. */
 static void sweep_one(struct cluster *cluster, enum sweep_kind kind, uint32_t place)
 {
     const struct group_turn turn = cluster_group_turn(cluster);
@@ -162,7 +161,7 @@ static void sweep_one(struct cluster *cluster, enum sweep_kind kind, uint32_t pl
     }
 }
 
-/* False: no room is left, and the sweep goes on in the next turn. */
+/* Returns false if the turn is full; the sweep resumes in the next one. */
 static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
 {
     struct sweep *sweep = &cluster->sweeps[kind];
@@ -197,8 +196,8 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
     return epochs_applied(cluster, local, &applied);
 }
 
-/* Applies what is committed in one group. A page that was answered in this step names its
- * definition, which what follows may free: that waits for the next turn. */
+/* Applies a group's committed entries. A player page returned in this step points to a definition
+ * that applying could free, so in that case it waits for the next turn. */
 static enum status apply_group(struct cluster *cluster, const struct local_replica *replica)
 {
     struct range_replica *local =
@@ -221,7 +220,7 @@ static enum status apply_all(struct cluster *cluster)
 {
     if (cluster->system_replica != NULL) {
         enum status status = apply_group(cluster, cluster->system_replica);
-        /* What was passed last may be a CHANGE, which is not applied by us. */
+        /* The last entry may be a CHANGE, which Raft applies itself. */
         if (status == STATUS_OK && !cluster->page_answered)
             status = system_applied(cluster, group_applied(cluster->system_replica->group));
         if (status != STATUS_OK)

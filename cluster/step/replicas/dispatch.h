@@ -12,7 +12,7 @@ struct cluster;
 struct cluster_event;
 struct group_message;
 
-/* Work over all groups that may need more than one step. */
+/* A pass over all groups, which may span several steps. */
 enum sweep_kind {
     SWEEP_PERSISTED,
     SWEEP_TICK,
@@ -22,12 +22,12 @@ enum sweep_kind {
 
 struct sweep {
     bool active, again;
-    uint32_t next; /* place: ranges first, then the system group */
+    uint32_t next; /* the next position for replicas_at */
 };
 
 void dispatch_sweep(struct cluster *cluster, enum sweep_kind kind);
 MUST_USE enum status dispatch_work(struct cluster *cluster);
-/* A node is dead, the others say: what it led needs another leader. */
+/* Starts elections in the groups whose leader has been declared dead. */
 void dispatch_node_gone(struct cluster *cluster, uint64_t node);
 void dispatch_message(struct cluster *cluster, const struct group_message *message);
 void dispatch_log_read(struct cluster *cluster, const struct cluster_event *event);

@@ -1,12 +1,11 @@
-/* Growing: nodes that join get replicas, replicas become voters, leaders spread, and a node that
- * stops hands over what it leads.
+/* How a new node gets replicas:
  *
- *   JOIN   a member asks, any node passes it on, the system group's leader logs it (join.c)
+ *   JOIN    any node forwards the request; the system group's leader logs it (join.c)
  *   PLACE, LEAVE, LEAD
- *          it also logs where replicas shall be, and which one shall lead (planning.c); a node that
- *          is to have one makes it, empty, when it hears of it
- *   CHANGE each group's leader makes its configuration what is placed, step by step
- *          (system/reshape.h); what becomes of a replica that is out is in moves.c */
+ *           that leader logs the placement and the preferred leaders (planning.c), and each
+ *           node creates empty replicas for its share
+ *   CHANGE  each group's leader changes its configuration to match, one step at a time
+ *           (system/reshape.h); moves.c deletes the removed replicas */
 #include "cluster/step/replicas/grow.h"
 
 #include <string.h>
@@ -20,12 +19,12 @@
 #include "cluster/step/nodes/system.h"
 #include "cluster/system/reshape.h"
 
-/* A transfer that came to nothing is not tried again at once. */
+/* The backoff after a failed leadership transfer. */
 #define SPREAD_AGAIN_MS 5000
-/* Another replica counts as there when it answered so lately: three heartbeats. */
+/* A replica counts as reachable if it responded within three heartbeats. */
 #define HEARD_MS (3 * GROUP_HEARTBEAT_MS)
 
-/* A node that stops waits so long for others to take over. */
+/* How long a stopping node waits for its leadership transfers. */
 #define HAND_OVER_MS 2000
 
 static uint32_t place_of(const struct cluster *cluster, uint32_t group)
@@ -33,14 +32,14 @@ static uint32_t place_of(const struct cluster *cluster, uint32_t group)
     return group == GROUP_SYSTEM ? cluster_settings(cluster)->ranges : group;
 }
 
-/* --- Replicas of this node -------------------------------------------------------------------- */
+/* --- Local replicas --------------------------------------------------------------------------- */
 
 static enum status make_replica(struct cluster *cluster, uint32_t group, uint64_t number)
 {
     const enum status added = replicas_add(cluster, group, number);
     if (added != STATUS_OK)
         return added;
-    cluster_note(cluster, NOTE_INFO, "this node holds a replica of %s now (number %llu)",
+    cluster_note(cluster, NOTE_INFO, "created a replica of %s (number %llu)",
                  cluster_group_name(cluster, group), (unsigned long long)number);
     if (group != GROUP_SYSTEM) {
         struct range_replica *local = cluster->range_replicas[group];
@@ -63,7 +62,7 @@ void grow_replicas_due(struct cluster *cluster)
 
 enum status grow_make_replicas(struct cluster *cluster)
 {
-    /* Those that are gone first: another one of the group may be placed here. */
+    /* Drop removed replicas first: a new replica of the same group may be placed here. */
     if (cluster_settings(cluster) == NULL || !moves_drop(cluster))
         return STATUS_OK;
     const struct placement *placement = system_state_placement(cluster->system);
@@ -75,7 +74,7 @@ enum status grow_make_replicas(struct cluster *cluster)
             replicas_group(cluster, group) != NULL)
             continue;
         if (!cluster_has_capacity(cluster))
-            return STATUS_OK; /* the rest with the next step */
+            return STATUS_OK; /* the next step continues */
         const enum status status = make_replica(cluster, group, number);
         if (status != STATUS_OK)
             return status;
@@ -84,7 +83,7 @@ enum status grow_make_replicas(struct cluster *cluster)
     return STATUS_OK;
 }
 
-/* --- Configurations: each group's leader ------------------------------------------------------ */
+/* --- Configuration changes -------------------------------------------------------------------- */
 
 static bool is_heard(const struct cluster *cluster, const struct group *group, uint64_t replica)
 {
@@ -92,7 +91,7 @@ static bool is_heard(const struct cluster *cluster, const struct group *group, u
     return heard_ms != 0 && cluster_now_ms(cluster) - heard_ms <= HEARD_MS;
 }
 
-/* It is there, votes, has everything, and may trust its clock. */
+/* Returns true for a reachable, caught-up voter on another node whose clock is not skewed. */
 static bool can_lead(const struct cluster *cluster, const struct group *group,
                      const struct group_view *view, const struct replica *replica)
 {
@@ -106,7 +105,7 @@ static void hand_to(struct cluster *cluster, struct group *group, uint64_t repli
 {
     const struct group_turn turn = cluster_group_turn(cluster);
     const enum status handed = group_transfer(group, &turn, replica);
-    (void)handed; /* if it comes to nothing, it is tried again */
+    (void)handed; /* a failed transfer is retried */
 }
 
 static void look_at(const struct cluster *cluster, const struct group *group,
@@ -138,7 +137,7 @@ static void look_at(const struct cluster *cluster, const struct group *group,
     }
 }
 
-/* The configuration with the one difference that the step says. */
+/* Proposes the configuration that results from one reshape step. */
 static void change(struct cluster *cluster, struct group *group, const struct group_view *view,
                    const struct placed *placed, const struct reshape_step *step)
 {
@@ -160,7 +159,7 @@ static void change(struct cluster *cluster, struct group *group, const struct gr
     }
     const struct group_turn turn = cluster_group_turn(cluster);
     const enum status changed = group_change(group, &turn, wanted, count);
-    (void)changed; /* what cannot be done now is tried again with the next tick */
+    (void)changed; /* the next tick retries */
 }
 
 static uint32_t voters_of(const struct group_view *view)
@@ -171,7 +170,7 @@ static uint32_t voters_of(const struct group_view *view)
     return voters;
 }
 
-/* Nearly always it is, and a node may lead a thousand ranges. */
+/* A fast path for the usual case, as a node may lead a thousand ranges. */
 static bool is_as_placed(const struct cluster *cluster, const struct group_view *view,
                          uint32_t place)
 {
@@ -186,7 +185,7 @@ static bool is_as_placed(const struct cluster *cluster, const struct group_view 
     return voters_of(view) >= placement_voters(cluster_settings(cluster)->replicas, staying);
 }
 
-/* True: the configuration is what is placed, with as many voters as there should be. */
+/* Returns true if the configuration already matches the placement and has enough voters. */
 static bool reconfigure(struct cluster *cluster, struct group *group, const struct group_view *view,
                         uint32_t place)
 {
@@ -223,8 +222,7 @@ static uint32_t member_place(const struct cluster *cluster, uint64_t node)
     return at;
 }
 
-/* Up to level 2 the voters lead in the order of the members' list, each a contiguous share of the
- * ranges. */
+/* Up to level 2, each voter leads a contiguous share of the ranges, in member order. */
 static const struct replica *first_in_turn(const struct cluster *cluster,
                                            const struct group_view *view, uint32_t range)
 {
@@ -242,7 +240,7 @@ static const struct replica *first_in_turn(const struct cluster *cluster,
     return NULL;
 }
 
-/* The replica that shall lead a range; NULL: any. */
+/* Returns NULL if any replica may lead. */
 static const struct replica *preferred_leader(const struct cluster *cluster,
                                               const struct group_view *view, uint32_t range)
 {
@@ -263,7 +261,7 @@ static bool is_passive(const struct cluster *cluster, uint64_t node)
     return member != NULL && member->member_state != MEMBER_STATE_FULL;
 }
 
-/* An operator wants this node to lead nothing: somebody else does, at once. */
+/* Transfers leadership at once, because the operator wants this node to lead nothing. */
 static void stand_aside(struct cluster *cluster, struct group *group, const struct group_view *view)
 {
     for (uint32_t i = 0; i < view->replica_count; i++) {
@@ -311,7 +309,7 @@ void grow_tick_group(struct cluster *cluster, const struct local_replica *replic
 
 /* --- Stopping --------------------------------------------------------------------------------- */
 
-/* A replica that can lead the group in our place; NULL: there is none. */
+/* Returns a replica that can take over the leadership, or NULL. */
 static const struct replica *successor(const struct cluster *cluster, const struct group *group,
                                        const struct group_view *view)
 {

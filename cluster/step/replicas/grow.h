@@ -1,5 +1,5 @@
-/* cluster/step/replicas/grow.h -- Replicas, voters and leaders for nodes that have come, and
- * successors for those that stop. */
+/* cluster/step/replicas/grow.h -- Reconciliation of replicas, voters and leaders with the
+ * placement, and leadership transfer at shutdown. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_GROW_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_GROW_H
 
@@ -14,21 +14,21 @@ struct local_replica;
 struct range_replica;
 
 struct growing {
-    bool replicas_due; /* one may be placed on this node */
+    bool replicas_due; /* the placement needs checking */
 };
 
-/* A replica may be placed on this node that is not there. */
+/* Schedules a check of the local replicas against the placement. */
 void grow_replicas_due(struct cluster *cluster);
-/* Makes the replicas that are placed on this node and are not there. */
+/* Creates the missing replicas that are placed on this node. */
 MUST_USE enum status grow_make_replicas(struct cluster *cluster);
 
-/* The group's leader makes its configuration what is placed. */
+/* On the leader, moves the group's configuration towards the placement. */
 void grow_tick_group(struct cluster *cluster, const struct local_replica *replica);
-/* This node leads the range, in a new term. */
+/* Restarts the delay before rebalancing leadership, in a new term. */
 void grow_lead(struct cluster *cluster, struct range_replica *local);
 
 void grow_hand_over(struct cluster *cluster, struct group *group);
-/* A node that stops still leads what another could lead. */
+/* Returns true while a stopping node leads a group that has a possible successor. */
 bool grow_handing_over(const struct cluster *cluster);
 
 #endif

@@ -1,12 +1,12 @@
-/* How a replica goes. Its group's leader has taken it out (grow.c), and what is said here follows:
+/* After a group's leader has removed a replica (grow.c):
  *
- *   LEFT   each group's leader tells the system group's which listed replicas are out for ever
- *   GONE   that one logs it
- *   DROP   the node that holds such a replica deletes all of it, in one write, when it hears of it
+ *   LEFT   that leader reports the removal to the system group's leader
+ *   GONE   the system group's leader logs it
+ *   DROP   the replica's node learns of it and deletes the replica in one write
  *
- * A replica that has voted must not come back empty under its number. So the write that deletes it
- * also says as of which entry of the system group's log that was: a node that starts again reads
- * that log from further back, or is told of an older state, and makes no replica by it. */
+ * A replica that has voted must never return empty under the same number. The deleting write
+ * therefore records the system log index. A restarted node that replays older entries, or receives
+ * an older state, creates no replicas until it has reached that index. */
 #include "cluster/step/replicas/moves.h"
 
 #include <stdlib.h>
@@ -18,10 +18,10 @@
 #include "cluster/step/nodes/system.h"
 #include "cluster/system/reshape.h"
 
-/* What is out is told again until it is logged. */
+/* The interval at which LEFT is repeated until it is logged. */
 #define TELL_MS 200
 
-/* Elections take less, also several. */
+/* Longer than several elections. */
 #define LOST_MS 2000
 
 static uint32_t place_of(const struct cluster *cluster, uint32_t group)
@@ -46,7 +46,7 @@ bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, u
            STATUS_OK;
 }
 
-/* --- A group's leader ------------------------------------------------------------------------- */
+/* --- On a group's leader ---------------------------------------------------------------------- */
 
 static void tell(struct cluster *cluster, uint32_t group, uint64_t replica)
 {
@@ -92,7 +92,7 @@ void moves_tick(struct cluster *cluster)
     }
 }
 
-/* --- The system group's leader ---------------------------------------------------------------- */
+/* --- On the system group's leader ------------------------------------------------------------- */
 
 static bool is_logged(const struct moves *moves, uint64_t replica)
 {
@@ -124,9 +124,9 @@ void moves_received(struct cluster *cluster, const struct left_message *message)
         moves->gone[moves->gone_count++] = message->replica;
 }
 
-/* --- The node that held it -------------------------------------------------------------------- */
+/* --- Dropping local replicas ------------------------------------------------------------------ */
 
-/* Nobody waits for the replica, and nothing is being done with its state. */
+/* Returns true if no request waits for the replica, after aborting its snapshot work. */
 static bool let_go(struct cluster *cluster, const struct local_replica *replica)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
@@ -135,14 +135,14 @@ static bool let_go(struct cluster *cluster, const struct local_replica *replica)
     if (system ? !rollout_finished(cluster)
                : !actions_finished(&local->actions) || proposals_waiting(local, WAITER_READ) > 0)
         return false;
-    /* The answer would be taken for one to the next replica's question. */
+    /* The result of a pending log read would be delivered to the next replica. */
     if (group_reads(replica->group))
         return false;
     const bool written = file->phase != SNAPSHOT_IDLE && file->group == replica->number;
     if (written && file->phase == SNAPSHOT_STORING)
         return false;
     if (written)
-        snapshot_file_give_up(cluster, "the replica is gone");
+        snapshot_file_give_up(cluster, "the replica was removed");
     snapshot_send_end_group(cluster, replica->number);
     return true;
 }
@@ -168,7 +168,7 @@ static bool drop(struct cluster *cluster, struct local_replica *replica)
         moves->buried_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE) ||
         moves->buried_system != NULL || !let_go(cluster, replica))
         return false;
-    cluster_note(cluster, NOTE_INFO, "this node holds no replica of %s any more (number %llu)",
+    cluster_note(cluster, NOTE_INFO, "removed the replica of %s (number %llu)",
                  cluster_group_name(cluster, number),
                  (unsigned long long)group_replica(replica->group));
     write_drop(cluster, number);
@@ -217,11 +217,10 @@ void moves_begin(struct cluster *cluster)
     cluster->moves.dropped_index = cluster->config.directory.dropped_index;
 }
 
-/* --- One that nobody speaks to any more ------------------------------------------------------- */
+/* --- An orphaned system replica --------------------------------------------------------------- */
 
-/* After a start the level may not be known; but before anything of it was written, the directory
- * was marked. A replica that was still empty at the start hears its leader, but has no address at
- * which to answer it, whatever the level. */
+/* The level may be unknown after a start, so the directory's mark is used. At any level, a replica
+ * that was empty at the start hears its leader but has no address to reply to. */
 bool moves_lost(const struct cluster *cluster)
 {
     const struct moves *moves = &cluster->moves;

@@ -1,14 +1,12 @@
-/* Planning: the system group's leader looks at who is there, and logs the next steps until replicas
- * and leaders are where they should be.
+/* The system group's leader logs the steps that system/plan.h chooses, until replicas and leaders
+ * are balanced over the live members:
  *
- *   PLACE  one more replica of a group, on a node
- *   LEAVE  from level 3 on: one of them shall go
- *   LEAD   from level 3 on: one of them shall lead
+ *   PLACE  add a replica on a node
+ *   LEAVE  remove a replica (from level 3)
+ *   LEAD   choose the preferred leader (from level 3)
  *
- * system/plan.h decides which. A replica on a node that is gone for long counts for nothing:
- * another node gets one more. Up to level 2 the old one stays beside it.
- *
- * Where something should move and does not for long, the log says what it waits for. */
+ * A replica on a long-dead node is replaced; up to level 2 it also stays in the group. Moves that
+ * are stalled for long are reported in the log. */
 #include "cluster/step/replicas/planning.h"
 
 #include <stdio.h>
@@ -21,15 +19,15 @@
 #include "cluster/step/nodes/system.h"
 #include "cluster/system/plan.h"
 
-/* Records of one tick. */
+/* Plan steps per tick. */
 #define STEPS_AT_ONCE 64
-/* Where nothing was to be done, the plan is looked at again after so long. */
+/* The planning interval while there is nothing to do. */
 #define PLAN_MS 100
 
-/* No change of leaders takes so long: a range that nobody has led since cannot move. */
+/* Longer than any leader change. A range that is leaderless for this long cannot move. */
 #define UNLED_MS 3000
 
-/* Moves that wait for so long are told, and told again. */
+/* The delay before the first warning of stalled moves, and between repeats. */
 #define WAITS_MS       10000
 #define WAITS_AGAIN_MS 60000
 
@@ -47,7 +45,7 @@ static bool log_step(struct cluster *cluster, const struct plan_step *step)
            (step->leaves == 0 || moves_log(cluster, RECORD_LEAVE, group, step->leaves, index));
 }
 
-/* How long a node has been gone, as this leader has seen it. */
+/* Finds the node's absence record, or a free one. */
 static struct absence *absence_of(struct cluster *cluster, uint64_t node)
 {
     struct absence *absences = cluster->planning.absences;
@@ -69,7 +67,7 @@ static bool is_over(const struct cluster *cluster, const struct absence *absence
            cluster_settings(cluster)->replace_after_ms;
 }
 
-/* Tells it how the node is, and asks whether it has been gone for too long. */
+/* Records whether the node is down. Returns true if it has been down for too long. */
 static bool is_absent(struct cluster *cluster, uint64_t node, bool away)
 {
     struct absence *absence = absence_of(cluster, node);
@@ -83,7 +81,7 @@ static bool is_absent(struct cluster *cluster, uint64_t node, bool away)
     return is_over(cluster, absence);
 }
 
-/* The first member of the same zone, counted from 1; 0: it names none. */
+/* Returns the 1-based index of the first member in the same zone, or 0 without a zone. */
 static uint32_t zone_number(const struct cluster *cluster, const struct member *member)
 {
     uint32_t at = 0;
@@ -94,7 +92,7 @@ static uint32_t zone_number(const struct cluster *cluster, const struct member *
     return at + 1;
 }
 
-/* Leaders say so themselves; what answers to claims have told may be old. */
+/* Uses gossip from the leaders, because cached routes may be stale. */
 static bool is_unled(struct cluster *cluster, uint32_t range)
 {
     uint64_t term;
@@ -105,8 +103,7 @@ static bool is_unled(struct cluster *cluster, uint32_t range)
     return now_ms - *led_ms >= UNLED_MS;
 }
 
-/* The members that replicas may be placed on, those that have been gone for too long, and the
- * ranges that cannot change. */
+/* Collects the planner's input: eligible members, their liveness, and leaderless ranges. */
 static void look_around(struct cluster *cluster, struct plan_nodes *nodes)
 {
     *nodes = (struct plan_nodes){0};
@@ -128,7 +125,7 @@ static void look_around(struct cluster *cluster, struct plan_nodes *nodes)
     }
 }
 
-/* Up to level 2, and where a group has one voter only, nothing leaves: there is only more. */
+/* Up to level 2, and with single-voter groups, replicas are only ever added. */
 static bool next_place(const struct placement *placement, const struct plan_nodes *nodes,
                        uint32_t replicas, struct plan_step *ret_step)
 {
@@ -155,7 +152,7 @@ static bool next_step(const struct cluster *cluster, const struct placement *pla
                  : next_place(placement, nodes, replicas, ret_step);
 }
 
-/* As the state will be when the step is applied. */
+/* Applies the step to a scratch copy of the placement. */
 static void note_step(struct placement *planned, const struct plan_step *step)
 {
     uint64_t number;
@@ -170,12 +167,12 @@ static void note_step(struct placement *planned, const struct plan_step *step)
     CHECK(noted);
 }
 
-/* --- What it waits for ------------------------------------------------------------------------ */
+/* --- Stalled moves ---------------------------------------------------------------------------- */
 
 static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
 {
     const struct member *member = system_state_find_member(cluster->system, wait->node);
-    const char *name = member != NULL ? member->name.text : "that is unknown here";
+    const char *name = member != NULL ? member->name.text : "(unknown)";
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     const uint32_t group = wait->place == ranges ? GROUP_SYSTEM : wait->place;
     char *text = cluster->planning.waits_for;
@@ -186,13 +183,14 @@ static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
         return;
     case PLAN_AWAY:
         (void)snprintf(text, capacity,
-                       "replicas are to move, and wait for node %s: it is away, and may come back",
+                       "replicas are to move, and wait for node %s: it is down and may return",
                        name);
         return;
     case PLAN_BUSY:
-        (void)snprintf(text, capacity,
-                       "replicas are to move, and wait for others that do not arrive, first for %s",
-                       cluster_group_name(cluster, group));
+        (void)snprintf(
+            text, capacity,
+            "replicas are to move, and wait for earlier moves that are stalled, first for %s",
+            cluster_group_name(cluster, group));
         return;
     case PLAN_UNLED:
         (void)snprintf(text, capacity, "replicas of %s are to move, and wait until it has a leader",
@@ -207,7 +205,7 @@ static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
     UNREACHABLE();
 }
 
-/* Grows with each replica that is placed, and changes with each that is gone. */
+/* Returns a value that changes whenever a replica is added or removed. */
 static uint64_t count_changes(const struct placement *placement)
 {
     uint64_t changes = placement->next_number * 2;
@@ -216,7 +214,7 @@ static uint64_t count_changes(const struct placement *placement)
     return changes;
 }
 
-/* There is nothing to log. */
+/* Called when there is no step to log. Reports stalled moves. */
 static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
 {
     struct planning *planning = &cluster->planning;
@@ -234,7 +232,7 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
         return;
     struct plan_wait found;
     plan_waits(placement, nodes, replicas, &found);
-    /* The last moves of a plan hold up no others, and may stand still all the same. */
+    /* The last moves of a plan block no others, but can still stall. */
     for (uint32_t place = 0; found.obstacle == PLAN_FREE && place < placement->group_count;
          place++) {
         if (placement_staying(placement, place) < placement->groups[place].count)
@@ -248,10 +246,10 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
     cluster_note(cluster, NOTE_WARNING, "%s", planning->waits_for);
 }
 
-/* --- All of it -------------------------------------------------------------------------------- */
+/* --- The planning loop ------------------------------------------------------------------------ */
 
-/* Nodes may have been back while another one led, and ranges may have been led: it counts from now
- * on. */
+/* Returns true if this node plans. A new leader restarts the timers, as nodes and ranges may have
+ * recovered in the meantime. */
 static bool plans(struct cluster *cluster)
 {
     struct planning *planning = &cluster->planning;
@@ -275,7 +273,7 @@ void planning_tick(struct cluster *cluster)
         return;
     struct plan_nodes nodes;
     look_around(cluster, &nodes);
-    /* What was logged last must show before more is planned. */
+    /* Plan no further until the previous steps are applied. */
     if (cluster->planning.index > group_applied(cluster->system_replica->group))
         return;
     const struct placement *present = system_state_placement(cluster->system);

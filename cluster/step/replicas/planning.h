@@ -1,5 +1,4 @@
-/* cluster/step/replicas/planning.h -- Where replicas shall be, and which shall lead: what the
- * system group's leader logs. */
+/* cluster/step/replicas/planning.h -- The rebalancer, run by the system group's leader. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_PLANNING_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_PLANNING_H
 
@@ -10,27 +9,27 @@
 
 struct cluster;
 
-/* A member that is gone, and since when this node leads the system group and sees it so. */
+/* A dead member, and when this leader first saw it dead. */
 struct absence {
     uint64_t node; /* 0: none */
     uint64_t since_ms;
 };
 
 struct planning {
-    uint64_t index; /* of the newest record of ours */
+    uint64_t index; /* of the last record proposed */
     struct absence absences[NODES_MAX];
-    uint64_t led_ms[RANGES_MAX]; /* when somebody was last seen to lead each range */
+    uint64_t led_ms[RANGES_MAX]; /* when each range was last seen with a leader */
     bool leads;                  /* this node leads the system group */
-    uint64_t next_ms;            /* when the plan is looked at next */
-    uint64_t seen;               /* how the placement was at the last look */
-    uint64_t tell_ms;            /* when it is told what the plan waits for, if it does */
-    uint64_t look_ms;            /* when that is worked out again */
-    char waits_for[192]; /* a sentence; "": no move is stalled, or this node does not plan */
+    uint64_t next_ms;            /* when to plan next */
+    uint64_t seen;               /* a fingerprint of the placement at the last check */
+    uint64_t tell_ms;            /* when to warn of stalled moves */
+    uint64_t look_ms;            /* when to recompute waits_for */
+    char waits_for[192];         /* why moves are stalled; "" if not, or on other nodes */
 };
 
 void planning_tick(struct cluster *cluster);
 
-/* The system group's leader has seen this member gone for so long that others take its place. */
+/* Returns true if the member has been dead long enough for its replicas to be replaced. */
 bool planning_given_up(const struct cluster *cluster, uint64_t node);
 
 #endif

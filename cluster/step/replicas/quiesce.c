@@ -6,15 +6,13 @@
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 
-/* Between ticks while something is under way: a new epoch, a definition or a move goes on with
- * them. */
+/* The tick interval while busy. Ticks drive epochs, rollouts and moves. */
 #define TICK_US UINT64_C(10000)
 
-/* Between ticks when nothing is. What is looked for now and then may be so much late. */
+/* The longest tick interval while idle, and thus the most that periodic work is delayed. */
 #define QUIESCENT_TICK_US UINT64_C(50000)
 
-/* Nothing has happened for so long. Each tick that finds something to do makes something happen,
- * here or at the node that is told. */
+/* The idle time before quiescing. A tick that finds work causes activity, here or at a peer. */
 #define QUIESCENT_AFTER_US UINT64_C(30000)
 
 static uint64_t earlier(uint64_t a, uint64_t b)
@@ -29,7 +27,7 @@ void quiesce_wake(struct cluster *cluster)
     cluster->next_tick_us = earlier(cluster->next_tick_us, cluster->now.monotonic_us + TICK_US);
 }
 
-/* Signs of life, which nodes send each other for ever. */
+/* Returns true for the periodic messages that idle nodes exchange. */
 static bool is_sign_of_life(const struct message *message)
 {
     if (message->kind == MESSAGE_GOSSIP || message->kind == MESSAGE_LEVEL ||
@@ -40,8 +38,7 @@ static bool is_sign_of_life(const struct message *message)
             (message->group.type == GROUP_APPEND && message->group.append.count == 0));
 }
 
-/* Neither a tick nor a sign of life asks for anything by itself: what matters is what came of it.
- */
+/* Returns true for a tick or heartbeat whose only effects are sends. */
 static bool is_quiet(const struct cluster *cluster, const struct cluster_event *event)
 {
     if (event->kind != EVENT_TICK &&
@@ -69,7 +66,7 @@ void quiesce_stepped(struct cluster *cluster, const struct cluster_event *event)
 {
     if (!is_quiet(cluster, event))
         quiesce_wake(cluster);
-    else if (cluster->started) /* gossip may have brought news to pass on */
+    else if (cluster->started) /* gossip may have updates to relay */
         cluster->next_tick_us = earlier(cluster->next_tick_us, membership_next_us(cluster));
 }
 

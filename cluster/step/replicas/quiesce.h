@@ -1,10 +1,8 @@
-/* cluster/step/replicas/quiesce.h -- How soon the core wants its next tick.
+/* cluster/step/replicas/quiesce.h -- Quiescence: fewer ticks while the node is idle.
  *
- * Much of what the core does is looked after at each tick: while anything is under way there is one
- * every 10 ms. When nothing has happened for a while but that nodes told each other that they are
- * there, the next tick is the next moment at which the clock alone makes something due: heartbeats
- * and elections, probes of members, the end of an epoch. Whatever happens meanwhile brings it
- * forward. */
+ * A busy node ticks every 10 ms. After a period with nothing but heartbeats and gossip, the next
+ * tick is the next timer deadline (a heartbeat, an election, a probe, the end of an epoch), at most
+ * 50 ms away. Any activity brings it forward. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_QUIESCE_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_QUIESCE_H
 
@@ -15,20 +13,20 @@ struct cluster;
 struct cluster_event;
 
 struct quiesce {
-    uint64_t woken_us; /* when something happened last */
-    bool quiescent;    /* the last tick found that long ago, and nothing has happened since */
+    uint64_t woken_us; /* the time of the last activity */
+    bool quiescent;    /* idle at the last tick, and since */
 };
 
-/* Something happens that ticks are to look after. */
+/* Records activity that needs frequent ticks. */
 void quiesce_wake(struct cluster *cluster);
 
-/* True: the event was a sign of life in calm, and asks for nothing but what is in the effects. */
+/* Returns true if the node is idle and the event was a heartbeat that needs no further work. */
 bool quiesce_keeps(const struct cluster *cluster, const struct cluster_event *event);
 
-/* At the end of a step: what it was, and what came of it. */
+/* Called after each step, to detect activity in the event or its effects. */
 void quiesce_stepped(struct cluster *cluster, const struct cluster_event *event);
 
-/* At the end of a tick: sets the time of the next one. */
+/* Called after each tick, to schedule the next one. */
 void quiesce_ticked(struct cluster *cluster);
 
 #endif

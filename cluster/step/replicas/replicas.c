@@ -12,8 +12,8 @@
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
-/* A replica that has nothing gets the log only where that is far shorter than what a group keeps in
- * memory: judging all of it again would hold up the claims of other ranges. */
+/* An empty replica is sent the log instead of a snapshot only if the log is under this fraction of
+ * the in-memory tail: replaying more would delay other ranges' claims. */
 #define WHOLE_LOG_PART 8
 
 bool group_leads(const struct group *group)
@@ -97,7 +97,7 @@ void replicas_free(struct cluster *cluster)
     replicas_free_system(cluster->system_replica);
 }
 
-/* Its place on this node. NULL: no memory. */
+/* Allocates and registers a replica. Returns NULL if out of memory. */
 static struct local_replica *make_place(struct cluster *cluster, uint32_t number)
 {
     if (number == GROUP_SYSTEM) {
@@ -155,7 +155,7 @@ static uint8_t *found_record(struct cluster *cluster, const struct cluster_event
     const struct record record = {
         .kind = RECORD_FOUND,
         .rules = founding_level(event),
-        /* The same bytes on every founding node, so not the stamp of any of them. */
+        /* The record must be identical on every founder, so no local clock is used. */
         .stamp = epoch_start(event->found.settings->first_epoch, event->found.settings->epoch_ms),
         .body = body,
         .body_bytes = writer.used,
@@ -168,7 +168,7 @@ static uint8_t *found_record(struct cluster *cluster, const struct cluster_event
     return data;
 }
 
-/* Replica numbers at the founding: 1 up, members of a group next to each other. */
+/* Founding replicas are numbered from 1, consecutively within a group. */
 static uint32_t founding_replicas(const struct cluster_event *event, uint64_t place,
                                   struct replica replicas[REPLICAS_MAX])
 {
@@ -215,7 +215,7 @@ enum status replicas_found(struct cluster *cluster, const struct cluster_event *
 
     enum status status = found_group(cluster, event, GROUP_SYSTEM, &founding);
     for (uint32_t i = 0; i < event->found.settings->ranges && status == STATUS_OK; i++) {
-        /* A founding of a thousand ranges is one write; the list is made for it. */
+        /* Founding is one write even with a thousand ranges; the effect list is sized for it. */
         CHECK(effects_capacity(cluster->effects, 2));
         status = found_group(cluster, event, i, NULL);
     }

@@ -20,47 +20,46 @@
 struct cluster;
 struct cluster_event;
 
-/* A group's replica on this node: a range's, or the system group's. */
+/* The local replica of a range or of the system group. */
 struct local_replica {
     uint32_t number; /* the range, or GROUP_SYSTEM */
     struct group *group;
-    struct hard_state hard_state; /* as restored; of no use after the start */
+    struct hard_state hard_state; /* as restored; unused after the start */
     struct snapshot_mark snapshot;
 };
 
-/* A range's, with what this node does for it. */
+/* A range's replica, with its state machine and pending work. */
 struct range_replica {
     struct local_replica replica;
     struct range_state *state;    /* NULL until the settings are known */
-    struct range_state *restored; /* from a snapshot; becomes the state with the settings */
+    struct range_state *restored; /* from a snapshot; becomes `state` with the settings */
     struct range_actions actions;
     struct waiter *waiters;
-    uint64_t spread_after_ms; /* the range is not handed to where it belongs before */
-    uint64_t reports_due_ms;  /* when promises are told again */
-    uint64_t pauses_due_ms;   /* and pauses */
-    uint64_t quota_due_ms;    /* when places for players are asked for again */
-    /* What this node has put into the log in one term. It may be lost with the term, so another one
-     * begins afresh. */
+    uint64_t spread_after_ms; /* the earliest transfer to the preferred leader */
+    uint64_t reports_due_ms;  /* when to resend rollout promises */
+    uint64_t pauses_due_ms;   /* when to resend pause reports */
+    uint64_t quota_due_ms;    /* when to request a join quota again */
+    /* What this node has proposed in one term. Reset in each term, as the proposals may be lost. */
     struct range_term {
         uint64_t term;
         uint64_t close_through; /* the last CLOSE */
         struct settle_run settle_run;
         struct range_rollout rollout;
-        uint32_t pauses[HUNTS_MAX]; /* the newest of each hunt */
+        uint32_t pauses[HUNTS_MAX]; /* the newest per hunt */
     } logged;
 };
 
-/* All replicas of this node: the ranges' from place 0, and at range_end the system group's. NULL:
- * there is none at this place. */
+/* Iterates over the local replicas: ranges from position 0, and the system group at range_end.
+ * Returns NULL for an empty position. */
 struct local_replica *replicas_at(const struct cluster *cluster, uint32_t place);
 
-/* By number; NULL: this node has no replica of it. */
+/* Look up by group number. Return NULL if there is no local replica. */
 struct local_replica *replicas_find(const struct cluster *cluster, uint32_t number);
 struct group *replicas_group(const struct cluster *cluster, uint32_t number);
 struct range_replica *cluster_range_replica(const struct cluster *cluster, uint32_t range);
 
 void replicas_free(struct cluster *cluster);
-/* What is on no list any more. Both accept NULL. */
+/* Free a replica that has been unlinked. Both accept NULL. */
 void replicas_free_range(struct range_replica *local);
 void replicas_free_system(struct local_replica *replica);
 MUST_USE enum status replicas_add(struct cluster *cluster, uint32_t number, uint64_t replica);
@@ -69,11 +68,11 @@ MUST_USE enum status replicas_found(struct cluster *cluster, const struct cluste
 MUST_USE enum status replicas_start_one(struct cluster *cluster,
                                         const struct local_replica *replica);
 
-/* Puts a record into a group's log, with the present level and stamp where it names none. */
+/* Proposes a record, defaulting its rules to the cluster level and its stamp to the current HLC. */
 MUST_USE enum status replicas_propose(struct cluster *cluster, struct group *group,
                                       const struct record *record, uint64_t *ret_index);
 
-/* It leads, and has applied what leaders before it committed. */
+/* Returns true if the replica leads and has applied all entries of earlier terms. */
 bool group_leads(const struct group *group);
 
 #endif

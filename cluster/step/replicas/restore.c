@@ -1,4 +1,3 @@
-/* What was stored comes back: for each group the chunks of its snapshot, then its entries. */
 #include "cluster/step/replicas/restore.h"
 
 #include "cluster/base/check.h"
@@ -31,8 +30,7 @@ static void note_stamp(struct cluster *cluster, uint64_t stamp)
         cluster->restoring.stamp = stamp;
 }
 
-/* --- Snapshots ---------------------------------------------------------------------------------
- */
+/* --- Snapshots -------------------------------------------------------------------------------- */
 
 void restore_free(struct cluster *cluster)
 {
@@ -46,7 +44,7 @@ enum status restore_agree(struct cluster *cluster, const struct settings *settin
     return settings_equal(&cluster->restoring.settings, settings) ? STATUS_OK : STATUS_CORRUPT;
 }
 
-/* The whole snapshot was read: its state, and the group's base. */
+/* Installs the state and the group's base from a fully read snapshot. */
 static enum status finish_restoring(struct cluster *cluster, const struct restored_chunk *chunk)
 {
     struct restoring *restoring = &cluster->restoring;
@@ -102,8 +100,7 @@ enum status restore_snapshot(struct cluster *cluster, const struct restored_chun
     return ended ? finish_restoring(cluster, chunk) : STATUS_OK;
 }
 
-/* --- Entries -----------------------------------------------------------------------------------
- */
+/* --- Entries ---------------------------------------------------------------------------------- */
 
 enum status restore_group(struct cluster *cluster, const struct restored_group *restored)
 {

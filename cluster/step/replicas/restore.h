@@ -1,4 +1,4 @@
-/* cluster/step/replicas/restore.h -- What was stored, at the start. */
+/* cluster/step/replicas/restore.h -- Loading stored snapshots and log entries at start-up. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_RESTORE_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_RESTORE_H
 
@@ -14,8 +14,8 @@ struct restored_chunk;
 struct restored_group;
 
 struct restoring {
-    struct settings settings; /* that the snapshots name; 0 ranges: none did */
-    uint64_t stamp;           /* the newest */
+    struct settings settings; /* from the snapshots; 0 ranges: none yet */
+    uint64_t stamp;           /* the newest restored */
     /* The snapshot that is being read. */
     uint32_t group;
     uint64_t bytes;
@@ -26,7 +26,7 @@ MUST_USE enum status restore_snapshot(struct cluster *cluster, const struct rest
 MUST_USE enum status restore_group(struct cluster *cluster, const struct restored_group *restored);
 void restore_free(struct cluster *cluster);
 
-/* STATUS_CORRUPT: a snapshot named other settings. */
+/* Returns STATUS_CORRUPT if a snapshot had different settings. */
 MUST_USE enum status restore_agree(struct cluster *cluster, const struct settings *settings);
 
 #endif

@@ -1,9 +1,6 @@
-/* From an action to its entry in the log, and back to its reply.
- *
- * A range's leader gathers actions into a batch; EVENT_FLUSH turns each batch into one entry. Who
- * waits for an entry stands in a flight, in log order. When the entry is applied in the term it was
- * made in, its results are the replies; when leadership is lost first, nothing is known of them,
- * and the client asks again with the same seq. */
+/* A range's leader collects actions in a batch, and EVENT_FLUSH proposes each batch as one entry.
+ * If the entry is applied in the same term, its results are the replies. If leadership is lost
+ * first, the outcome is unknown and the client retries with the same seq. */
 #include "cluster/step/requests/actions.h"
 
 #include <stdlib.h>
@@ -19,7 +16,7 @@
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
-/* Actions of one range that may wait at a time, gathered and in the log. */
+/* The limit on a range's batched and in-flight actions. */
 #define WAITING_MAX (8 * ENTRY_ACTIONS_MAX)
 
 void actions_reply(struct cluster *cluster, struct origin origin, const struct result *result)
@@ -28,7 +25,7 @@ void actions_reply(struct cluster *cluster, struct origin origin, const struct r
     struct reply *reply = arena_take(&cluster->arena, sizeof *reply);
     *reply = (struct reply){.token = origin.token, .place = origin.place, .result = *result};
     struct effect *effect = NULL;
-    /* Neighbours in memory share an effect: a refused request is one piece, not a thousand. */
+    /* Adjacent replies share an effect, so rejecting a large request adds only one. */
     if (cluster->effects->count > 0) {
         struct effect *last = &cluster->effects->list[cluster->effects->count - 1];
         if (last->kind == EFFECT_REPLY && last->reply.replies + last->reply.count == reply)
@@ -41,7 +38,7 @@ void actions_reply(struct cluster *cluster, struct origin origin, const struct r
     effect->reply.count++;
 }
 
-/* Makes room for one more action; false: no memory. */
+/* Reserves space for one more action. Returns false if out of memory. */
 static bool batch_grow(struct batch *batch)
 {
     if (batch->count == batch->count_max) {
@@ -67,8 +64,8 @@ static bool batch_grow(struct batch *batch)
     return true;
 }
 
-/* A reaction stands in the log with the hunt's own spelling of its emoji, since all replicas judge
- * by the bytes. One that the hunt does not have stays as it came. */
+/* Normalises a reaction's emoji to the hunt's encoding, because replicas compare bytes. An emoji
+ * that the hunt does not list is left unchanged. */
 static void spell_emoji(const struct range_replica *local, struct action *action)
 {
     if (action->kind != ACTION_REACTION)
@@ -108,7 +105,7 @@ static uint32_t range_of(const struct cluster *cluster, const struct action *act
     return hash_range(hash_player(&action->player), settings->ranges);
 }
 
-/* How far the range's log was judged. */
+/* The position of the range's last applied entry. */
 static struct moment applied_moment(const struct cluster *cluster,
                                     const struct range_replica *local)
 {
@@ -121,8 +118,8 @@ static struct moment applied_moment(const struct cluster *cluster,
     };
 }
 
-/* Who plays with a token must have the present one. It is looked at before anything else and not
- * when the action is judged: who leads has applied all that was answered. */
+/* Checks that a player token is current. This is safe before proposing, because the leader has
+ * applied every acknowledged write. */
 static bool has_old_token(const struct engine *engine, const struct action *action,
                           struct result *ret_refusal)
 {
@@ -134,7 +131,7 @@ static bool has_old_token(const struct engine *engine, const struct action *acti
     return true;
 }
 
-/* What is known before it stands in the log; false: nothing against it. */
+/* Runs the checks that precede proposing. Returns true if the action is rejected. */
 static bool refuse(struct cluster *cluster, const struct range_replica *local,
                    const struct action *action, struct result *ret_refusal)
 {
@@ -163,7 +160,7 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
 {
     if (cluster_settings(cluster) == NULL)
         return TAKEN_ELSEWHERE;
-    /* Not yet in the log, and to no other node. */
+    /* Below that level a code may be neither logged nor forwarded. */
     if (code_given(&action->code) && cluster_level(cluster) < LEVEL_CODES) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;
@@ -193,14 +190,14 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
     return TAKEN;
 }
 
-/* One of our clients' actions: into our own batch, or on its way to the leader of its range. */
+/* Batches a local client's action, or forwards it to the range's leader. */
 static void take(struct cluster *cluster, const struct action *action, struct origin origin)
 {
     struct result refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
     const enum taken_actions taken = actions_take_one(cluster, action, origin, &refusal);
     if (taken == TAKEN)
         return;
-    /* A node that stops takes nothing new. */
+    /* A stopping node accepts nothing new. */
     if (taken == TAKEN_REFUSED || cluster->stopping || !cluster->started ||
         cluster_settings(cluster) == NULL ||
         !forward_take(cluster, range_of(cluster, action), action, origin))
@@ -216,7 +213,7 @@ void actions_take(struct cluster *cluster, const struct cluster_event *event)
     }
 }
 
-/* The batch's keys and origins go over to the flight. NULL: no memory. */
+/* Copies the batch's keys and origins. Returns NULL if out of memory. */
 static struct flight *make_flight(const struct batch *batch)
 {
     const size_t keys = batch->count * sizeof(struct action_key);
@@ -251,7 +248,7 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
         .body_bytes = batch->used,
     };
     if (replicas_propose(cluster, local->replica.group, &record, &flight->index) != STATUS_OK) {
-        /* Full, or handing over: they stay gathered until the next flush. */
+        /* Raft is full or transferring leadership; the next flush retries. */
         free(flight);
         return;
     }
@@ -263,7 +260,7 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
     batch->used = 0;
 }
 
-/* Those of this node's own requests. */
+/* Replies to the flight's local requests. */
 static void reply_to_requests(struct cluster *cluster, const struct flight *flight,
                               const struct result *results)
 {
@@ -318,7 +315,7 @@ void actions_applied(struct cluster *cluster, struct range_replica *local, uint6
     }
 }
 
-/* Gathered actions that were never put into the log are as unknown to their clients as others. */
+/* Replies `unavailable` to the actions that were batched but never proposed. */
 static void drop_batch(struct cluster *cluster, struct range_replica *local)
 {
     struct batch *batch = &local->actions.batch;

@@ -1,6 +1,4 @@
-/* Corrections stand in the log of the player's range and are answered when they are applied, by
- * whoever leads it. Each can be asked for again, with the same answer: so one whose leader is gone
- * is unknown, and no harm. */
+/* Corrections are idempotent, so a client can safely retry one whose leader was lost. */
 #include "cluster/step/requests/corrections.h"
 
 #include <stdlib.h>

@@ -1,5 +1,5 @@
-/* cluster/step/requests/corrections.h -- What an organiser does to a player by hand: from the
- * request to its record in the log of the player's range, and back to the answer. */
+/* cluster/step/requests/corrections.h -- Proposing and replying to corrections (bans, adjustments,
+ * voids) on the leader of the player's range. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_CORRECTIONS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_CORRECTIONS_H
 
@@ -13,12 +13,12 @@ struct cluster_event;
 struct range_replica;
 struct waiter;
 
-/* Of one range at a time; one more gets STATUS_FULL. */
+/* Per range. Further corrections get STATUS_FULL. */
 #define CORRECTIONS_WAITING_MAX 1000
 
 void corrections_take(struct cluster *cluster, const struct cluster_event *event);
 
-/* Logs what could not be before. */
+/* Proposes the corrections that had to wait. */
 void corrections_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* Replies to the correction. Returns false instead if the entry had no effect, because its epoch

@@ -1,14 +1,13 @@
-/* Actions of ranges that other nodes lead: there and back.
+/* The states of a forwarded action:
  *
- *   taken -> [ waiting ] -- a leader is known ---------------> [ sent ] -- judged --> answered
- *               |  ^                                             |
- *               |  '-- another leads, or no answer in RESEND_MS -'
- *               '-- HOLD_MS have passed --> unavailable
+ *   accepted -> [ waiting ] -- leader known --> [ sent ] -- judged --> replied
+ *                  |  ^                            |
+ *                  |  '--- redirect or timeout ----'
+ *                  '-- after HOLD_MS --> unavailable
  *
- * Sending an action again is safe: the leader finds its seq and gives the stored answer. So a lost
- * message costs time, and a leader that dies costs an election; a client sees neither unless it
- * takes longer than HOLD_MS. Nothing is forwarded twice: a node that gets an action of a range that
- * it does not lead says so, and who does. */
+ * Retries are safe: the leader recognises the seq and returns the stored result. A client therefore
+ * sees a lost message or an election only as latency, up to HOLD_MS. Forwarding takes one hop: a
+ * node that does not lead the range responds with a leader hint. */
 #include "cluster/step/requests/forward.h"
 
 #include <stdlib.h>
@@ -23,14 +22,14 @@
 #include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/state.h"
 
-/* Actions that may be on their way at a time; one more is unavailable at once. */
-#define FORWARDS_MAX UINT32_C(65536) /* a place has 16 bits */
+/* The limit on pending forwards. Further actions are unavailable at once. */
+#define FORWARDS_MAX UINT32_C(65536) /* a slot index has 16 bits */
 
-/* After so many attempts an action pauses for LEADERS_TURN_MS: nodes whose views are out of date
- * may each name another one. */
+/* An action backs off for LEADERS_TURN_MS after this many attempts, since nodes with stale views
+ * may redirect to each other. */
 #define ATTEMPTS_AT_ONCE 3
 
-/* --- Places ----------------------------------------------------------------------------------- */
+/* --- Slots ------------------------------------------------------------------------------------ */
 
 enum status forward_begin(struct cluster *cluster)
 {
@@ -83,7 +82,7 @@ static struct forward *place_take(struct cluster *cluster)
     return forward;
 }
 
-/* It is in no list any more. */
+/* Frees a slot, which must already be unlinked. */
 static void place_give(struct forwards *forwards, struct forward *forward)
 {
     CHECK(forward->in_use);
@@ -93,10 +92,10 @@ static void place_give(struct forwards *forwards, struct forward *forward)
     forwards->count--;
 }
 
-/* Names the place, this use of it, and this start of the node: an answer to something that was
- * asked before, or before a restart, finds nobody.
+/* Returns the request id. A response to an earlier use of the slot or an earlier boot does not
+ * match it.
  *
- *   24 bits boot | 24 bits generation | 16 bits place */
+ *   24 bits boot | 24 bits generation | 16 bits slot */
 static uint64_t number_of(const struct cluster *cluster, const struct forward *forward)
 {
     const uint64_t place = (uint64_t)(forward - cluster->forwards.places);
@@ -104,7 +103,7 @@ static uint64_t number_of(const struct cluster *cluster, const struct forward *f
     return boot << 40 | (uint64_t)(forward->generation & 0xffffff) << 16 | place;
 }
 
-/* NULL: nobody waits under this number. */
+/* Returns NULL if no pending action has this id. */
 static struct forward *find_number(const struct cluster *cluster, uint64_t number)
 {
     const uint32_t place = number & 0xffff;
@@ -114,7 +113,7 @@ static struct forward *find_number(const struct cluster *cluster, uint64_t numbe
     return forward->in_use && number_of(cluster, forward) == number ? forward : NULL;
 }
 
-/* --- There ------------------------------------------------------------------------------------ */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 bool forward_take(struct cluster *cluster, uint32_t range, const struct action *action,
                   struct origin origin)
@@ -143,12 +142,12 @@ static void give_up(struct cluster *cluster, struct forward *forward, const stru
     place_give(&cluster->forwards, forward);
 }
 
-/* What goes to one node in this flush. */
+/* The actions for one node in this flush. */
 struct outgoing {
     uint64_t node;
     struct forwarded_action *list;
     uint32_t count, capacity;
-    bool tokens; /* some came with one */
+    bool tokens; /* some carry a player token */
 };
 
 struct outgoings {
@@ -171,7 +170,7 @@ static void send_outgoing(struct cluster *cluster, struct outgoing *outgoing)
     outgoing->tokens = false;
 }
 
-/* NULL: too many nodes for one flush. */
+/* Returns NULL if this flush already has NODES_MAX destinations. */
 static struct outgoing *find_outgoing(struct outgoings *outgoings, uint64_t node)
 {
     for (uint32_t i = 0; i < outgoings->count; i++) {
@@ -203,7 +202,7 @@ static void add_outgoing(struct cluster *cluster, struct outgoing *outgoing,
         send_outgoing(cluster, outgoing);
 }
 
-/* The range has come to this node meanwhile, or seems to be led by it and cannot be yet. */
+/* Batches the action locally. It keeps waiting if this node leads but cannot serve yet. */
 static void take_here(struct cluster *cluster, struct forward *forward)
 {
     struct result refusal;
@@ -252,7 +251,7 @@ static void wait_again(struct cluster *cluster, struct forward *forward)
     cluster->forwards.fresh = true;
 }
 
-/* The node that was asked has been silent, or does not lead any more, or is gone. */
+/* Requeues the actions whose node timed out, died or lost the leadership. */
 static void recall(struct cluster *cluster)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
@@ -263,7 +262,7 @@ static void recall(struct cluster *cluster)
         const bool silent = leader_retry_overdue(cluster, forward->node, forward->sent_ms);
         if (silent)
             router_forget(&cluster->router, forward->range, forward->node);
-        /* While the known leader is gone, a holder of the range is asked in its place. */
+        /* A dead leader is no replacement: another replica's node is being tried instead. */
         const bool replaced =
             leader != 0 && leader != forward->node && !membership_gone(cluster, leader);
         if (silent || replaced || now_ms >= forward->deadline_ms)
@@ -297,9 +296,9 @@ void forward_node_gone(struct cluster *cluster)
     cluster->forwards.fresh |= cluster->forwards.count > 0;
 }
 
-/* --- At the leader ---------------------------------------------------------------------------- */
+/* --- On the leader ---------------------------------------------------------------------------- */
 
-/* Like a note, a remark is never worth the room of something that must be done. */
+/* Remarks are optional, and are dropped rather than displace required effects. */
 static void send_remarks(struct cluster *cluster, uint64_t node,
                          const struct forwarded_result *results, uint32_t count)
 {
@@ -330,7 +329,7 @@ static void send_results(struct cluster *cluster, uint64_t node,
     cluster_send(cluster, node, &message);
 }
 
-/* False: it was taken, and is answered later. */
+/* Returns false if the action was accepted and will be replied to later. */
 static bool refuse_one(struct cluster *cluster, uint64_t node,
                        const struct forwarded_action *forwarded, struct forwarded_result *answer)
 {
@@ -378,7 +377,7 @@ static struct forwarded_result answer_of(const struct flight *flight, uint32_t a
     return answer;
 }
 
-/* All of one node's from `first` on; marks them in `done`. */
+/* Sends all results for the node of action `first`, and marks them in `done`. */
 static void answer_node(struct cluster *cluster, const struct flight *flight,
                         const struct result *results, uint32_t first, bool *done)
 {
@@ -420,9 +419,9 @@ void forward_answer(struct cluster *cluster, const struct flight *flight,
     }
 }
 
-/* --- And back --------------------------------------------------------------------------------- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
-/* The name goes with the number; it lies in the system's state. */
+/* Looks up a treasure's id. The string belongs to the system state. */
 static const char *treasure_name(const struct cluster *cluster, uint16_t hunt_number,
                                  uint16_t treasure)
 {
@@ -438,7 +437,7 @@ static void answered(struct cluster *cluster, struct forward *forward,
     struct result result = answer->result;
     if (!player_id_equal(&result.player, &forward->action.player) ||
         result.seq != forward->action.seq)
-        return; /* no answer to this; it will be asked for again */
+        return; /* a mismatched response; the timeout will retry */
     if (result.hlc == forward->remark_hlc)
         result.remark = forward->remark;
     const bool told_first = result.remark.first.outcome != OUTCOME_NONE;
@@ -473,7 +472,7 @@ void forward_answered(struct cluster *cluster, uint64_t node, const struct resul
         }
         leader_retry_redirect(cluster, forward->range, node, answer->leader.node,
                               answer->leader.term);
-        /* The leader that was named may be gone, so that the same node would be asked again. */
+        /* Back off if the hint is a dead node and the same peer would be tried again. */
         const uint64_t next = leaders_to_ask(cluster, forward->range);
         if (next == 0 || next == node)
             forward->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;

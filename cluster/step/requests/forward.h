@@ -1,4 +1,4 @@
-/* cluster/step/requests/forward.h -- Actions of ranges that other nodes lead: there and back. */
+/* cluster/step/requests/forward.h -- Forwarding actions to the leaders of their ranges. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 
@@ -9,20 +9,20 @@
 #include "cluster/step/requests/actions.h"
 #include "cluster/values/message.h"
 
-/* An action on its way to the leader of its range. */
+/* A forwarded action. */
 struct forward {
-    struct forward *next, *previous; /* in the list it is in */
-    uint32_t generation;             /* of this place, so that a late answer finds nobody */
+    struct forward *next, *previous; /* in `waiting` or `sent` */
+    uint32_t generation;             /* of this slot, to ignore late responses */
     bool in_use;
     uint32_t range;
     uint32_t attempts;
-    uint64_t node; /* where it was sent; 0: it waits for a leader */
+    uint64_t node; /* where it was sent; 0: waiting for a leader */
     uint64_t sent_ms;
-    uint64_t deadline_ms;   /* then nothing is known of it */
-    uint64_t not_before_ms; /* is it sent */
+    uint64_t deadline_ms;   /* when it fails as unavailable */
+    uint64_t not_before_ms; /* the earliest next attempt */
     struct origin origin;
     struct action action;
-    struct remark remark; /* of the result with this hlc, which has not come yet */
+    struct remark remark; /* received ahead of the result with remark_hlc */
     uint64_t remark_hlc;
 };
 
@@ -31,25 +31,25 @@ struct forward_list {
 };
 
 struct forwards {
-    struct forward *places; /* FORWARDS_MAX; memory is touched as they are needed */
-    uint32_t touched;       /* places that were ever used */
+    struct forward *places; /* FORWARDS_MAX slots, touched on first use */
+    uint32_t touched;       /* slots ever used */
     uint32_t count;         /* in use */
-    struct forward *unused; /* touched ones, by next */
+    struct forward *unused; /* the free list of touched slots */
     struct forward_list waiting, sent;
-    bool fresh; /* some of those waiting have not been tried */
+    bool fresh; /* some waiting actions have not been tried */
 };
 
 MUST_USE enum status forward_begin(struct cluster *cluster);
 void forward_free(struct cluster *cluster);
 
-/* False: there is no room. */
+/* Returns false if all slots are in use. */
 MUST_USE bool forward_take(struct cluster *cluster, uint32_t range, const struct action *action,
                            struct origin origin);
 
-/* Sends what waits, where a leader is known; gives up what has waited too long. */
+/* Sends the waiting actions whose leader is known, and fails those past their deadline. */
 void forward_flush(struct cluster *cluster);
 
-/* Some node is gone: what was sent to it is due to be sent to another one. */
+/* Schedules a flush, to retry the actions that were sent to a dead node. */
 void forward_node_gone(struct cluster *cluster);
 
 void forward_received(struct cluster *cluster, uint64_t node,
@@ -59,8 +59,8 @@ void forward_answered(struct cluster *cluster, uint64_t node,
 void forward_remarked(struct cluster *cluster, uint64_t node,
                       const struct remarks_message *message);
 
-/* Tells the nodes that forwarded them what became of these actions: one message a node. `results`
- * NULL: nothing is known. Actions of this node are passed over. */
+/* Sends a flight's results to the nodes that forwarded its actions, batched per node. NULL
+ * `results` means that the outcome is unknown. Local actions are skipped. */
 void forward_answer(struct cluster *cluster, const struct flight *flight,
                     const struct result *results);
 

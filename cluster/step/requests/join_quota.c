@@ -5,7 +5,7 @@
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 
-/* Who waits for places asks for them as often. */
+/* The retry interval of quota requests. */
 #define ASK_MS 50
 
 static void ask(struct cluster *cluster, struct range_replica *local, uint16_t hunt)
@@ -34,7 +34,7 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
     const struct engine *engine = range_state_engine(local->state);
     CHECK(command->bytes >= ENTER_NAME_AT);
     if (hunt == NULL)
-        return JOIN_QUOTA_PENDING; /* it is to come here */
+        return JOIN_QUOTA_PENDING; /* the hunt is not known here yet */
     const uint32_t range = local->replica.number;
     const uint32_t places = hunt_quota(cluster->system, hunt, range);
     const uint32_t entered = engine_entered(engine, command->hunt);
@@ -58,7 +58,7 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
     const uint32_t due =
         hunt != NULL ? hunt_quota_due(cluster->system, hunt, message->range, message->entered) : 0;
     if (due == 0 || message->entered < hunt_quota(cluster->system, hunt, message->range))
-        return; /* none is left, or it will hear of those that it has */
+        return; /* exhausted, or the range has yet to learn of its quota */
     uint8_t body[8];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
@@ -69,5 +69,5 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
     uint64_t index;
     const enum status logged =
         replicas_propose(cluster, cluster->system_replica->group, &record, &index);
-    (void)logged; /* it asks again */
+    (void)logged; /* the range retries */
 }

@@ -1,5 +1,5 @@
-/* Who leads: as far as this node's replicas, answers of others (router.h) and membership's hints
- * tell. Any of it may be old; a node that is asked in vain says who leads, as far as it knows. */
+/* The sources are the local replica, cached redirects (router.h) and gossip. Any may be stale; a
+ * wrong guess costs a redirect. */
 #include "cluster/step/requests/leaders.h"
 
 #include "cluster/step/replicas/replicas.h"
@@ -8,7 +8,7 @@
 #include "cluster/step/requests/router.h"
 #include "cluster/step/state.h"
 
-/* The newest leader that is known; *ret_term is its term, which may not be the newest. */
+/* Returns the most recent known leader and its term, which may not be the current term. */
 static uint64_t newest_leader(const struct cluster *cluster, uint32_t range, uint64_t *ret_term)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
@@ -16,12 +16,12 @@ static uint64_t newest_leader(const struct cluster *cluster, uint32_t range, uin
     if (local != NULL) {
         const uint64_t node = group_leader_node(local->replica.group);
         *ret_term = group_term(local->replica.group);
-        /* A replica of ours hears of elections first. */
+        /* A local replica learns of elections first. */
         if (node != 0 && *ret_term >= heard)
             return node;
     }
     *ret_term = heard;
-    /* Others may still think that we lead, and we know better. */
+    /* Ignore a stale hint that names this node. */
     const uint64_t told = router_leader(&cluster->router, range);
     return told != cluster->config.node ? told : 0;
 }
@@ -40,15 +40,14 @@ uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range
                                                             : membership_hint(cluster, range);
 }
 
-/* The node that leads the range, else one that holds a replica of it, another one from time to
- * time. */
+/* Returns the range's leader, or else rotates through the nodes with a replica. */
 static uint64_t find_holder(const struct cluster *cluster, uint32_t range)
 {
     const uint64_t leader = cluster_range_leader(cluster, range);
     if (leader != 0 && !membership_gone(cluster, leader))
         return leader;
     const uint32_t turn = (uint32_t)(cluster_now_ms(cluster) / LEADERS_TURN_MS);
-    /* What is said of leaders may be old: every other time those are asked who must know. */
+    /* Gossip may be stale, so alternate between it and the nodes with a replica. */
     const uint64_t hinted = turn % 2 == 0 ? membership_hint(cluster, range) : 0;
     if (hinted != 0)
         return hinted;
@@ -63,8 +62,8 @@ static uint64_t find_holder(const struct cluster *cluster, uint32_t range)
     return placed->list[turn / 2 % placed->count].node;
 }
 
-/* A replica that was taken out of its group hears nothing any more, and its node may not know that
- * yet: then whoever says that it leads is asked, as it is between elections. */
+/* A removed replica receives nothing, and its node may not know yet. Then, as during an election,
+ * use the leader from gossip. */
 uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range)
 {
     if (cluster_range_replica(cluster, range) == NULL)
@@ -80,15 +79,15 @@ void leaders_tell(const struct cluster *cluster, uint32_t range, struct forwarde
     const struct range_replica *local = cluster_range_replica(cluster, range);
     if (local != NULL && group_term(local->replica.group) >= answer->leader.term)
         answer->leader.term = group_term(local->replica.group);
-    /* Ourselves, when we have been elected and cannot take anything yet. */
+    /* The hint may be this node, elected but not yet serving. */
     if (answer->leader.node == 0)
         answer->leader.term = 0;
 }
 
 uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range)
 {
-    /* Without a replica here only answers to claims tell who leads, and there may have been none
-     * since that changed. Leaders say so themselves. */
+    /* Without a local replica the route cache is updated only by responses and may be stale, so
+     * prefer gossip. */
     const bool here = replicas_group(cluster, range) != NULL;
     if (here && cluster_behind_since_ms(cluster, range) != 0)
         return cluster->config.node;

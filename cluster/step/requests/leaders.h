@@ -1,7 +1,6 @@
-/* cluster/step/requests/leaders.h -- Who leads: the node to ask about a range, or about the system
- * group.
+/* cluster/step/requests/leaders.h -- Leader lookup for ranges and the system group.
  *
- * cluster.h has cluster_range_leader, cluster_range_holder and cluster_system_leader. */
+ * cluster.h declares cluster_range_leader, cluster_range_holder and cluster_system_leader. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_LEADERS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_LEADERS_H
 
@@ -11,15 +10,14 @@
 
 struct cluster;
 
-/* Where no leader is known, another node is named so often: a node that was asked in vain is not
- * asked again at once. */
+/* While no leader is known, the candidate node rotates at this interval. Also the retry backoff. */
 #define LEADERS_TURN_MS 20
 
-/* The node that an action of the range goes to: its leader, and where this node holds no replica
- * and may not have heard of an election, another node that holds one. 0: there is none. */
+/* Returns the node to send a range's request to: its leader or, if this node has no replica and may
+ * have missed an election, a node that has one. 0 if there is none. */
 uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range);
 
-/* What this node can say of who leads, for others. */
+/* Fills in the leader hint of a response. */
 void leaders_tell(const struct cluster *cluster, uint32_t range, struct forwarded_result *answer);
 
 #endif

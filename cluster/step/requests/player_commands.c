@@ -1,15 +1,11 @@
-/* What is done to players by hand, from any node into the log of the player's range, and back.
+/* The states of a command:
  *
- *                 this node leads --> [ logged ] -- applied --> answered
- *                 |                     |
- *   taken -> [ waiting ] <-- it is lost, or must not be stamped yet
- *                 |   ^
- *                 |   '--- another leads, or no answer in RESEND_MS
- *                 another node leads --> [ sent ] -- done there --> answered
+ *   accepted -> [ waiting ] -- this node leads ----> [ proposed ] -- applied --> replied
+ *                           -- another node leads -> [ sent ] ----- response --> replied
  *
- * Twice is the same as once, so it is sent again like an action; after HOLD_MS nothing is known of
- * it. A node that gets one from another node logs it or says who leads; it passes nothing on. There
- * are few of them, so one list will do. */
+ * A command returns to waiting if its entry is overwritten or has no effect, or after a redirect or
+ * timeout. Commands are idempotent, so they are retried like actions; after HOLD_MS the outcome is
+ * unknown. Forwarding takes one hop. Commands are rare, so one list suffices. */
 #include "cluster/step/requests/player_commands.h"
 
 #include <stdlib.h>
@@ -26,21 +22,21 @@
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
-/* At a time; one more is refused at once. */
+/* The limit on pending commands. Further ones are rejected at once. */
 #define PLAYER_COMMANDS_MAX 256
 
 struct waiting_player_command {
     struct waiting_player_command *next;
     struct player_command command;
     uint32_t range;
-    uint64_t requester; /* the node that passed it on; 0: it is a request of ours */
-    uint64_t number;    /* the asker's; or the request's token */
+    uint64_t requester; /* the forwarding node; 0: a local request */
+    uint64_t number;    /* the forwarder's request id, or the local token */
     uint64_t deadline_ms, not_before_ms;
-    uint64_t node, sent_ms, sent_number; /* where it was sent; 0: it was not */
+    uint64_t node, sent_ms, sent_number; /* the current attempt; node 0: none */
     struct proposal proposal;
 };
 
-/* --- Answers ---------------------------------------------------------------------------------- */
+/* --- Replies ---------------------------------------------------------------------------------- */
 
 static void forget(struct cluster *cluster, struct waiting_player_command *waiting)
 {
@@ -71,7 +67,7 @@ static void tell(struct cluster *cluster, uint64_t node,
         &(struct message){.kind = MESSAGE_PLAYER_COMMAND_RESULT, .player_command_result = message});
 }
 
-/* It cannot be done here; who leads, as far as is known. */
+/* Rejects a forwarded command with a leader hint. */
 static void tell_leader(struct cluster *cluster, uint64_t node, uint64_t number, uint32_t range)
 {
     struct forwarded_result hint = {.judged = false};
@@ -81,15 +77,16 @@ static void tell_leader(struct cluster *cluster, uint64_t node, uint64_t number,
              .number = number, .leader = hint.leader.node, .leader_term = hint.leader.term});
 }
 
-/* Another token is asked for in two steps, each of which may come twice: which one he has, and that
- * he is to have the next. One that comes late changes nothing then. */
+/* Replacing a token takes two idempotent steps: read the current generation, then set the next. A
+ * delayed duplicate thus changes nothing. Returns true after turning the first step into the
+ * second. */
 static bool asks_first(struct player_command *command, const struct player_command_result *done)
 {
     struct reader reader;
     reader_init(&reader, command->body, command->bytes);
     if (command->kind != RECORD_RENEW || done->status != STATUS_OK || take_u16(&reader) != 0)
         return false;
-    /* The first one is the key's. */
+    /* Generation 1 is the initial token, derived from the key. */
     const uint16_t present = done->generation > 0 ? done->generation : 1;
     struct writer writer;
     writer_init(&writer, command->body, RENEW_BYTES);
@@ -123,7 +120,7 @@ static void give_up(struct cluster *cluster, struct waiting_player_command *wait
     forget(cluster, waiting);
 }
 
-/* --- Into the log ----------------------------------------------------------------------------- */
+/* --- Proposing -------------------------------------------------------------------------------- */
 
 static bool leads(const struct cluster *cluster, uint32_t range)
 {
@@ -131,7 +128,7 @@ static bool leads(const struct cluster *cluster, uint32_t range)
     return local != NULL && local->state != NULL && group_leads(local->replica.group);
 }
 
-/* Whether it may be logged; else it waits, or was answered. */
+/* Returns true if the command may be proposed. Otherwise it keeps waiting or has been finished. */
 static bool may_log(struct cluster *cluster, struct range_replica *local,
                     struct waiting_player_command *waiting)
 {
@@ -156,7 +153,7 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
     return false;
 }
 
-/* What finds no room waits for the next tick. */
+/* If the command cannot be proposed, the next tick retries. */
 static void put_into_log(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     struct range_replica *local = cluster_range_replica(cluster, waiting->range);
@@ -186,7 +183,7 @@ void player_commands_applied(struct cluster *cluster, const struct range_replica
             const bool ours =
                 proposal_matches(&waiting->proposal, index, term) && !applied->ignored;
             waiting->proposal.index = 0;
-            /* Others had the last places: perhaps there are more. */
+            /* TOO_LARGE: others used up the quota, so retry in case more is granted. */
             if (ours && applied->done.status != STATUS_TOO_LARGE)
                 finish(cluster, waiting, &applied->done);
         }
@@ -194,12 +191,12 @@ void player_commands_applied(struct cluster *cluster, const struct range_replica
     }
 }
 
-/* --- To the node that leads ------------------------------------------------------------------- */
+/* --- Forwarding ------------------------------------------------------------------------------- */
 
 static void send_on(struct cluster *cluster, struct waiting_player_command *waiting, uint64_t node)
 {
     struct player_command_message *message = arena_take(&cluster->arena, sizeof *message);
-    /* An answer to an earlier start of this node finds nobody. */
+    /* The id includes the boot number, so responses from before a restart do not match. */
     waiting->sent_number = cluster->config.self.boot << 32 | ++cluster->player_commands.last_number;
     waiting->node = node;
     waiting->sent_ms = cluster_now_ms(cluster);
@@ -209,7 +206,7 @@ static void send_on(struct cluster *cluster, struct waiting_player_command *wait
                  &(struct message){.kind = MESSAGE_PLAYER_COMMAND, .command = message});
 }
 
-/* It is neither in a log nor at another node. */
+/* Proposes or forwards a waiting command. */
 static void go_on(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     if (leads(cluster, waiting->range)) {
@@ -225,7 +222,7 @@ static void go_on(struct cluster *cluster, struct waiting_player_command *waitin
         send_on(cluster, waiting, node);
 }
 
-/* Whoever has it is silent, or does not lead any more. */
+/* Requeues the command if its node timed out, died or lost the leadership. */
 static void take_back(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     const uint64_t leader = cluster_range_leader(cluster, waiting->range);
@@ -269,9 +266,9 @@ void player_commands_answered(struct cluster *cluster, uint64_t node,
     waiting->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;
 }
 
-/* --- Taking ----------------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
-/* NULL: too many wait, or no memory. */
+/* Returns NULL if too many are pending, or if out of memory. */
 static struct waiting_player_command *add(struct cluster *cluster,
                                           const struct player_command *command)
 {
@@ -312,7 +309,7 @@ void player_commands_take(struct cluster *cluster, const struct cluster_event *e
     go_on(cluster, waiting);
 }
 
-/* It was sent again while the first one is under way here. */
+/* Returns true for a duplicate of a command that is pending here. */
 static bool is_known(const struct cluster *cluster, uint64_t node, uint64_t number)
 {
     const struct waiting_player_command *waiting = cluster->player_commands.first;

@@ -1,5 +1,5 @@
-/* cluster/step/requests/player_commands.h -- What is done to players by hand
- * (values/player_command.h): from any node into the log of the player's range, and back. */
+/* cluster/step/requests/player_commands.h -- Routing player commands (values/player_command.h) from
+ * any node to the leader of the player's range. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 
@@ -15,7 +15,7 @@ struct range_replica;
 struct waiting_player_command;
 
 struct player_commands {
-    struct waiting_player_command *first; /* in no order */
+    struct waiting_player_command *first; /* unordered */
     uint32_t count;
     uint64_t last_number;
 };

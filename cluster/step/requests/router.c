@@ -6,7 +6,7 @@ void router_learn(struct router *router, uint32_t range, uint64_t node, uint64_t
 {
     CHECK(range < RANGES_MAX);
     struct route *route = &router->routes[range];
-    /* A term has one leader: the same term with another node is an old hint that was forgotten. */
+    /* A term has one leader, so a hint of the same term only refills a forgotten route. */
     if (node == 0 || term == 0 || term < route->term || (term == route->term && route->node != 0))
         return;
     *route = (struct route){.node = node, .term = term};

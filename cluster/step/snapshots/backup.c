@@ -6,8 +6,8 @@
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/state.h"
 
-/* Log behind the last snapshot, times what makes one due, or what usually does: then the backup has
- * lasted too long. */
+/* The hold ends when the log reaches this multiple of the snapshot threshold, or of the default
+ * threshold if that is larger. */
 #define LOG_FACTOR 4
 
 void backup_hold(struct cluster *cluster)
@@ -15,16 +15,14 @@ void backup_hold(struct cluster *cluster)
     cluster->backup.until_us = cluster->now.monotonic_us + UINT64_C(1000) * CLUSTER_BACKUP_MS;
 }
 
-/* By the newest stamp that is known here, or by our clock; that of who has seen it end may be
- * ahead.
- */
+/* Uses the newest known stamp or the local clock, allowing for a peer's clock being ahead. */
 static bool is_over(const struct cluster *cluster, uint64_t epoch, uint32_t epoch_ms)
 {
     const uint64_t now = hlc_from_us(cluster->now.physical_us + HLC_MAX_OFFSET_US);
     return epoch < epoch_of(now > cluster->hlc.last ? now : cluster->hlc.last, epoch_ms);
 }
 
-/* One of the future would hide all backups that are taken until then. */
+/* A future epoch is rejected because it would hide every backup taken until then. */
 void backup_taken(struct cluster *cluster, const struct cluster_event *event)
 {
     const uint64_t token = event->backed_up.token;
@@ -62,7 +60,7 @@ bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoc
         const struct range_state *state = cluster_range_state(cluster, group);
         if (state == NULL || range_state_open_epoch(state) <= epoch)
             return false;
-        /* It was sent here meanwhile, or taken after all: nobody can go back from it. */
+        /* A later snapshot was received or taken meanwhile, so that epoch's state is gone. */
         if (replica->snapshot.epoch > epoch)
             return false;
         backup.boards_known = range_backup_boards(state, epoch, &backup.boards);

@@ -1,6 +1,6 @@
-/* cluster/step/snapshots/backup.h -- What a backup needs of this node: for a while the groups take
- * no snapshots, so that what is stored stays as it is. It is bounded in time, which each question
- * of the backup renews, and in log that waits for it. */
+/* cluster/step/snapshots/backup.h -- The backup hold, which defers snapshots so that stored data
+ * stays unchanged while a backup reads it. It is limited by a timeout, which each backup request
+ * renews, and by log growth. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_BACKUP_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_BACKUP_H
 
@@ -11,18 +11,18 @@ struct cluster;
 struct cluster_event;
 
 struct backup_hold {
-    uint64_t until_us; /* monotonic; 0: there is none */
+    uint64_t until_us; /* monotonic; 0: no hold */
 };
 
-/* EVENT_BACKUP. */
+/* Handles EVENT_BACKUP. */
 void backup_hold(struct cluster *cluster);
 
-/* EVENT_BACKED_UP: it stands in the system group's log, so every node tells the same of it, also
- * when those that gave the backup are gone. */
+/* Handles EVENT_BACKED_UP. The backup is recorded in the system log, so that every node reports it
+ * even if the nodes that served it are gone. */
 void backup_taken(struct cluster *cluster, const struct cluster_event *event);
 
-/* A group takes no snapshot although one is due: with `bytes` of log behind its last one, where
- * `least` make it due. */
+/* Returns true if a due snapshot must wait. `bytes` is the log since the last one, and `least` the
+ * size that makes one due. */
 bool backup_holds(const struct cluster *cluster, uint64_t bytes, uint64_t least);
 
 #endif

@@ -6,7 +6,7 @@
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/state.h"
 
-/* After one that could not be stored: a full disk does not get room by being asked again. */
+/* The backoff after a failure, such as a full disk. */
 #define RETRY_MS 5000
 
 static struct effect *add_effect(struct cluster *cluster, enum effect_kind kind)
@@ -72,7 +72,7 @@ void snapshot_file_commit(struct cluster *cluster)
     file->phase = SNAPSHOT_STORING;
 }
 
-/* --- The end ---------------------------------------------------------------------------------- */
+/* --- Completion ------------------------------------------------------------------------------- */
 
 static void end(struct cluster *cluster)
 {
@@ -93,10 +93,10 @@ void snapshot_file_give_up(struct cluster *cluster, const char *why)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     (void)add_effect(cluster, EFFECT_SNAPSHOT_ABORT);
-    cluster_note(cluster, NOTE_WARNING, "snapshot of %s at %llu given up: %s",
+    cluster_note(cluster, NOTE_WARNING, "snapshot of %s at %llu aborted: %s",
                  cluster_group_name(cluster, file->group), (unsigned long long)file->base.index,
                  why);
-    /* What a leader sends may come again at once. */
+    /* A leader may retry at once. */
     if (file->source == SNAPSHOT_OF_OURS)
         snapshot_file_rest(cluster);
     end(cluster);
@@ -108,7 +108,7 @@ void snapshot_file_stop(struct cluster *cluster)
         snapshot_file_give_up(cluster, "stopping");
 }
 
-/* What comes of one that is over already is of no interest. */
+/* Returns false for an event about an earlier snapshot. */
 static bool is_current(const struct snapshot_file *file, const struct cluster_event *event)
 {
     return file->phase != SNAPSHOT_IDLE && event->snapshot.group == file->group &&
@@ -133,7 +133,7 @@ enum status snapshot_file_stored(struct cluster *cluster, const struct cluster_e
     if (!is_current(file, event))
         return STATUS_OK;
     if (event->snapshot.status != STATUS_OK) {
-        cluster_note(cluster, NOTE_WARNING, "snapshot of %s at %llu is not stored: %s",
+        cluster_note(cluster, NOTE_WARNING, "cannot store the snapshot of %s at %llu: %s",
                      cluster_group_name(cluster, file->group), (unsigned long long)file->base.index,
                      status_name(event->snapshot.status));
         snapshot_file_rest(cluster);

@@ -1,13 +1,13 @@
-/* cluster/step/snapshots/snapshot_file.h -- The one snapshot that this node writes to its disk at a
- * time.
+/* cluster/step/snapshots/snapshot_file.h -- The snapshot being written to disk. A node writes one
+ * at a time.
  *
- *   IDLE -> WRITING      BEGIN, then CHUNK after CHUNK
+ *   IDLE -> WRITING      BEGIN, then CHUNKs
  *   WRITING -> STORING   COMMIT
- *   STORING -> IDLE      it is stored, or it could not be
- *   WRITING -> IDLE      ABORT: its source gives up, or this node stops
+ *   STORING -> IDLE      stored, or failed
+ *   WRITING -> IDLE      ABORT: the source gave up, or the node is stopping
  *
- * It comes from one of two sources, which are told what becomes of it: snapshots.c cuts a state of
- * this node, and snapshot_recv.c gets one from a group's leader. */
+ * The source is notified of the outcome. It is snapshots.c for a local snapshot, or snapshot_recv.c
+ * for one from a leader. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_FILE_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_FILE_H
 
@@ -37,25 +37,25 @@ struct snapshot_file {
     uint32_t group;
     struct group_base base;
     uint32_t chunks, written;
-    uint64_t retry_ms; /* after a failure: none is begun before */
+    uint64_t retry_ms; /* the earliest start after a failure */
 };
 
-/* None is under way, and the last failure is long enough ago. */
+/* Returns true if a snapshot may begin: none is in progress and the backoff has passed. */
 bool snapshot_file_free(const struct cluster *cluster);
-/* One from this source takes chunks. */
+/* Returns true if a snapshot from this source is accepting chunks. */
 bool snapshot_file_takes(const struct cluster *cluster, enum snapshot_source source);
 
 void snapshot_file_begin(struct cluster *cluster, enum snapshot_source source, uint32_t group,
                          const struct group_base *base);
-/* Another chunk may go out: few are waiting for the disk. */
+/* Returns true if the write queue can take another chunk. */
 bool snapshot_file_has_capacity(const struct cluster *cluster);
 /* `data` must last until the end of the turn. */
 void snapshot_file_chunk(struct cluster *cluster, const uint8_t *data, uint32_t bytes);
 void snapshot_file_commit(struct cluster *cluster);
 
-/* Drops it, and says why. */
+/* Aborts the snapshot and logs the reason. */
 void snapshot_file_give_up(struct cluster *cluster, const char *why);
-/* No other one of our own is begun for a while. */
+/* Starts the backoff. */
 void snapshot_file_rest(struct cluster *cluster);
 void snapshot_file_stop(struct cluster *cluster);
 

@@ -1,9 +1,7 @@
-/* Taking a snapshot that the group's leader sends, because our log ends before its begins.
- *
- * The chunks are read as they come, and go to the disk as those of a snapshot of our own; so one of
- * either kind is under way. The leader hears what is written, and goes on from there. When all is
- * stored, the state that was read takes the place of ours, and the group begins anew behind it, in
- * one write. Until then nothing of ours has changed: whatever fails, the snapshot is dropped. */
+/* Chunks are decoded as they arrive and written like those of a local snapshot, so only one of
+ * either kind is in progress. Written chunks are acknowledged to the leader. Once the file is
+ * stored, the decoded state replaces the replica's and its log restarts at the snapshot, in one
+ * write. Any earlier failure just discards the snapshot. */
 #include "cluster/step/snapshots/snapshot_recv.h"
 
 #include <string.h>
@@ -18,7 +16,7 @@
 #include "cluster/step/snapshots/snapshot_send.h"
 #include "cluster/step/nodes/system.h"
 
-/* A sender that is silent for so long is gone. It may have lost sight of us for a moment only. */
+/* The timeout for the sender's next chunk, long enough to survive a brief disconnection. */
 #define PATIENCE_MS 5000
 
 /* --- Chunks ----------------------------------------------------------------------------------- */
@@ -57,14 +55,14 @@ static bool is_of_this(const struct cluster *cluster, uint64_t node,
            cluster->snapshot_recv.raft_term == message->raft_term;
 }
 
-/* A newer one takes the place of one that its sender does not go on with. */
+/* A new snapshot of the same group replaces an unfinished one. */
 static bool begin(struct cluster *cluster, uint64_t node, const struct snapshot_message *message)
 {
     if (snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER) &&
         cluster->snapshot_file.group == message->group)
-        snapshot_file_give_up(cluster, "another one comes");
-    /* One that has started again knows the settings when its system group has committed something;
-     * where that group's log is what it lacks, they come with the snapshot. */
+        snapshot_file_give_up(cluster, "superseded by another snapshot");
+    /* A range's snapshot needs the settings. A restarted node gets them from the system group's
+     * first commit, or from that group's snapshot. */
     const bool settings = message->group == GROUP_SYSTEM || cluster_settings(cluster) != NULL;
     if (!snapshot_file_free(cluster) || !settings)
         return false;
@@ -79,7 +77,7 @@ static bool begin(struct cluster *cluster, uint64_t node, const struct snapshot_
     return true;
 }
 
-/* All chunks are there: what they are must be what was announced. */
+/* Checks that the complete snapshot matches its announcement. */
 static enum status finish_reading(struct cluster *cluster)
 {
     struct read_state *state = &cluster->snapshot_recv.state;
@@ -108,7 +106,7 @@ static void take(struct cluster *cluster, const struct snapshot_message *message
     const enum status status = read_chunk(cluster, message);
     if (status != STATUS_OK) {
         snapshot_file_give_up(cluster,
-                              status == STATUS_CORRUPT ? "damaged on the way" : "no memory");
+                              status == STATUS_CORRUPT ? "corrupted in transit" : "out of memory");
         return;
     }
     cluster->snapshot_recv.heard_ms = cluster_now_ms(cluster);
@@ -132,14 +130,14 @@ void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
         return;
     const struct snapshot_file *file = &cluster->snapshot_file;
     if (!is_of_this(cluster, node, message)) {
-        /* The sender need not wait for us: other replicas may want a snapshot from it. */
+        /* Acknowledging 0 chunks declines, which frees the sender for other replicas. */
         if (message->chunk > 0 || !begin(cluster, node, message))
             tell_taken(cluster, message, node, 0);
         else
             take(cluster, message);
         return;
     }
-    /* What was said of those before may have been lost. */
+    /* A duplicate suggests that an acknowledgement was lost. */
     if (message->chunk < file->chunks && file->written > 0)
         tell_taken(cluster, message, node, file->written);
     if (snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER) && message->chunk == file->chunks &&
@@ -155,14 +153,14 @@ void snapshot_recv_tick(struct cluster *cluster)
     const struct snapshot_file *file = &cluster->snapshot_file;
     const struct group *group = replicas_group(cluster, file->group);
     if (!group_lacks(group, &file->base))
-        snapshot_file_give_up(cluster, "the log has it by now");
+        snapshot_file_give_up(cluster, "the log has caught up");
     else if (group_term(group) != recv->raft_term)
-        snapshot_file_give_up(cluster, "its sender's term is over");
+        snapshot_file_give_up(cluster, "the sender's term has ended");
     else if (cluster_now_ms(cluster) - recv->heard_ms >= PATIENCE_MS)
-        snapshot_file_give_up(cluster, "its sender is silent");
+        snapshot_file_give_up(cluster, "the sender timed out");
 }
 
-/* --- Taking over ------------------------------------------------------------------------------ */
+/* --- Installing ------------------------------------------------------------------------------- */
 
 static enum status adopt_range(struct cluster *cluster, struct range_replica *local)
 {
@@ -197,7 +195,7 @@ enum status snapshot_recv_stored(struct cluster *cluster, uint64_t bytes)
     snapshot_send_end_group(cluster, replica->number);
     const struct group_turn turn = cluster_group_turn(cluster);
     group_adopt(replica->group, &turn, base);
-    cluster_note(cluster, NOTE_INFO, "%s goes on from its leader's snapshot at %llu",
+    cluster_note(cluster, NOTE_INFO, "%s installed its leader's snapshot at %llu",
                  cluster_group_name(cluster, replica->number), (unsigned long long)base->index);
     const enum status status = replica->number == GROUP_SYSTEM
                                    ? adopt_system(cluster, base->index)

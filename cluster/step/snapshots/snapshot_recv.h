@@ -1,4 +1,4 @@
-/* cluster/step/snapshots/snapshot_recv.h -- A snapshot that a leader sends us. */
+/* cluster/step/snapshots/snapshot_recv.h -- Receiving and installing a leader's snapshot. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_RECV_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_RECV_H
 
@@ -11,21 +11,21 @@
 
 struct cluster;
 
-/* What was read of the snapshot that is being received: its file is the snapshot_file. */
+/* The snapshot being received. Its file is cluster->snapshot_file. */
 struct snapshot_recv {
     uint64_t node; /* the sender */
     uint64_t raft_term;
     uint64_t heard_ms;
     struct state_reader reader;
-    struct read_state state; /* once all is read */
+    struct read_state state; /* set after the last chunk */
 };
 
 void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
                          const struct snapshot_message *message);
 void snapshot_recv_tick(struct cluster *cluster);
 
-/* Of the snapshot_file: more chunks are written; it is stored, so our state and the group's log
- * become what it says, if it is useful still; and it is over, stored or not. */
+/* Callbacks of snapshot_file: chunks were written; the snapshot is stored, and is installed if
+ * still useful; it has ended, stored or not. */
 void snapshot_recv_written(struct cluster *cluster);
 bool snapshot_recv_useful(const struct cluster *cluster);
 MUST_USE enum status snapshot_recv_stored(struct cluster *cluster, uint64_t bytes);

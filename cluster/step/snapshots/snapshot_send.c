@@ -1,18 +1,14 @@
-/* Sending a snapshot to a replica that needs entries which are gone.
+/* The leader streams its current state with a sliding window, retransmitting from the first
+ * unacknowledged chunk. It sends at most one chunk per turn, so that heartbeats are not delayed.
  *
- * The group's leader cuts its state as it is now and sends it in chunks, one stream at a time on a
- * node. A few chunks are on their way and are kept until the receiver has taken them: what is lost
- * is sent again from there. A chunk a turn is the most, so that no heartbeat waits behind bulk.
+ *   begin      chunk 0 is repeated until the receiver acknowledges it, or declines, which
+ *              makes it another replica's turn
+ *   transfer   up to SNAPSHOT_SEND_WINDOW chunks are in flight
+ *   done       the receiver installs the snapshot, and its match index ends the stream
+ *   aborted    the leadership or term ends, the receiver loses its progress, or it times out
  *
- *   begin       the first chunk goes out, again and again, until the receiver takes it, or says
- *               that it cannot now: then it is another replica's turn
- *   taken       further chunks follow, SNAPSHOT_SEND_WINDOW ahead
- *   all taken   the receiver stores it and begins anew there; its log then says so, which ends the
- *               stream
- *   given up    our leadership or term is over, the receiver has lost what it had, or nothing moves
- *
- * While it lasts the group takes no snapshot of its own: the log behind the cut stays for the
- * receiver. That is bounded in time by what moves, and in bytes by LOG_FACTOR. */
+ * Meanwhile the group takes no local snapshot, so that the receiver can continue from the log. That
+ * is bounded by the timeout and by LOG_FACTOR. */
 #include "cluster/step/snapshots/snapshot_send.h"
 
 #include <stdlib.h>
@@ -23,17 +19,17 @@
 #include "cluster/step/state.h"
 #include "cluster/step/snapshots/state_writer.h"
 
-/* What is not taken is sent again after a timeout between these. It follows the pace of the
- * receiver, or a slow link would fill with duplicates. */
+/* The bounds of the retransmission timeout. It adapts to the receiver's pace, or a slow link would
+ * fill with duplicates. */
 #define AGAIN_MS     250
 #define AGAIN_MS_MAX 2000
-/* A receiver that takes nothing for so long is given up, and it is another one's turn. */
+/* A transfer without progress for this long is aborted. */
 #define PATIENCE_MS 10000
-/* Nothing is begun for so long then: the group may take a snapshot of its own. */
+/* The pause after that, in which the group can take a local snapshot. */
 #define PAUSE_MS 2000
-/* Only to a replica that was heard of so lately. */
+/* A transfer begins only if the replica has responded this recently. */
 #define HEARD_MS 1000
-/* Log behind the last snapshot, times what makes one due: then the stream has lasted too long. */
+/* A transfer is aborted when the log reaches this multiple of the snapshot threshold. */
 #define LOG_FACTOR 4
 
 static void forget_chunks(struct snapshot_send *send, uint32_t through)
@@ -45,7 +41,7 @@ static void forget_chunks(struct snapshot_send *send, uint32_t through)
     }
 }
 
-/* Nothing is copied for it any more. */
+/* Ends the copy-on-write view of the state. */
 static void end_cut(struct cluster *cluster)
 {
     struct snapshot_send *send = &cluster->snapshot_send;
@@ -66,7 +62,7 @@ static void end(struct cluster *cluster)
 static void give_up(struct cluster *cluster, const char *why)
 {
     const struct snapshot_send *send = &cluster->snapshot_send;
-    cluster_note(cluster, NOTE_WARNING, "snapshot of %s for replica %llu given up: %s",
+    cluster_note(cluster, NOTE_WARNING, "snapshot of %s for replica %llu aborted: %s",
                  cluster_group_name(cluster, send->group), (unsigned long long)send->replica, why);
     end(cluster);
 }
@@ -82,7 +78,7 @@ bool snapshot_send_holds(struct cluster *cluster, uint32_t group, uint64_t bytes
         return false;
     if (bytes / LOG_FACTOR < least)
         return true;
-    give_up(cluster, "too much log waits for it");
+    give_up(cluster, "the log has grown too much during the transfer");
     return false;
 }
 
@@ -97,20 +93,20 @@ void snapshot_send_free(struct cluster *cluster)
     end(cluster);
 }
 
-/* --- Beginning -------------------------------------------------------------------------------- */
+/* --- Starting --------------------------------------------------------------------------------- */
 
-/* A replica of the group that waits for a snapshot, where several do one after the other; NULL:
- * none, or it cannot be had now. */
+/* Returns the next replica, round robin, that needs a snapshot. NULL if there is none or none can
+ * be made yet. */
 static const struct replica *who_waits(const struct cluster *cluster,
                                        const struct local_replica *ours, struct group_view *view)
 {
     const struct group *group = ours->group;
-    /* One that cannot commit yet sends it too: the receiver may be the voter that it lacks. */
+    /* A leader that cannot commit yet sends too: the receiver may be the voter that it lacks. */
     if (group_role(group) != GROUP_LEADER || snapshots_cuts(cluster, ours->number) ||
         !state_writer_possible(cluster, ours))
         return NULL;
     group_view(group, view);
-    /* Entries may be applied before our own disk has them. */
+    /* Entries may be applied before they are locally durable. */
     if (view->durable_index < view->applied_index)
         return NULL;
     for (uint32_t i = 0; i < view->replica_count; i++) {
@@ -132,7 +128,7 @@ static void begin(struct cluster *cluster, const struct local_replica *ours,
     struct snapshot_writer *writer;
     const enum status status = state_writer_begin(cluster, ours, &base, &writer);
     if (status != STATUS_OK) {
-        cluster_note(cluster, NOTE_WARNING, "no memory to send a snapshot of %s",
+        cluster_note(cluster, NOTE_WARNING, "cannot send a snapshot of %s: out of memory",
                      cluster_group_name(cluster, ours->number));
         return;
     }
@@ -163,8 +159,8 @@ static bool begin_for(struct cluster *cluster, const struct local_replica *ours)
     return true;
 }
 
-/* The ranges in turn, and before each of them the system group: the cluster's settings come with
- * its snapshot, and who lacks them can read no range's. */
+/* Tries the ranges round robin, alternating with the system group, whose snapshot carries the
+ * settings needed to read a range's. */
 static void look_for_one(struct cluster *cluster)
 {
     struct snapshot_send_rotation *rotation = &cluster->snapshot_send.rotation;
@@ -180,7 +176,7 @@ static void look_for_one(struct cluster *cluster)
     (void)begin_for(cluster, cluster->system_replica);
 }
 
-/* --- While it lasts --------------------------------------------------------------------------- */
+/* --- Transfer --------------------------------------------------------------------------------- */
 
 static bool leads_still(const struct cluster *cluster)
 {
@@ -202,11 +198,11 @@ void snapshot_send_tick(struct cluster *cluster)
     if (send->active &&
         group_match(replicas_group(cluster, send->group), send->replica) >= send->base.index) {
         replicas_find(cluster, send->group)->snapshot.sent = true;
-        end(cluster); /* the receiver has it, or what is in it */
+        end(cluster); /* the receiver has caught up */
     }
     if (send->active && now_ms - send->moved_ms >= PATIENCE_MS) {
         send->rotation.after_ms = now_ms + PAUSE_MS;
-        give_up(cluster, "it is not taken");
+        give_up(cluster, "the receiver timed out");
     }
     if (send->active && send->sent > send->taken && now_ms - send->sent_ms >= send->timeout_ms &&
         now_ms - send->moved_ms >= send->timeout_ms) {
@@ -217,7 +213,7 @@ void snapshot_send_tick(struct cluster *cluster)
         look_for_one(cluster);
 }
 
-/* False: there was no memory. */
+/* Returns false if out of memory. */
 static bool make_chunk(struct cluster *cluster)
 {
     struct snapshot_send *send = &cluster->snapshot_send;
@@ -264,7 +260,7 @@ static void send_chunk(struct cluster *cluster)
 void snapshot_send_work(struct cluster *cluster)
 {
     struct snapshot_send *send = &cluster->snapshot_send;
-    /* What a page names may only be freed in a later turn. */
+    /* Memory that a player page points to must not be freed in this turn. */
     if (!send->active || send->in_turn || cluster->page_answered || !cluster_has_capacity(cluster))
         return;
     const uint32_t ahead =
@@ -272,7 +268,7 @@ void snapshot_send_work(struct cluster *cluster)
                          : caps_or(cluster->config.caps.snapshot_send_window, SNAPSHOT_SEND_WINDOW);
     if (send->sent == send->made && send->writer != NULL && send->made < send->taken + ahead &&
         !make_chunk(cluster)) {
-        give_up(cluster, "no memory");
+        give_up(cluster, "out of memory");
         return;
     }
     if (send->sent < send->made)
@@ -288,7 +284,7 @@ void snapshot_send_acked(struct cluster *cluster, uint64_t node,
         message->chunks > send->made)
         return;
     if (message->chunks == 0 && send->taken > 0) {
-        give_up(cluster, "the receiver has lost it");
+        give_up(cluster, "the receiver lost its progress");
         return;
     }
     if (message->chunks == 0) {

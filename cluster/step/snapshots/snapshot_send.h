@@ -1,5 +1,5 @@
-/* cluster/step/snapshots/snapshot_send.h -- A snapshot for a replica that the log does not reach.
- */
+/* cluster/step/snapshots/snapshot_send.h -- Sending a snapshot to a replica that needs compacted
+ * entries. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 
@@ -12,42 +12,42 @@
 
 struct cluster;
 
-/* The one snapshot that is being sent by this node. Chunks `taken` to `made` are kept, to be sent
- * again. */
+/* A node sends one snapshot at a time. Chunks from `taken` to `made` are kept for
+ * retransmission. */
 #define SNAPSHOT_SEND_WINDOW 4
 
 struct snapshot_send {
     bool active;
-    bool in_turn; /* a chunk went out in this turn */
+    bool in_turn; /* a chunk was sent in this turn */
     uint32_t group;
     uint64_t replica, node; /* the receiver */
-    uint64_t term;          /* in which we lead */
+    uint64_t term;          /* this leader's term */
     struct group_base base;
-    struct snapshot_writer *writer; /* until all chunks are made */
+    struct snapshot_writer *writer; /* NULL once all chunks are made */
     struct snapshot_send_chunk {
         uint8_t *data;
         uint32_t bytes;
         bool last;
-    } window[SNAPSHOT_SEND_WINDOW]; /* by number */
+    } window[SNAPSHOT_SEND_WINDOW]; /* a ring, by chunk number */
     uint32_t taken, sent, made;
-    uint64_t moved_ms, sent_ms; /* when the receiver took one, and we sent one */
-    uint64_t timeout_ms;        /* without either, chunks are sent again */
+    uint64_t moved_ms, sent_ms; /* the last acknowledgement and the last send */
+    uint64_t timeout_ms;        /* the retransmission timeout */
     struct snapshot_send_rotation {
-        uint64_t after_ms; /* none is begun before */
-        uint32_t begun;    /* so far */
-        uint32_t range;    /* that is looked at first */
+        uint64_t after_ms; /* the earliest next transfer */
+        uint32_t begun;    /* transfers so far */
+        uint32_t range;    /* the first to check */
         bool was_system;   /* the last one was the system group's */
-    } rotation;            /* of one after the other: it outlasts each */
+    } rotation;            /* round-robin state, kept between transfers */
 };
 
 void snapshot_send_tick(struct cluster *cluster);
-/* What can go out of the one that is being sent. */
+/* Sends the next chunk, if possible. */
 void snapshot_send_work(struct cluster *cluster);
 void snapshot_send_acked(struct cluster *cluster, uint64_t node,
                          const struct snapshot_taken_message *message);
 bool snapshot_send_cuts(const struct cluster *cluster, uint32_t group);
-/* The log behind the group's last snapshot, where `least` bytes of it make one due, must stay for
- * a receiver. */
+/* Returns true if compaction must wait for a transfer. `bytes` is the log since the last snapshot,
+ * and `least` the size that makes one due. Aborts the transfer if the log has grown too much. */
 bool snapshot_send_holds(struct cluster *cluster, uint32_t group, uint64_t bytes, uint64_t least);
 void snapshot_send_end_group(struct cluster *cluster, uint32_t group);
 void snapshot_send_turn_end(struct cluster *cluster);

@@ -1,11 +1,7 @@
-/* Snapshots of this node's own groups.
- *
- * A group takes one when the log behind its last one is long enough to be worth it: as long as the
- * configuration says, or as that snapshot was, so that what is written for snapshots is no more
- * than what is written for the log; and, where the configuration wants that, when its last one is
- * old. One at a time on a node, the groups in turn. The state is kept as it was by copies of what
- * changes (base/cut.h); each step writes at most a chunk of it, so no step is longer for a snapshot
- * than that takes. */
+/* A group takes a snapshot when its log has grown by the configured size or by the size of its last
+ * snapshot, whichever is larger, so that snapshots write no more than the log does. It may also
+ * take one by age. Groups take turns, one at a time. The state is read through a copy-on-write view
+ * (base/cut.h), at most one chunk per step, which bounds the added latency. */
 #include "cluster/step/snapshots/snapshots.h"
 
 #include <string.h>
@@ -17,7 +13,7 @@
 #include "cluster/step/snapshots/state_writer.h"
 #include "cluster/step/snapshots/snapshot_send.h"
 
-/* A turn hands out at most so many chunks. */
+/* The limit on chunks per turn. */
 #define TURN_CHUNKS_MAX 2
 
 static uint64_t bytes_behind(const struct local_replica *replica)
@@ -25,9 +21,9 @@ static uint64_t bytes_behind(const struct local_replica *replica)
     return group_applied_bytes(replica->group) - replica->snapshot.log_mark;
 }
 
-/* How old the last one is, or the log. A range's log says it by its epochs, after a restart too: by
- * our clock each entry of a log that is far behind it would make another one due. The system group,
- * whose state is small, rather takes one more after a restart. */
+/* Returns the age of the last snapshot, or of the log. A range measures it in epochs, which
+ * survives restarts; by the clock, every entry of a lagging log would make a snapshot due. The
+ * system group is small, and simply takes an extra snapshot after a restart. */
 static uint64_t age_us(const struct cluster *cluster, const struct local_replica *replica)
 {
     const struct settings *settings = cluster_settings(cluster);
@@ -43,8 +39,8 @@ static uint64_t age_us(const struct cluster *cluster, const struct local_replica
     return now_us > since_us ? now_us - since_us : 0;
 }
 
-/* Who was sent a later state has no log below it. Ours is archived with the next snapshot, so that
- * one comes soon: whoever begins with that replica's state looks for the log there. */
+/* A replica that was sent a snapshot lacks the log before it. This node archives that log at its
+ * next snapshot, so take one soon: a replay that starts from that replica's state needs it. */
 static bool is_old(const struct cluster *cluster, const struct local_replica *replica)
 {
     return cluster->config.snapshot_us != 0 &&
@@ -64,7 +60,7 @@ static bool is_due(struct cluster *cluster, const struct local_replica *replica)
            !backup_holds(cluster, bytes, least);
 }
 
-/* --- Cutting ---------------------------------------------------------------------------------- */
+/* --- Taking a snapshot ------------------------------------------------------------------------ */
 
 static void begin(struct cluster *cluster, const struct local_replica *replica)
 {
@@ -73,7 +69,7 @@ static void begin(struct cluster *cluster, const struct local_replica *replica)
     const enum status status = state_writer_begin(cluster, replica, &base, &snapshots->writer);
     if (status != STATUS_OK) {
         snapshots->writer = NULL;
-        cluster_note(cluster, NOTE_WARNING, "no memory for a snapshot of %s",
+        cluster_note(cluster, NOTE_WARNING, "cannot take a snapshot of %s: out of memory",
                      cluster_group_name(cluster, replica->number));
         snapshot_file_rest(cluster);
         return;
@@ -84,7 +80,7 @@ static void begin(struct cluster *cluster, const struct local_replica *replica)
     snapshot_file_begin(cluster, SNAPSHOT_OF_OURS, replica->number, &base);
 }
 
-/* The groups in turn: the system group stands behind the last range. */
+/* Checks the groups round robin, with the system group after the last range. */
 void snapshots_tick(struct cluster *cluster)
 {
     struct snapshot_schedule *snapshots = &cluster->snapshots;
@@ -113,7 +109,7 @@ bool snapshots_store(const struct cluster *cluster, uint32_t group)
     return cluster->snapshot_file.phase != SNAPSHOT_IDLE && cluster->snapshot_file.group == group;
 }
 
-/* Nothing is copied for it any more. */
+/* Ends the copy-on-write view of the state. */
 static void end_cut(struct cluster *cluster)
 {
     struct snapshot_schedule *snapshots = &cluster->snapshots;
@@ -122,7 +118,7 @@ static void end_cut(struct cluster *cluster)
     snapshots->writer = NULL;
 }
 
-/* One more chunk, when there is room for it on all sides. */
+/* Writes one chunk if the queue and the turn have capacity. */
 static void write_chunk(struct cluster *cluster)
 {
     struct snapshot_schedule *snapshots = &cluster->snapshots;
@@ -131,7 +127,7 @@ static void write_chunk(struct cluster *cluster)
     uint8_t *chunk = arena_take(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
     const uint32_t bytes = snapshot_next(snapshots->writer, chunk);
     if (snapshot_failed(snapshots->writer)) {
-        snapshot_file_give_up(cluster, "no memory");
+        snapshot_file_give_up(cluster, "out of memory");
     } else if (bytes == 0) {
         end_cut(cluster);
     } else {
@@ -140,21 +136,21 @@ static void write_chunk(struct cluster *cluster)
     }
 }
 
-/* All chunks are out: it is committed when our own disk has the log up to its index, for entries
- * may be applied before. */
+/* Commits once the log is locally durable up to the snapshot's index, since entries may be applied
+ * earlier. */
 static void commit(struct cluster *cluster)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     const struct group *group = replicas_group(cluster, file->group);
     if (group_broken(group))
-        snapshot_file_give_up(cluster, "the group is broken");
+        snapshot_file_give_up(cluster, "the replica has failed");
     else if (group_durable(group) >= file->base.index)
         snapshot_file_commit(cluster);
 }
 
 void snapshots_work(struct cluster *cluster)
 {
-    /* What a page names may only be freed in a later turn. */
+    /* Memory that a player page points to must not be freed in this turn. */
     if (!snapshot_file_takes(cluster, SNAPSHOT_OF_OURS) || cluster->page_answered ||
         !cluster_has_capacity(cluster))
         return;
@@ -169,7 +165,7 @@ void snapshots_turn_end(struct cluster *cluster)
     cluster->snapshots.turn_chunks = 0;
 }
 
-/* --- The end ---------------------------------------------------------------------------------- */
+/* --- Completion ------------------------------------------------------------------------------- */
 
 void snapshots_mark(const struct cluster *cluster, struct local_replica *replica,
                     const struct snapshot_mark *mark)

@@ -1,5 +1,4 @@
-/* cluster/step/snapshots/snapshots.h -- Snapshots of this node's own groups: when one is taken, and
- * that the log behind it goes. */
+/* cluster/step/snapshots/snapshots.h -- Scheduling of local snapshots, and log compaction. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOTS_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOTS_H
 
@@ -11,39 +10,41 @@
 struct cluster;
 struct local_replica;
 
-/* What is known of a group's last snapshot. */
+/* Metadata of a group's last snapshot. */
 struct snapshot_mark {
     uint64_t bytes, stored_us;
     uint64_t log_mark; /* group_applied_bytes when it was taken */
-    uint64_t epoch;    /* that was open then, in a range */
+    uint64_t epoch;    /* a range's open epoch at the time */
     bool sent;         /* a later state was sent to another replica */
 };
 
-/* The one that is being taken: its file is the snapshot_file. */
+/* The local snapshot in progress. Its file is cluster->snapshot_file. */
 struct snapshot_schedule {
-    struct snapshot_writer *writer; /* NULL: none is, or all chunks are out */
+    struct snapshot_writer *writer; /* NULL: idle, or all chunks are made */
     uint64_t log_mark;              /* group_applied_bytes at its index */
-    uint64_t epoch;                 /* that the range has open there */
+    uint64_t epoch;                 /* the range's open epoch at its index */
     uint32_t turn_chunks;           /* in this turn */
-    uint32_t place;                 /* whose turn it is to be looked at first */
+    uint32_t place;                 /* the first group to check, round robin */
 };
 
 void snapshots_tick(struct cluster *cluster);
-/* What can go out of the one that is being taken. */
+/* Writes the next chunk or commits, if possible. */
 void snapshots_work(struct cluster *cluster);
 void snapshots_turn_end(struct cluster *cluster);
 
-/* A snapshot of the group is on its way to the disk. */
+/* Returns true if a snapshot of the group is being written to disk. */
 bool snapshots_store(const struct cluster *cluster, uint32_t group);
 
-/* The group's state is being written as a snapshot: it cannot be written twice at a time. */
+/* Returns true if a local snapshot is reading the group's state, which allows one reader at a
+ * time. */
 bool snapshots_cuts(const struct cluster *cluster, uint32_t group);
 
-/* Of the snapshot_file: it is stored, so the log behind it goes; and it is over, stored or not. */
+/* Callbacks of snapshot_file: the snapshot is stored, so the log is compacted; it has ended, stored
+ * or not. */
 void snapshots_stored(struct cluster *cluster, uint64_t bytes);
 void snapshots_ended(struct cluster *cluster);
 
-/* The group's last snapshot is this one, stored now. */
+/* Records a newly stored snapshot as the group's last. */
 void snapshots_mark(const struct cluster *cluster, struct local_replica *replica,
                     const struct snapshot_mark *mark);
 

@@ -1,5 +1,5 @@
-/* cluster/step/snapshots/state_reader.h -- A group's state from the chunks of its snapshot,
- * wherever they come from: our own disk, a leader, or a node that gives out a copy. */
+/* cluster/step/snapshots/state_reader.h -- Decoding a group's state from snapshot chunks, whether
+ * from disk, a leader or a system copy. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_STATE_READER_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_STATE_READER_H
 
@@ -13,33 +13,33 @@
 #include "cluster/system/system_snapshot.h"
 #include "cluster/values/settings.h"
 
-/* Zeros: it reads nothing. */
+/* Zero-initialised means idle. */
 struct state_reader {
-    struct snapshot_reader snapshot; /* has the number of chunks so far */
+    struct snapshot_reader snapshot; /* counts the chunks so far */
     struct range_restore *range;
-    struct system_restore *system; /* one of the two, while it reads */
+    struct system_restore *system; /* one of the two is set while reading */
 };
 
-/* What a whole snapshot says. */
+/* A decoded snapshot. */
 struct read_state {
     struct group_base base;
     struct settings settings;
-    struct range_state *range; /* one of the two */
+    struct range_state *range; /* either this or `system` is set */
     struct system_state *system;
 };
 
-/* Drops what was read before. STATUS_NO_MEMORY: it reads nothing. */
+/* Discards any previous read. On STATUS_NO_MEMORY the reader is idle. */
 MUST_USE enum status state_reader_begin(struct state_reader *reader, uint32_t group,
                                         uint64_t index_secret);
 void state_reader_end(struct state_reader *reader);
 bool state_reader_reads(const struct state_reader *reader);
 
-/* The next chunk, from anywhere. *ret_ended: it was the last one. STATUS_CORRUPT: it is no snapshot
- * of this group; STATUS_NO_MEMORY. */
+/* Decodes the next chunk, which may be untrusted, and sets *ret_ended after the last. Returns
+ * STATUS_CORRUPT if it is not a snapshot of this group, or STATUS_NO_MEMORY. */
 MUST_USE enum status state_reader_take(struct state_reader *reader, const uint8_t *data,
                                        uint32_t bytes, bool *ret_ended);
 
-/* After the last one: hands the state out, and ends. */
+/* After the last chunk, transfers the state to the caller and ends the read. */
 void state_reader_finish(struct state_reader *reader, struct read_state *ret_state);
 
 void read_state_free(struct read_state *state);

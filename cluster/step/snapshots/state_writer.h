@@ -1,5 +1,5 @@
-/* cluster/step/snapshots/state_writer.h -- A replica's state as a snapshot: for a file of our own,
- * for a replica that lacks it, or for a copy. */
+/* cluster/step/snapshots/state_writer.h -- Encoding a replica's state as a snapshot, for a local
+ * file, another replica or a system copy. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_STATE_WRITER_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_STATE_WRITER_H
 
@@ -13,11 +13,11 @@
 struct cluster;
 struct local_replica;
 
-/* The state is there, and as new as the replica. */
+/* Returns true if the state exists and matches the replica's applied index. */
 bool state_writer_possible(const struct cluster *cluster, const struct local_replica *replica);
 
-/* Keeps the state as it is now, until state_writer_end; *ret_base is the entry that it is as of.
- * One writer of a state at a time. NO_MEMORY: there is none. */
+/* Pins the current state until state_writer_end, and sets *ret_base to its log position. A state
+ * allows one writer at a time. On STATUS_NO_MEMORY no writer is created. */
 MUST_USE enum status state_writer_begin(struct cluster *cluster,
                                         const struct local_replica *replica,
                                         struct group_base *ret_base,
