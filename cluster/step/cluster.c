@@ -203,7 +203,7 @@ static enum status receive(struct cluster *cluster, const struct cluster_event *
 }
 
 /* Handles queries and commands. */
-static void take_order(struct cluster *cluster, const struct cluster_event *event)
+static void take_request(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
     case EVENT_QUERY:
@@ -272,7 +272,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
     case EVENT_MEMBER_STATE:
     case EVENT_PLAYER_COMMAND:
     case EVENT_HUNT:
-        take_order(cluster, event);
+        take_request(cluster, event);
         return STATUS_OK;
     case EVENT_JOIN:
         return join_begin(cluster, event);

@@ -40,7 +40,7 @@ static void a_term_has_one_leader(void **state)
     assert_int_equal(100, router_leader(&router, 5));
 }
 
-static void what_says_nothing_teaches_nothing(void **state)
+static void a_hint_without_a_node_or_term_is_ignored(void **state)
 {
     (void)state;
     router = (struct router){0};
@@ -50,7 +50,7 @@ static void what_says_nothing_teaches_nothing(void **state)
     assert_int_equal(0, router_term(&router, 5));
 }
 
-static void one_that_is_forgotten_makes_room_for_the_same_term(void **state)
+static void a_forgotten_route_accepts_a_hint_of_the_same_term(void **state)
 {
     (void)state;
     router = (struct router){0};
@@ -71,8 +71,8 @@ int main(void)
         cmocka_unit_test(nothing_is_known_at_first),
         cmocka_unit_test(a_newer_term_is_believed_and_an_older_one_is_not),
         cmocka_unit_test(a_term_has_one_leader),
-        cmocka_unit_test(what_says_nothing_teaches_nothing),
-        cmocka_unit_test(one_that_is_forgotten_makes_room_for_the_same_term),
+        cmocka_unit_test(a_hint_without_a_node_or_term_is_ignored),
+        cmocka_unit_test(a_forgotten_route_accepts_a_hint_of_the_same_term),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

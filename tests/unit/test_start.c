@@ -55,7 +55,7 @@
     }
 
 struct story {
-    const char *told;
+    const char *name;
     struct start_view view;
     struct start_peer peers[3];
     enum start_verdict verdict;
@@ -63,7 +63,7 @@ struct story {
     uint64_t heard;
 };
 
-static void tell(const struct story *stories, size_t count)
+static void run_cases(const struct story *stories, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         const struct story *story = &stories[i];
@@ -74,12 +74,12 @@ static void tell(const struct story *stories, size_t count)
         const uint32_t waits_for = story->waits_for == NOBODY ? view.count : story->waits_for;
         if (decision.verdict != story->verdict || decision.heard != story->heard ||
             (decision.verdict == START_WAITS && decision.waits_for != waits_for))
-            fail_msg("%s: verdict %d, waits for %u, heard %u", story->told, (int)decision.verdict,
+            fail_msg("%s: verdict %d, waits for %u, heard %u", story->name, (int)decision.verdict,
                      (unsigned)decision.waits_for, (unsigned)decision.heard);
     }
 }
 
-#define TELL(stories) tell(stories, sizeof(stories) / sizeof(stories)[0])
+#define RUN_CASES(stories) run_cases(stories, sizeof(stories) / sizeof(stories)[0])
 
 /* --- An empty directory ----------------------------------------------------------------------- */
 
@@ -114,7 +114,7 @@ static void an_empty_node_founds_only_where_nobody_knows_better(void **state)
          0,
          0},
     };
-    TELL(stories);
+    RUN_CASES(stories);
 }
 
 static void of_several_empty_nodes_one_founds(void **state)
@@ -144,7 +144,7 @@ static void of_several_empty_nodes_one_founds(void **state)
         {"one is a member", both, {SILENT, HEARD(10, 0)}, START_JOINS, 0, 0},
         {"a cluster speaks to its address", spoken_to, {SILENT, SILENT}, START_JOINS, 0, 0},
     };
-    TELL(stories);
+    RUN_CASES(stories);
 }
 
 static void a_name_founds_only_with_the_expected_nodes(void **state)
@@ -186,7 +186,7 @@ static void a_name_founds_only_with_the_expected_nodes(void **state)
          0},
         {"one is a member", three, {OURSELVES, SILENT, HEARD(10, 0)}, START_JOINS, 0, 0},
     };
-    TELL(stories);
+    RUN_CASES(stories);
 }
 
 /* --- A used directory ------------------------------------------------------------------------- */
@@ -223,10 +223,10 @@ static void a_used_directory_is_compared_with_what_others_heard(void **state)
          0,
          WRITE + 5},
     };
-    TELL(stories);
+    RUN_CASES(stories);
 }
 
-static void who_was_left_behind_by_a_new_cluster_stays_out(void **state)
+static void a_node_left_behind_by_a_recovery_stays_out(void **state)
 {
     (void)state;
     const struct start_view used = {.write = WRITE, .count = 1, .replaced = true};
@@ -238,10 +238,10 @@ static void who_was_left_behind_by_a_new_cluster_stays_out(void **state)
         {"it has the only copy of a group", alone, {SILENT}, START_IS_REPLACED, 0, 0},
         {"it has never been restarted", runs, {SILENT}, START_IS_REPLACED, 0, 0},
     };
-    TELL(stories);
+    RUN_CASES(stories);
 }
 
-static void who_cannot_be_replaced_goes_on_and_says_what_is_lost(void **state)
+static void an_irreplaceable_node_resumes_and_reports_its_loss(void **state)
 {
     (void)state;
     const struct start_view alone = {.write = WRITE, .irreplaceable = true};
@@ -262,7 +262,7 @@ static void who_cannot_be_replaced_goes_on_and_says_what_is_lost(void **state)
          0,
          WRITE + 9},
     };
-    TELL(stories);
+    RUN_CASES(stories);
 }
 
 /* --- Groups ----------------------------------------------------------------------------------- */
@@ -311,8 +311,8 @@ int main(void)
         cmocka_unit_test(of_several_empty_nodes_one_founds),
         cmocka_unit_test(a_name_founds_only_with_the_expected_nodes),
         cmocka_unit_test(a_used_directory_is_compared_with_what_others_heard),
-        cmocka_unit_test(who_was_left_behind_by_a_new_cluster_stays_out),
-        cmocka_unit_test(who_cannot_be_replaced_goes_on_and_says_what_is_lost),
+        cmocka_unit_test(a_node_left_behind_by_a_recovery_stays_out),
+        cmocka_unit_test(an_irreplaceable_node_resumes_and_reports_its_loss),
         cmocka_unit_test(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

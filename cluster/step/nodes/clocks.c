@@ -36,7 +36,7 @@ bool clocks_skewed_node(const struct cluster *cluster, uint64_t node)
     return members_find(cluster->membership.members, node, &view) && view.hints->skewed;
 }
 
-static void tell_verdict(struct cluster *cluster, enum skew_verdict before)
+static void log_verdict(struct cluster *cluster, enum skew_verdict before)
 {
     struct clocks *clocks = &cluster->clocks;
     /* This is the median; a majority is at least that far away. */
@@ -57,7 +57,7 @@ static void tell_verdict(struct cluster *cluster, enum skew_verdict before)
 }
 
 /* Warns once per episode that clocks differ, whichever is wrong. */
-static void tell_apart(struct cluster *cluster, uint32_t apart)
+static void log_apart(struct cluster *cluster, uint32_t apart)
 {
     const bool new = apart > 0 && cluster->clocks.apart == 0;
     cluster->clocks.apart = apart;
@@ -95,7 +95,7 @@ static bool lacks_leader(const struct cluster *cluster)
 
 /* Raft messages stamped too far ahead are dropped too. If the other voters are down this loses the
  * quorum, and only an operator can tell which clock is wrong. */
-static void tell_stalled(struct cluster *cluster)
+static void log_stalled(struct cluster *cluster)
 {
     struct clocks *clocks = &cluster->clocks;
     struct members_view view;
@@ -111,9 +111,9 @@ static void tell_stalled(struct cluster *cluster)
         view.details->name.text, ahead_ms > 0 ? ahead_ms : -ahead_ms,
         ahead_ms > 0 ? "ahead of" : "behind");
     if (!lacks_leader(cluster) ||
-        (clocks->apart_told_us != 0 && now_us - clocks->apart_told_us < STALLED_AGAIN_US))
+        (clocks->apart_logged_us != 0 && now_us - clocks->apart_logged_us < STALLED_AGAIN_US))
         return;
-    clocks->apart_told_us = now_us;
+    clocks->apart_logged_us = now_us;
     cluster_note(cluster, NOTE_WARNING, "%s", clocks->apart_reason);
 }
 
@@ -131,9 +131,9 @@ static void judge_clock(struct cluster *cluster)
     const enum skew_verdict before = clocks->skew.verdict;
     (void)skew_step(&clocks->skew, cluster->now.monotonic_us, &view);
     clocks->measured = skew_median(&view, &clocks->own);
-    tell_verdict(cluster, before);
-    tell_apart(cluster, skew_apart(&view));
-    tell_stalled(cluster);
+    log_verdict(cluster, before);
+    log_apart(cluster, skew_apart(&view));
+    log_stalled(cluster);
 }
 
 void clocks_tick(struct cluster *cluster)

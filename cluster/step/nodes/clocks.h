@@ -13,11 +13,11 @@ struct cluster;
 struct clocks {
     uint64_t judge_us; /* when to check the clocks next */
     struct skew skew;
-    uint32_t apart;         /* members whose clocks differ greatly from ours */
-    char skew_reason[64];   /* why this node is not ready */
-    char apart_reason[320]; /* why skew may prevent elections; "": it does not */
-    uint64_t apart_told_us; /* when apart_reason was last logged */
-    struct skew_sample own; /* the peers' median offset from our clock */
+    uint32_t apart;           /* members whose clocks differ greatly from ours */
+    char skew_reason[64];     /* why this node is not ready */
+    char apart_reason[320];   /* why skew may prevent elections; "": it does not */
+    uint64_t apart_logged_us; /* when apart_reason was last logged */
+    struct skew_sample own;   /* the peers' median offset from our clock */
     bool measured;
 };
 

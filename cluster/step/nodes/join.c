@@ -25,7 +25,7 @@
 #include "cluster/step/nodes/system_copy.h"
 
 /* A rejection is logged at most this often. */
-#define REFUSED_TOLD_MS 5000
+#define REFUSED_LOG_MS 5000
 
 /* A contact that has the member list is preferred for this long, in all but one of INFORMED_TURNS
  * attempts. */
@@ -403,6 +403,6 @@ void join_refused(struct cluster *cluster, const struct refused_message *message
     joining->refusal_ms = cluster_now_ms(cluster);
     if (joining->refusal_ms < joining->refused_ms)
         return;
-    joining->refused_ms = joining->refusal_ms + REFUSED_TOLD_MS;
+    joining->refused_ms = joining->refusal_ms + REFUSED_LOG_MS;
     cluster_note(cluster, NOTE_ERROR, "the cluster does not take this node in: %s", why);
 }

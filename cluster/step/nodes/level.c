@@ -22,7 +22,7 @@
 #include "cluster/step/nodes/system.h"
 
 /* The advertisement interval, which also repairs lost messages. */
-#define TELL_MS 1000
+#define ADVERTISE_MS 1000
 
 /* The rate limit for advertisements to an ignored peer. */
 #define ASK_MS 50
@@ -112,7 +112,7 @@ uint32_t level_shared(const struct cluster *cluster, uint64_t node)
 }
 
 /* Returns what a member has advertised in its current boot. */
-static struct level_peer said_by(const struct cluster *cluster, const struct member *member)
+static struct level_peer advertised_by(const struct cluster *cluster, const struct member *member)
 {
     if (member->id == cluster->config.node)
         return (struct level_peer){
@@ -138,7 +138,7 @@ static void send(struct cluster *cluster, uint64_t to, const struct level_messag
     cluster_send(cluster, to, &message);
 }
 
-static void tell(struct cluster *cluster, uint64_t to)
+static void advertise(struct cluster *cluster, uint64_t to)
 {
     const struct level_peer *peer = find_peer(cluster, to);
     const uint32_t known = peer != NULL ? peer->known : RULES_FIRST;
@@ -157,48 +157,48 @@ static void tell(struct cluster *cluster, uint64_t to)
 }
 
 /* Advertises ahead of schedule, to a peer that asked or is being ignored. */
-static void tell_soon(struct cluster *cluster, struct level_peer *peer)
+static void advertise_soon(struct cluster *cluster, struct level_peer *peer)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms < peer->tell_ms || !cluster_has_capacity(cluster))
+    if (now_ms < peer->advertise_ms || !cluster_has_capacity(cluster))
         return;
-    peer->tell_ms = now_ms + ASK_MS;
-    tell(cluster, peer->node);
+    peer->advertise_ms = now_ms + ASK_MS;
+    advertise(cluster, peer->node);
 }
 
 void level_link(struct cluster *cluster, const struct cluster_event *event)
 {
     if (known_here(cluster) > RULES_FIRST && event->link.what == MEMBERS_LINK_UP &&
         cluster_has_capacity(cluster))
-        tell(cluster, event->link.node);
+        advertise(cluster, event->link.node);
 }
 
 void level_say_of(struct cluster *cluster, uint64_t to, const struct member *member)
 {
     if (known_here(cluster) == RULES_FIRST)
         return;
-    const struct level_peer said = said_by(cluster, member);
+    const struct level_peer advert = advertised_by(cluster, member);
     send(cluster, to,
          &(struct level_message){
              .node = member->id,
              .boot = member->boot,
-             .known = said.known,
-             .marked = said.marked,
+             .known = advert.known,
+             .marked = advert.marked,
          });
 }
 
-static void tell_all(struct cluster *cluster)
+static void advertise_to_all(struct cluster *cluster)
 {
     struct levels *levels = &cluster->levels;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms < levels->tell_ms ||
+    if (now_ms < levels->advertise_ms ||
         !effects_capacity(cluster->effects, NODES_MAX + GROUP_EFFECTS_MAX))
         return;
-    levels->tell_ms = now_ms + TELL_MS;
+    levels->advertise_ms = now_ms + ADVERTISE_MS;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const uint64_t node = system_state_member(cluster->system, i)->id;
         if (node != cluster->config.node && !membership_gone(cluster, node))
-            tell(cluster, node);
+            advertise(cluster, node);
     }
 }
 
@@ -220,7 +220,7 @@ static void hear_command(struct cluster *cluster, const struct level_command *co
         return;
     cluster->levels.command = *command;
     cluster->levels.continues = false;
-    cluster->levels.tell_ms = 0;
+    cluster->levels.advertise_ms = 0;
 }
 
 void level_received(struct cluster *cluster, const struct cluster_event *event)
@@ -245,7 +245,7 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
     if (member && level->mark <= known_here(cluster))
         level_mark(cluster, level->mark);
     if (level->asks)
-        tell_soon(cluster, peer);
+        advertise_soon(cluster, peer);
 }
 
 /* --- Filtering peers -------------------------------------------------------------------------- */
@@ -288,7 +288,7 @@ bool level_takes(struct cluster *cluster, const struct cluster_event *event)
         return false; /* from an earlier boot */
     if (is_heard(cluster, peer->node))
         return true;
-    tell_soon(cluster, peer);
+    advertise_soon(cluster, peer);
     if (is_older(peer) && !system_state_left_out(cluster->system, peer->node))
         note_older(cluster, peer->node, peer->known);
     /* Join requests and their rejections are always processed. */
@@ -359,7 +359,7 @@ void level_persisted(struct cluster *cluster)
     if (levels->marking <= levels->marked || cluster->persisted_ticket < levels->marking_ticket)
         return;
     levels->marked = levels->marking;
-    levels->tell_ms = 0;
+    levels->advertise_ms = 0;
     cluster_note(cluster, NOTE_INFO,
                  "the data directory is marked: it requires a program that supports level %u",
                  levels->marked);
@@ -377,9 +377,11 @@ static bool is_named(const struct level_command *command, uint64_t node)
 }
 
 /* Returns true if the member lacks the level, or died before marking its directory. */
-static bool holds_back(const struct cluster *cluster, const struct level_peer *said, uint32_t next)
+static bool holds_back(const struct cluster *cluster, const struct level_peer *advert,
+                       uint32_t next)
 {
-    return said->known < next || (said->marked < next && membership_gone(cluster, said->node));
+    return advert->known < next ||
+           (advert->marked < next && membership_gone(cluster, advert->node));
 }
 
 /* Exclusion is permanent, so it must not cost any group its quorum. The route checks this too, but
@@ -389,22 +391,23 @@ static bool can_exclude(const struct cluster *cluster, uint32_t next)
     uint64_t nodes[NODES_MAX];
     uint32_t count = 0;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
-        const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
-        if (holds_back(cluster, &said, next) && is_named(&cluster->levels.command, said.node))
-            nodes[count++] = said.node;
+        const struct level_peer advert =
+            advertised_by(cluster, system_state_member(cluster->system, i));
+        if (holds_back(cluster, &advert, next) && is_named(&cluster->levels.command, advert.node))
+            nodes[count++] = advert.node;
     }
     return cluster_can_spare(cluster, nodes, count);
 }
 
 /* Returns true if the level must wait for this member. One that the operator excluded still counts
  * if it returns and supports the level. */
-static bool counts(const struct cluster *cluster, const struct level_peer *said, uint32_t next)
+static bool counts(const struct cluster *cluster, const struct level_peer *advert, uint32_t next)
 {
     const struct level_command *command = &cluster->levels.command;
-    if (system_state_left_out(cluster->system, said->node))
+    if (system_state_left_out(cluster->system, advert->node))
         return false;
     return command->wish != LEVEL_RAISE || command->level != next ||
-           !is_named(command, said->node) || !holds_back(cluster, said, next) ||
+           !is_named(command, advert->node) || !holds_back(cluster, advert, next) ||
            !can_exclude(cluster, next);
 }
 
@@ -413,9 +416,10 @@ static uint64_t rest_ends_ms(const struct cluster *cluster, uint32_t next)
 {
     uint64_t last_ms = 0;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
-        const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
-        if (counts(cluster, &said, next) && said.since_ms > last_ms)
-            last_ms = said.since_ms;
+        const struct level_peer advert =
+            advertised_by(cluster, system_state_member(cluster->system, i));
+        if (counts(cluster, &advert, next) && advert.since_ms > last_ms)
+            last_ms = advert.since_ms;
     }
     return last_ms + cluster->config.level_wait_ms;
 }
@@ -427,9 +431,10 @@ static uint32_t list_lacking(const struct cluster *cluster, uint32_t next, bool 
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
-        const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
-        if (counts(cluster, &said, next) && (marks ? said.marked : said.known) < next)
-            nodes[count++] = said.node;
+        const struct level_peer advert =
+            advertised_by(cluster, system_state_member(cluster->system, i));
+        if (counts(cluster, &advert, next) && (marks ? advert.marked : advert.known) < next)
+            nodes[count++] = advert.node;
     }
     return count;
 }
@@ -470,13 +475,14 @@ static void list_left_out(const struct cluster *cluster, uint32_t next, struct l
 {
     *left_out = (struct left_out){0};
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
-        const struct level_peer said = said_by(cluster, system_state_member(cluster->system, i));
-        if (counts(cluster, &said, next))
+        const struct level_peer advert =
+            advertised_by(cluster, system_state_member(cluster->system, i));
+        if (counts(cluster, &advert, next))
             continue;
         uint32_t at = left_out->count++;
-        for (; at > 0 && left_out->list[at - 1] > said.node; at--)
+        for (; at > 0 && left_out->list[at - 1] > advert.node; at--)
             left_out->list[at] = left_out->list[at - 1];
-        left_out->list[at] = said.node;
+        left_out->list[at] = advert.node;
     }
 }
 
@@ -513,7 +519,7 @@ static void lead(struct cluster *cluster)
         cluster_level_view(cluster, &view);
     const uint32_t mark = view.waits == LEVEL_WAITS_FOR_MARKS ? view.next : 0;
     if (mark > levels->mark)
-        levels->tell_ms = 0;
+        levels->advertise_ms = 0;
     levels->mark = mark;
     level_mark(cluster, mark);
     if (mark != 0 && view.count == 0)
@@ -546,7 +552,7 @@ void level_tick(struct cluster *cluster)
     continue_raising(cluster);
     if (cluster_level(cluster) < known_here(cluster))
         lead(cluster);
-    tell_all(cluster);
+    advertise_to_all(cluster);
 }
 
 void level_take_command(struct cluster *cluster, const struct level_command *command)

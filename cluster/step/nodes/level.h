@@ -17,10 +17,10 @@ struct cluster_event;
 struct level_peer {
     uint64_t node, boot;
     uint32_t known, marked;
-    uint64_t since_ms;  /* when this boot was first seen */
-    uint64_t heard_ms;  /* its latest message, other than gossip */
-    uint64_t active_ms; /* how long it has been sending such messages, without its pauses */
-    uint64_t tell_ms;   /* the rate limit for unscheduled advertisements */
+    uint64_t since_ms;     /* when this boot was first seen */
+    uint64_t heard_ms;     /* its latest message, other than gossip */
+    uint64_t active_ms;    /* how long it has been sending such messages, without its pauses */
+    uint64_t advertise_ms; /* the rate limit for unscheduled advertisements */
 };
 
 /* Members, plus nodes that are joining. */
@@ -33,9 +33,9 @@ struct levels {
     uint32_t mark;  /* on the system group's leader: the mark to request */
     uint64_t index; /* of the last LEVEL proposed */
     uint64_t started_ms;
-    uint64_t tell_ms; /* when to advertise to all members */
-    uint64_t note_ms; /* the rate limit for warnings of older programs */
-    bool left_out;    /* peers report that this node is excluded */
+    uint64_t advertise_ms; /* when to advertise to all members */
+    uint64_t note_ms;      /* the rate limit for warnings of older programs */
+    bool left_out;         /* peers report that this node is excluded */
     struct level_command command;
     bool continues; /* this node accepted a RAISE, and repeats it for further levels */
     uint32_t peer_count;

@@ -117,7 +117,7 @@ static const char *what_happened(const struct members_change *change)
     }
 }
 
-static void tell_change(struct cluster *cluster, const struct members_change *change)
+static void log_change(struct cluster *cluster, const struct members_change *change)
 {
     struct members_view view;
     if (!members_find(cluster->membership.members, change->id, &view))
@@ -167,11 +167,11 @@ static void carry_out(struct cluster *cluster)
     for (uint32_t i = 0; i < output->send_count; i++)
         send_one(cluster, &output->sends[i], rumours);
     for (uint32_t i = 0; i < output->change_count; i++)
-        tell_change(cluster, &output->changes[i]);
+        log_change(cluster, &output->changes[i]);
     if (output->change_count > 0)
         count_gone(cluster);
-    if (members_usurped(membership->members) && !membership->usurped_told) {
-        membership->usurped_told = true;
+    if (members_usurped(membership->members) && !membership->usurped_logged) {
+        membership->usurped_logged = true;
         cluster_note(cluster, NOTE_ERROR,
                      "another process runs as this node and started later: stop this one");
     }
@@ -282,7 +282,7 @@ static void measure_work(struct cluster *cluster)
     }
 }
 
-static void say_hints(struct cluster *cluster)
+static void publish_hints(struct cluster *cluster)
 {
     const struct membership *membership = &cluster->membership;
     struct member_hints hints = {
@@ -332,7 +332,7 @@ void membership_tick(struct cluster *cluster)
         leave(cluster);
     measure_work(cluster);
     clocks_tick(cluster);
-    say_hints(cluster);
+    publish_hints(cluster);
     members_tick(membership->members, &cluster->now, membership->output);
     carry_out(cluster);
     follow_all(cluster);

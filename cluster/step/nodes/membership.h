@@ -27,7 +27,7 @@ struct membership {
     struct dialled dialled[NODES_MAX]; /* parallel to the member list */
     uint32_t gone;                     /* members failed or left */
     uint64_t failures, sent, received;
-    bool usurped_told;
+    bool usurped_logged;
     uint64_t left_us; /* when this node announced leaving; 0: not yet */
 
     uint64_t measured_us;             /* when the load was last sampled */

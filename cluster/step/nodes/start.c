@@ -90,34 +90,34 @@ struct start_report {
 
 static struct start_report listen(const struct start_view *view)
 {
-    struct start_report said = {.running = view->count};
+    struct start_report report = {.running = view->count};
     for (uint32_t i = 0; i < view->count; i++) {
         const struct start_peer *peer = &view->peers[i];
-        said.answered += answers(peer);
+        report.answered += answers(peer);
         if (!is_member(peer))
             continue;
-        said.heard = peer->heard > said.heard ? peer->heard : said.heard;
-        said.running = peer->hears_us ? i : said.running;
-        said.votes |= peer->votes;
+        report.heard = peer->heard > report.heard ? peer->heard : report.heard;
+        report.running = peer->hears_us ? i : report.running;
+        report.votes |= peer->votes;
     }
-    return said;
+    return report;
 }
 
 static struct start_decision decide_used(const struct start_view *view)
 {
-    const struct start_report said = listen(view);
-    const bool runs = said.running < view->count;
-    const bool old = view->old || said.heard > view->write;
+    const struct start_report report = listen(view);
+    const bool runs = report.running < view->count;
+    const bool old = view->old || report.heard > view->write;
     /* A rolled-back directory may have been the only voter when it was copied, but not since. */
-    const bool irreplaceable = view->irreplaceable && !said.votes && !runs;
+    const bool irreplaceable = view->irreplaceable && !report.votes && !runs;
     if (old && !irreplaceable)
-        return (struct start_decision){.verdict = START_IS_OLD, .heard = said.heard};
+        return (struct start_decision){.verdict = START_IS_OLD, .heard = report.heard};
     if (runs)
-        return waits_for(said.running);
+        return waits_for(report.running);
     const bool patient = view->count > 0 && view->waited_ms < START_PATIENCE_MS;
-    if (said.answered == 0 && (!irreplaceable || patient))
+    if (report.answered == 0 && (!irreplaceable || patient))
         return waits_for(view->count);
-    return (struct start_decision){.verdict = START_GOES_ON, .heard = old ? said.heard : 0};
+    return (struct start_decision){.verdict = START_GOES_ON, .heard = old ? report.heard : 0};
 }
 
 struct start_decision start_decide(const struct start_view *view)

@@ -36,8 +36,8 @@
 #define REJOIN_AFTER_MS 3000
 
 /* The delay before logging what start-up waits for, and between repeats. */
-#define TOLD_AFTER_MS 1000
-#define TOLD_AGAIN_MS 60000
+#define LOG_AFTER_MS 1000
+#define LOG_AGAIN_MS 60000
 
 bool cluster_acts(const struct cluster *cluster)
 {
@@ -93,18 +93,18 @@ static void set_reason(struct cluster *cluster, const char *format, ...)
     (void)vsnprintf(reason, sizeof reason, format, arguments);
     va_end(arguments);
     if (strcmp(reason, starting->reason) != 0)
-        starting->told_ms = 0;
+        starting->logged_ms = 0;
     memcpy(starting->reason, reason, sizeof reason);
 }
 
-static void tell_reason(struct cluster *cluster)
+static void log_reason(struct cluster *cluster)
 {
     struct starting *starting = &cluster->starting;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms - starting->began_ms < TOLD_AFTER_MS ||
-        (starting->told_ms != 0 && now_ms - starting->told_ms < TOLD_AGAIN_MS))
+    if (now_ms - starting->began_ms < LOG_AFTER_MS ||
+        (starting->logged_ms != 0 && now_ms - starting->logged_ms < LOG_AGAIN_MS))
         return;
-    starting->told_ms = now_ms;
+    starting->logged_ms = now_ms;
     cluster_note(cluster, NOTE_WARNING, "%s", starting->reason);
 }
 
@@ -147,7 +147,7 @@ static void wait_empty(struct cluster *cluster, const struct start_view *view, u
                    "waiting for every address in cluster.join to report that it is in no cluster: "
                    "%s does not answer",
                    cluster->inquiry.asked[place].address);
-    tell_reason(cluster);
+    log_reason(cluster);
 }
 
 static void wait_used(struct cluster *cluster, uint32_t place)
@@ -161,7 +161,7 @@ static void wait_used(struct cluster *cluster, uint32_t place)
         set_reason(cluster, "the data directory names no other node: cluster.join must name one");
     else
         set_reason(cluster, "waiting for a peer to confirm that the data directory is current");
-    tell_reason(cluster);
+    log_reason(cluster);
 }
 
 /* --- Deciding --------------------------------------------------------------------------------- */
@@ -279,7 +279,7 @@ static enum status start_groups(struct cluster *cluster, const struct start_view
     }
     if (waiting > 0) {
         set_reason(cluster, "waiting for more peers to confirm that the data directory is current");
-        tell_reason(cluster);
+        log_reason(cluster);
     } else {
         cluster->starting.reason[0] = '\0';
     }
@@ -292,7 +292,7 @@ static void remember(struct cluster *cluster, enum remembered what)
     effect->remember.what = what;
 }
 
-static void tell_checked(struct cluster *cluster, uint64_t heard)
+static void log_checked(struct cluster *cluster, uint64_t heard)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
     if (heard > 0)
@@ -331,16 +331,16 @@ static void pass_links(struct cluster *cluster)
     }
 }
 
-static enum status go_on(struct cluster *cluster, const struct start_view *view, uint64_t heard)
+static enum status resume(struct cluster *cluster, const struct start_view *view, uint64_t heard)
 {
     struct starting *starting = &cluster->starting;
     if (heard > starting->lost) {
         starting->lost = heard;
-        tell_checked(cluster, heard);
+        log_checked(cluster, heard);
     }
     if (!starting->checked) {
         if (heard == 0)
-            tell_checked(cluster, 0);
+            log_checked(cluster, 0);
         starting->checked = true;
         watermark_checked(cluster);
         remember(cluster, REMEMBER_CHECKED);
@@ -359,7 +359,7 @@ static enum status go_on(struct cluster *cluster, const struct start_view *view,
 }
 
 /* Stops participating. Waiting clients are told that the outcome is unknown. */
-static void fall_silent(struct cluster *cluster)
+static void stop_participating(struct cluster *cluster)
 {
     snapshot_file_stop(cluster);
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
@@ -374,14 +374,14 @@ static void fall_silent(struct cluster *cluster)
     cluster->started = false;
 }
 
-static void take_no_part(struct cluster *cluster, uint64_t heard)
+static void stay_out(struct cluster *cluster, uint64_t heard)
 {
     struct starting *starting = &cluster->starting;
     if (starting->out && heard <= starting->lost)
         return;
     if (!starting->out) {
         remember(cluster, REMEMBER_OLD);
-        fall_silent(cluster);
+        stop_participating(cluster);
         starting->out_ms = cluster_now_ms(cluster);
     }
     starting->out = true;
@@ -398,7 +398,7 @@ static void take_no_part(struct cluster *cluster, uint64_t heard)
 }
 
 /* Stays out permanently, and ends the probing. */
-static void leave_for_good(struct cluster *cluster)
+static void stay_out_permanently(struct cluster *cluster)
 {
     struct starting *starting = &cluster->starting;
     starting->decided = true;
@@ -407,7 +407,7 @@ static void leave_for_good(struct cluster *cluster)
         effect->remember.what = REMEMBER_REPLACED;
         effect->remember.cluster = starting->replaced_by;
     }
-    fall_silent(cluster);
+    stop_participating(cluster);
     starting->out = true;
     set_reason(cluster,
                "the cluster of this directory lost its majority, and cluster %016" PRIx64
@@ -449,12 +449,12 @@ static enum status work(struct cluster *cluster)
         starting->reason[0] = '\0';
         return STATUS_OK;
     case START_GOES_ON:
-        return go_on(cluster, &view, decision.heard);
+        return resume(cluster, &view, decision.heard);
     case START_IS_OLD:
-        take_no_part(cluster, decision.heard);
+        stay_out(cluster, decision.heard);
         return STATUS_OK;
     case START_IS_REPLACED:
-        leave_for_good(cluster);
+        stay_out_permanently(cluster);
         return STATUS_OK;
     }
     UNREACHABLE();
@@ -479,16 +479,15 @@ enum status starts_tick(struct cluster *cluster)
 /* Responding "empty" lets a node with a smaller id found. So this node must not found before it has
  * heard from that one too, even if cluster.join does not resolve to it here. Nor may it respond
  * "empty" once it has decided to found, or knows of a cluster. */
-bool starts_asked(struct cluster *cluster, const struct watermark_message *scatter)
+bool starts_asked(struct cluster *cluster, const struct watermark_message *probe)
 {
     const struct starting *starting = &cluster->starting;
     if (!starting->founds || cluster_settings(cluster) != NULL)
         return true;
     if (starting->decided)
         return false;
-    const bool competitor =
-        starting->joins && scatter->founds && scatter->node < cluster->config.node;
-    return !competitor || inquiry_add_competitor(cluster, scatter->node, scatter->address);
+    const bool competitor = starting->joins && probe->founds && probe->node < cluster->config.node;
+    return !competitor || inquiry_add_competitor(cluster, probe->node, probe->address);
 }
 
 enum status starts_answered(struct cluster *cluster, const struct watermark_message *answer)

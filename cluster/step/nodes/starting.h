@@ -30,7 +30,7 @@ struct starting {
     uint64_t replaced_by;                    /* the cluster recovered from ours, or 0 */
     uint64_t former_ms; /* when a node of the former cluster was last notified */
     uint64_t lost;      /* the highest watermark seen by peers but missing here */
-    uint64_t began_ms, told_ms;
+    uint64_t began_ms, logged_ms;
     char reason[256]; /* why this node is not ready; "": started */
 };
 
@@ -42,7 +42,7 @@ MUST_USE enum status starts_restored(struct cluster *cluster);
 MUST_USE enum status starts_empty(struct cluster *cluster, const struct cluster_event *event);
 MUST_USE enum status starts_tick(struct cluster *cluster);
 /* Handles another node's probe. Returns false if it must not be answered yet. */
-bool starts_asked(struct cluster *cluster, const struct watermark_message *scatter);
+bool starts_asked(struct cluster *cluster, const struct watermark_message *probe);
 MUST_USE enum status starts_answered(struct cluster *cluster,
                                      const struct watermark_message *answer);
 /* Returns true if this node votes in any group. */

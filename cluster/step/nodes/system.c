@@ -120,7 +120,7 @@ enum status system_copied(struct cluster *cluster, struct system_state *state, u
         cluster->system = NULL;
     }
     if (first)
-        cluster_note(cluster, NOTE_INFO, "joined the cluster, which has %u members",
+        cluster_note(cluster, NOTE_INFO, "in the cluster now, one of %u members",
                      system_state_members(state));
     cluster->system_index = index;
     return replace(cluster, state, first);

@@ -52,7 +52,7 @@ static enum status add_chunk(struct system_copy *copy, const uint8_t *data, uint
 }
 
 /* Encodes the current state into chunks. */
-static enum status write_down(struct cluster *cluster)
+static enum status encode_state(struct cluster *cluster)
 {
     struct system_copy *copy = &cluster->system_copy;
     struct group_base base;
@@ -106,7 +106,7 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
     if (wanted->have >= present)
         return;
     const bool has = wanted->index != 0 && wanted->index == copy->index;
-    if (!has && copy->index != present && write_down(cluster) != STATUS_OK)
+    if (!has && copy->index != present && encode_state(cluster) != STATUS_OK)
         return;
     /* A copy is determined by its index, so a transfer can resume from another sender. */
     uint32_t at = wanted->index == copy->index ? wanted->chunk : 0;

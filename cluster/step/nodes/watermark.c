@@ -14,9 +14,9 @@
 #include "cluster/step/nodes/starting.h"
 #include "cluster/step/state.h"
 
-#define TELL_MS   1000
+#define REPORT_MS 1000
 #define KEEP_MS   1000
-#define ACTIVE_MS (TELL_MS + 2 * KEEP_MS)
+#define ACTIVE_MS (REPORT_MS + 2 * KEEP_MS)
 #define FLUSH_MS  10000
 
 /* The other members; all of them are persisted. */
@@ -50,7 +50,7 @@ void watermark_forget(struct cluster *cluster, uint64_t node)
     if (watermark == NULL)
         return;
     *watermark = watermarks->list[--watermarks->count];
-    watermarks->news = true;
+    watermarks->dirty = true;
 }
 
 /* The persisted table may name members that were removed while this node was down. */
@@ -122,12 +122,12 @@ void watermark_heard(struct cluster *cluster, uint64_t node, uint64_t boot)
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-static void tell(struct cluster *cluster, uint64_t node)
+static void report_to(struct cluster *cluster, uint64_t node)
 {
     struct watermarks *watermarks = &cluster->watermarks;
     struct watermark *watermark = find_or_add(cluster, node);
     if (watermark != NULL)
-        watermark->told = watermarks->own;
+        watermark->reported = watermarks->own;
     const struct message message = {
         .kind = MESSAGE_WATERMARK,
         .watermark = {.kind = WATERMARK_REPORT,
@@ -147,7 +147,7 @@ static bool counts_on_us(const struct effect *effect)
     return type == GROUP_APPEND_RESULT || type == GROUP_VOTE_RESULT;
 }
 
-static void tell_voters(struct cluster *cluster)
+static void report_to_voters(struct cluster *cluster)
 {
     const uint32_t count = cluster->effects->count;
     for (uint32_t i = 0; i < count && effects_capacity(cluster->effects, 1); i++) {
@@ -155,13 +155,13 @@ static void tell_voters(struct cluster *cluster)
         if (!counts_on_us(effect))
             continue;
         const struct watermark *watermark = find_or_add(cluster, effect->send.node);
-        if (watermark != NULL && watermark->told < cluster->watermarks.own)
-            tell(cluster, effect->send.node);
+        if (watermark != NULL && watermark->reported < cluster->watermarks.own)
+            report_to(cluster, effect->send.node);
     }
 }
 
 /* Until the member list is applied after a start, uses the members named in the log. */
-static void tell_all(struct cluster *cluster)
+static void report_to_all(struct cluster *cluster)
 {
     const uint32_t members = system_state_members(cluster->system);
     const uint32_t count = members > 0 ? members : cluster->last_addresses.count;
@@ -169,7 +169,7 @@ static void tell_all(struct cluster *cluster)
         const uint64_t node = members > 0 ? system_state_member(cluster->system, i)->id
                                           : cluster->last_addresses.list[i].id;
         if (node != cluster->config.node && effects_capacity(cluster->effects, 1))
-            tell(cluster, node);
+            report_to(cluster, node);
     }
 }
 
@@ -205,7 +205,7 @@ static void keep(struct cluster *cluster)
     effect->remember.heard = heard;
     effect->remember.count = count;
     effect->remember.deferred = may_defer(cluster);
-    watermarks->news = false;
+    watermarks->dirty = false;
 }
 
 void watermark_report(struct cluster *cluster)
@@ -216,13 +216,13 @@ void watermark_report(struct cluster *cluster)
         return;
     if (logs_something(cluster->effects))
         watermarks->logged_ms = now_ms;
-    tell_voters(cluster);
-    if (now_ms >= watermarks->told_ms + TELL_MS) {
-        watermarks->told_ms = now_ms;
-        tell_all(cluster);
+    report_to_voters(cluster);
+    if (now_ms >= watermarks->reported_ms + REPORT_MS) {
+        watermarks->reported_ms = now_ms;
+        report_to_all(cluster);
     }
     const bool last = cluster->stopping && !watermarks->kept_last && watermarks->count > 0;
-    if ((last || (watermarks->news && now_ms >= watermarks->kept_ms + KEEP_MS)) &&
+    if ((last || (watermarks->dirty && now_ms >= watermarks->kept_ms + KEEP_MS)) &&
         effects_capacity(cluster->effects, 1)) {
         watermarks->kept_last = cluster->stopping;
         watermarks->kept_ms = now_ms;
@@ -306,7 +306,7 @@ enum status watermark_received(struct cluster *cluster, const struct cluster_eve
     if (watermark != NULL && message->node == watermark->node &&
         message->write > watermark->write) {
         watermark->write = message->write;
-        cluster->watermarks.news = true;
+        cluster->watermarks.dirty = true;
     }
     return STATUS_OK;
 }

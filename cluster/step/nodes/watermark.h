@@ -18,17 +18,17 @@ struct cluster_event;
 struct watermarks {
     uint64_t own;            /* the last durable write that may be reported */
     uint64_t checked_ticket; /* of the write that records this start's check */
-    uint64_t told_ms, kept_ms;
+    uint64_t reported_ms, kept_ms;
     uint64_t written_ms; /* when a write last became durable */
     uint64_t logged_ms;  /* when a replica last wrote an entry or a vote */
     bool kept_last;      /* the table was persisted after EVENT_STOP */
-    bool news;           /* changed since it was persisted */
+    bool dirty;          /* changed since it was persisted */
     uint32_t count;
     struct watermark {
         uint64_t node, boot; /* its latest boot */
         uint64_t write;
         uint64_t heard_ms; /* its last message; 0: none since boot */
-        uint64_t told;     /* our last watermark sent to it */
+        uint64_t reported; /* our last watermark sent to it */
     } list[NODES_MAX];
 };
 

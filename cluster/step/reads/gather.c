@@ -45,12 +45,12 @@ bool gather_init(struct scatter *scatter)
     return true;
 }
 
-static void take_awards(struct scatter *scatter, const struct query_reply_message *told)
+static void take_awards(struct scatter *scatter, const struct query_reply_message *response)
 {
-    winners_merge(&scatter->winners, told->winners, told->winner_count);
+    winners_merge(&scatter->winners, response->winners, response->winner_count);
     /* Ranges activate a version in the same epoch but not at the same instant. */
-    for (uint32_t i = 0; i < told->treasure_count; i++) {
-        const struct treasure_report *treasure = &told->treasures[i];
+    for (uint32_t i = 0; i < response->treasure_count; i++) {
+        const struct treasure_report *treasure = &response->treasures[i];
         uint32_t *supply = &scatter->supply[treasure->treasure];
         uint32_t *awarded = &scatter->awarded[treasure->treasure];
         *supply = treasure->supply > *supply ? treasure->supply : *supply;
@@ -58,31 +58,32 @@ static void take_awards(struct scatter *scatter, const struct query_reply_messag
     }
 }
 
-void gather_add(struct scatter *scatter, const struct query_reply_message *told)
+void gather_add(struct scatter *scatter, const struct query_reply_message *response)
 {
-    scatter->behind_since_ms = stale_reads_earlier(scatter->behind_since_ms, told->behind_since_ms);
-    switch (told->kind) {
+    scatter->behind_since_ms =
+        stale_reads_earlier(scatter->behind_since_ms, response->behind_since_ms);
+    switch (response->kind) {
     case ASK_SETTLED:
-        if (told->settled_next < scatter->settled_next)
-            scatter->settled_next = told->settled_next;
+        if (response->settled_next < scatter->settled_next)
+            scatter->settled_next = response->settled_next;
         return;
     case ASK_AWARDS:
-        take_awards(scatter, told);
+        take_awards(scatter, response);
         return;
     case ASK_PLACE:
-        scatter->known = told->known;
-        scatter->self = told->self;
+        scatter->known = response->known;
+        scatter->self = response->self;
         return;
     case ASK_AROUND:
-        neighbours_merge(&scatter->above, told->above, told->above_count);
-        neighbours_merge(&scatter->below, told->below, told->below_count);
+        neighbours_merge(&scatter->above, response->above, response->above_count);
+        neighbours_merge(&scatter->below, response->below, response->below_count);
         return;
     case ASK_PLAYERS:
     case ASK_FINDERS:
-        lines_take(&scatter->lines, told);
+        lines_take(&scatter->lines, response);
         return;
     case ASK_EVENTS:
-        events_take(scatter->events, told);
+        events_take(scatter->events, response);
         return;
     }
     UNREACHABLE();
@@ -107,9 +108,9 @@ static void list_treasures(struct cluster *cluster, const struct scatter *scatte
         while (winner < awards->winner_count && awards->winners[winner].award.treasure == number)
             winner++;
         treasure->winners = winner - treasure->first;
-        const bool told_before = number == after->treasure && after->place > 0;
+        const bool listed_before = number == after->treasure && after->place > 0;
         if (treasure->winners > 0 ||
-            (!told_before && (treasure->supply > 0 || treasure->awarded > 0)))
+            (!listed_before && (treasure->supply > 0 || treasure->awarded > 0)))
             awards->treasure_count++;
     }
     awards->treasures = list;

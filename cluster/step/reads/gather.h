@@ -41,7 +41,7 @@ struct scatter {
 
 /* Allocates the result buffers. Returns false if out of memory. */
 bool gather_init(struct scatter *scatter);
-void gather_add(struct scatter *scatter, const struct query_reply_message *told);
+void gather_add(struct scatter *scatter, const struct query_reply_message *response);
 
 /* Returns the ranges that have not responded. */
 struct range_set gather_missing(const struct scatter *scatter);

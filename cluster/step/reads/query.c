@@ -123,8 +123,9 @@ struct open_places {
 };
 
 /* Describes those treasures, in the turn's arena. */
-static struct open_treasure *tell_open(struct cluster *cluster, const struct range_replica *local,
-                                       const struct open_places *places)
+static struct open_treasure *describe_open(struct cluster *cluster,
+                                           const struct range_replica *local,
+                                           const struct open_places *places)
 {
     const struct engine *engine = range_state_engine(local->state);
     struct open_treasure *list = arena_take(&cluster->arena, (places->count + 1U) * sizeof *list);
@@ -167,10 +168,10 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
                                  .reactions = page->reactions,
                                  .list = page->open,
                                  .count = page->open_count};
-    player->open = tell_open(cluster, local, &places);
+    player->open = describe_open(cluster, local, &places);
     places.list = page->locked;
     places.count = page->locked_count;
-    player->locked = tell_open(cluster, local, &places);
+    player->locked = describe_open(cluster, local, &places);
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
     cluster->page_answered = true;
     player->settled = find_settled(cluster, local, &player->settled_through);

@@ -101,7 +101,7 @@ static uint64_t reached(const struct cluster *cluster, const struct query_messag
 }
 
 static void mark_range(struct cluster *cluster, const struct query_message *ask, uint32_t range,
-                       struct engine_events *own, struct mark *capacity)
+                       struct engine_events *own, struct mark *scratch)
 {
     own->after = ask->newest ? 0 : ask->told->through[range];
     own->before = ask->until;
@@ -110,32 +110,32 @@ static void mark_range(struct cluster *cluster, const struct query_message *ask,
     else
         engine_first_events(engine_of(cluster, range), own);
     for (uint32_t i = 0; i < own->count; i++)
-        capacity[i] = (struct mark){.range = range, .place = own->places[i]};
+        scratch[i] = (struct mark){.range = range, .place = own->places[i]};
 }
 
 static void find(struct cluster *cluster, const struct query_message *ask,
-                 struct query_reply_message *told, struct marks *marks,
+                 struct query_reply_message *response, struct marks *marks,
                  struct event_positions *positions)
 {
     struct arena *arena = &cluster->arena;
-    const uint32_t ranges = count_ranges(&told->ranges);
-    struct mark *capacity = arena_take(arena, ask->limit * sizeof *capacity);
+    const uint32_t ranges = count_ranges(&response->ranges);
+    struct mark *scratch = arena_take(arena, ask->limit * sizeof *scratch);
     struct engine_events own = {.hunt = ask->hunt, .types = ask->types, .capacity = ask->limit};
     own.places = arena_take(arena, ask->limit * sizeof *own.places);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
-        if (!range_set_has(&told->ranges, range))
+        if (!range_set_has(&response->ranges, range))
             continue;
         own.looks = caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / ranges;
-        mark_range(cluster, ask, range, &own, capacity);
-        merge(marks, capacity, own.count);
-        told->more = told->more || own.through != UINT64_MAX;
+        mark_range(cluster, ask, range, &own, scratch);
+        merge(marks, scratch, own.count);
+        response->more = response->more || own.through != UINT64_MAX;
         positions->through[range] = reached(cluster, ask, range, own.through);
     }
 }
 
 /* Reads as many marked events as fit in a response, from the end if `newest`. */
 static void read_marked(struct cluster *cluster, struct marks *marks,
-                        struct query_reply_message *told)
+                        struct query_reply_message *response)
 {
     struct arena *arena = &cluster->arena;
     struct hunt_event *list = arena_take(arena, (marks->count + 1U) * sizeof *list);
@@ -153,26 +153,26 @@ static void read_marked(struct cluster *cluster, struct marks *marks,
         if (bytes > HUNT_EVENT_TEXTS_MAX)
             break;
     }
-    told->events = marks->newest ? list + (marks->count - done) : list;
-    told->event_count = done;
+    response->events = marks->newest ? list + (marks->count - done) : list;
+    response->event_count = done;
     marks->cut = marks->cut || done < marks->count;
     marks->count = done;
 }
 
 void query_events_read(struct cluster *cluster, const struct query_message *ask,
-                       struct query_reply_message *told)
+                       struct query_reply_message *response)
 {
     struct event_positions *positions = arena_take(&cluster->arena, sizeof *positions);
     struct marks marks = make_marks(&cluster->arena, ask->limit, ask->newest);
     memset(positions, 0, sizeof *positions);
-    told->reached = positions;
-    find(cluster, ask, told, &marks, positions);
-    read_marked(cluster, &marks, told);
+    response->reached = positions;
+    find(cluster, ask, response, &marks, positions);
+    read_marked(cluster, &marks, response);
     if (ask->newest || !marks.cut)
         return;
-    told->more = true;
+    response->more = true;
     for (uint32_t range = 0; range < cluster->range_end; range++) {
-        if (range_set_has(&told->ranges, range))
+        if (range_set_has(&response->ranges, range))
             end_at_last(&marks, ask->told, range, &positions->through[range]);
     }
 }
@@ -190,7 +190,7 @@ struct events {
     uint32_t limit, ranges;
     bool newest, more;
     struct event_positions from, reached;
-    struct events_report *said;
+    struct events_report *report;
 };
 
 struct events *events_new(const struct query *query)
@@ -208,10 +208,10 @@ struct events *events_new(const struct query *query)
 
 void events_free(struct events *events)
 {
-    while (events != NULL && events->said != NULL) {
-        struct events_report *said = events->said;
-        events->said = said->next;
-        free(said);
+    while (events != NULL && events->report != NULL) {
+        struct events_report *report = events->report;
+        events->report = report->next;
+        free(report);
     }
     free(events);
 }
@@ -221,60 +221,61 @@ const struct event_positions *events_from(const struct events *events)
     return &events->from;
 }
 
-static uint32_t count_texts(const struct query_reply_message *told)
+static uint32_t count_texts(const struct query_reply_message *response)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < told->event_count; i++)
-        count += told->events[i].texts != NULL;
+    for (uint32_t i = 0; i < response->event_count; i++)
+        count += response->events[i].texts != NULL;
     return count;
 }
 
 /* Returns false if out of memory. */
-static bool keep(struct events *events, const struct query_reply_message *told)
+static bool keep(struct events *events, const struct query_reply_message *response)
 {
-    const size_t list_bytes = told->event_count * sizeof told->events[0];
-    struct events_report *said =
-        malloc(sizeof *said + list_bytes + count_texts(told) * sizeof(struct hunt_event_texts));
-    if (said == NULL)
+    const size_t list_bytes = response->event_count * sizeof response->events[0];
+    struct events_report *report = malloc(sizeof *report + list_bytes +
+                                          count_texts(response) * sizeof(struct hunt_event_texts));
+    if (report == NULL)
         return false;
-    said->next = events->said;
-    said->count = told->event_count;
-    events->said = said;
-    struct hunt_event_texts *texts = (void *)(said->list + said->count);
-    for (uint32_t i = 0; i < said->count; i++) {
-        said->list[i] = told->events[i];
-        if (told->events[i].texts == NULL)
+    report->next = events->report;
+    report->count = response->event_count;
+    events->report = report;
+    struct hunt_event_texts *texts = (void *)(report->list + report->count);
+    for (uint32_t i = 0; i < report->count; i++) {
+        report->list[i] = response->events[i];
+        if (response->events[i].texts == NULL)
             continue;
-        *texts = *told->events[i].texts;
-        said->list[i].texts = texts++;
+        *texts = *response->events[i].texts;
+        report->list[i].texts = texts++;
     }
     return true;
 }
 
-void events_take(struct events *events, const struct query_reply_message *told)
+void events_take(struct events *events, const struct query_reply_message *response)
 {
-    const bool kept = told->event_count == 0 || keep(events, told);
-    events->more = events->more || told->more || !kept;
+    const bool kept = response->event_count == 0 || keep(events, response);
+    events->more = events->more || response->more || !kept;
     if (!kept)
         return;
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
-        if (range_set_has(&told->ranges, range) &&
-            told->reached->through[range] > events->from.through[range])
-            events->reached.through[range] = told->reached->through[range];
+        if (range_set_has(&response->ranges, range) &&
+            response->reached->through[range] > events->from.through[range])
+            events->reached.through[range] = response->reached->through[range];
     }
 }
 
-static void list_said(struct arena *arena, const struct events *events, struct marks *marks)
+static void merge_reports(struct arena *arena, const struct events *events, struct marks *marks)
 {
-    struct mark *capacity = arena_take(arena, events->limit * sizeof *capacity);
-    for (const struct events_report *said = events->said; said != NULL; said = said->next) {
-        const uint32_t count = said->count < events->limit ? said->count : events->limit;
+    struct mark *scratch = arena_take(arena, events->limit * sizeof *scratch);
+    for (const struct events_report *report = events->report; report != NULL;
+         report = report->next) {
+        const uint32_t count = report->count < events->limit ? report->count : events->limit;
         for (uint32_t i = 0; i < count; i++) {
-            const struct hunt_event *event = &said->list[i];
-            capacity[i] =
+            const struct hunt_event *event = &report->list[i];
+            scratch[i] =
                 (struct mark){.range = event->range, .place.hlc = event->hlc, .event = event};
         }
-        merge(marks, capacity, count);
+        merge(marks, scratch, count);
     }
 }
 
@@ -283,24 +284,24 @@ void events_answer(struct cluster *cluster, const struct events *events,
 {
     struct arena *arena = &cluster->arena;
     struct marks marks = make_marks(arena, events->limit, events->newest);
-    struct event_positions *told = arena_take(arena, sizeof *told);
+    struct event_positions *cursor = arena_take(arena, sizeof *cursor);
     struct hunt_event *list = arena_take(arena, events->limit * sizeof *list);
-    list_said(arena, events, &marks);
+    merge_reports(arena, events, &marks);
     for (uint32_t i = 0; i < marks.count; i++)
         list[i] = *marks.list[i].event;
-    *told = events->reached;
+    *cursor = events->reached;
     *ret_answer = (struct events_answer){
         .list = list,
         .count = marks.count,
-        .told = told,
+        .told = cursor,
         .complete = UINT64_MAX,
         .more = !events->newest && (events->more || marks.cut),
         .silent = *silent,
     };
     for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++) {
         if (marks.cut && !events->newest)
-            end_at_last(&marks, &events->from, range, &told->through[range]);
-        if (told->through[range] < ret_answer->complete)
-            ret_answer->complete = told->through[range];
+            end_at_last(&marks, &events->from, range, &cursor->through[range]);
+        if (cursor->through[range] < ret_answer->complete)
+            ret_answer->complete = cursor->through[range];
     }
 }

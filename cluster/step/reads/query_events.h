@@ -24,14 +24,14 @@ void events_free(struct events *events);
 const struct event_positions *events_from(const struct events *events);
 
 /* Adds a response. If out of memory, drops it and sets `more`. */
-void events_take(struct events *events, const struct query_reply_message *told);
+void events_take(struct events *events, const struct query_reply_message *response);
 
 /* Merges the responses in the turn's arena. `silent` holds the ranges that did not respond. */
 void events_answer(struct cluster *cluster, const struct events *events,
                    const struct range_set *silent, struct events_answer *ret_answer);
 
-/* Reads the ranges in told->ranges into the turn's arena. */
+/* Reads the ranges in response->ranges into the turn's arena. */
 void query_events_read(struct cluster *cluster, const struct query_message *ask,
-                       struct query_reply_message *told);
+                       struct query_reply_message *response);
 
 #endif

@@ -78,11 +78,11 @@ void lines_merge(struct lines *lines, const struct list_line *more, uint32_t cou
         end_at(lines, made);
 }
 
-void lines_take(struct lines *lines, const struct query_reply_message *told)
+void lines_take(struct lines *lines, const struct query_reply_message *response)
 {
-    lines->through = earlier(lines->through, told->through);
-    lines->final = lines->final && told->final;
-    lines_merge(lines, told->lines, told->line_count);
+    lines->through = earlier(lines->through, response->through);
+    lines->final = lines->final && response->final;
+    lines_merge(lines, response->lines, response->line_count);
 }
 
 struct list_answer lines_page(const struct lines *lines, uint32_t limit)
@@ -208,17 +208,17 @@ static bool is_over(const struct cluster *cluster, const struct query_message *a
 }
 
 void query_list_read(struct cluster *cluster, const struct query_message *ask,
-                     struct query_reply_message *told)
+                     struct query_reply_message *response)
 {
     struct lines lines;
     lines_init(&lines, ask->limit, arena_take(&cluster->arena, lines_bytes(ask->limit)));
-    find_lines(cluster, ask, &told->ranges, &lines);
+    find_lines(cluster, ask, &response->ranges, &lines);
     if (ask->kind == ASK_PLAYERS)
         read_players(cluster, ask, &lines);
     else
         read_finders(cluster, &lines);
-    told->lines = lines.list;
-    told->line_count = lines.count;
-    told->through = lines.through;
-    told->final = ask->kind == ASK_PLAYERS && is_over(cluster, ask, &told->ranges);
+    response->lines = lines.list;
+    response->line_count = lines.count;
+    response->through = lines.through;
+    response->final = ask->kind == ASK_PLAYERS && is_over(cluster, ask, &response->ranges);
 }

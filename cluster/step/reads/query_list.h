@@ -24,13 +24,13 @@ size_t lines_bytes(uint32_t capacity);
 void lines_init(struct lines *lines, uint32_t capacity, void *memory);
 
 void lines_merge(struct lines *lines, const struct list_line *more, uint32_t count);
-void lines_take(struct lines *lines, const struct query_reply_message *told);
+void lines_take(struct lines *lines, const struct query_reply_message *response);
 
 /* Returns up to `limit` rows of the complete prefix, without copying, and the next cursor. */
 struct list_answer lines_page(const struct lines *lines, uint32_t limit);
 
-/* Reads the ranges in told->ranges into the turn's arena. */
+/* Reads the ranges in response->ranges into the turn's arena. */
 void query_list_read(struct cluster *cluster, const struct query_message *ask,
-                     struct query_reply_message *told);
+                     struct query_reply_message *response);
 
 #endif

@@ -47,12 +47,12 @@ static uint64_t settle_next(const struct query_reading *reading, uint32_t range)
     return range_state_settle_next(reading->cluster->range_replicas[range]->state);
 }
 
-static void read_settled(const struct query_reading *reading, struct query_reply_message *told)
+static void read_settled(const struct query_reading *reading, struct query_reply_message *response)
 {
-    told->settled_next = UINT64_MAX;
+    response->settled_next = UINT64_MAX;
     for (uint32_t range = 0; next_range(reading, &range); range++) {
         const uint64_t next = settle_next(reading, range);
-        told->settled_next = next < told->settled_next ? next : told->settled_next;
+        response->settled_next = next < response->settled_next ? next : response->settled_next;
     }
 }
 
@@ -134,16 +134,17 @@ static uint32_t awarded_by_then(const struct query_reading *reading, const struc
 }
 
 /* If the local list is full, the page cannot extend beyond its last winner's treasure. */
-static void read_treasures(const struct query_reading *reading, struct query_reply_message *told)
+static void read_treasures(const struct query_reading *reading,
+                           struct query_reply_message *response)
 {
     const struct query_message *ask = reading->ask;
     uint32_t first = 0;
     if (!next_range(reading, &first))
         return;
     const struct engine *any = engine_of(reading, first), *level = find_level(reading);
-    const bool full = told->winner_count == ask->limit;
-    const uint32_t end =
-        full ? told->winners[told->winner_count - 1].award.treasure + 1U : TREASURE_NUMBERS_MAX;
+    const bool full = response->winner_count == ask->limit;
+    const uint32_t end = full ? response->winners[response->winner_count - 1].award.treasure + 1U
+                              : TREASURE_NUMBERS_MAX;
     struct treasure_report *list = arena_take(&reading->cluster->arena, end * sizeof *list);
     for (uint32_t number = ask->after.treasure; number < end; number++) {
         const struct treasure_report treasure = {
@@ -152,12 +153,12 @@ static void read_treasures(const struct query_reading *reading, struct query_rep
             .awarded = awarded_by_then(reading, level, (uint16_t)number),
         };
         if (treasure.supply > 0 || treasure.awarded > 0)
-            list[told->treasure_count++] = treasure;
+            list[response->treasure_count++] = treasure;
     }
-    told->treasures = list;
+    response->treasures = list;
 }
 
-static void read_awards(const struct query_reading *reading, struct query_reply_message *told)
+static void read_awards(const struct query_reading *reading, struct query_reply_message *response)
 {
     const struct merged_winners winners = read_winners(reading);
     for (uint32_t i = 0; i < winners.count; i++) {
@@ -165,9 +166,9 @@ static void read_awards(const struct query_reading *reading, struct query_reply_
         (void)engine_name(engine_of(reading, winner->range), reading->ask->hunt,
                           &winner->award.player, &winner->name);
     }
-    told->winners = winners.list;
-    told->winner_count = winners.count;
-    read_treasures(reading, told);
+    response->winners = winners.list;
+    response->winner_count = winners.count;
+    read_treasures(reading, response);
 }
 
 /* --- Neighbours ------------------------------------------------------------------------------- */
@@ -182,13 +183,13 @@ static void look_up_score(const struct query_reading *reading, struct neighbour 
     neighbour->score = engine_score_before(engine, ask->hunt, player, ask->before);
 }
 
-static void read_place(const struct query_reading *reading, struct query_reply_message *told)
+static void read_place(const struct query_reading *reading, struct query_reply_message *response)
 {
-    for (uint32_t range = 0; next_range(reading, &range) && !told->known; range++)
-        told->known = engine_place(engine_of(reading, range), reading->ask->hunt,
-                                   &reading->ask->player, &told->self.entry);
-    if (told->known)
-        look_up_score(reading, &told->self);
+    for (uint32_t range = 0; next_range(reading, &range) && !response->known; range++)
+        response->known = engine_place(engine_of(reading, range), reading->ask->hunt,
+                                       &reading->ask->player, &response->self.entry);
+    if (response->known)
+        look_up_score(reading, &response->self);
 }
 
 static struct neighbours make_neighbours(struct arena *arena, uint32_t capacity, bool above)
@@ -201,15 +202,15 @@ static struct neighbours make_neighbours(struct arena *arena, uint32_t capacity,
 
 /* An engine lists both sides in the board's order. */
 static void add_side(struct neighbours *side, const struct board_entry *entries, uint32_t count,
-                     struct neighbour *capacity)
+                     struct neighbour *scratch)
 {
     for (uint32_t i = 0; i < count; i++)
-        capacity[i] = (struct neighbour){.entry = entries[side->above ? count - 1 - i : i]};
-    neighbours_merge(side, capacity, count);
+        scratch[i] = (struct neighbour){.entry = entries[side->above ? count - 1 - i : i]};
+    neighbours_merge(side, scratch, count);
 }
 
-static void tell_side(const struct query_reading *reading, struct neighbours *side,
-                      const struct neighbour **ret_list, uint32_t *ret_count)
+static void finish_side(const struct query_reading *reading, struct neighbours *side,
+                        const struct neighbour **ret_list, uint32_t *ret_count)
 {
     for (uint32_t i = 0; i < side->count; i++)
         look_up_score(reading, &side->list[i]);
@@ -217,24 +218,24 @@ static void tell_side(const struct query_reading *reading, struct neighbours *si
     *ret_count = side->count;
 }
 
-static void read_around(const struct query_reading *reading, struct query_reply_message *told)
+static void read_around(const struct query_reading *reading, struct query_reply_message *response)
 {
     struct arena *arena = &reading->cluster->arena;
     const uint32_t limit = reading->ask->limit;
     struct neighbours above = make_neighbours(arena, limit, true);
     struct neighbours below = make_neighbours(arena, limit, false);
-    struct neighbour *capacity = arena_take(arena, limit * sizeof *capacity);
+    struct neighbour *scratch = arena_take(arena, limit * sizeof *scratch);
     struct engine_neighbours own = {.limit = limit};
     own.above = arena_take(arena, limit * sizeof *own.above);
     own.below = arena_take(arena, limit * sizeof *own.below);
     for (uint32_t range = 0; next_range(reading, &range); range++) {
         engine_neighbours(engine_of(reading, range), reading->ask->hunt, &reading->ask->place,
                           &own);
-        add_side(&above, own.above, own.above_count, capacity);
-        add_side(&below, own.below, own.below_count, capacity);
+        add_side(&above, own.above, own.above_count, scratch);
+        add_side(&below, own.below, own.below_count, scratch);
     }
-    tell_side(reading, &above, &told->above, &told->above_count);
-    tell_side(reading, &below, &told->below, &told->below_count);
+    finish_side(reading, &above, &response->above, &response->above_count);
+    finish_side(reading, &below, &response->below, &response->below_count);
 }
 
 /* --- Dispatch --------------------------------------------------------------------------------- */
@@ -242,8 +243,8 @@ static void read_around(const struct query_reading *reading, struct query_reply_
 /* Returns false if the range lags behind the request: a partitioned former leader may lack a
  * settlement or the end of the board's epoch. Below LEVEL_SCATTER or without a leader no other node
  * could serve it, so a replica responds with what it has. */
-static bool has_come_so_far(const struct cluster *cluster, const struct query_message *ask,
-                            uint32_t range)
+static bool is_caught_up(const struct cluster *cluster, const struct query_message *ask,
+                         uint32_t range)
 {
     const struct range_state *state = cluster->range_replicas[range]->state;
     switch (ask->kind) {
@@ -272,49 +273,49 @@ static bool is_of_ended_hunt(const struct range_replica *local, const struct que
 }
 
 /* Any replica can serve events, because the response says how far it has applied. */
-static bool speaks_for(const struct cluster *cluster, const struct query_message *ask,
-                       uint32_t range)
+static bool can_serve(const struct cluster *cluster, const struct query_message *ask,
+                      uint32_t range)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
     const bool reads = ask->kind == ASK_EVENTS ? local != NULL && local->state != NULL
                                                : query_reads(cluster, range);
-    return reads && !is_of_ended_hunt(local, ask) && has_come_so_far(cluster, ask, range);
+    return reads && !is_of_ended_hunt(local, ask) && is_caught_up(cluster, ask, range);
 }
 
 void query_read(struct cluster *cluster, const struct query_message *ask,
-                struct query_reply_message *ret_told)
+                struct query_reply_message *ret_response)
 {
     CHECK(ask->limit >= 1);
     CHECK(ask->limit <= ASK_LIMIT_MAX);
-    *ret_told = (struct query_reply_message){.number = ask->number, .kind = ask->kind};
+    *ret_response = (struct query_reply_message){.number = ask->number, .kind = ask->kind};
     const struct query_reading reading = {
-        .cluster = cluster, .ask = ask, .ranges = &ret_told->ranges};
+        .cluster = cluster, .ask = ask, .ranges = &ret_response->ranges};
     for (uint32_t range = 0; range < cluster->range_end; range++) {
-        if (!range_set_has(&ask->ranges, range) || !speaks_for(cluster, ask, range))
+        if (!range_set_has(&ask->ranges, range) || !can_serve(cluster, ask, range))
             continue;
-        range_set_add(&ret_told->ranges, range);
-        ret_told->behind_since_ms =
-            stale_reads_earlier(ret_told->behind_since_ms, cluster_behind_since_ms(cluster, range));
+        range_set_add(&ret_response->ranges, range);
+        ret_response->behind_since_ms = stale_reads_earlier(
+            ret_response->behind_since_ms, cluster_behind_since_ms(cluster, range));
     }
     switch (ask->kind) {
     case ASK_SETTLED:
-        read_settled(&reading, ret_told);
+        read_settled(&reading, ret_response);
         return;
     case ASK_AWARDS:
-        read_awards(&reading, ret_told);
+        read_awards(&reading, ret_response);
         return;
     case ASK_PLACE:
-        read_place(&reading, ret_told);
+        read_place(&reading, ret_response);
         return;
     case ASK_AROUND:
-        read_around(&reading, ret_told);
+        read_around(&reading, ret_response);
         return;
     case ASK_PLAYERS:
     case ASK_FINDERS:
-        query_list_read(cluster, ask, ret_told);
+        query_list_read(cluster, ask, ret_response);
         return;
     case ASK_EVENTS:
-        query_events_read(cluster, ask, ret_told);
+        query_events_read(cluster, ask, ret_response);
         return;
     }
     UNREACHABLE();

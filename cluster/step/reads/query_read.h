@@ -15,6 +15,6 @@ bool query_reads(const struct cluster *cluster, uint32_t range);
 
 /* Reads those requested ranges that this node may serve, into the turn's arena. */
 void query_read(struct cluster *cluster, const struct query_message *ask,
-                struct query_reply_message *ret_told);
+                struct query_reply_message *ret_response);
 
 #endif

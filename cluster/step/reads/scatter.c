@@ -150,12 +150,12 @@ static void refuse(struct cluster *cluster, struct scatter *scatter, enum status
 /* Reads the outstanding ranges that this node can serve. */
 static void read_here(struct cluster *cluster, struct scatter *scatter)
 {
-    struct query_reply_message told;
-    query_read(cluster, &scatter->ask, &told);
-    if (range_set_empty(&told.ranges))
+    struct query_reply_message response;
+    query_read(cluster, &scatter->ask, &response);
+    if (range_set_empty(&response.ranges))
         return;
-    range_set_remove(&scatter->ask.ranges, &told.ranges);
-    gather_add(scatter, &told);
+    range_set_remove(&scatter->ask.ranges, &response.ranges);
+    gather_add(scatter, &response);
 }
 
 /* Finds or adds the node's request among those from `first` on. Returns NULL if the table is
@@ -215,8 +215,8 @@ static void ask_others(struct cluster *cluster, struct scatter *scatter)
 }
 
 /* Marks ranges for retry after `node` timed out or did not serve them. */
-static void take_back(struct cluster *cluster, struct scatter *scatter,
-                      const struct range_set *ranges, uint64_t node)
+static void requeue(struct cluster *cluster, struct scatter *scatter,
+                    const struct range_set *ranges, uint64_t node)
 {
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         if (range_set_has(ranges, range))
@@ -298,7 +298,7 @@ static bool is_answered(const struct scatter *scatter)
 }
 
 /* Requests the outstanding ranges, and advances through every round that completes. */
-static void go_on(struct cluster *cluster, struct scatter *scatter)
+static void advance(struct cluster *cluster, struct scatter *scatter)
 {
     do {
         if (!range_set_empty(&scatter->ask.ranges))
@@ -405,16 +405,16 @@ void scatter_start(struct cluster *cluster, const struct query *query)
         return;
     }
     begin(cluster, scatter, first_kind(query->kind));
-    go_on(cluster, scatter);
+    advance(cluster, scatter);
 }
 
 void scatter_serve(struct cluster *cluster, uint64_t node, const struct query_message *ask)
 {
     if (cluster_settings(cluster) == NULL || node == 0)
         return;
-    struct query_reply_message *told = arena_take(&cluster->arena, sizeof *told);
-    query_read(cluster, ask, told);
-    cluster_send(cluster, node, &(struct message){.kind = MESSAGE_QUERY_REPLY, .told = told});
+    struct query_reply_message *response = arena_take(&cluster->arena, sizeof *response);
+    query_read(cluster, ask, response);
+    cluster_send(cluster, node, &(struct message){.kind = MESSAGE_QUERY_REPLY, .told = response});
 }
 
 /* Returns NULL if the request was retried or is unknown. */
@@ -428,36 +428,36 @@ static struct asked *find_number(struct scatter *scatter, uint64_t node, uint64_
 }
 
 void scatter_answered(struct cluster *cluster, uint64_t node,
-                      const struct query_reply_message *told)
+                      const struct query_reply_message *response)
 {
     struct scatter *scatter = cluster->scatters.open;
     struct asked *asked = NULL;
     for (; scatter != NULL; scatter = scatter->next) {
-        asked = find_number(scatter, node, told->number);
+        asked = find_number(scatter, node, response->number);
         if (asked != NULL)
             break;
     }
-    if (asked == NULL || told->kind != scatter->ask.kind ||
-        !range_set_holds(&asked->ranges, &told->ranges))
+    if (asked == NULL || response->kind != scatter->ask.kind ||
+        !range_set_holds(&asked->ranges, &response->ranges))
         return;
     struct range_set left = asked->ranges;
-    range_set_remove(&left, &told->ranges);
+    range_set_remove(&left, &response->ranges);
     drop_asked(scatter, asked);
-    if (!range_set_empty(&told->ranges))
-        gather_add(scatter, told);
-    take_back(cluster, scatter, &left, node);
+    if (!range_set_empty(&response->ranges))
+        gather_add(scatter, response);
+    requeue(cluster, scatter, &left, node);
     if (is_answered(scatter))
-        go_on(cluster, scatter);
+        advance(cluster, scatter);
 }
 
 /* Abandons overdue requests. */
-static void recall(struct cluster *cluster, struct scatter *scatter)
+static void requeue_overdue(struct cluster *cluster, struct scatter *scatter)
 {
     for (uint32_t i = scatter->asked_count; i-- > 0;) {
         struct asked *asked = &scatter->asked[i];
         if (!leader_retry_overdue(cluster, asked->node, asked->sent_ms))
             continue;
-        take_back(cluster, scatter, &asked->ranges, asked->node);
+        requeue(cluster, scatter, &asked->ranges, asked->node);
         drop_asked(scatter, asked);
     }
 }
@@ -486,11 +486,11 @@ void scatter_tick(struct cluster *cluster)
     struct scatter *scatter = cluster->scatters.open;
     while (scatter != NULL && cluster_has_capacity(cluster)) {
         struct scatter *following = scatter->next;
-        recall(cluster, scatter);
+        requeue_overdue(cluster, scatter);
         if (now_ms >= scatter->deadline_ms || !cluster->started)
             give_up(cluster, scatter);
         else if (!range_set_empty(&scatter->ask.ranges) && now_ms >= scatter->not_before_ms)
-            go_on(cluster, scatter);
+            advance(cluster, scatter);
         scatter = following;
     }
 }

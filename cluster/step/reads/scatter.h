@@ -22,7 +22,7 @@ void scatter_start(struct cluster *cluster, const struct query *query);
 /* Handle a peer's request and response. */
 void scatter_serve(struct cluster *cluster, uint64_t node, const struct query_message *ask);
 void scatter_answered(struct cluster *cluster, uint64_t node,
-                      const struct query_reply_message *told);
+                      const struct query_reply_message *response);
 
 /* Retries overdue requests. Fails the queries that are past their deadline, or all of them if the
  * node has stopped participating. */

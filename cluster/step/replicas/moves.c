@@ -19,7 +19,7 @@
 #include "cluster/system/reshape.h"
 
 /* The interval at which LEFT is repeated until it is logged. */
-#define TELL_MS 200
+#define REPORT_MS 200
 
 /* Longer than several elections. */
 #define LOST_MS 2000
@@ -48,7 +48,7 @@ bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, u
 
 /* --- On a group's leader ---------------------------------------------------------------------- */
 
-static void tell(struct cluster *cluster, uint32_t group, uint64_t replica)
+static void report_left(struct cluster *cluster, uint32_t group, uint64_t replica)
 {
     const struct left_message left = {.group = group, .replica = replica};
     const uint64_t leader = cluster_system_leader(cluster);
@@ -58,7 +58,7 @@ static void tell(struct cluster *cluster, uint32_t group, uint64_t replica)
         cluster_send(cluster, leader, &(struct message){.kind = MESSAGE_LEFT, .left = left});
 }
 
-static void tell_of_group(struct cluster *cluster, const struct local_replica *replica)
+static void report_group(struct cluster *cluster, const struct local_replica *replica)
 {
     if (!group_leads(replica->group) || group_changing(replica->group))
         return;
@@ -69,7 +69,7 @@ static void tell_of_group(struct cluster *cluster, const struct local_replica *r
     for (uint32_t i = 0; i < placed->count && cluster_has_capacity(cluster); i++) {
         const uint64_t number = placed->list[i].number;
         if (reshape_is_out(&view, number))
-            tell(cluster, replica->number, number);
+            report_left(cluster, replica->number, number);
     }
 }
 
@@ -82,13 +82,13 @@ void moves_tick(struct cluster *cluster)
     if (system == NULL || (led && cluster_settings(cluster) != NULL) || moves->led_ms == 0)
         moves->led_ms = now_ms;
     if (cluster_settings(cluster) == NULL || cluster_level(cluster) < LEVEL_MOVES ||
-        now_ms < moves->tell_ms)
+        now_ms < moves->report_ms)
         return;
-    moves->tell_ms = now_ms + TELL_MS;
+    moves->report_ms = now_ms + REPORT_MS;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = replicas_at(cluster, i);
         if (replica != NULL)
-            tell_of_group(cluster, replica);
+            report_group(cluster, replica);
     }
 }
 
@@ -165,8 +165,8 @@ static bool drop(struct cluster *cluster, struct local_replica *replica)
     struct moves *moves = &cluster->moves;
     const uint32_t number = replica->number;
     if (!cluster_has_capacity(cluster) || cluster->page_answered ||
-        moves->buried_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE) ||
-        moves->buried_system != NULL || !let_go(cluster, replica))
+        moves->dropped_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE) ||
+        moves->dropped_system != NULL || !let_go(cluster, replica))
         return false;
     cluster_note(cluster, NOTE_INFO, "removed the replica of %s (number %llu)",
                  cluster_group_name(cluster, number),
@@ -174,10 +174,10 @@ static bool drop(struct cluster *cluster, struct local_replica *replica)
     write_drop(cluster, number);
     if (number == GROUP_SYSTEM) {
         system_replica_dropped(cluster);
-        moves->buried_system = replica;
+        moves->dropped_system = replica;
         return true;
     }
-    moves->buried[moves->buried_count++] = cluster->range_replicas[number];
+    moves->dropped[moves->dropped_count++] = cluster->range_replicas[number];
     cluster->range_replicas[number] = NULL;
     return true;
 }
@@ -206,10 +206,10 @@ bool moves_drop(struct cluster *cluster)
 void moves_turn_end(struct cluster *cluster)
 {
     struct moves *moves = &cluster->moves;
-    while (moves->buried_count > 0)
-        replicas_free_range(moves->buried[--moves->buried_count]);
-    replicas_free_system(moves->buried_system);
-    moves->buried_system = NULL;
+    while (moves->dropped_count > 0)
+        replicas_free_range(moves->dropped[--moves->dropped_count]);
+    replicas_free_system(moves->dropped_system);
+    moves->dropped_system = NULL;
 }
 
 void moves_begin(struct cluster *cluster)

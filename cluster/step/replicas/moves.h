@@ -16,7 +16,7 @@ struct cluster;
 #define MOVES_AT_ONCE 64
 
 struct moves {
-    uint64_t tell_ms; /* when to send the next LEFT reports */
+    uint64_t report_ms; /* when to send the next LEFT reports */
     /* On the system group's leader: the GONE records proposed, up to this index. */
     uint64_t gone_index;
     uint32_t gone_count;
@@ -26,9 +26,9 @@ struct moves {
     uint64_t dropped_index; /* cluster_directory */
     uint64_t dropped_ticket;
     /* Dropped in this turn; freed after it, as effects may point into them. */
-    uint32_t buried_count;
-    struct range_replica *buried[MOVES_AT_ONCE];
-    struct local_replica *buried_system;
+    uint32_t dropped_count;
+    struct range_replica *dropped[MOVES_AT_ONCE];
+    struct local_replica *dropped_system;
 };
 
 void moves_begin(struct cluster *cluster);

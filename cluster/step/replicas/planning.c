@@ -222,9 +222,9 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
     const uint32_t replicas = cluster_settings(cluster)->replicas;
     const uint64_t now_ms = cluster_now_ms(cluster), seen = count_changes(placement);
     planning->next_ms = now_ms + PLAN_MS;
-    if (planning->seen != seen || planning->tell_ms == 0) {
+    if (planning->seen != seen || planning->warn_ms == 0) {
         planning->seen = seen;
-        planning->tell_ms = planning->look_ms = now_ms + WAITS_MS;
+        planning->warn_ms = planning->look_ms = now_ms + WAITS_MS;
         planning->waits_for[0] = '\0';
     }
     if (now_ms < planning->look_ms || cluster_level(cluster) < LEVEL_MOVES ||
@@ -240,9 +240,9 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
     }
     describe_wait(cluster, &found);
     planning->look_ms = now_ms + (found.obstacle == PLAN_FREE ? WAITS_MS : PLAN_MS);
-    if (found.obstacle == PLAN_FREE || now_ms < planning->tell_ms)
+    if (found.obstacle == PLAN_FREE || now_ms < planning->warn_ms)
         return;
-    planning->tell_ms = now_ms + WAITS_AGAIN_MS;
+    planning->warn_ms = now_ms + WAITS_AGAIN_MS;
     cluster_note(cluster, NOTE_WARNING, "%s", planning->waits_for);
 }
 
@@ -258,7 +258,7 @@ static bool plans(struct cluster *cluster)
         memset(planning->absences, 0, sizeof planning->absences);
         for (uint32_t range = 0; range < RANGES_MAX; range++)
             planning->led_ms[range] = cluster_now_ms(cluster);
-        planning->tell_ms = 0;
+        planning->warn_ms = 0;
     }
     if (!leads)
         planning->waits_for[0] = '\0';

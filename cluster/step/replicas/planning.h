@@ -22,7 +22,7 @@ struct planning {
     bool leads;                  /* this node leads the system group */
     uint64_t next_ms;            /* when to plan next */
     uint64_t seen;               /* a fingerprint of the placement at the last check */
-    uint64_t tell_ms;            /* when to warn of stalled moves */
+    uint64_t warn_ms;            /* when to warn of stalled moves */
     uint64_t look_ms;            /* when to recompute waits_for */
     char waits_for[192];         /* why moves are stalled; "" if not, or on other nodes */
 };

@@ -252,7 +252,7 @@ static void wait_again(struct cluster *cluster, struct forward *forward)
 }
 
 /* Requeues the actions whose node timed out, died or lost the leadership. */
-static void recall(struct cluster *cluster)
+static void requeue_overdue(struct cluster *cluster)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
     struct forward *forward = cluster->forwards.sent.first;
@@ -275,7 +275,7 @@ void forward_flush(struct cluster *cluster)
 {
     struct forwards *forwards = &cluster->forwards;
     if (forwards->count > 0)
-        recall(cluster);
+        requeue_overdue(cluster);
     forwards->fresh = false;
     if (forwards->waiting.first == NULL)
         return;
@@ -440,9 +440,9 @@ static void answered(struct cluster *cluster, struct forward *forward,
         return; /* a mismatched response; the timeout will retry */
     if (result.hlc == forward->remark_hlc)
         result.remark = forward->remark;
-    const bool told_first = result.remark.first.outcome != OUTCOME_NONE;
+    const bool has_first = result.remark.first.outcome != OUTCOME_NONE;
     result.treasure_id = treasure_name(cluster, forward->action.hunt,
-                                       told_first ? result.remark.first.treasure : result.treasure);
+                                       has_first ? result.remark.first.treasure : result.treasure);
     list_remove(&cluster->forwards.sent, forward);
     actions_reply(cluster, forward->origin, &result);
     place_give(&cluster->forwards, forward);

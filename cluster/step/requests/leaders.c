@@ -22,8 +22,8 @@ static uint64_t newest_leader(const struct cluster *cluster, uint32_t range, uin
     }
     *ret_term = heard;
     /* Ignore a stale hint that names this node. */
-    const uint64_t told = router_leader(&cluster->router, range);
-    return told != cluster->config.node ? told : 0;
+    const uint64_t cached = router_leader(&cluster->router, range);
+    return cached != cluster->config.node ? cached : 0;
 }
 
 uint64_t cluster_range_leader(const struct cluster *cluster, uint32_t range)

@@ -57,8 +57,8 @@ static void reply(struct cluster *cluster, uint64_t token, enum status status,
     query_answer(cluster, token, answer);
 }
 
-static void tell(struct cluster *cluster, uint64_t node,
-                 const struct player_command_result_message *what)
+static void respond(struct cluster *cluster, uint64_t node,
+                    const struct player_command_result_message *what)
 {
     struct player_command_result_message *message = arena_take(&cluster->arena, sizeof *message);
     *message = *what;
@@ -68,19 +68,20 @@ static void tell(struct cluster *cluster, uint64_t node,
 }
 
 /* Rejects a forwarded command with a leader hint. */
-static void tell_leader(struct cluster *cluster, uint64_t node, uint64_t number, uint32_t range)
+static void redirect(struct cluster *cluster, uint64_t node, uint64_t number, uint32_t range)
 {
     struct forwarded_result hint = {.judged = false};
     leaders_tell(cluster, range, &hint);
-    tell(cluster, node,
-         &(struct player_command_result_message){
-             .number = number, .leader = hint.leader.node, .leader_term = hint.leader.term});
+    respond(cluster, node,
+            &(struct player_command_result_message){
+                .number = number, .leader = hint.leader.node, .leader_term = hint.leader.term});
 }
 
 /* Replacing a token takes two idempotent steps: read the current generation, then set the next. A
  * delayed duplicate thus changes nothing. Returns true after turning the first step into the
  * second. */
-static bool asks_first(struct player_command *command, const struct player_command_result *done)
+static bool continue_renewal(struct player_command *command,
+                             const struct player_command_result *done)
 {
     struct reader reader;
     reader_init(&reader, command->body, command->bytes);
@@ -97,7 +98,7 @@ static bool asks_first(struct player_command *command, const struct player_comma
 static void finish(struct cluster *cluster, struct waiting_player_command *waiting,
                    const struct player_command_result *done)
 {
-    if (waiting->requester == 0 && asks_first(&waiting->command, done)) {
+    if (waiting->requester == 0 && continue_renewal(&waiting->command, done)) {
         waiting->node = 0;
         waiting->proposal.index = 0;
         return;
@@ -105,9 +106,9 @@ static void finish(struct cluster *cluster, struct waiting_player_command *waiti
     if (waiting->requester == 0)
         reply(cluster, waiting->number, STATUS_OK, done);
     else
-        tell(cluster, waiting->requester,
-             &(struct player_command_result_message){
-                 .number = waiting->number, .known = true, .done = *done});
+        respond(cluster, waiting->requester,
+                &(struct player_command_result_message){
+                    .number = waiting->number, .known = true, .done = *done});
     forget(cluster, waiting);
 }
 
@@ -116,7 +117,7 @@ static void give_up(struct cluster *cluster, struct waiting_player_command *wait
     if (waiting->requester == 0)
         reply(cluster, waiting->number, STATUS_NOT_LEADER, NULL);
     else
-        tell_leader(cluster, waiting->requester, waiting->number, waiting->range);
+        redirect(cluster, waiting->requester, waiting->number, waiting->range);
     forget(cluster, waiting);
 }
 
@@ -154,7 +155,7 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
 }
 
 /* If the command cannot be proposed, the next tick retries. */
-static void put_into_log(struct cluster *cluster, struct waiting_player_command *waiting)
+static void propose(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     struct range_replica *local = cluster_range_replica(cluster, waiting->range);
     const struct player_command *command = &waiting->command;
@@ -207,10 +208,10 @@ static void send_on(struct cluster *cluster, struct waiting_player_command *wait
 }
 
 /* Proposes or forwards a waiting command. */
-static void go_on(struct cluster *cluster, struct waiting_player_command *waiting)
+static void advance(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     if (leads(cluster, waiting->range)) {
-        put_into_log(cluster, waiting);
+        propose(cluster, waiting);
         return;
     }
     if (waiting->requester != 0) {
@@ -223,7 +224,7 @@ static void go_on(struct cluster *cluster, struct waiting_player_command *waitin
 }
 
 /* Requeues the command if its node timed out, died or lost the leadership. */
-static void take_back(struct cluster *cluster, struct waiting_player_command *waiting)
+static void requeue_if_overdue(struct cluster *cluster, struct waiting_player_command *waiting)
 {
     const uint64_t leader = cluster_range_leader(cluster, waiting->range);
     const bool silent = leader_retry_overdue(cluster, waiting->node, waiting->sent_ms);
@@ -239,11 +240,11 @@ void player_commands_tick(struct cluster *cluster)
     while (waiting != NULL && cluster_has_capacity(cluster)) {
         struct waiting_player_command *next = waiting->next;
         if (waiting->node != 0)
-            take_back(cluster, waiting);
+            requeue_if_overdue(cluster, waiting);
         if (cluster_now_ms(cluster) >= waiting->deadline_ms)
             give_up(cluster, waiting);
         else if (waiting->node == 0 && waiting->proposal.index == 0)
-            go_on(cluster, waiting);
+            advance(cluster, waiting);
         waiting = next;
     }
 }
@@ -306,7 +307,7 @@ void player_commands_take(struct cluster *cluster, const struct cluster_event *e
         return;
     }
     waiting->number = token;
-    go_on(cluster, waiting);
+    advance(cluster, waiting);
 }
 
 /* Returns true for a duplicate of a command that is pending here. */
@@ -328,7 +329,7 @@ void player_commands_received(struct cluster *cluster, uint64_t node,
         return;
     const uint32_t range = hash_range(hash_player(&message->command.player), settings->ranges);
     if (!leads(cluster, range) || cluster->stopping) {
-        tell_leader(cluster, node, message->number, range);
+        redirect(cluster, node, message->number, range);
         return;
     }
     struct waiting_player_command *waiting = add(cluster, &message->command);
@@ -336,7 +337,7 @@ void player_commands_received(struct cluster *cluster, uint64_t node,
         return;
     waiting->requester = node;
     waiting->number = message->number;
-    go_on(cluster, waiting);
+    advance(cluster, waiting);
 }
 
 void player_commands_free(struct cluster *cluster)

@@ -21,8 +21,8 @@
 
 /* --- Chunks ----------------------------------------------------------------------------------- */
 
-static void tell_taken(struct cluster *cluster, const struct snapshot_message *message,
-                       uint64_t node, uint32_t chunks)
+static void acknowledge(struct cluster *cluster, const struct snapshot_message *message,
+                        uint64_t node, uint32_t chunks)
 {
     const struct group *group = replicas_group(cluster, message->group);
     struct group_view view;
@@ -42,7 +42,7 @@ void snapshot_recv_written(struct cluster *cluster)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     const struct snapshot_message about = {.group = file->group, .index = file->base.index};
-    tell_taken(cluster, &about, cluster->snapshot_recv.node, file->written);
+    acknowledge(cluster, &about, cluster->snapshot_recv.node, file->written);
 }
 
 static bool is_of_this(const struct cluster *cluster, uint64_t node,
@@ -132,14 +132,14 @@ void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
     if (!is_of_this(cluster, node, message)) {
         /* Acknowledging 0 chunks declines, which frees the sender for other replicas. */
         if (message->chunk > 0 || !begin(cluster, node, message))
-            tell_taken(cluster, message, node, 0);
+            acknowledge(cluster, message, node, 0);
         else
             take(cluster, message);
         return;
     }
     /* A duplicate suggests that an acknowledgement was lost. */
     if (message->chunk < file->chunks && file->written > 0)
-        tell_taken(cluster, message, node, file->written);
+        acknowledge(cluster, message, node, file->written);
     if (snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER) && message->chunk == file->chunks &&
         snapshot_file_has_capacity(cluster))
         take(cluster, message);

@@ -97,8 +97,9 @@ void snapshot_send_free(struct cluster *cluster)
 
 /* Returns the next replica, round robin, that needs a snapshot. NULL if there is none or none can
  * be made yet. */
-static const struct replica *who_waits(const struct cluster *cluster,
-                                       const struct local_replica *ours, struct group_view *view)
+static const struct replica *next_receiver(const struct cluster *cluster,
+                                           const struct local_replica *ours,
+                                           struct group_view *view)
 {
     const struct group *group = ours->group;
     /* A leader that cannot commit yet sends too: the receiver may be the voter that it lacks. */
@@ -150,7 +151,7 @@ static void begin(struct cluster *cluster, const struct local_replica *ours,
 static bool begin_for(struct cluster *cluster, const struct local_replica *ours)
 {
     struct group_view view;
-    const struct replica *replica = ours != NULL ? who_waits(cluster, ours, &view) : NULL;
+    const struct replica *replica = ours != NULL ? next_receiver(cluster, ours, &view) : NULL;
     if (replica == NULL)
         return false;
     cluster->snapshot_send.rotation.begun++;
