@@ -67,7 +67,7 @@ def restore(file, answers):
             assert node.process.wait(60) == 0
         with Node(os.path.join(BIN, "cairnd"), folder, ["--restore", file], ready=False) as node:
             assert node.process.wait(60) == 78
-            assert "belongs to a cluster already" in node.complaint()
+            assert "already belongs to a cluster" in node.complaint()
         assert not os.path.exists(folder + "/data/restore-incomplete")
 
 
@@ -92,7 +92,7 @@ def a_cluster_of_one_is_restored():
             assert last_backup(node) == 0
             made = back_up(node.port, file)
             code, _, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % node.port, "backup", file)
-            assert code == 1 and "there is a file already" in complaint, complaint
+            assert code == 1 and "the file already exists" in complaint, complaint
         with Node(os.path.join(BIN, "cairnd"), folder, epoch_ms=EPOCH_MS) as node:
             assert last_backup(node) == until_when(made, EPOCH_MS), made
         assert os.stat(file).st_mode & 0o777 == 0o600
@@ -117,12 +117,12 @@ def damaged_ones_say_what_is_wrong(folder, file):
         return complaint
 
     for bytes_left in (0, 5):
-        assert "it is no backup" in refusal(data[:bytes_left])
+        assert "it is not a Cairn backup" in refusal(data[:bytes_left])
     for bytes_left in (20, 64, 80, len(data) // 2, len(data) - 56, len(data) - 1):
-        assert "it ends too early" in refusal(data[:bytes_left]), bytes_left
+        assert "is truncated" in refusal(data[:bytes_left]), bytes_left
     for at in range(8, len(data), len(data) // 8):
         assert "damaged at byte" in refusal(data[:at] + bytes([data[at] ^ 1]) + data[at + 1:]), at
-    assert "what cannot be" in refusal(data + b"more")
+    assert "has invalid values" in refusal(data + b"more")
     assert "a newer release" in refusal(data[:8] + b"\x02" + data[9:])
     with Node(os.path.join(BIN, "cairnd"), folder, ["--restore", bad], data="new", ready=False) as node:
         assert node.process.wait(60) == 78

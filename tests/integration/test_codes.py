@@ -82,7 +82,7 @@ def codes_are_listed(node: str) -> None:
     assert listed["codes"][0] == {"treasure": "card-0", "code": "K7QXM2PLR0",
                                   "link": "https://play.example/play/park#c=K7QXM2PLR0"}
     assert "no such hunt" in run(node, "none", code=1)[1]
-    assert "--url is" in run(node, "park", "--url", "play.example", code=1)[1]
+    assert "--url must be" in run(node, "park", "--url", "play.example", code=1)[1]
 
 
 class Sheet(html.parser.HTMLParser):

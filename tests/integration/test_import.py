@@ -57,7 +57,7 @@ def exchanged_coordinates_are_noted() -> None:
     code, out, err = run("-", text=f"Name;Lat;Lon\n{rows}Falsch;13.35;52.51\n".encode())
     expect("exit code", code, 0)
     expect("note", err.splitlines()[1:], [
-        'standard input:7: "Falsch": lies far from the others: are latitude and longitude exchanged?'])
+        'standard input:7: "Falsch": is far from the other places: are latitude and longitude swapped?'])
 
 
 def what_gives_no_hunt_writes_none() -> None:
@@ -65,11 +65,11 @@ def what_gives_no_hunt_writes_none() -> None:
     for words, text, want in (
             (("nowhere.csv",), b"", "cairnctl: nowhere.csv: No such file or directory\n"),
             (("-",), b"PK\3\4 doc.kml", "standard input: this is a KMZ, a KML in a zip archive: unzip it, and import the "
-                                        ".kml in it\ncairnctl: there is no place in it that can be read\n"),
-            (("-",), many.encode(), "cairnctl: it has 1025 places, and a hunt at most 1024\n")):
+                                        ".kml in it\ncairnctl: the file has no readable places\n"),
+            (("-",), many.encode(), "cairnctl: the file has 1025 places; a hunt can have at most 1024\n")):
         expect("what is told", run(*words, text=text), (1, "", want))
     code, out, _ = run("-", "--json", text=b"nothing")
-    expect("problem", (code, json.loads(out)["detail"]), (1, "there is no place in it that can be read"))
+    expect("problem", (code, json.loads(out)["detail"]), (1, "the file has no readable places"))
     expect("usage", run("orte.csv", "--hunt", "Park!")[0], 2)
 
 

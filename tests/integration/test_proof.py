@@ -149,7 +149,7 @@ def restore(folder: str, backup: str, old_key: str, two: str, last: str, second:
     for file, others in ((two, 0), (last, 2)):
         done = verify(key, restored, file)
         assert done.returncode == (others > 0) == second_opinion(key, restored, file), done.stdout + done.stderr
-        assert re.search("this is of .*: its first 2 lines are those of the list, which has 2, and %d others follow%s\n"
+        assert re.search("this is from .*: its first 2 lines match the list, which has 2, and %d others follow%s\n"
                          % (others, ": " + unclear if others else ""), done.stdout), done.stdout
     with open(last, encoding="utf-8") as text:
         checkpoint = keep(folder, "checkpoint", text.read().split("\n\n", 1)[1])
@@ -189,7 +189,7 @@ def main() -> None:
         forged = keep(folder, "forged", last.replace("won frog 1", "won frog 2", 1))
         done = verify(key, forged, *kept)
         assert second_opinion(key, forged) == 1
-        assert done.returncode == 1 and "forged: these are not the lines that were signed" in done.stdout, done
+        assert done.returncode == 1 and "forged: the lines do not match the signature" in done.stdout, done
         restore(folder, folder + "/backup", key, before, folder + "/last", kept[-1], lost)
         replace_first([second, third], last)
 

@@ -208,7 +208,7 @@ def what_a_receiver_never_takes_holds_nobody_up(feed: Feed, ways: Ways) -> None:
     refused, silent = [event for event in feed.all() if event["id"] not in before]
     ways.receiver.refused = {refused["id"]: 400, silent["id"]: 502}
     with ways.webhooks.running("--attempts", "1"):
-        while not (ways.dead.read_text().endswith("\n") and "they pass it" in ways.webhooks.log.read_text()):
+        while not (ways.dead.read_text().endswith("\n") and "will overtake it" in ways.webhooks.log.read_text()):
             feed.happen(1)
             time.sleep(0.1)  # not a wait: events that come one after the other
         wait_until("the others", lambda: len(ways.received()) == len(feed.all()) - 2)

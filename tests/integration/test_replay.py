@@ -87,7 +87,7 @@ def what_was_not_judged_is_said():
         told = replay(backup)
         assert not told["whole"] and told["began"] == noted["from"] < told["from"], told
         _, said, _ = run("cairn-replay", backup)
-        assert "began at %s: what was claimed before %s was not" % (told["began"], told["from"]) in said, said
+        assert "began at %s: claims before %s were not" % (told["began"], told["from"]) in said, said
 
 
 def damage_is_no_difference():
@@ -101,7 +101,7 @@ def damage_is_no_difference():
             file.seek(-1, os.SEEK_CUR)
             file.write(bytes([byte[0] ^ 1]))
         code, said, complaint = run("cairn-replay", backup, archive)
-        assert code == 1 and said.startswith("NOT ALL CAN BE READ"), said + complaint
+        assert code == 1 and said.startswith("UNREADABLE"), said + complaint
         assert "group 3 cannot be read: " in complaint and "move %s away" % damaged in complaint, complaint
         code, said, complaint = run("cairn-replay", "--json", backup, archive)
         told = json.loads(said)
@@ -123,7 +123,7 @@ def hunts_of_a_later_time_are_said():
                     os.remove(os.path.join(inside, name))
         assert replay(*wish, folder + "/doubtful.cairn")["hunts_may_be_later"]
         code, _, complaint = run("cairn-replay", *wish, folder + "/again.cairn")
-        assert code == 0 and "may be of a later time" in complaint, complaint
+        assert code == 0 and "may reflect a later time" in complaint, complaint
         assert "entries 3 to 33 of the system group" in complaint, complaint
         complaint = refusal(1, backup, archive, "--until", "2026-12-24T00:54:50Z", "--out", out)
         assert "the hunt land was changed later" in complaint and "entries 3 to 33" in complaint, complaint
@@ -134,7 +134,7 @@ def a_report_that_is_lost_is_no_success():
     with kept_archive() as (folder, _), open("/dev/full", "wb") as full:
         ended = subprocess.run([os.path.join(BIN, "cairn-replay"), folder + "/backup.cairn"],
                                stdout=full, stderr=subprocess.PIPE, check=False)
-        assert ended.returncode == 1 and b"could not be written" in ended.stderr, ended
+        assert ended.returncode == 1 and b"cannot write the report" in ended.stderr, ended
 
 
 # --- A cluster that people play on ----------------------------------------------------------------
@@ -227,14 +227,14 @@ def archives_of_all_nodes_come_to_the_backup():
 def wrong_wishes_are_refused(end, archives, noon, out):
     before = os.stat(out)
     asked = [end, *archives, "--until"]
-    assert "there is a file already" in refusal(1, *asked, when(noon), "--out", out)
+    assert "the file exists" in refusal(1, *asked, when(noon), "--out", out)
     assert os.stat(out).st_mtime_ns == before.st_mtime_ns
     assert "later than the backup" in refusal(1, *asked, when(noon + 100000), "--out", out + "2")
     assert "too early" in refusal(1, *asked, "2020-01-01T00:00Z", "--out", out + "2")
-    assert "has no zone" in refusal(2, *asked, "2020-01-01T00:00", "--out", out + "2")
-    assert "belong together" in refusal(2, end, "--out", out + "2")
-    assert "belong together" in refusal(2, *asked, when(noon))
-    assert "which backup" in refusal(2)
+    assert "has no time zone" in refusal(2, *asked, "2020-01-01T00:00", "--out", out + "2")
+    assert "must be used together" in refusal(2, end, "--out", out + "2")
+    assert "must be used together" in refusal(2, *asked, when(noon))
+    assert "BACKUP is required" in refusal(2)
     assert "No such file" in refusal(1, end + "2")
     assert "No such file" in refusal(1, end, archives[0] + "2")
     assert not os.path.exists(out + "2") and not os.path.exists(out + "2.partial")

@@ -94,7 +94,7 @@ def play(node: Node) -> list[dict[str, str]]:
 def the_tables_have_what_was_answered(node: Node, folder: str, both: list[dict[str, str]]) -> None:
     told = export(node, folder)
     assert told.startswith("fair: %d players, %d finds, 1 awards\n" % (PLAYERS, PLAYERS + 3)), told
-    assert "not over" not in told, told
+    assert "not final" not in told, told
     players, finds, awards = [read(folder, name) for name in FILES]
     assert len({one["player"] for one in players}) == len(players) == PLAYERS
     cellar = finds.pop(0)  # which nobody has now
@@ -118,7 +118,7 @@ def the_tables_have_what_was_answered(node: Node, folder: str, both: list[dict[s
 def nothing_is_written_over(node: Node, folder: str) -> None:
     before = {name: os.stat(os.path.join(folder, name)).st_mtime_ns for name in FILES}
     again = run(node, "export", "fair", "--out", folder)
-    assert again.returncode == 1 and "players.csv: it is there already" in again.stderr, again
+    assert again.returncode == 1 and "players.csv: the file already exists" in again.stderr, again
     assert before == {name: os.stat(os.path.join(folder, name)).st_mtime_ns for name in FILES}
     os.remove(os.path.join(folder, "players.csv"))
     assert run(node, "export", "fair", "--out", folder).returncode == 1

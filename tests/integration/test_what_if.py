@@ -133,7 +133,7 @@ def main() -> None:
         for text, complaint in ((HUNT.replace("radius: 30", "radius: 0"), "treasures[1].radius"),
                                 (HUNT.replace("hunt: fair", "hunt: other"), "no hunt other"),
                                 (HUNT.replace("plane: flat", "plane: geo").replace("x: ", "lon: ")
-                                 .replace(", y: ", ", lat: ").replace("1000", "10"), "the other plane")):
+                                 .replace(", y: ", ", lat: ").replace("1000", "10"), "a different plane")):
             refused = program("cairn-replay", backup, "--hunt", write(node, "bad.yaml", text))
             assert refused.returncode == 1 and complaint in refused.stderr, refused.stderr
 

@@ -55,7 +55,7 @@ def wait_for(what, seconds, condition):
         if value:
             return value
         if time.monotonic() > until:
-            raise Failure("gave up waiting for %s after %d s" % (what, seconds))
+            raise Failure("timed out waiting for %s after %d s" % (what, seconds))
         time.sleep(PAUSE_S)
 
 
@@ -106,7 +106,7 @@ def verify(path, hunt, urls, seconds=60, threads=4):
             turn, verdict = at // threads, None
             while verdict is None:
                 if time.monotonic() > until:
-                    raise Failure("gave up asking for %s" % target)
+                    raise Failure("timed out requesting %s" % target)
                 verdict = judge(record, nodes.get(turn, target))
                 turn += 1
                 if verdict is None:
@@ -173,6 +173,6 @@ def wait_for_boards(urls, hunt, after, seconds):
         return epoch, [next((here for here in one[1]["hunts"] if here["hunt"] == hunt), None)
                        for one in pages]
 
-    epoch, boards = wait_for("an epoch that is complete on each node", seconds, complete_everywhere)
+    epoch, boards = wait_for("an epoch to be complete on every node", seconds, complete_everywhere)
     nodes.close()
     return epoch, boards

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""The part of ./dev up that asks and compares. Prints plain sentences; exit code 1 when what should
-hold does not."""
+"""The checks that ./dev up runs against its cluster.
+Prints each result as a sentence, and exits with code 1 if a check fails."""
 
 import argparse
 import sys
@@ -18,13 +18,13 @@ def say(text):
 def run_wait(arguments):
     """Until the cluster has all members and voters, and the node leads something."""
     nodes = Nodes(arguments.target)
-    state = cluster.wait_for("%d members, and %d voters and a leader of each range" % (
+    state = cluster.wait_for("%d members, with %d voters and a leader for every range" % (
         arguments.members, arguments.voters), arguments.seconds, lambda: (
             lambda one: one if cluster.is_whole(one, arguments.members, arguments.voters) and
             cluster.led_by(one, arguments.leader) else None)(cluster.view(nodes)))
     nodes.close()
     leads = ", ".join("%s %d" % (one["name"], one["leads"]) for one in state["members"])
-    say("%d members; each of %d ranges has %d voters; leading: %s" % (
+    say("%d members; each of the %d ranges has %d voters; ranges led: %s" % (
         len(state["members"]), len(state["ranges"]), arguments.voters, leads))
     return 0
 
@@ -39,16 +39,16 @@ def run_leaders(arguments):
     ranges = {int(one) for one in arguments.ranges.split(",") if one}
     took = cluster.wait_for_leaders(arguments.target, arguments.leader, ranges, arguments.since,
                                     arguments.seconds)
-    say("%s led %d ranges: they were without a leader for %.1f s, then others had taken over" % (
+    say("%s led %d ranges; all of them had a new leader after %.1f s" % (
         arguments.leader, len(ranges), took))
     return 0
 
 
 def run_verify(arguments):
     found = cluster.verify(arguments.record, arguments.hunt, arguments.target)
-    say("%(claims)d claims: %(acknowledged)d acknowledged, %(unknown)d without an answer" % found)
-    say("asked for the receipt of each acknowledged one: %(lost)d lost; %(kept)d are as they were, "
-        "%(gone)d found nothing and are no longer kept" % found)
+    say("%(claims)d claims: %(acknowledged)d acknowledged, %(unknown)d with an unknown outcome" % found)
+    say("checked the receipt of every acknowledged claim: %(lost)d lost, %(kept)d intact, "
+        "%(gone)d expired (these claims found nothing)" % found)
     for record in found["first_lost"]:
         say("lost: %s" % record)
     return 1 if found["lost"] or not found["acknowledged"] else 0
@@ -59,10 +59,10 @@ def run_boards(arguments):
                                                   arguments.seconds)
     digests = {board and board["digest"] for board in boards}
     if len(digests) == 1 and None not in digests:
-        say("epoch %d is complete on all %d nodes: %d players, the same board everywhere (digest %s)" % (
+        say("epoch %d is complete on all %d nodes: %d players, identical leaderboards (digest %s)" % (
             epoch, len(boards), boards[0]["players"], boards[0]["digest"]))
         return 0
-    say("epoch %d: the nodes' boards DIFFER: %s" % (epoch, boards))
+    say("epoch %d: the nodes' leaderboards DIFFER: %s" % (epoch, boards))
     return 1
 
 
@@ -73,12 +73,12 @@ def main():
     parser.add_argument("--seconds", type=float, default=60)
     parser.add_argument("--members", type=int, default=3)
     parser.add_argument("--voters", type=int, default=3)
-    parser.add_argument("--leader", default="", help="a node's name")
-    parser.add_argument("--ranges", default="", help="leaders: which")
-    parser.add_argument("--since", type=float, default=0, help="leaders: when it was killed")
+    parser.add_argument("--leader", default="", help="name of a node")
+    parser.add_argument("--ranges", default="", help="leaders: comma-separated ranges to wait for")
+    parser.add_argument("--since", type=float, default=0, help="leaders: Unix time at which the node was killed")
     parser.add_argument("--hunt", default="")
     parser.add_argument("--record", default="")
-    parser.add_argument("--after", type=int, default=0, help="boards: a later epoch than this")
+    parser.add_argument("--after", type=int, default=0, help="boards: wait for an epoch after this one")
     arguments = parser.parse_args()
     try:
         return globals()["run_" + arguments.what](arguments)

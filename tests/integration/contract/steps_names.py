@@ -111,12 +111,12 @@ def the_commands_do_the_same(contract):
         return result.stdout + result.stderr
 
     who = player(97)
-    expect(run("name", "quay", who, "Zo\u00eb"), who + " is called Zo\u00eb\n")
+    expect(run("name", "quay", who, "Zo\u00eb"), who + " is named Zo\u00eb\n")
     assert "name      Zo\u00eb\n" in run("player", "quay", who)
     assert "link   /play/quay#t=p1." in run("token", "quay", who)
-    assert "nothing that can be seen" in run("name", "quay", who, " ", code=1)
-    assert "called Zo\u00eb, has 0 points and 0 awards" in run("erase", "quay", who, code=1, given="n\n")
+    assert "no visible characters" in run("name", "quay", who, " ", code=1)
+    assert "named Zo\u00eb, has 0 points and 0 awards" in run("erase", "quay", who, code=1, given="n\n")
     assert "name      Zo\u00eb\n" in run("player", "quay", who)
     expect(run("erase", "--yes", "quay", who), who + " is erased\n")
-    assert "nothing is known of this player" in run("erase", "--yes", "quay", who, code=1)
-    expect(run("name", "quay", who, ""), who + " has no name any more\n")
+    assert "unknown player" in run("erase", "--yes", "quay", who, code=1)
+    expect(run("name", "quay", who, ""), who + " has no name\n")

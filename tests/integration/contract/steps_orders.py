@@ -131,10 +131,10 @@ def organisers_type_it(contract):
         return done.stdout
 
     contract.put(SIMPLE % ("typed", ""))
-    assert "typed is paused since" in type_in("pause", "typed", "--reason", "rain", "--by", "mia")
+    assert "typed has been paused since" in type_in("pause", "typed", "--reason", "rain", "--by", "mia")
     assert "typed" in type_in("resume", "typed", "--extend")
     expect(type_in("message", "typed", "come back"), "come back\n")
-    expect(type_in("message", "typed"), "players are told nothing\n")
+    expect(type_in("message", "typed"), "the message is cleared\n")
     assert "nothing was deleted" in type_in("hunts", "delete", "typed", answer="no\n", code=1)
     assert "typed is deleted" in type_in("hunts", "delete", "typed", answer="typed\n")
     type_in("hunts", "delete", "typed", "--yes", code=1)
