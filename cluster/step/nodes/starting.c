@@ -246,7 +246,7 @@ static bool may_start(const struct cluster *cluster, const struct start_view *vi
     if (settings == NULL)
         return false;
     const struct placement *placement = system_state_placement(cluster->system);
-    const uint32_t place = replica->number == GROUP_SYSTEM ? settings->ranges : replica->number;
+    const uint32_t place = replicas_placement_index(cluster, replica->number);
     if (place >= placement->group_count)
         return false;
     bool outdated = false;

@@ -27,11 +27,6 @@
 /* How long a stopping node waits for its leadership transfers. */
 #define HAND_OVER_MS 2000
 
-static uint32_t place_of(const struct cluster *cluster, uint32_t group)
-{
-    return group == GROUP_SYSTEM ? cluster_settings(cluster)->ranges : group;
-}
-
 /* --- Local replicas --------------------------------------------------------------------------- */
 
 static enum status make_replica(struct cluster *cluster, uint32_t group, uint64_t number)
@@ -300,7 +295,8 @@ void grow_tick_group(struct cluster *cluster, const struct local_replica *replic
     group_view(group, &view);
     if (view.transferring || cluster->stopping || clocks_skewed(cluster))
         return;
-    const bool done = reconfigure(cluster, group, &view, place_of(cluster, replica->number));
+    const bool done =
+        reconfigure(cluster, group, &view, replicas_placement_index(cluster, replica->number));
     if (done && is_passive(cluster, cluster->config.node))
         stand_aside(cluster, group, &view);
     else if (done && replica->number != GROUP_SYSTEM)

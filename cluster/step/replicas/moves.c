@@ -24,11 +24,6 @@
 /* Longer than several elections. */
 #define LOST_MS 2000
 
-static uint32_t place_of(const struct cluster *cluster, uint32_t group)
-{
-    return group == GROUP_SYSTEM ? cluster_settings(cluster)->ranges : group;
-}
-
 bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, uint64_t what,
                uint64_t *ret_index)
 {
@@ -63,7 +58,8 @@ static void report_group(struct cluster *cluster, const struct local_replica *re
     if (!group_leads(replica->group) || group_changing(replica->group))
         return;
     const struct placement *placement = system_state_placement(cluster->system);
-    const struct placed *placed = &placement->groups[place_of(cluster, replica->number)];
+    const struct placed *placed =
+        &placement->groups[replicas_placement_index(cluster, replica->number)];
     struct group_view view;
     group_view(replica->group, &view);
     for (uint32_t i = 0; i < placed->count && cluster_has_capacity(cluster); i++) {
@@ -114,7 +110,7 @@ void moves_received(struct cluster *cluster, const struct left_message *message)
         return;
     if (moves->gone_index <= group_applied(system->group))
         moves->gone_count = 0;
-    const uint32_t place = place_of(cluster, message->group);
+    const uint32_t place = replicas_placement_index(cluster, message->group);
     if (placement_replica(system_state_placement(cluster->system), place, message->replica) ==
             NULL ||
         is_logged(moves, message->replica) ||
@@ -187,7 +183,8 @@ static bool is_gone(const struct cluster *cluster, const struct local_replica *r
     const struct placement *placement = system_state_placement(cluster->system);
     const uint64_t number = group_replica(replica->group);
     return placement_was_given(placement, number) &&
-           placement_replica(placement, place_of(cluster, replica->number), number) == NULL;
+           placement_replica(placement, replicas_placement_index(cluster, replica->number),
+                             number) == NULL;
 }
 
 bool moves_drop(struct cluster *cluster)

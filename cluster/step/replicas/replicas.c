@@ -47,6 +47,11 @@ struct group *replicas_group(const struct cluster *cluster, uint32_t number)
     return replica != NULL ? replica->group : NULL;
 }
 
+uint32_t replicas_placement_index(const struct cluster *cluster, uint32_t group)
+{
+    return group == GROUP_SYSTEM ? cluster_settings(cluster)->ranges : group;
+}
+
 enum status replicas_propose(struct cluster *cluster, struct group *group,
                              const struct record *record, uint64_t *ret_index)
 {

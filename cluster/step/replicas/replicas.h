@@ -58,6 +58,9 @@ struct local_replica *replicas_find(const struct cluster *cluster, uint32_t numb
 struct group *replicas_group(const struct cluster *cluster, uint32_t number);
 struct range_replica *cluster_range_replica(const struct cluster *cluster, uint32_t range);
 
+/* Returns the group's index in the placement. The settings must be known. */
+uint32_t replicas_placement_index(const struct cluster *cluster, uint32_t group);
+
 void replicas_free(struct cluster *cluster);
 /* Free a replica that has been unlinked. Both accept NULL. */
 void replicas_free_range(struct range_replica *local);

@@ -42,10 +42,8 @@ static struct range_replica *led_replica(const struct cluster *cluster,
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL || cluster->stopping)
         return NULL;
-    struct range_replica *local =
-        cluster_range_replica(cluster, hash_range(hash_player(player), settings->ranges));
-    return local != NULL && local->state != NULL && group_leads(local->replica.group) ? local
-                                                                                      : NULL;
+    const uint32_t range = hash_range(hash_player(player), settings->ranges);
+    return cluster_serves(cluster, range) ? cluster_range_replica(cluster, range) : NULL;
 }
 
 void corrections_take(struct cluster *cluster, const struct cluster_event *event)

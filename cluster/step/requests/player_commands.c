@@ -123,12 +123,6 @@ static void give_up(struct cluster *cluster, struct waiting_player_command *wait
 
 /* --- Proposing -------------------------------------------------------------------------------- */
 
-static bool leads(const struct cluster *cluster, uint32_t range)
-{
-    const struct range_replica *local = cluster_range_replica(cluster, range);
-    return local != NULL && local->state != NULL && group_leads(local->replica.group);
-}
-
 /* Returns true if the command may be proposed. Otherwise it keeps waiting or has been finished. */
 static bool may_log(struct cluster *cluster, struct range_replica *local,
                     struct waiting_player_command *waiting)
@@ -210,7 +204,7 @@ static void send_on(struct cluster *cluster, struct waiting_player_command *wait
 /* Proposes or forwards a waiting command. */
 static void advance(struct cluster *cluster, struct waiting_player_command *waiting)
 {
-    if (leads(cluster, waiting->range)) {
+    if (cluster_serves(cluster, waiting->range)) {
         propose(cluster, waiting);
         return;
     }
@@ -328,7 +322,7 @@ void player_commands_received(struct cluster *cluster, uint64_t node,
         is_known(cluster, node, message->number))
         return;
     const uint32_t range = hash_range(hash_player(&message->command.player), settings->ranges);
-    if (!leads(cluster, range) || cluster->stopping) {
+    if (!cluster_serves(cluster, range) || cluster->stopping) {
         redirect(cluster, node, message->number, range);
         return;
     }
