@@ -165,7 +165,7 @@ static struct actions_bytes pack(struct arena *arena, const ProtobufCMessage *me
 
 /* The treasure's name is that of the stored result. */
 static Cairn__V1__Stored *stored_of(struct arena *arena, const struct result *result,
-                                    bool tells_treasure)
+                                    bool includes_treasure)
 {
     const struct stored *first = &result->remark.first;
     Cairn__V1__Stored *message = arena_take(arena, sizeof *message);
@@ -173,7 +173,7 @@ static Cairn__V1__Stored *stored_of(struct arena *arena, const struct result *re
     message->outcome = (Cairn__V1__Outcome)first->outcome;
     message->points = first->points;
     message->final = first->final;
-    if (tells_treasure)
+    if (includes_treasure)
         message->treasure = text_of(result->treasure_id);
     return message;
 }
@@ -181,35 +181,35 @@ static Cairn__V1__Stored *stored_of(struct arena *arena, const struct result *re
 static void fill_result(struct arena *arena, Cairn__V1__Result *message,
                         const struct result *result)
 {
-    const struct result_fields told = result_fields(result);
+    const struct result_fields fields = result_fields(result);
     cairn__v1__result__init(message);
     message->player = binary_of(&result->player);
     message->seq = result->seq;
     message->outcome = (Cairn__V1__Outcome)result->outcome;
     message->why = (Cairn__V1__Why)result->why;
     message->points = result->points;
-    message->final = told.final;
+    message->final = fields.final;
     message->replayed = result->replayed;
     message->voided = result->voided;
-    if (told.treasure)
+    if (fields.treasure)
         message->treasure = text_of(result->treasure_id);
-    if (told.score)
+    if (fields.score)
         message->score = result->score;
-    if (told.origin) {
+    if (fields.origin) {
         message->epoch = result->epoch;
         message->hlc = result->hlc;
         message->range = result->range;
     }
-    if (told.log_index)
+    if (fields.log_index)
         message->log_index = result->log_index;
-    if (told.definition_version)
+    if (fields.definition_version)
         message->definition_version = result->definition_version;
-    if (told.final_epoch)
+    if (fields.final_epoch)
         message->final_epoch = result->final_epoch;
-    if (told.last_seq)
+    if (fields.last_seq)
         message->last_seq = result->remark.last_seq;
-    if (told.first)
-        message->first = stored_of(arena, result, told.first_treasure);
+    if (fields.first)
+        message->first = stored_of(arena, result, fields.first_treasure);
 }
 
 /* An upper bound: each field's tag and its number or length, plus the strings. */

@@ -38,23 +38,23 @@ struct actions_message {
 };
 
 static bool check_text(const struct request_reading *reading, const char *name,
-                       const struct wire_field *chunk)
+                       const struct wire_field *wire)
 {
-    const char *text = (const char *)chunk->data;
-    if (memchr(text, '\0', chunk->bytes) != NULL || utf8_prefix(text, chunk->bytes) != chunk->bytes)
+    const char *text = (const char *)wire->data;
+    if (memchr(text, '\0', wire->bytes) != NULL || utf8_prefix(text, wire->bytes) != wire->bytes)
         return request_refuse(reading, 400, "malformed", name, "must be UTF-8 without zeros");
     return true;
 }
 
-static bool check_chunk(const struct request_reading *reading, const struct actions_field *field,
-                        const struct wire_field *chunk)
+static bool check_wire_field(const struct request_reading *reading,
+                             const struct actions_field *field, const struct wire_field *wire)
 {
     const bool whole = field->form == FORM_WHOLE || field->form == FORM_WHOLE_32;
-    if (chunk->wire != (whole ? WIRE_VARINT : WIRE_BYTES))
+    if (wire->wire != (whole ? WIRE_VARINT : WIRE_BYTES))
         return request_refuse_type(reading, field->name, whole ? "a varint" : "a length and bytes");
-    if (field->form == FORM_WHOLE_32 && chunk->value > UINT32_MAX)
+    if (field->form == FORM_WHOLE_32 && wire->value > UINT32_MAX)
         return request_refuse_range(reading, field->name, "a number of 32 bits");
-    return field->form != FORM_TEXT || check_text(reading, field->name, chunk);
+    return field->form != FORM_TEXT || check_text(reading, field->name, wire);
 }
 
 static bool refuse_bytes(const struct request_reading *reading)
@@ -72,16 +72,16 @@ struct actions_scan {
 /* Finds the next known field, skipping unknown ones unread. *ret_field is NULL at the end. Returns
  * false if the request is rejected. */
 static bool take_field(struct actions_scan *scan, const struct actions_message *message,
-                       struct reader *reader, struct wire_field *chunk,
+                       struct reader *reader, struct wire_field *wire,
                        const struct actions_field **ret_field)
 {
     *ret_field = NULL;
     while (!reader_done(reader)) {
-        if (!wire_take(reader, chunk))
+        if (!wire_take(reader, wire))
             return refuse_bytes(scan->reading);
-        if (chunk->tag <= message->count) {
-            *ret_field = &message->fields[chunk->tag - 1];
-            return check_chunk(scan->reading, *ret_field, chunk);
+        if (wire->tag <= message->count) {
+            *ret_field = &message->fields[wire->tag - 1];
+            return check_wire_field(scan->reading, *ret_field, wire);
         }
         if (++scan->unknown > ACTIONS_UNKNOWN_MAX)
             return request_refuse(scan->reading, 422, "out_of_range", "",
@@ -92,11 +92,11 @@ static bool take_field(struct actions_scan *scan, const struct actions_message *
 }
 
 static bool check_once(const struct request_reading *reading, const struct actions_field *field,
-                       const struct wire_field *chunk, uint32_t *seen)
+                       const struct wire_field *wire, uint32_t *seen)
 {
-    const uint32_t bit = UINT32_C(1) << chunk->tag;
+    const uint32_t bit = UINT32_C(1) << wire->tag;
     if ((*seen & bit) != 0)
-        return request_refuse(reading, 400, "malformed", field->name, "%s is there twice",
+        return request_refuse(reading, 400, "malformed", field->name, "%s is repeated",
                               field->name);
     *seen |= bit;
     return true;
@@ -112,13 +112,13 @@ static bool scan_action(struct actions_scan *scan, const struct wire_field *acti
     struct reader reader;
     reader_init(&reader, action->data, action->bytes);
     for (;;) {
-        struct wire_field chunk;
+        struct wire_field wire;
         const struct actions_field *field;
-        if (!take_field(scan, &message, &reader, &chunk, &field))
+        if (!take_field(scan, &message, &reader, &wire, &field))
             return false;
         if (field == NULL)
             return true;
-        if (!check_once(scan->reading, field, &chunk, &seen))
+        if (!check_once(scan->reading, field, &wire, &seen))
             return false;
     }
 }
@@ -127,20 +127,20 @@ static bool check_hunt(const struct request_reading *reading, bool names_hunt, b
 {
     if (named && !names_hunt)
         return request_refuse(reading, 400, "unknown_field", "hunt",
-                              "the path says already which hunt");
+                              "the path already names the hunt");
     return named == names_hunt || request_refuse_missing(reading, "hunt");
 }
 
 /* Scans a claim or a reaction, and counts it in `counts`. */
 static bool take_action(struct actions_scan *scan, const struct actions_field *field,
-                        const struct wire_field *chunk, size_t counts[2])
+                        const struct wire_field *wire, size_t counts[2])
 {
     struct request_reading *reading = scan->reading;
     if (!request_check_count(reading, counts[0] + counts[1] + 1, field->name))
         return false;
     reading->list = field->name;
     reading->at = counts[field->form == FORM_REACTION]++;
-    return scan_action(scan, chunk, field->form);
+    return scan_action(scan, wire, field->form);
 }
 
 bool actions_scan(struct request_reading *reading, const void *body, size_t bytes, bool names_hunt)
@@ -152,15 +152,15 @@ bool actions_scan(struct request_reading *reading, const void *body, size_t byte
     struct reader reader;
     reader_init(&reader, body, bytes);
     for (;;) {
-        struct wire_field chunk;
+        struct wire_field wire;
         const struct actions_field *field;
         reading->list = NULL;
-        if (!take_field(&scan, &message, &reader, &chunk, &field))
+        if (!take_field(&scan, &message, &reader, &wire, &field))
             return false;
         if (field == NULL)
             return check_hunt(reading, names_hunt, seen != 0);
-        const bool good = field->form == FORM_TEXT ? check_once(reading, field, &chunk, &seen)
-                                                   : take_action(&scan, field, &chunk, counts);
+        const bool good = field->form == FORM_TEXT ? check_once(reading, field, &wire, &seen)
+                                                   : take_action(&scan, field, &wire, counts);
         if (!good)
             return false;
     }

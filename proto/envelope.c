@@ -211,7 +211,7 @@ static enum envelope_fault check_sum(struct opening *opening)
 
 /* Decrypts into `buffer`, which can hold any body. */
 static enum envelope_fault decrypt(struct opening *opening, const struct envelope *envelope,
-                                   const struct envelope_key *key, uint8_t *capacity)
+                                   const struct envelope_key *key, uint8_t *buffer)
 {
     if (key == NULL)
         return ENVELOPE_OTHER_KEY;
@@ -220,11 +220,11 @@ static enum envelope_fault decrypt(struct opening *opening, const struct envelop
     uint8_t nonce[crypto_aead_xchacha20poly1305_ietf_NPUBBYTES];
     write_nonce(envelope, nonce);
     unsigned long long plain;
-    if (crypto_aead_xchacha20poly1305_ietf_decrypt(capacity, &plain, NULL, opening->sent,
+    if (crypto_aead_xchacha20poly1305_ietf_decrypt(buffer, &plain, NULL, opening->sent,
                                                    opening->sent_bytes, opening->message,
                                                    ENVELOPE_BYTES, nonce, key->bytes) != 0)
         return ENVELOPE_FORGED;
-    opening->sent = capacity;
+    opening->sent = buffer;
     opening->sent_bytes = (size_t)plain;
     return ENVELOPE_OK;
 }
@@ -266,8 +266,8 @@ enum envelope_fault envelope_open(struct envelope *ret_envelope,
         .sent_bytes = bytes - ENVELOPE_BYTES,
     };
     /* A compressed body is decrypted into the upper half and decompressed into the lower. */
-    uint8_t *capacity = (head.flags & FLAG_LZ4) != 0 ? body + ENVELOPE_BODY_MAX : body;
-    fault = encrypted ? decrypt(&opening, &envelope, find_key(reader->ring, head.key), capacity)
+    uint8_t *buffer = (head.flags & FLAG_LZ4) != 0 ? body + ENVELOPE_BODY_MAX : body;
+    fault = encrypted ? decrypt(&opening, &envelope, find_key(reader->ring, head.key), buffer)
                       : check_sum(&opening);
     if (fault == ENVELOPE_OK)
         fault = unpack(&opening, &head, body);

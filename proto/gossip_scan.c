@@ -81,22 +81,22 @@ struct level {
     uint32_t times[FIELDS_MAX];
 };
 
-static bool check_form(const struct gossip_field *field, const struct wire_field *chunk)
+static bool check_form(const struct gossip_field *field, const struct wire_field *wire)
 {
     switch (field->form) {
     case FORM_WHOLE:
-        return chunk->wire == WIRE_VARINT;
+        return wire->wire == WIRE_VARINT;
     case FORM_WHOLE_32:
-        return chunk->wire == WIRE_VARINT && chunk->value <= UINT32_MAX;
+        return wire->wire == WIRE_VARINT && wire->value <= UINT32_MAX;
     case FORM_FIXED_64:
-        return chunk->wire == WIRE_FIXED_64;
+        return wire->wire == WIRE_FIXED_64;
     case FORM_BYTES:
-        return chunk->wire == WIRE_BYTES && chunk->bytes <= field->bytes_max;
+        return wire->wire == WIRE_BYTES && wire->bytes <= field->bytes_max;
     case FORM_TEXT:
-        return chunk->wire == WIRE_BYTES && chunk->bytes <= field->bytes_max &&
-               memchr(chunk->data, '\0', chunk->bytes) == NULL;
+        return wire->wire == WIRE_BYTES && wire->bytes <= field->bytes_max &&
+               memchr(wire->data, '\0', wire->bytes) == NULL;
     case FORM_MESSAGE:
-        return chunk->wire == WIRE_BYTES;
+        return wire->wire == WIRE_BYTES;
     }
     return false;
 }
@@ -109,18 +109,18 @@ static void level_init(struct level *level, const struct gossip_shape *shape, co
 }
 
 /* Scans one field. *ret_inner is the shape of its nested message, or NULL. */
-static bool scan_field(struct level *level, struct wire_field *chunk,
+static bool scan_field(struct level *level, struct wire_field *wire,
                        const struct gossip_shape **ret_inner)
 {
     *ret_inner = NULL;
-    if (!wire_take(&level->reader, chunk))
+    if (!wire_take(&level->reader, wire))
         return false;
-    if (chunk->tag > level->shape->count)
+    if (wire->tag > level->shape->count)
         return ++level->unknown <= UNKNOWN_MAX;
-    const struct gossip_field *field = &level->shape->fields[chunk->tag - 1];
+    const struct gossip_field *field = &level->shape->fields[wire->tag - 1];
     const uint32_t times_max = field->form == FORM_MESSAGE ? field->times_max : 1;
     *ret_inner = field->shape;
-    return check_form(field, chunk) && ++level->times[chunk->tag - 1] <= times_max;
+    return check_form(field, wire) && ++level->times[wire->tag - 1] <= times_max;
 }
 
 bool gossip_scan(const void *data, size_t bytes)
@@ -136,14 +136,14 @@ bool gossip_scan(const void *data, size_t bytes)
             depth--;
             continue;
         }
-        struct wire_field chunk;
+        struct wire_field wire;
         const struct gossip_shape *inner;
-        if (!scan_field(level, &chunk, &inner))
+        if (!scan_field(level, &wire, &inner))
             return false;
         if (inner == NULL)
             continue;
         if (++depth == DEPTH_MAX)
             return false;
-        level_init(&levels[depth], inner, chunk.data, chunk.bytes);
+        level_init(&levels[depth], inner, wire.data, wire.bytes);
     }
 }

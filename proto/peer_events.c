@@ -15,11 +15,11 @@ _Static_assert(HEAD_BYTES + QUERY_LIMIT_MAX * EVENT_BYTES + HUNT_EVENT_TEXTS_MAX
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "an events reply must fit into one frame");
 
-size_t peer_events_bytes(const struct query_reply_message *told)
+size_t peer_events_bytes(const struct query_reply_message *reply)
 {
-    size_t bytes = HEAD_BYTES + told->event_count * (size_t)EVENT_BYTES;
-    for (uint32_t i = 0; i < told->event_count; i++)
-        bytes += hunt_event_text_bytes(&told->events[i]);
+    size_t bytes = HEAD_BYTES + reply->event_count * (size_t)EVENT_BYTES;
+    for (uint32_t i = 0; i < reply->event_count; i++)
+        bytes += hunt_event_text_bytes(&reply->events[i]);
     return bytes;
 }
 
@@ -43,22 +43,22 @@ static const struct event_positions *read_positions(const struct range_set *rang
     return positions;
 }
 
-void peer_events_ask_write(const struct query_message *ask, struct writer *writer)
+void peer_events_ask_write(const struct query_message *query, struct writer *writer)
 {
-    put_u32(writer, ask->types);
-    put_u8(writer, ask->newest);
-    put_u64(writer, ask->until);
-    write_positions(ask->told, &ask->ranges, writer);
+    put_u32(writer, query->types);
+    put_u8(writer, query->newest);
+    put_u64(writer, query->until);
+    write_positions(query->told, &query->ranges, writer);
 }
 
-bool peer_events_ask_read(struct query_message *ask, struct arena *arena, struct reader *reader)
+bool peer_events_ask_read(struct query_message *query, struct arena *arena, struct reader *reader)
 {
-    ask->types = take_u32(reader);
+    query->types = take_u32(reader);
     const uint8_t newest = take_u8(reader);
-    ask->newest = newest == 1;
-    ask->until = take_u64(reader);
-    ask->told = read_positions(&ask->ranges, arena, reader);
-    return newest <= 1 && ask->until > 0 && ask->limit <= QUERY_LIMIT_MAX;
+    query->newest = newest == 1;
+    query->until = take_u64(reader);
+    query->told = read_positions(&query->ranges, arena, reader);
+    return newest <= 1 && query->until > 0 && query->limit <= QUERY_LIMIT_MAX;
 }
 
 /* --- Events ----------------------------------------------------------------------------------- */
@@ -156,32 +156,32 @@ static bool is_earlier(const struct hunt_event *a, const struct hunt_event *b)
     return a->hlc != b->hlc ? a->hlc < b->hlc : a->range < b->range;
 }
 
-void peer_events_write(const struct query_reply_message *told, struct writer *writer)
+void peer_events_write(const struct query_reply_message *reply, struct writer *writer)
 {
-    CHECK(told->event_count <= QUERY_LIMIT_MAX);
-    put_u8(writer, told->more);
-    write_positions(told->reached, &told->ranges, writer);
-    put_u32(writer, told->event_count);
-    for (uint32_t i = 0; i < told->event_count; i++)
-        write_event(&told->events[i], writer);
+    CHECK(reply->event_count <= QUERY_LIMIT_MAX);
+    put_u8(writer, reply->more);
+    write_positions(reply->reached, &reply->ranges, writer);
+    put_u32(writer, reply->event_count);
+    for (uint32_t i = 0; i < reply->event_count; i++)
+        write_event(&reply->events[i], writer);
 }
 
-bool peer_events_read(struct query_reply_message *told, struct arena *arena, struct reader *reader)
+bool peer_events_read(struct query_reply_message *reply, struct arena *arena, struct reader *reader)
 {
     const uint8_t more = take_u8(reader);
-    told->more = more == 1;
-    told->reached = read_positions(&told->ranges, arena, reader);
+    reply->more = more == 1;
+    reply->reached = read_positions(&reply->ranges, arena, reader);
     const uint32_t count = take_u32(reader);
     if (more > 1 || count > QUERY_LIMIT_MAX ||
         count * (size_t)EVENT_BYTES_MIN > reader_left(reader))
         return false;
     struct hunt_event *list = arena_take(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
-        if (!read_event(&list[i], arena, reader) || !range_set_has(&told->ranges, list[i].range) ||
+        if (!read_event(&list[i], arena, reader) || !range_set_has(&reply->ranges, list[i].range) ||
             (i > 0 && !is_earlier(&list[i - 1], &list[i])))
             return false;
     }
-    told->events = list;
-    told->event_count = count;
+    reply->events = list;
+    reply->event_count = count;
     return true;
 }

@@ -24,13 +24,14 @@
 
 /* Upper bounds on the encoded sizes. */
 #define PEER_EVENTS_ASK_BYTES (4 + 1 + 8 + RANGES_MAX * 8)
-size_t peer_events_bytes(const struct query_reply_message *told);
+size_t peer_events_bytes(const struct query_reply_message *reply);
 
-void peer_events_ask_write(const struct query_message *ask, struct writer *writer);
-void peer_events_write(const struct query_reply_message *told, struct writer *writer);
+void peer_events_ask_write(const struct query_message *query, struct writer *writer);
+void peer_events_write(const struct query_reply_message *reply, struct writer *writer);
 
 /* Return false if the message is malformed, even if the reader has not failed. */
-bool peer_events_ask_read(struct query_message *ask, struct arena *arena, struct reader *reader);
-bool peer_events_read(struct query_reply_message *told, struct arena *arena, struct reader *reader);
+bool peer_events_ask_read(struct query_message *query, struct arena *arena, struct reader *reader);
+bool peer_events_read(struct query_reply_message *reply, struct arena *arena,
+                      struct reader *reader);
 
 #endif

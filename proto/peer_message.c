@@ -280,8 +280,8 @@ static bool read_query_reply(struct message *message, struct arena *arena, struc
 #define LEVEL_ASKS     1
 #define LEVEL_LEFT_OUT 2
 
-/* u64 node, u64 boot, u8 known, u8 marked, u8 flags (1 asks, 2 left out), u8 mark, then the upgrade
- * directive: u64 stamp, u8 intent, u8 level, u64 until, u8 count, each: u64 node */
+/* u64 node, u64 boot, u8 known, u8 marked, u8 flags (1 asks, 2 left out), u8 mark, then the level
+ * command: u64 stamp, u8 wish, u8 level, u64 until, u8 count, each: u64 node */
 static void write_level(const struct level_message *level, struct writer *writer)
 {
     put_u64(writer, level->node);

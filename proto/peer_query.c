@@ -54,23 +54,23 @@ static uint32_t treasures_of(const struct list_line *line)
     return line->found + (uint32_t)line->won;
 }
 
-size_t peer_query_bytes(const struct query_message *ask)
+size_t peer_query_bytes(const struct query_message *query)
 {
-    return ASK_BYTES + (ask->kind == ASK_EVENTS ? PEER_EVENTS_ASK_BYTES : 0);
+    return ASK_BYTES + (query->kind == ASK_EVENTS ? PEER_EVENTS_ASK_BYTES : 0);
 }
 
-size_t peer_query_reply_bytes(const struct query_reply_message *told)
+size_t peer_query_reply_bytes(const struct query_reply_message *reply)
 {
-    if (told->kind == ASK_EVENTS)
-        return peer_events_bytes(told);
-    size_t bytes = HEAD_BYTES + NEIGHBOUR_BYTES + told->treasure_count * (size_t)TREASURE_BYTES +
-                   told->winner_count * (size_t)WINNER_BYTES +
-                   (told->above_count + told->below_count) * (size_t)NEIGHBOUR_BYTES;
-    for (uint32_t i = 0; i < told->line_count; i++)
-        bytes += LINE_BYTES + 2 * (size_t)treasures_of(&told->lines[i]) +
-                 strlen(told->lines[i].name.text);
-    for (uint32_t i = 0; i < told->winner_count; i++)
-        bytes += strlen(told->winners[i].name.text);
+    if (reply->kind == ASK_EVENTS)
+        return peer_events_bytes(reply);
+    size_t bytes = HEAD_BYTES + NEIGHBOUR_BYTES + reply->treasure_count * (size_t)TREASURE_BYTES +
+                   reply->winner_count * (size_t)WINNER_BYTES +
+                   (reply->above_count + reply->below_count) * (size_t)NEIGHBOUR_BYTES;
+    for (uint32_t i = 0; i < reply->line_count; i++)
+        bytes += LINE_BYTES + 2 * (size_t)treasures_of(&reply->lines[i]) +
+                 strlen(reply->lines[i].name.text);
+    for (uint32_t i = 0; i < reply->winner_count; i++)
+        bytes += strlen(reply->winners[i].name.text);
     return bytes;
 }
 
@@ -149,79 +149,79 @@ static bool is_kind(uint8_t kind)
 
 /* --- Queries ---------------------------------------------------------------------------------- */
 
-void peer_query_write(const struct query_message *ask, struct writer *writer)
+void peer_query_write(const struct query_message *query, struct writer *writer)
 {
-    put_u64(writer, ask->number);
-    put_u8(writer, (uint8_t)ask->kind);
-    write_ranges(&ask->ranges, writer);
-    put_u16(writer, ask->hunt);
-    put_u32(writer, ask->limit);
-    if (ask->kind == ASK_AWARDS) {
-        put_u16(writer, ask->after.treasure);
-        put_u32(writer, ask->after.place);
-        put_u64(writer, ask->settled_next);
-    } else if (ask->kind == ASK_PLACE) {
-        peer_player_write(&ask->player, writer);
-        put_u64(writer, ask->before);
-    } else if (ask->kind == ASK_AROUND) {
-        write_place(&ask->place, writer);
-        put_u64(writer, ask->before);
-    } else if (ask->kind == ASK_PLAYERS || ask->kind == ASK_FINDERS) {
-        write_list_place(&ask->beyond, writer);
-        put_u64(writer, ask->before);
-        put_u16(writer, ask->treasure);
-    } else if (ask->kind == ASK_EVENTS) {
-        put_u64(writer, ask->before);
-        peer_events_ask_write(ask, writer);
+    put_u64(writer, query->number);
+    put_u8(writer, (uint8_t)query->kind);
+    write_ranges(&query->ranges, writer);
+    put_u16(writer, query->hunt);
+    put_u32(writer, query->limit);
+    if (query->kind == ASK_AWARDS) {
+        put_u16(writer, query->after.treasure);
+        put_u32(writer, query->after.place);
+        put_u64(writer, query->settled_next);
+    } else if (query->kind == ASK_PLACE) {
+        peer_player_write(&query->player, writer);
+        put_u64(writer, query->before);
+    } else if (query->kind == ASK_AROUND) {
+        write_place(&query->place, writer);
+        put_u64(writer, query->before);
+    } else if (query->kind == ASK_PLAYERS || query->kind == ASK_FINDERS) {
+        write_list_place(&query->beyond, writer);
+        put_u64(writer, query->before);
+        put_u16(writer, query->treasure);
+    } else if (query->kind == ASK_EVENTS) {
+        put_u64(writer, query->before);
+        peer_events_ask_write(query, writer);
     }
 }
 
-bool peer_query_read(struct query_message *ask, struct arena *arena, struct reader *reader)
+bool peer_query_read(struct query_message *query, struct arena *arena, struct reader *reader)
 {
-    *ask = (struct query_message){.number = take_u64(reader)};
+    *query = (struct query_message){.number = take_u64(reader)};
     const uint8_t kind = take_u8(reader);
-    ask->kind = (enum ask_kind)kind;
-    read_ranges(&ask->ranges, reader);
-    ask->hunt = take_u16(reader);
-    ask->limit = take_u32(reader);
+    query->kind = (enum ask_kind)kind;
+    read_ranges(&query->ranges, reader);
+    query->hunt = take_u16(reader);
+    query->limit = take_u32(reader);
     if (kind == ASK_AWARDS) {
-        ask->after.treasure = take_u16(reader);
-        ask->after.place = take_u32(reader);
-        ask->settled_next = take_u64(reader);
+        query->after.treasure = take_u16(reader);
+        query->after.place = take_u32(reader);
+        query->settled_next = take_u64(reader);
     } else if (kind == ASK_PLACE) {
-        peer_player_read(&ask->player, reader);
-        ask->before = take_u64(reader);
+        peer_player_read(&query->player, reader);
+        query->before = take_u64(reader);
     } else if (kind == ASK_AROUND) {
-        read_place(&ask->place, reader);
-        ask->before = take_u64(reader);
+        read_place(&query->place, reader);
+        query->before = take_u64(reader);
     } else if (kind == ASK_PLAYERS || kind == ASK_FINDERS) {
-        read_list_place(&ask->beyond, reader);
-        ask->before = take_u64(reader);
-        ask->treasure = take_u16(reader);
+        read_list_place(&query->beyond, reader);
+        query->before = take_u64(reader);
+        query->treasure = take_u16(reader);
     } else if (kind == ASK_EVENTS) {
-        ask->before = take_u64(reader);
-        if (!peer_events_ask_read(ask, arena, reader))
+        query->before = take_u64(reader);
+        if (!peer_events_ask_read(query, arena, reader))
             return false;
     }
-    return reader_ok(reader) && is_kind(kind) && ask->hunt < HUNTS_MAX && ask->limit >= 1 &&
-           ask->limit <= ASK_LIMIT_MAX && ask->after.treasure < TREASURE_NUMBERS_MAX &&
-           ask->treasure < TREASURE_NUMBERS_MAX;
+    return reader_ok(reader) && is_kind(kind) && query->hunt < HUNTS_MAX && query->limit >= 1 &&
+           query->limit <= ASK_LIMIT_MAX && query->after.treasure < TREASURE_NUMBERS_MAX &&
+           query->treasure < TREASURE_NUMBERS_MAX;
 }
 
 /* --- Replies ---------------------------------------------------------------------------------- */
 
-static void write_treasures(const struct query_reply_message *told, struct writer *writer)
+static void write_treasures(const struct query_reply_message *reply, struct writer *writer)
 {
-    CHECK(told->treasure_count <= TREASURE_NUMBERS_MAX);
-    put_u32(writer, told->treasure_count);
-    for (uint32_t i = 0; i < told->treasure_count; i++) {
-        put_u16(writer, told->treasures[i].treasure);
-        put_u32(writer, told->treasures[i].supply);
-        put_u32(writer, told->treasures[i].awarded);
+    CHECK(reply->treasure_count <= TREASURE_NUMBERS_MAX);
+    put_u32(writer, reply->treasure_count);
+    for (uint32_t i = 0; i < reply->treasure_count; i++) {
+        put_u16(writer, reply->treasures[i].treasure);
+        put_u32(writer, reply->treasures[i].supply);
+        put_u32(writer, reply->treasures[i].awarded);
     }
 }
 
-static bool read_treasures(struct query_reply_message *told, struct arena *arena,
+static bool read_treasures(struct query_reply_message *reply, struct arena *arena,
                            struct reader *reader)
 {
     const uint32_t count = take_u32(reader);
@@ -235,17 +235,17 @@ static bool read_treasures(struct query_reply_message *told, struct arena *arena
         if (list[i].treasure >= TREASURE_NUMBERS_MAX)
             return false;
     }
-    told->treasures = list;
-    told->treasure_count = count;
+    reply->treasures = list;
+    reply->treasure_count = count;
     return true;
 }
 
-static void write_winners(const struct query_reply_message *told, struct writer *writer)
+static void write_winners(const struct query_reply_message *reply, struct writer *writer)
 {
-    CHECK(told->winner_count <= ASK_LIMIT_MAX);
-    put_u32(writer, told->winner_count);
-    for (uint32_t i = 0; i < told->winner_count; i++) {
-        const struct engine_award *award = &told->winners[i].award;
+    CHECK(reply->winner_count <= ASK_LIMIT_MAX);
+    put_u32(writer, reply->winner_count);
+    for (uint32_t i = 0; i < reply->winner_count; i++) {
+        const struct engine_award *award = &reply->winners[i].award;
         put_u16(writer, award->treasure);
         put_u32(writer, award->place);
         peer_player_write(&award->player, writer);
@@ -254,15 +254,15 @@ static void write_winners(const struct query_reply_message *told, struct writer 
         put_u64(writer, award->hlc);
         put_u64(writer, award->log_index);
         put_u64(writer, award->epoch);
-        put_u32(writer, told->winners[i].range);
+        put_u32(writer, reply->winners[i].range);
         put_u8(writer, (uint8_t)(award->voided | award->banned << 1 | award->tagged << 2));
-        write_called(&told->winners[i].name, writer);
+        write_called(&reply->winners[i].name, writer);
         if (award->tagged)
             peer_player_write(&award->tag, writer);
     }
 }
 
-static bool read_winners(struct query_reply_message *told, struct arena *arena,
+static bool read_winners(struct query_reply_message *reply, struct arena *arena,
                          struct reader *reader)
 {
     const uint32_t count = take_u32(reader);
@@ -290,8 +290,8 @@ static bool read_winners(struct query_reply_message *told, struct arena *arena,
         if (award->tagged)
             peer_player_read(&award->tag, reader);
     }
-    told->winners = list;
-    told->winner_count = count;
+    reply->winners = list;
+    reply->winner_count = count;
     return true;
 }
 
@@ -330,24 +330,24 @@ static const struct neighbour *read_neighbours(uint32_t count, struct arena *are
     return list;
 }
 
-static bool read_around(struct query_reply_message *told, struct arena *arena,
+static bool read_around(struct query_reply_message *reply, struct arena *arena,
                         struct reader *reader)
 {
-    told->above_count = take_u32(reader);
-    told->below_count = take_u32(reader);
-    if (told->above_count > ASK_LIMIT_MAX || told->below_count > ASK_LIMIT_MAX ||
-        (told->above_count + told->below_count) * (size_t)NEIGHBOUR_BYTES > reader_left(reader))
+    reply->above_count = take_u32(reader);
+    reply->below_count = take_u32(reader);
+    if (reply->above_count > ASK_LIMIT_MAX || reply->below_count > ASK_LIMIT_MAX ||
+        (reply->above_count + reply->below_count) * (size_t)NEIGHBOUR_BYTES > reader_left(reader))
         return false;
-    told->above = read_neighbours(told->above_count, arena, reader);
-    told->below = read_neighbours(told->below_count, arena, reader);
-    return told->above != NULL && told->below != NULL;
+    reply->above = read_neighbours(reply->above_count, arena, reader);
+    reply->below = read_neighbours(reply->below_count, arena, reader);
+    return reply->above != NULL && reply->below != NULL;
 }
 
-static bool read_self(struct query_reply_message *told, struct reader *reader)
+static bool read_self(struct query_reply_message *reply, struct reader *reader)
 {
     const uint8_t known = take_u8(reader);
-    told->known = known == 1;
-    return known <= 1 && read_neighbour(&told->self, reader);
+    reply->known = known == 1;
+    return known <= 1 && read_neighbour(&reply->self, reader);
 }
 
 static void write_player_line(const struct list_line *line, struct writer *writer)
@@ -403,18 +403,18 @@ static bool read_finder_line(struct list_line *line, struct reader *reader)
     return voided <= 1 && outcome < OUTCOME_COUNT && outcome_accepted(line->outcome);
 }
 
-static void write_lines(const struct query_reply_message *told, struct writer *writer)
+static void write_lines(const struct query_reply_message *reply, struct writer *writer)
 {
-    CHECK(told->line_count <= ASK_LIMIT_MAX);
-    write_list_place(&told->through, writer);
-    put_u8(writer, told->final);
-    put_u32(writer, told->line_count);
-    for (uint32_t i = 0; i < told->line_count; i++) {
-        const struct list_line *line = &told->lines[i];
+    CHECK(reply->line_count <= ASK_LIMIT_MAX);
+    write_list_place(&reply->through, writer);
+    put_u8(writer, reply->final);
+    put_u32(writer, reply->line_count);
+    for (uint32_t i = 0; i < reply->line_count; i++) {
+        const struct list_line *line = &reply->lines[i];
         write_list_place(&line->place, writer);
         peer_player_write(&line->player, writer);
         write_called(&line->name, writer);
-        if (told->kind == ASK_PLAYERS)
+        if (reply->kind == ASK_PLAYERS)
             write_player_line(line, writer);
         else
             write_finder_line(line, writer);
@@ -422,12 +422,13 @@ static void write_lines(const struct query_reply_message *told, struct writer *w
 }
 
 /* Rows must be in ascending order, or paging might never terminate. */
-static bool read_lines(struct query_reply_message *told, struct arena *arena, struct reader *reader)
+static bool read_lines(struct query_reply_message *reply, struct arena *arena,
+                       struct reader *reader)
 {
-    read_list_place(&told->through, reader);
+    read_list_place(&reply->through, reader);
     const uint8_t final = take_u8(reader);
     const uint32_t count = take_u32(reader);
-    const bool players = told->kind == ASK_PLAYERS;
+    const bool players = reply->kind == ASK_PLAYERS;
     if (final > 1 || count > ASK_LIMIT_MAX || count * (size_t)LINE_BYTES_MIN > reader_left(reader))
         return false;
     struct list_line *list = arena_take(arena, count * sizeof *list);
@@ -444,72 +445,72 @@ static bool read_lines(struct query_reply_message *told, struct arena *arena, st
                       : read_finder_line(&list[i], reader)))
             return false;
     }
-    told->final = final == 1;
-    told->lines = list;
-    told->line_count = count;
+    reply->final = final == 1;
+    reply->lines = list;
+    reply->line_count = count;
     return true;
 }
 
-void peer_query_reply_write(const struct query_reply_message *told, struct writer *writer)
+void peer_query_reply_write(const struct query_reply_message *reply, struct writer *writer)
 {
-    put_u64(writer, told->number);
-    put_u8(writer, (uint8_t)told->kind);
-    write_ranges(&told->ranges, writer);
-    put_u64(writer, told->behind_since_ms);
-    switch (told->kind) {
+    put_u64(writer, reply->number);
+    put_u8(writer, (uint8_t)reply->kind);
+    write_ranges(&reply->ranges, writer);
+    put_u64(writer, reply->behind_since_ms);
+    switch (reply->kind) {
     case ASK_SETTLED:
-        put_u64(writer, told->settled_next);
+        put_u64(writer, reply->settled_next);
         return;
     case ASK_AWARDS:
-        write_treasures(told, writer);
-        write_winners(told, writer);
+        write_treasures(reply, writer);
+        write_winners(reply, writer);
         return;
     case ASK_PLACE:
-        put_u8(writer, told->known);
-        write_neighbour(&told->self, writer);
+        put_u8(writer, reply->known);
+        write_neighbour(&reply->self, writer);
         return;
     case ASK_AROUND:
-        put_u32(writer, told->above_count);
-        put_u32(writer, told->below_count);
-        write_neighbours(told->above, told->above_count, writer);
-        write_neighbours(told->below, told->below_count, writer);
+        put_u32(writer, reply->above_count);
+        put_u32(writer, reply->below_count);
+        write_neighbours(reply->above, reply->above_count, writer);
+        write_neighbours(reply->below, reply->below_count, writer);
         return;
     case ASK_PLAYERS:
     case ASK_FINDERS:
-        write_lines(told, writer);
+        write_lines(reply, writer);
         return;
     case ASK_EVENTS:
-        peer_events_write(told, writer);
+        peer_events_write(reply, writer);
         return;
     }
     UNREACHABLE();
 }
 
-bool peer_query_reply_read(struct query_reply_message *told, struct arena *arena,
+bool peer_query_reply_read(struct query_reply_message *reply, struct arena *arena,
                            struct reader *reader)
 {
-    *told = (struct query_reply_message){.number = take_u64(reader)};
+    *reply = (struct query_reply_message){.number = take_u64(reader)};
     const uint8_t kind = take_u8(reader);
-    read_ranges(&told->ranges, reader);
-    told->behind_since_ms = take_u64(reader);
+    read_ranges(&reply->ranges, reader);
+    reply->behind_since_ms = take_u64(reader);
     if (!reader_ok(reader) || !is_kind(kind))
         return false;
-    told->kind = (enum ask_kind)kind;
-    switch (told->kind) {
+    reply->kind = (enum ask_kind)kind;
+    switch (reply->kind) {
     case ASK_SETTLED:
-        told->settled_next = take_u64(reader);
+        reply->settled_next = take_u64(reader);
         return true;
     case ASK_AWARDS:
-        return read_treasures(told, arena, reader) && read_winners(told, arena, reader);
+        return read_treasures(reply, arena, reader) && read_winners(reply, arena, reader);
     case ASK_PLACE:
-        return read_self(told, reader);
+        return read_self(reply, reader);
     case ASK_AROUND:
-        return read_around(told, arena, reader);
+        return read_around(reply, arena, reader);
     case ASK_PLAYERS:
     case ASK_FINDERS:
-        return read_lines(told, arena, reader);
+        return read_lines(reply, arena, reader);
     case ASK_EVENTS:
-        return peer_events_read(told, arena, reader);
+        return peer_events_read(reply, arena, reader);
     }
     UNREACHABLE();
 }

@@ -2,7 +2,7 @@
 
 #include <stddef.h>
 
-static bool tells_treasure(enum outcome outcome)
+static bool includes_treasure(enum outcome outcome)
 {
     switch (outcome) {
     case OUTCOME_FOUND:
@@ -19,14 +19,14 @@ static bool tells_treasure(enum outcome outcome)
     }
 }
 
-static void tell_remark(const struct result *result, struct result_fields *told)
+static void add_remark(const struct result *result, struct result_fields *fields)
 {
     const bool conflict = result->outcome == OUTCOME_CONFLICT;
     const struct stored *first = &result->remark.first;
-    told->last_seq = result->remark.known && (conflict || result->outcome == OUTCOME_STALE);
-    told->first = told->last_seq && conflict && first->outcome != OUTCOME_NONE;
-    told->first_treasure =
-        told->first && tells_treasure(first->outcome) && result->treasure_id != NULL;
+    fields->last_seq = result->remark.known && (conflict || result->outcome == OUTCOME_STALE);
+    fields->first = fields->last_seq && conflict && first->outcome != OUTCOME_NONE;
+    fields->first_treasure =
+        fields->first && includes_treasure(first->outcome) && result->treasure_id != NULL;
 }
 
 struct result_fields result_fields(const struct result *result)
@@ -36,15 +36,15 @@ struct result_fields result_fields(const struct result *result)
     const bool settled = outcome == OUTCOME_WON || outcome == OUTCOME_LOST;
     const bool waits = outcome == OUTCOME_PENDING || (outcome == OUTCOME_REACTED && !result->final);
     const bool origin = logged && result->hlc != 0;
-    struct result_fields told = {
+    struct result_fields fields = {
         .final = !waits,
-        .treasure = tells_treasure(outcome) && result->treasure_id != NULL,
+        .treasure = includes_treasure(outcome) && result->treasure_id != NULL,
         .score = logged,
         .origin = origin,
         .log_index = origin && result->log_index != 0,
         .final_epoch = settled && result->final_epoch != 0,
         .definition_version = logged && result->definition_version != 0,
     };
-    tell_remark(result, &told);
-    return told;
+    add_remark(result, &fields);
+    return fields;
 }

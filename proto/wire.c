@@ -30,16 +30,16 @@ static inline uint64_t take_number(struct reader *reader)
     return short_one ? reader->data[reader->at++] : take_long_number(reader);
 }
 
-bool wire_take(struct reader *reader, struct wire_field *chunk)
+bool wire_take(struct reader *reader, struct wire_field *wire)
 {
     const uint64_t key = take_number(reader);
-    *chunk = (struct wire_field){.tag = key >> 3, .wire = (unsigned)(key & 7)};
-    if (chunk->tag == 0 || chunk->tag > TAG_MAX)
+    *wire = (struct wire_field){.tag = key >> 3, .wire = (unsigned)(key & 7)};
+    if (wire->tag == 0 || wire->tag > TAG_MAX)
         return false;
     uint64_t bytes = 0;
-    switch (chunk->wire) {
+    switch (wire->wire) {
     case WIRE_VARINT:
-        chunk->value = take_number(reader);
+        wire->value = take_number(reader);
         return reader_ok(reader);
     case WIRE_FIXED_64:
         (void)take_u64(reader);
@@ -51,8 +51,8 @@ bool wire_take(struct reader *reader, struct wire_field *chunk)
         bytes = take_number(reader);
         if (bytes > reader_left(reader))
             return false;
-        chunk->bytes = (size_t)bytes;
-        chunk->data = take_bytes(reader, chunk->bytes);
+        wire->bytes = (size_t)bytes;
+        wire->data = take_bytes(reader, wire->bytes);
         return reader_ok(reader);
     default:
         return false; /* deprecated groups */

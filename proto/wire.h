@@ -28,6 +28,6 @@ struct wire_field {
 };
 
 /* Reads the next field. Returns false if it is malformed or a (deprecated) group. */
-bool wire_take(struct reader *reader, struct wire_field *chunk);
+bool wire_take(struct reader *reader, struct wire_field *wire);
 
 #endif

@@ -6,12 +6,12 @@
 #include <stddef.h>
 #include <stdlib.h>
 
-static atomic_uint_fast64_t told;
-static _Thread_local uint32_t untold;
+static atomic_uint_fast64_t total;
+static _Thread_local uint32_t unflushed;
 
 uint64_t allocations_count(void)
 {
-    return atomic_load_explicit(&told, memory_order_relaxed) + untold;
+    return atomic_load_explicit(&total, memory_order_relaxed) + unflushed;
 }
 
 #if ALLOCATIONS_COUNTED
@@ -32,9 +32,9 @@ union allocator_fn {
  * constructor has run; a successful dlsym does not allocate (glibc 2.34 and later). */
 static union allocator_fn count_and_find(_Atomic(void *) *known, const char *name)
 {
-    if (++untold == ALLOCATIONS_UNTOLD) {
-        (void)atomic_fetch_add_explicit(&told, untold, memory_order_relaxed);
-        untold = 0;
+    if (++unflushed == ALLOCATIONS_UNTOLD) {
+        (void)atomic_fetch_add_explicit(&total, unflushed, memory_order_relaxed);
+        unflushed = 0;
     }
     void *symbol = atomic_load_explicit(known, memory_order_relaxed);
     if (symbol == NULL) {

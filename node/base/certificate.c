@@ -34,7 +34,7 @@ static enum status refuse(struct certificate_fault *fault, const char *format, .
 
 static enum status refuse_memory(struct certificate_fault *fault)
 {
-    (void)refuse(fault, "no memory");
+    (void)refuse(fault, "out of memory");
     return STATUS_NO_MEMORY;
 }
 
@@ -124,9 +124,9 @@ static enum status read_file(struct pem *pem, const char *path, struct certifica
         narrow(pem);
     /* The first byte of any structure in DER, PKCS #12 included. */
     if (pem->text[0] == 0x30)
-        return refuse(fault,
-                      "is binary (DER or PKCS #12), and PEM is needed: openssl x509, pkey or "
-                      "pkcs12 converts it");
+        return refuse(
+            fault,
+            "is binary (DER or PKCS #12); convert it to PEM with openssl x509, pkey or pkcs12");
     clean(pem);
     return STATUS_OK;
 }
@@ -140,7 +140,7 @@ static bool has(const struct pem *pem, const char *what)
 static const char *openssl_reason(void)
 {
     const char *reason = ERR_reason_error_string(ERR_peek_last_error());
-    return reason != NULL ? reason : "OpenSSL does not take it";
+    return reason != NULL ? reason : "unknown OpenSSL error";
 }
 
 /* --- Certificates ----------------------------------------------------------------------------- */
@@ -150,7 +150,7 @@ static enum status refuse_certificates(const struct pem *pem, struct certificate
     if (has(pem, "-----BEGIN CERTIFICATE-----"))
         return refuse(fault, "has a damaged certificate: %s", openssl_reason());
     if (has(pem, "CERTIFICATE REQUEST-----"))
-        return refuse(fault, "has the request for a certificate; what was made of it is needed");
+        return refuse(fault, "is a certificate signing request; use the certificate issued for it");
     if (has(pem, "PRIVATE KEY-----"))
         return refuse(fault, "has a key and no certificate: are the two files mixed up?");
     return refuse(fault, "has no certificate: no line is -----BEGIN CERTIFICATE-----");
@@ -209,8 +209,7 @@ static enum status refuse_key(const struct pem *pem, struct certificate_fault *f
 {
     if (has(pem, "ENCRYPTED"))
         return refuse(fault,
-                      "is encrypted, and nobody is there to say its passphrase: openssl pkey "
-                      "-in OLD -out NEW writes it without");
+                      "is encrypted; remove the passphrase with: openssl pkey -in OLD -out NEW");
     if (has(pem, "PRIVATE KEY-----"))
         return refuse(fault, "has a damaged key: %s", openssl_reason());
     if (has(pem, "PUBLIC KEY-----"))
@@ -221,7 +220,7 @@ static enum status refuse_key(const struct pem *pem, struct certificate_fault *f
 }
 
 /* A passphrase callback that fails, so that OpenSSL does not prompt on the terminal. */
-static int say_nothing(char *ret_text, int size, int writing, void *context)
+static int no_passphrase(char *ret_text, int size, int writing, void *context)
 {
     (void)ret_text;
     (void)size;
@@ -239,7 +238,7 @@ static enum status read_key(EVP_PKEY **ret_key, const char *path, struct certifi
     if (status == STATUS_OK) {
         BIO *in = BIO_new_mem_buf(pem.text, (int)pem.bytes);
         ERR_clear_error();
-        key = in != NULL ? PEM_read_bio_PrivateKey(in, NULL, say_nothing, NULL) : NULL;
+        key = in != NULL ? PEM_read_bio_PrivateKey(in, NULL, no_passphrase, NULL) : NULL;
         BIO_free(in);
         if (key == NULL)
             status = refuse_key(&pem, fault);
@@ -266,11 +265,11 @@ static enum status match(STACK_OF(X509) * list, EVP_PKEY *key, struct certificat
             continue;
         ERR_clear_error();
         return i == 0 ? STATUS_OK
-                      : refuse(fault, "has the server's own certificate behind its issuers': it "
-                                      "must be the first");
+                      : refuse(fault,
+                               "has the server certificate after its issuers; it must come first");
     }
     fault->of_key = true;
-    return refuse(fault, "has another key than the one that the certificate is for");
+    return refuse(fault, "has a key that does not match the certificate");
 }
 
 /* ALPN: selects HTTP/1.1, or nothing if the client does not offer it. */
@@ -402,7 +401,7 @@ enum status certificate_trust(struct ssl_ctx_st **ret_context, const char *path,
     if (path != NULL)
         status = trust_file(context, path, ret_fault);
     else if (SSL_CTX_set_default_verify_paths(context) != 1)
-        status = refuse(ret_fault, "the certificates that this machine trusts cannot be read");
+        status = refuse(ret_fault, "cannot read the system's trust store");
     ERR_clear_error();
     if (status == STATUS_OK)
         *ret_context = context;

@@ -40,10 +40,10 @@ static char *ensure_capacity(struct json_text *text, size_t bytes)
 
 static void put(struct json_text *text, const char *bytes, size_t count)
 {
-    char *capacity = ensure_capacity(text, count);
-    if (capacity == NULL)
+    char *space = ensure_capacity(text, count);
+    if (space == NULL)
         return;
-    memcpy(capacity, bytes, count);
+    memcpy(space, bytes, count);
     text->used += count;
 }
 

@@ -16,7 +16,7 @@
 static bool send_to(const char *path, const char *lines)
 {
     struct sockaddr_un address = {.sun_family = AF_UNIX};
-    const struct timeval patience = {.tv_sec = 1};
+    const struct timeval timeout = {.tv_sec = 1};
     const size_t length = strlen(path);
     if ((path[0] != '/' && path[0] != '@') || length >= sizeof address.sun_path) {
         errno = EINVAL;
@@ -29,7 +29,7 @@ static bool send_to(const char *path, const char *lines)
     if (fd < 0)
         return false;
     const socklen_t size = (socklen_t)(offsetof(struct sockaddr_un, sun_path) + length);
-    const bool sent = setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience) == 0 &&
+    const bool sent = setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout) == 0 &&
                       sendto(fd, lines, strlen(lines), MSG_NOSIGNAL,
                              (const struct sockaddr *)&address, size) >= 0;
     const int error = errno;

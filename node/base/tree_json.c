@@ -42,12 +42,11 @@ static enum status refuse_unexpected(struct json_reading *reading, const char *e
     if (left == 0)
         return refuse(reading, "the file ends too early");
     if (name != NULL)
-        tree_fault_set(reading->fault, reading->line, "%s stands here: delete it", name);
+        tree_fault_set(reading->fault, reading->line, "found %s: delete it", name);
     else if (*reading->at == '#' || *reading->at == '/')
         tree_fault_set(reading->fault, reading->line, "JSON has no comments: delete it");
     else if (*reading->at == '`')
-        tree_fault_set(reading->fault, reading->line,
-                       "``` is from the page that this was copied from: delete it");
+        tree_fault_set(reading->fault, reading->line, "``` is a Markdown code fence: delete it");
     else if (left >= 3 && (memcmp(reading->at, "\xe2\x80\x9c", 3) == 0 ||
                            memcmp(reading->at, "\xe2\x80\x9d", 3) == 0))
         tree_fault_set(reading->fault, reading->line, "quotes must be straight, as \"");
@@ -88,7 +87,7 @@ static enum status take_scalar(struct json_reading *reading, char **ret_text)
 {
     const size_t length = token_length(reading);
     if (length == 0 && reading->at < reading->end && *reading->at == '"')
-        return refuse(reading, "a string has no end");
+        return refuse(reading, "unterminated string");
     if (length == 0)
         return refuse_unexpected(reading, "a value is missing");
     json_error_t error;
@@ -117,7 +116,7 @@ static enum status take_key(struct json_reading *reading, char **ret_key)
 {
     const char first = peek(reading);
     if (first == '}')
-        return refuse(reading, "a comma before } is one too many");
+        return refuse(reading, "trailing comma before }");
     if (first >= '0' && first <= '9')
         return refuse(reading, "a key in quotes is expected; numbers have a decimal point, not a "
                                "comma");
@@ -199,7 +198,7 @@ static enum status take_next(struct json_reading *reading, struct tree_node *ope
                                                                      : "a comma or ] is expected");
         reading->at++;
         if (open->kind == TREE_LIST && peek(reading) == ']')
-            return refuse(reading, "a comma before ] is one too many");
+            return refuse(reading, "trailing comma before ]");
     }
     return take_child(reading, open, ret_child);
 }
@@ -224,7 +223,7 @@ static enum status read_tree(struct json_reading *reading)
         status = take_next(reading, open[depth - 1], &node);
     }
     if (status == STATUS_OK && peek(reading) != '\0')
-        return refuse_unexpected(reading, "something follows after the end");
+        return refuse_unexpected(reading, "unexpected text after the end of the document");
     return status;
 }
 

@@ -162,10 +162,10 @@ static enum status check(const struct tree_text *text, struct tree_fault *ret_fa
     if (text->owned != NULL)
         tree_fault_set(ret_fault, text_line(text->text, good), "the file's UTF-16 is damaged here");
     else
-        tree_fault_set(ret_fault, text_line(text->text, good),
-                       "the byte %02X is not UTF-8, but of another encoding, as Windows-1252: save "
-                       "the file as UTF-8",
-                       (unsigned char)text->text[good]);
+        tree_fault_set(
+            ret_fault, text_line(text->text, good),
+            "byte %02X is not valid UTF-8 (the file may be Windows-1252): save the file as UTF-8",
+            (unsigned char)text->text[good]);
     return STATUS_INVALID;
 }
 

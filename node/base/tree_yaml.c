@@ -104,14 +104,14 @@ static enum status on_scalar(struct yaml_reading *reading, const yaml_event_t *e
     const char *value = (const char *)event->data.scalar.value;
     const size_t length = event->data.scalar.length;
     if (event->data.scalar.anchor != NULL)
-        return refuse(reading, event, "anchors (&) are not taken");
+        return refuse(reading, event, "anchors (&) are not supported");
     if (event->data.scalar.tag != NULL)
-        return refuse(reading, event, "tags (!) are not taken");
+        return refuse(reading, event, "tags (!) are not supported");
     if (memchr(value, 0, length) != NULL)
         return refuse(reading, event, "texts must not hold a zero byte");
     const bool plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
     if (key_is_next(reading) && plain && strcmp(value, "<<") == 0)
-        return refuse(reading, event, "merge keys (<<) are not taken");
+        return refuse(reading, event, "merge keys (<<) are not supported");
     char *copy =
         key_is_next(reading) ? tree_copy_key(value, length) : tree_copy_text(value, length);
     if (copy == NULL)
@@ -136,9 +136,9 @@ static enum status on_start(struct yaml_reading *reading, const yaml_event_t *ev
 {
     const bool map = kind == TREE_MAP;
     if ((map ? event->data.mapping_start.anchor : event->data.sequence_start.anchor) != NULL)
-        return refuse(reading, event, "anchors (&) are not taken");
+        return refuse(reading, event, "anchors (&) are not supported");
     if ((map ? event->data.mapping_start.tag : event->data.sequence_start.tag) != NULL)
-        return refuse(reading, event, "tags (!) are not taken");
+        return refuse(reading, event, "tags (!) are not supported");
     if (key_is_next(reading))
         return refuse(reading, event, "a key must be a word");
     if (reading->depth == TREE_DEPTH_MAX)
@@ -155,7 +155,7 @@ static enum status on_document(struct yaml_reading *reading, const yaml_event_t 
     if (event->data.document_start.version_directive != NULL ||
         event->data.document_start.tag_directives.start !=
             event->data.document_start.tag_directives.end)
-        return refuse(reading, event, "directives (%) are not taken");
+        return refuse(reading, event, "directives (%) are not supported");
     if (reading->documents++ > 0)
         return refuse(reading, event, "the file must hold one document");
     return STATUS_OK;
@@ -167,7 +167,7 @@ static enum status on_event(struct yaml_reading *reading, const yaml_event_t *ev
     case YAML_DOCUMENT_START_EVENT:
         return on_document(reading, event);
     case YAML_ALIAS_EVENT:
-        return refuse(reading, event, "aliases (*) are not taken");
+        return refuse(reading, event, "aliases (*) are not supported");
     case YAML_SCALAR_EVENT:
         return on_scalar(reading, event);
     case YAML_SEQUENCE_START_EVENT:
@@ -234,12 +234,12 @@ static const struct {
     const char *theirs, *ours;
     bool begins;
 } phrases[] = {
-    {"could not find expected ':'", "a key needs a colon and a space behind it", true},
+    {"could not find expected ':'", "a key needs a colon and a space after it", true},
     {"mapping values are not allowed in this context",
-     "a colon too many: a text with a colon and a space in it needs quotes, and the keys of one "
+     "unexpected colon: a text with a colon and a space in it needs quotes, and the keys of one "
      "mapping begin in the same column",
      false},
-    {"found unexpected end of stream", "the quotes that begin here have no end", true},
+    {"found unexpected end of stream", "the quote that begins here is never closed", true},
     {"did not find expected key",
      "this does not belong here: check the indentation and the quotes above it", false},
     {"did not find expected <document start>",
@@ -256,7 +256,7 @@ static const struct {
      "the [ of this line needs commas inside and a ] at its end", true},
 };
 
-static enum status tell(struct yaml_reading *reading, const yaml_mark_t *mark, const char *detail)
+static enum status report(struct yaml_reading *reading, const yaml_mark_t *mark, const char *detail)
 {
     tree_fault_set(reading->fault, line_at(reading, mark), "%s", detail);
     reading->fault->column = (uint32_t)mark->column + 1;
@@ -264,28 +264,27 @@ static enum status tell(struct yaml_reading *reading, const yaml_mark_t *mark, c
 }
 
 /* Reports a character that cannot start a value. */
-static enum status tell_character(struct yaml_reading *reading, const yaml_mark_t *mark)
+static enum status report_character(struct yaml_reading *reading, const yaml_mark_t *mark)
 {
     const char *at = line_start(reading->text, (uint32_t)mark->line + 1);
     const char *end = reading->text->text + reading->text->size;
     while (at < end && *at == ' ')
         at++;
     if (at < end && *at == '\t')
-        return tell(reading, mark, "the line begins with a tab: YAML is indented with spaces");
+        return report(reading, mark, "the line begins with a tab: YAML is indented with spaces");
     if (end - at >= 3 && memcmp(at, "```", 3) == 0)
-        return tell(reading, mark, "``` is from the page that this was copied from: delete it");
-    return tell(reading, mark, "a text that begins like this needs quotes");
+        return report(reading, mark, "``` is a Markdown code fence: delete it");
+    return report(reading, mark, "a text that begins like this needs quotes");
 }
 
 /* Checks the nearest line first, since an error is detected at or soon after its cause. */
-static bool tell_invisible(struct yaml_reading *reading, uint32_t noticed)
+static bool report_invisible(struct yaml_reading *reading, uint32_t noticed)
 {
     for (uint32_t line = noticed; line > 0 && line + 3 > noticed; line--) {
         const char *name = invisible_in_line(reading->text, line);
         if (name == NULL)
             continue;
-        tree_fault_set(reading->fault, line, "%s stands where a space must be: type it again",
-                       name);
+        tree_fault_set(reading->fault, line, "found %s instead of a space: retype it", name);
         return true;
     }
     return false;
@@ -293,22 +292,23 @@ static bool tell_invisible(struct yaml_reading *reading, uint32_t noticed)
 
 static enum status parser_fault(const yaml_parser_t *parser, struct yaml_reading *reading)
 {
-    const char *problem = parser->problem != NULL ? parser->problem : "this is no YAML";
+    const char *problem = parser->problem != NULL ? parser->problem : "invalid YAML";
     if (parser->error == YAML_MEMORY_ERROR)
         return STATUS_NO_MEMORY;
     /* Reader errors have no position; the scanner's is the closest. */
     if (parser->error == YAML_READER_ERROR)
-        return tell(reading, &parser->mark, problem);
-    if (tell_invisible(reading, line_at(reading, &parser->problem_mark)))
+        return report(reading, &parser->mark, problem);
+    if (report_invisible(reading, line_at(reading, &parser->problem_mark)))
         return STATUS_INVALID;
     if (strcmp(problem, "found character that cannot start any token") == 0)
-        return tell_character(reading, &parser->problem_mark);
+        return report_character(reading, &parser->problem_mark);
     for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++) {
         if (strcmp(problem, phrases[i].theirs) == 0)
-            return tell(reading, phrases[i].begins ? &parser->context_mark : &parser->problem_mark,
-                        phrases[i].ours);
+            return report(reading,
+                          phrases[i].begins ? &parser->context_mark : &parser->problem_mark,
+                          phrases[i].ours);
     }
-    return tell(reading, &parser->problem_mark, problem);
+    return report(reading, &parser->problem_mark, problem);
 }
 
 static enum status read_events(yaml_parser_t *parser, struct yaml_reading *reading)

@@ -143,15 +143,15 @@ const char *http_failure_text(enum http_failure failure)
     case HTTP_FAILURE_CONNECT:
         return "cannot connect";
     case HTTP_FAILURE_SECURE:
-        return "no secure connection";
+        return "TLS handshake failed";
     case HTTP_FAILURE_BROKEN:
-        return "the connection broke before the answer came";
+        return "connection lost before the response arrived";
     case HTTP_FAILURE_LATE:
-        return "no answer came in time";
+        return "timed out waiting for a response";
     case HTTP_FAILURE_MALFORMED:
-        return "the answer is no HTTP that is understood here";
+        return "malformed HTTP response";
     case HTTP_FAILURE_TOO_LARGE:
-        return "the answer is too large";
+        return "the response is too large";
     case HTTP_FAILURE_MEMORY:
         return "out of memory";
     }
@@ -310,13 +310,13 @@ static bool begin_connect(struct http_client *client)
     const struct http_url *url = client->settings.url;
     const struct sockaddr_storage *name = &url->addresses[client->address].name;
     const int on = 1;
-    const int patience_ms = (int)client->settings.answer_ms;
+    const int user_timeout_ms = (int)client->settings.answer_ms;
     const int fd = socket(name->ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (fd < 0)
         return false;
     /* Best effort; neither should fail on a TCP socket. */
     (void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-    (void)setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &patience_ms, sizeof patience_ms);
+    (void)setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &user_timeout_ms, sizeof user_timeout_ms);
     if (connect(fd, (const struct sockaddr *)name, url->addresses[client->address].size) != 0 &&
         errno != EINPROGRESS) {
         (void)close(fd);
@@ -427,12 +427,12 @@ static enum http_client_header header_of(const struct http_client *client)
     return HEADER_OTHER;
 }
 
-static void append_cut(char *text, size_t capacity, const char *chunk, size_t bytes)
+static void append_cut(char *text, size_t capacity, const char *part, size_t bytes)
 {
     const size_t used = strlen(text);
     const size_t left = capacity - 1 - used;
     const size_t taken = bytes < left ? bytes : left;
-    memcpy(text + used, chunk, taken);
+    memcpy(text + used, part, taken);
     text[used + taken] = '\0';
 }
 
@@ -486,7 +486,7 @@ static int on_body(http_parser *parser, const char *bytes, size_t count)
     if (count > client->settings.body_bytes_max - client->body.used) {
         client->failure = HTTP_FAILURE_TOO_LARGE;
         (void)snprintf(client->problem, sizeof client->problem,
-                       "the answer is larger than the limit of %zu bytes",
+                       "the response is larger than the limit of %zu bytes",
                        client->settings.body_bytes_max);
         return 1;
     }

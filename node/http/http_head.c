@@ -25,7 +25,8 @@ static const struct http_fault unexpected = {417, "expectation_failed",
                                              "only Expect: 100-continue is supported"};
 static const struct http_fault lengthless = {
     411, "length_required", "a Content-Length or the chunked transfer coding is required"};
-static const struct http_fault crowded = {431, "headers_too_large", "there are too many headers"};
+static const struct http_fault too_many_headers = {431, "headers_too_large",
+                                                   "there are too many headers"};
 
 /* Validates one line, including its LF. */
 static bool line_is_sound(const char *line, size_t bytes)
@@ -113,7 +114,7 @@ static int take_name(http_parser *parser, const char *at, size_t bytes)
     struct parse *parse = parser->data;
     struct http_head *head = parse->head;
     if (head->lines.fields_count == HTTP_FIELDS_MAX)
-        parse->fault = &crowded;
+        parse->fault = &too_many_headers;
     else if (!is_token(at, bytes))
         parse->fault = &malformed;
     if (parse->fault != NULL)

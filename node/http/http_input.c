@@ -21,8 +21,8 @@ static const struct http_fault long_head = {431, "headers_too_large",
                                             "the request line and headers are too large"};
 static const struct http_fault long_trailer = {431, "headers_too_large",
                                                "the trailers or chunk extensions are too large"};
-static const struct http_fault crowded = {503, "too_many_connections",
-                                          "there are too many connections"};
+static const struct http_fault too_many_connections = {503, "too_many_connections",
+                                                       "there are too many connections"};
 static const struct http_fault misplaced = {400, "malformed_request",
                                             "this port serves HTTPS: use https://"};
 
@@ -167,7 +167,8 @@ enum http_step http_input_head(struct http_connection *connection)
         return HTTP_STEP_WAIT;
     begin(connection);
     if (connection->surplus || connection->misplaced)
-        return http_input_refuse(connection, connection->misplaced ? &misplaced : &crowded);
+        return http_input_refuse(connection,
+                                 connection->misplaced ? &misplaced : &too_many_connections);
     available = available < bytes_max ? available : bytes_max;
     size_t head_bytes;
     const enum status status =

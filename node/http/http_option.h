@@ -7,9 +7,7 @@
 #include "node/http/http_client.h"
 
 #define HTTP_OPTION_CA_DOC                                                                         \
-    "CA or server certificates (PEM) to trust for https:// "                                       \
-    "(default: "                                                                                   \
-    "the system's trust store)"
+    "CA or server certificates (PEM) to trust for https:// (default: the system's trust store)"
 
 /* Creates a trust store and assigns it to the https:// URLs; *ret_trust is NULL if there are none.
  * `path` is the value of --ca, or NULL. Returns 0, or an exit code after printing an error to

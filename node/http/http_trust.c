@@ -60,7 +60,7 @@ enum status http_trust_new(struct http_trust **ret_trust, const char *path,
         free(trust);
         BIO_meth_free(quiet);
         certificate_trust_free(context);
-        (void)snprintf(ret_fault->text, sizeof ret_fault->text, "no memory");
+        (void)snprintf(ret_fault->text, sizeof ret_fault->text, "out of memory");
         return STATUS_NO_MEMORY;
     }
     trust->context = context;
@@ -177,6 +177,6 @@ void http_session_problem(const struct ssl_st *session, char ret_text[HTTP_PROBL
         (void)snprintf(ret_text, HTTP_PROBLEM_BYTES,
                        "it does not speak HTTPS: the address may begin with http://");
     else
-        (void)snprintf(ret_text, HTTP_PROBLEM_BYTES, "no TLS with it: %s",
-                       reason != NULL ? reason : "the connection broke");
+        (void)snprintf(ret_text, HTTP_PROBLEM_BYTES, "TLS handshake failed: %s",
+                       reason != NULL ? reason : "connection lost");
 }

@@ -43,8 +43,8 @@ enum status key_ring_load(struct envelope_keys *ret_ring, char *const *paths, ui
         return refuse(fault, STATUS_IO, "", "cannot be used: libsodium does not start");
     if (count > ENVELOPE_KEYS_MAX) {
         fault->file = ENVELOPE_KEYS_MAX;
-        (void)snprintf(fault->text, sizeof fault->text, "%u key files are more than %d", count,
-                       ENVELOPE_KEYS_MAX);
+        (void)snprintf(fault->text, sizeof fault->text, "too many key files: %u (the limit is %d)",
+                       count, ENVELOPE_KEYS_MAX);
         return STATUS_FULL;
     }
     for (uint32_t i = 0; i < count; i++) {

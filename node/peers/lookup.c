@@ -9,7 +9,7 @@
 #include <sys/socket.h>
 
 /* The resolver thread or the owner frees the lookup, whichever finishes last. */
-enum { ASKING, ANSWERED, GIVEN_UP };
+enum { RESOLVING, ANSWERED, GIVEN_UP };
 
 struct lookup {
     atomic_int state;
@@ -35,7 +35,7 @@ static void add_endpoint(struct endpoints *endpoints, const struct addrinfo *inf
         endpoints->count++;
 }
 
-static void *ask(void *argument)
+static void *resolve(void *argument)
 {
     struct lookup *lookup = argument;
     const struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM};
@@ -57,7 +57,7 @@ struct lookup *lookup_begin(const struct address *address)
         return NULL;
     lookup->address = *address;
     pthread_t thread;
-    if (pthread_create(&thread, NULL, ask, lookup) != 0) {
+    if (pthread_create(&thread, NULL, resolve, lookup) != 0) {
         free(lookup);
         return NULL;
     }

@@ -19,15 +19,15 @@
 #define BACKLOG 128
 
 /* Bytes read from a connection before yielding to other events. */
-#define READ_BYTES          ((size_t)256 << 10)
-#define READ_STRANGER_BYTES ((size_t)16 << 10)
+#define READ_BYTES           ((size_t)256 << 10)
+#define READ_UNTRUSTED_BYTES ((size_t)16 << 10)
 
 /* Total size of the partial messages of all untrusted connections. */
-#define STRANGERS_BYTES_MAX ((size_t)16 << 20)
+#define UNTRUSTED_BYTES_MAX ((size_t)16 << 20)
 
 /* After this many reads without a valid message, a connection drops to the priority of client
  * requests, which it could otherwise starve. */
-#define STRANGER_READS 8
+#define UNTRUSTED_READS 8
 
 /* So does a node that exceeds this rate: it is sending a log to a lagging replica, which is slow to
  * apply. */
@@ -38,7 +38,7 @@
 #define ROUND_MESSAGES 64
 
 /* Connections accepted before yielding. */
-#define ROUND_GUESTS 16
+#define ROUND_ACCEPTS 16
 
 /* Retry interval for held messages. */
 #define HELD_US 2000
@@ -48,14 +48,14 @@ static const uint8_t node_magic[MAGIC_BYTES] = {'C', 'R', 'N', 'I'};
 static const uint8_t boot_magic[MAGIC_BYTES] = {'C', 'R', 'N', 'B'};
 
 /* An accepted connection. */
-struct guest {
+struct inbound {
     struct peer_listener *listener;
     struct loop_event *readable; /* NULL: free slot */
     int fd;
-    bool good;      /* has sent a valid message */
-    bool behind;    /* runs at the priority of client requests */
-    uint32_t reads; /* so far */
-    size_t brought; /* since `counted_ms` */
+    bool trusted;          /* has sent a valid message */
+    bool behind;           /* runs at the priority of client requests */
+    uint32_t reads;        /* so far */
+    size_t received_bytes; /* since `counted_ms` */
     uint64_t counted_ms;
     uint64_t since_ms; /* start of the partial message or, if trusted, its last progress */
     uint64_t accepted_ms;
@@ -69,11 +69,11 @@ struct peer_listener {
     struct event_base *base;
     int fd;
     uint16_t port;
-    struct loop_event *knocks; /* the listening socket is readable */
-    bool full;                 /* out of descriptors: accepting is paused */
-    struct loop_event *again;  /* retries held messages */
-    uint8_t *read;             /* READ_BYTES */
-    struct guest guests[PEER_LISTENER_CONNS_MAX];
+    struct loop_event *accepting; /* the listening socket is readable */
+    bool full;                    /* out of descriptors: accepting is paused */
+    struct loop_event *again;     /* retries held messages */
+    uint8_t *read;                /* READ_BYTES */
+    struct inbound inbounds[PEER_LISTENER_CONNS_MAX];
 };
 
 static uint64_t now_ms(void)
@@ -94,13 +94,13 @@ void parcel_from(const struct parcel *parcel, char text[PARCEL_FROM_BYTES])
     (void)inet_ntop(from.ss_family, address, text, PARCEL_FROM_BYTES);
 }
 
-static void end(struct guest *guest)
+static void end(struct inbound *inbound)
 {
-    loop_event_free(guest->readable);
-    (void)close(guest->fd);
-    sp_stream_fini(&guest->stream);
-    free(guest->held);
-    *guest = (struct guest){.fd = -1};
+    loop_event_free(inbound->readable);
+    (void)close(inbound->fd);
+    sp_stream_fini(&inbound->stream);
+    free(inbound->held);
+    *inbound = (struct inbound){.fd = -1};
 }
 
 static void report_drop(const struct peer_listener *listener, int fd)
@@ -112,10 +112,10 @@ static void report_drop(const struct peer_listener *listener, int fd)
     listener->settings.dropped(listener->settings.context, from);
 }
 
-static void drop(struct guest *guest)
+static void drop(struct inbound *inbound)
 {
-    report_drop(guest->listener, guest->fd);
-    end(guest);
+    report_drop(inbound->listener, inbound->fd);
+    end(inbound);
 }
 
 /* --- Messages --------------------------------------------------------------------------------- */
@@ -124,26 +124,26 @@ enum peer_listener_taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
 
 /* Delivers complete messages. TAKEN_SOME: the rest must wait. TAKEN_ENDED: the connection was
  * closed. */
-static enum peer_listener_taken take(struct guest *guest, struct sp_bytes *read)
+static enum peer_listener_taken take(struct inbound *inbound, struct sp_bytes *read)
 {
-    const struct peer_listener_settings *settings = &guest->listener->settings;
-    struct parcel parcel = {.fd = guest->fd};
+    const struct peer_listener_settings *settings = &inbound->listener->settings;
+    struct parcel parcel = {.fd = inbound->fd};
     struct sp_bytes message;
-    for (uint32_t i = 0; read->bytes > 0 || guest->stream.given; i++) {
+    for (uint32_t i = 0; read->bytes > 0 || inbound->stream.given; i++) {
         if (read->bytes > 0 && (i == ROUND_MESSAGES || !settings->ready(settings->context)))
             return TAKEN_SOME;
-        switch (sp_next(&guest->stream, read, &message)) {
+        switch (sp_next(&inbound->stream, read, &message)) {
         case SP_WAITS:
         case SP_GREETED:
             break;
         case SP_MESSAGE:
             parcel.data = message.data;
             parcel.bytes = message.bytes;
-            guest->good |= settings->take(settings->context, &parcel);
+            inbound->trusted |= settings->take(settings->context, &parcel);
             break;
         case SP_BROKEN:
         case SP_NO_MEMORY:
-            drop(guest);
+            drop(inbound);
             return TAKEN_ENDED;
         }
     }
@@ -158,91 +158,92 @@ static void offer_again(struct peer_listener *listener)
 }
 
 /* Holds undelivered bytes and stops reading meanwhile. */
-static void hold(struct guest *guest, const struct sp_bytes *read)
+static void hold(struct inbound *inbound, const struct sp_bytes *read)
 {
-    guest->held = malloc(read->bytes);
-    if (guest->held == NULL) {
-        drop(guest);
+    inbound->held = malloc(read->bytes);
+    if (inbound->held == NULL) {
+        drop(inbound);
         return;
     }
-    memcpy(guest->held, read->data, read->bytes);
-    guest->held_at = 0;
-    guest->held_bytes = read->bytes;
-    loop_event_pause(guest->readable);
-    offer_again(guest->listener);
+    memcpy(inbound->held, read->data, read->bytes);
+    inbound->held_at = 0;
+    inbound->held_bytes = read->bytes;
+    loop_event_pause(inbound->readable);
+    offer_again(inbound->listener);
 }
 
 /* Enforces the limit on untrusted partial messages by closing the largest, so that a node with a
  * long first message can get in while others never finish theirs. */
-static void bound_strangers(struct peer_listener *listener)
+static void limit_untrusted(struct peer_listener *listener)
 {
     size_t bytes = 0;
-    struct guest *largest = NULL;
+    struct inbound *largest = NULL;
     for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
-        struct guest *guest = &listener->guests[i];
-        if (guest->good)
+        struct inbound *inbound = &listener->inbounds[i];
+        if (inbound->trusted)
             continue;
-        bytes += guest->stream.capacity;
-        if (largest == NULL || guest->stream.capacity > largest->stream.capacity)
-            largest = guest;
+        bytes += inbound->stream.capacity;
+        if (largest == NULL || inbound->stream.capacity > largest->stream.capacity)
+            largest = inbound;
     }
-    if (bytes > STRANGERS_BYTES_MAX)
+    if (bytes > UNTRUSTED_BYTES_MAX)
         drop(largest);
 }
 
 static void on_readable(void *context);
 
 /* Adjusts the connection's priority. If out of memory, the next read tries again. */
-static void choose_place(struct guest *guest)
+static void choose_priority(struct inbound *inbound)
 {
-    const bool behind =
-        guest->good ? guest->brought > HIGH_LOAD_BYTES : guest->reads >= STRANGER_READS;
-    if (behind == guest->behind)
+    const bool behind = inbound->trusted ? inbound->received_bytes > HIGH_LOAD_BYTES
+                                         : inbound->reads >= UNTRUSTED_READS;
+    if (behind == inbound->behind)
         return;
-    struct loop_event *readable = loop_reader_new(
-        guest->listener->base, guest->fd, behind ? LOOP_REQUESTS : LOOP_URGENT, on_readable, guest);
+    struct loop_event *readable =
+        loop_reader_new(inbound->listener->base, inbound->fd, behind ? LOOP_REQUESTS : LOOP_URGENT,
+                        on_readable, inbound);
     if (readable == NULL)
         return;
-    loop_event_free(guest->readable);
-    guest->readable = readable;
-    guest->behind = behind;
+    loop_event_free(inbound->readable);
+    inbound->readable = readable;
+    inbound->behind = behind;
 }
 
-static void count_brought(struct guest *guest, size_t bytes)
+static void count_received(struct inbound *inbound, size_t bytes)
 {
     const uint64_t at_ms = now_ms();
-    if (at_ms - guest->counted_ms >= HIGH_LOAD_MS) {
-        guest->counted_ms = at_ms;
-        guest->brought = 0;
+    if (at_ms - inbound->counted_ms >= HIGH_LOAD_MS) {
+        inbound->counted_ms = at_ms;
+        inbound->received_bytes = 0;
     }
-    guest->brought += bytes;
+    inbound->received_bytes += bytes;
 }
 
 static void on_readable(void *context)
 {
-    struct guest *guest = context;
-    struct peer_listener *listener = guest->listener;
+    struct inbound *inbound = context;
+    struct peer_listener *listener = inbound->listener;
     const ssize_t bytes =
-        recv(guest->fd, listener->read, guest->good ? READ_BYTES : READ_STRANGER_BYTES, 0);
+        recv(inbound->fd, listener->read, inbound->trusted ? READ_BYTES : READ_UNTRUSTED_BYTES, 0);
     if (bytes < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK))
         return;
     if (bytes <= 0) {
-        end(guest);
+        end(inbound);
         return;
     }
-    if (guest->good || guest->stream.used == 0)
-        guest->since_ms = now_ms();
+    if (inbound->trusted || inbound->stream.used == 0)
+        inbound->since_ms = now_ms();
     struct sp_bytes read = {listener->read, (size_t)bytes};
-    const enum peer_listener_taken taken = take(guest, &read);
+    const enum peer_listener_taken taken = take(inbound, &read);
     if (taken == TAKEN_ENDED)
         return;
-    guest->reads++;
-    count_brought(guest, (size_t)bytes);
-    choose_place(guest);
+    inbound->reads++;
+    count_received(inbound, (size_t)bytes);
+    choose_priority(inbound);
     if (taken == TAKEN_SOME)
-        hold(guest, &read);
-    else if (!guest->good)
-        bound_strangers(listener);
+        hold(inbound, &read);
+    else if (!inbound->trusted)
+        limit_untrusted(listener);
 }
 
 static void on_again(void *context)
@@ -250,19 +251,20 @@ static void on_again(void *context)
     struct peer_listener *listener = context;
     bool waits = false;
     for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
-        struct guest *guest = &listener->guests[i];
-        if (guest->held == NULL)
+        struct inbound *inbound = &listener->inbounds[i];
+        if (inbound->held == NULL)
             continue;
-        struct sp_bytes read = {guest->held + guest->held_at, guest->held_bytes - guest->held_at};
-        const enum peer_listener_taken taken = take(guest, &read);
+        struct sp_bytes read = {inbound->held + inbound->held_at,
+                                inbound->held_bytes - inbound->held_at};
+        const enum peer_listener_taken taken = take(inbound, &read);
         if (taken == TAKEN_SOME) {
-            guest->held_at = guest->held_bytes - read.bytes;
+            inbound->held_at = inbound->held_bytes - read.bytes;
             waits = true;
         } else if (taken == TAKEN_ALL) {
-            free(guest->held);
-            guest->held = NULL;
-            guest->since_ms = now_ms();
-            loop_event_resume(guest->readable);
+            free(inbound->held);
+            inbound->held = NULL;
+            inbound->since_ms = now_ms();
+            loop_event_resume(inbound->readable);
         }
     }
     if (waits)
@@ -272,15 +274,15 @@ static void on_again(void *context)
 /* --- Connections ------------------------------------------------------------------------------ */
 
 /* Returns a slot for a new connection, or NULL. */
-static struct guest *find_place(struct peer_listener *listener)
+static struct inbound *find_slot(struct peer_listener *listener)
 {
-    struct guest *stranger = NULL;
+    struct inbound *stranger = NULL;
     for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
-        struct guest *guest = &listener->guests[i];
-        if (guest->readable == NULL)
-            return guest;
-        if (!guest->good && (stranger == NULL || guest->accepted_ms < stranger->accepted_ms))
-            stranger = guest;
+        struct inbound *inbound = &listener->inbounds[i];
+        if (inbound->readable == NULL)
+            return inbound;
+        if (!inbound->trusted && (stranger == NULL || inbound->accepted_ms < stranger->accepted_ms))
+            stranger = inbound;
     }
     if (stranger != NULL)
         drop(stranger);
@@ -324,30 +326,30 @@ void peer_listener_read_notice(struct peer_listener_notices *notices, const uint
 
 static void receive(struct peer_listener *listener, int fd)
 {
-    struct guest *guest = find_place(listener);
+    struct inbound *inbound = find_slot(listener);
     struct loop_event *readable = NULL;
-    if (guest != NULL && greet(listener, fd))
-        readable = loop_reader_new(listener->base, fd, LOOP_URGENT, on_readable, guest);
-    if (guest == NULL)
+    if (inbound != NULL && greet(listener, fd))
+        readable = loop_reader_new(listener->base, fd, LOOP_URGENT, on_readable, inbound);
+    if (inbound == NULL)
         report_drop(listener, fd);
     if (readable == NULL) {
         (void)close(fd);
         return;
     }
-    *guest = (struct guest){
+    *inbound = (struct inbound){
         .listener = listener,
         .readable = readable,
         .fd = fd,
         .since_ms = now_ms(),
         .stream = {.socket = SP_PUSH, .message_bytes_max = listener->settings.message_bytes_max},
     };
-    guest->accepted_ms = guest->since_ms;
+    inbound->accepted_ms = inbound->since_ms;
 }
 
-static void on_knock(void *context)
+static void on_accept(void *context)
 {
     struct peer_listener *listener = context;
-    for (uint32_t i = 0; i < ROUND_GUESTS; i++) {
+    for (uint32_t i = 0; i < ROUND_ACCEPTS; i++) {
         const int fd = accept4(listener->fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (fd >= 0) {
             receive(listener, fd);
@@ -355,29 +357,29 @@ static void on_knock(void *context)
         }
         if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM) {
             listener->full = true; /* or the loop would spin */
-            loop_event_pause(listener->knocks);
+            loop_event_pause(listener->accepting);
         }
         if (errno != EINTR && errno != ECONNABORTED)
             return;
     }
 }
 
-static bool stands_still(const struct guest *guest, uint64_t at_ms)
+static bool is_stalled(const struct inbound *inbound, uint64_t at_ms)
 {
-    return guest->held == NULL && (!guest->stream.greeted || guest->stream.used > 0) &&
-           at_ms > guest->since_ms + PEER_LISTENER_STALL_MS;
+    return inbound->held == NULL && (!inbound->stream.greeted || inbound->stream.used > 0) &&
+           at_ms > inbound->since_ms + PEER_LISTENER_STALL_MS;
 }
 
 void peer_listener_watch(struct peer_listener *listener, uint64_t at_ms)
 {
     for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
-        struct guest *guest = &listener->guests[i];
-        if (guest->readable != NULL && stands_still(guest, at_ms))
-            drop(guest);
+        struct inbound *inbound = &listener->inbounds[i];
+        if (inbound->readable != NULL && is_stalled(inbound, at_ms))
+            drop(inbound);
     }
     if (listener->full) {
         listener->full = false;
-        loop_event_resume(listener->knocks);
+        loop_event_resume(listener->accepting);
     }
 }
 
@@ -412,9 +414,9 @@ static enum status start(struct peer_listener *listener)
     listener->settings.listen = NULL; /* not owned */
     listener->read = malloc(READ_BYTES);
     listener->again = loop_timer_new(listener->base, LOOP_URGENT, on_again, listener);
-    listener->knocks =
-        loop_reader_new(listener->base, listener->fd, LOOP_URGENT, on_knock, listener);
-    return listener->read != NULL && listener->again != NULL && listener->knocks != NULL
+    listener->accepting =
+        loop_reader_new(listener->base, listener->fd, LOOP_URGENT, on_accept, listener);
+    return listener->read != NULL && listener->again != NULL && listener->accepting != NULL
                ? STATUS_OK
                : STATUS_NO_MEMORY;
 }
@@ -443,10 +445,10 @@ void peer_listener_close(struct peer_listener *listener)
     if (listener == NULL)
         return;
     for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
-        if (listener->guests[i].readable != NULL)
-            end(&listener->guests[i]);
+        if (listener->inbounds[i].readable != NULL)
+            end(&listener->inbounds[i]);
     }
-    loop_event_free(listener->knocks);
+    loop_event_free(listener->accepting);
     loop_event_free(listener->again);
     if (listener->fd >= 0)
         (void)close(listener->fd);

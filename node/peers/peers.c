@@ -22,7 +22,7 @@
 #define REFUSED_AGAIN_MS 60000
 
 /* Lifetime of a temporary link. */
-#define PASSING_MS 5000
+#define TEMPORARY_LINK_MS 5000
 
 /* With more blocked closes than this, nng is considered broken. */
 #define STUCK_MAX 3
@@ -86,7 +86,7 @@ static bool is_fresh(struct peers *peers, const struct envelope *envelope, uint6
     if (envelope->boot > sender->boot)
         *sender = (struct sender){.node = envelope->node, .boot = envelope->boot};
     uint64_t *newest =
-        (envelope->number & NUMBER_APART) != 0 ? &sender->number_apart : &sender->number;
+        (envelope->number & NUMBER_APART) != 0 ? &sender->bulk_number : &sender->number;
     if (envelope->number <= *newest)
         return false;
     *newest = envelope->number;
@@ -299,8 +299,8 @@ static void on_timer(void *context)
         if (link->in_use)
             peers_send_link(peers, link);
     }
-    if (bulk_stuck(peers->bulk) >= STUCK_MAX && !peers->told_stuck) {
-        peers->told_stuck = true;
+    if (bulk_stuck(peers->bulk) >= STUCK_MAX && !peers->reported_stuck) {
+        peers->reported_stuck = true;
         peers->settings.stuck(peers->settings.context);
     }
     loop_timer_beat(peers->timer, TICK_US);
@@ -459,7 +459,8 @@ bool peers_send_to(struct peers *peers, const char *address, bool former, const 
                    size_t bytes)
 {
     struct link *link;
-    if (link_address(peers, address, former, peers_now_ms() + PASSING_MS, &link) == STATUS_OK)
+    if (link_address(peers, address, former, peers_now_ms() + TEMPORARY_LINK_MS, &link) ==
+        STATUS_OK)
         return peers_send(peers, link->peer, frame, bytes);
     drop_unlinked(peers, log_text("to", address));
     return false;

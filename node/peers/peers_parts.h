@@ -45,9 +45,9 @@ void peers_queue_take(struct frame_queue *queue, size_t bytes);
 /* Replay state for one sending node. */
 struct sender {
     uint64_t node, boot;
-    uint64_t number;       /* highest in the main sequence */
-    uint64_t number_apart; /* highest in the bulk sequence */
-    uint64_t at_ms;        /* arrival of the last message */
+    uint64_t number;      /* highest in the main sequence */
+    uint64_t bulk_number; /* highest in the bulk sequence */
+    uint64_t at_ms;       /* arrival of the last message */
 };
 
 /* Addresses tried per host name. */
@@ -57,7 +57,7 @@ struct sender {
 #define WHERE_OTHER_NODE (-1)
 
 /* A peer's candidate endpoints. */
-struct whereabouts {
+struct peer_location {
     struct address address;
     char endpoints[WHERE_ENDPOINTS_MAX][ENDPOINT_BYTES]; /* the address, or those of its name */
     uint32_t count;                                      /* 0: the name is not resolved yet */
@@ -65,7 +65,7 @@ struct whereabouts {
     uint32_t missed;                                     /* consecutive failures */
     bool refused, unheard; /* one of them was refused; one got no response */
     struct lookup *lookup; /* NULL: none is under way */
-    uint64_t asked_ms;     /* start of the last lookup, or 0 */
+    uint64_t lookup_ms;    /* start of the last lookup, or 0 */
     const char *problem;   /* of the last attempt or lookup, or NULL */
 };
 
@@ -77,16 +77,16 @@ struct link {
     bool former;       /* to a member of the former cluster */
     uint64_t until_ms; /* expiry; 0: permanent */
     char address[ADDRESS_LENGTH_MAX + 1];
-    struct whereabouts where;
+    struct peer_location where;
     struct peer_conn *conn; /* NULL: it is dialled at `dial_ms` */
     uint64_t dial_ms, dialled_ms;
     uint64_t redial_ms;           /* reconnect backoff */
     uint64_t told_ms;             /* last report of failure; 0: none since it was up */
     bool told_refused;            /* that report was PEER_REFUSED */
-    bool told_other;              /* a different node at the address was logged */
+    bool logged_other;            /* a different node at the address was logged */
     char dialled[ENDPOINT_BYTES]; /* endpoint of `conn` */
     struct bulk_conn *apart;      /* the bulk connection, or NULL */
-    uint64_t apart_ms;            /* its last send or dial */
+    uint64_t bulk_conn_ms;        /* its last send or dial */
     bool up;                      /* connected */
     bool works;                   /* and messages are acknowledged */
     struct frame_queue queue, bulk;
@@ -118,7 +118,7 @@ struct peers {
     struct drop_log drops;
     uint64_t speaks_as; /* sender id of our messages */
     bool overhears;
-    bool told_stuck;
+    bool reported_stuck;
     uint64_t refused_ms[ENVELOPE_FAULTS]; /* when each was last logged, or 0 */
 };
 
@@ -136,18 +136,18 @@ void peers_send_once(struct peers *peers, struct link *link);
 /* peers_where.c */
 
 /* STATUS_INVALID: the address cannot be dialled. */
-MUST_USE enum status where_begin(struct whereabouts *where, const char *address);
-void where_end(struct whereabouts *where);
+MUST_USE enum status where_begin(struct peer_location *where, const char *address);
+void where_end(struct peer_location *where);
 /* Returns the endpoint to try, or NULL while the name is being resolved. */
-const char *where_present(struct whereabouts *where);
+const char *where_present(struct peer_location *where);
 /* Record a successful attempt, or one that failed with an errno. where_missed returns true if the
  * next endpoint should be tried at once, and false if all have failed; a name is then resolved
  * again. */
-void where_found(struct whereabouts *where);
-bool where_missed(struct whereabouts *where, int error);
+void where_found(struct peer_location *where);
+bool where_missed(struct peer_location *where, int error);
 /* Keeps resolving the name while connected. Returns true if `endpoint` is no longer the one to
  * try. */
-bool where_has_moved(struct whereabouts *where, const char *endpoint);
+bool where_has_moved(struct peer_location *where, const char *endpoint);
 
 /* peers_watch.c */
 

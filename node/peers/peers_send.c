@@ -5,10 +5,10 @@
 #include "node/peers/peers_parts.h"
 
 /* A bulk connection that stalls for this long is replaced, even if the main one works. */
-#define APART_MS_MAX 2000
+#define BULK_STALL_MS 2000
 
 /* Minimum interval between its dials. */
-#define APART_MS_MIN 20
+#define BULK_REDIAL_MS 20
 
 static struct envelope address_to(struct peers *peers, const struct link *link)
 {
@@ -42,12 +42,12 @@ static void count_sent(struct peers *peers, size_t bytes)
  * memory. */
 static bool send_envelope(struct peers *peers, struct link *link, size_t bytes, uint64_t now_ms)
 {
-    uint8_t *capacity = peer_conn_reserve(link->conn, envelope_bytes_max(bytes));
-    if (capacity == NULL)
+    uint8_t *buffer = peer_conn_reserve(link->conn, envelope_bytes_max(bytes));
+    if (buffer == NULL)
         return false;
     const struct envelope envelope = address_to(peers, link);
     const size_t size =
-        envelope_close(&envelope, &peers->settings.ring, link->queue.data, bytes, capacity);
+        envelope_close(&envelope, &peers->settings.ring, link->queue.data, bytes, buffer);
     peer_conn_send(link->conn, size);
     count_sent(peers, size);
     link->owes_ms = 0;
@@ -84,7 +84,7 @@ static void drop_stale(const struct link *link, struct frame_queue *queue, uint6
 /* Returns true if the known boot of the peer offered a bulk connection. An older program would
  * treat bulk numbers as newer than all later messages, so the message must name this boot and be
  * rejected by any other. */
-static bool may_part(struct peers *peers, const struct link *link)
+static bool has_bulk_conn(struct peers *peers, const struct link *link)
 {
     const uint64_t boot = link->up ? peer_conn_boot(link->conn) : 0;
     const struct sender *sender = peers_sender(peers, link->peer);
@@ -92,7 +92,7 @@ static bool may_part(struct peers *peers, const struct link *link)
 }
 
 /* Returns false if out of memory. */
-static bool send_apart(struct peers *peers, struct link *link)
+static bool send_on_bulk_conn(struct peers *peers, struct link *link)
 {
     const size_t bytes = peers_queue_first(&link->bulk, PEERS_BULK_BYTES);
     struct bulk_message message;
@@ -110,31 +110,31 @@ static bool send_apart(struct peers *peers, struct link *link)
 }
 
 /* Returns true if the bulk connection can accept a message. */
-static bool is_apart_idle(struct peers *peers, struct link *link, uint64_t now_ms)
+static bool is_bulk_conn_idle(struct peers *peers, struct link *link, uint64_t now_ms)
 {
-    const uint64_t passed_ms = now_ms - link->apart_ms;
+    const uint64_t passed_ms = now_ms - link->bulk_conn_ms;
     if (link->apart != NULL) {
         const enum bulk_state state = bulk_state(link->apart);
-        if (state == BULK_IDLE || (state == BULK_BUSY && passed_ms < APART_MS_MAX))
+        if (state == BULK_IDLE || (state == BULK_BUSY && passed_ms < BULK_STALL_MS))
             return state == BULK_IDLE;
         bulk_hang_up(link->apart);
         link->apart = NULL;
         peers->measures.replaced++;
         peers_log_drop(link, DROP_BULK_STALLED, 1);
     }
-    if (passed_ms < APART_MS_MIN)
+    if (passed_ms < BULK_REDIAL_MS)
         return false;
-    link->apart_ms = now_ms;
+    link->bulk_conn_ms = now_ms;
     link->apart = bulk_dial(peers->bulk, link->dialled);
     return link->apart != NULL;
 }
 
 static void send_bulk(struct peers *peers, struct link *link, uint64_t now_ms)
 {
-    while (link->bulk.count > 0 && is_apart_idle(peers, link, now_ms)) {
-        if (!send_apart(peers, link))
+    while (link->bulk.count > 0 && is_bulk_conn_idle(peers, link, now_ms)) {
+        if (!send_on_bulk_conn(peers, link))
             return;
-        link->apart_ms = now_ms;
+        link->bulk_conn_ms = now_ms;
     }
 }
 
@@ -196,7 +196,7 @@ void peers_send_link(struct peers *peers, struct link *link)
     const uint64_t now_ms = peers_now_ms();
     drop_stale(link, &link->queue, PEERS_STALE_MS, now_ms);
     drop_stale(link, &link->bulk, PEERS_BULK_STALE_MS, now_ms);
-    const bool behind = link->bulk.count > 0 && !may_part(peers, link);
+    const bool behind = link->bulk.count > 0 && !has_bulk_conn(peers, link);
     while (link->up && peer_conn_idle(link->conn)) {
         if (link->queue.count == 0 && !(behind && may_send_bulk(link, now_ms)) &&
             !owes_now(link, now_ms))

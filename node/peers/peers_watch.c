@@ -20,10 +20,10 @@
 #define CONNECT_MS_MAX 1000
 
 /* Interval between reports of an unreachable peer. */
-#define TELL_MS 1000
+#define REPORT_MS 1000
 
 /* Upper limit of the acknowledgement timeout. */
-#define PATIENCE_MS_MAX 4000
+#define ACK_TIMEOUT_MS_MAX 4000
 
 void peers_hang_up(struct link *link)
 {
@@ -35,26 +35,26 @@ void peers_hang_up(struct link *link)
     link->since_ms = 0;
 }
 
-static void tell(struct peers *peers, const struct link *link, enum peer_news news)
+static void report(struct peers *peers, const struct link *link, enum peer_news news)
 {
     if (link->until_ms == 0)
         peers->settings.news(peers->settings.context, link->peer, news);
 }
 
-static void tell_lost(struct peers *peers, struct link *link)
+static void report_lost(struct peers *peers, struct link *link)
 {
     if (!link->works)
         return;
     link->works = false;
-    tell(peers, link, PEER_LOST);
+    report(peers, link, PEER_LOST);
 }
 
 /* The callback may remove the link. */
-static void tell_down(struct peers *peers, struct link *link)
+static void report_down(struct peers *peers, struct link *link)
 {
-    tell_lost(peers, link);
+    report_lost(peers, link);
     if (link->in_use)
-        tell(peers, link, PEER_DOWN);
+        report(peers, link, PEER_DOWN);
 }
 
 static void on_changed(void *context)
@@ -77,10 +77,10 @@ static void dial(struct peers *peers, struct link *link, uint64_t now_ms)
     link->dial_ms = now_ms + REDIAL_MS_MAX; /* retry if out of memory */
 }
 
-static void give_patience(struct link *link)
+static void extend_ack_timeout(struct link *link)
 {
     link->patience_ms =
-        2 * link->patience_ms < PATIENCE_MS_MAX ? 2 * link->patience_ms : PATIENCE_MS_MAX;
+        2 * link->patience_ms < ACK_TIMEOUT_MS_MAX ? 2 * link->patience_ms : ACK_TIMEOUT_MS_MAX;
 }
 
 /* A dying process may accept and reset one more connection. The refusal that follows is reported
@@ -88,7 +88,7 @@ static void give_patience(struct link *link)
 bool peers_may_tell(struct link *link, enum peer_news news, uint64_t now_ms)
 {
     const bool more = news == PEER_REFUSED && !link->told_refused;
-    if (link->told_ms != 0 && !more && now_ms - link->told_ms < TELL_MS)
+    if (link->told_ms != 0 && !more && now_ms - link->told_ms < REPORT_MS)
         return false;
     link->told_ms = now_ms;
     link->told_refused = news == PEER_REFUSED;
@@ -111,9 +111,9 @@ static void miss(struct peers *peers, struct link *link, int error, uint64_t now
     if (!peers_may_tell(link, refused ? PEER_REFUSED : PEER_DOWN, now_ms))
         return;
     if (refused)
-        tell(peers, link, PEER_REFUSED);
+        report(peers, link, PEER_REFUSED);
     else
-        tell_down(peers, link);
+        report_down(peers, link);
 }
 
 static void come_up(struct peers *peers, struct link *link, uint64_t now_ms)
@@ -122,10 +122,10 @@ static void come_up(struct peers *peers, struct link *link, uint64_t now_ms)
     link->redial_ms = 0;
     link->told_ms = 0;
     link->told_refused = false;
-    link->told_other = false;
+    link->logged_other = false;
     link->owes_ms = now_ms; /* announces our boot, in case of a restart */
     where_found(&link->where);
-    tell(peers, link, PEER_UP);
+    report(peers, link, PEER_UP);
 }
 
 /* Redials at once, unless the last dial was very recent. */
@@ -135,7 +135,7 @@ static void lose(struct peers *peers, struct link *link, uint64_t now_ms)
     link->dial_ms = link->dialled_ms + REDIAL_MS_MIN;
     if (now_ms >= link->dial_ms)
         dial(peers, link, now_ms);
-    tell_down(peers, link);
+    report_down(peers, link);
 }
 
 /* The peer may have moved, be partitioned or paused, or another node may have its address.
@@ -146,16 +146,16 @@ static void replace(struct peers *peers, struct link *link, uint64_t now_ms)
     if (peer_conn_node(link->conn) == 0) /* possibly a different, unidentified node */
         (void)where_missed(&link->where, ETIMEDOUT);
     peers_hang_up(link);
-    give_patience(link);
+    extend_ack_timeout(link);
     dial(peers, link, now_ms);
-    tell_lost(peers, link);
+    report_lost(peers, link);
 }
 
 static void watch_greeting(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     if (now_ms - link->dialled_ms < link->patience_ms)
         return;
-    give_patience(link); /* it may still be starting */
+    extend_ack_timeout(link); /* it may still be starting */
     miss(peers, link, ETIMEDOUT, now_ms);
 }
 
@@ -170,11 +170,11 @@ static bool reaches_other_node(const struct link *link)
 static void leave_other_node(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     const uint64_t found = peer_conn_node(link->conn);
-    if (!link->told_other)
+    if (!link->logged_other)
         log_write(LOG_LEVEL_INFO, "a different node listens at a peer's address",
                   LOG_FIELDS(log_text("address", link->address), log_text("dialled", link->dialled),
                              log_id("expected", link->peer), log_id("found", found)));
-    link->told_other = true;
+    link->logged_other = true;
     if (found != peers->settings.node)
         peers_send_once(peers, link);
     miss(peers, link, WHERE_OTHER_NODE, now_ms);

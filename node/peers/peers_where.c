@@ -7,9 +7,9 @@
 #include "cluster/base/check.h"
 #include "node/peers/peers_parts.h"
 
-enum status where_begin(struct whereabouts *where, const char *address)
+enum status where_begin(struct peer_location *where, const char *address)
 {
-    *where = (struct whereabouts){.at = 0};
+    *where = (struct peer_location){.at = 0};
     if (address_parse_peer(&where->address, address) != STATUS_OK || where->address.port == 0)
         return STATUS_INVALID;
     if (!where->address.numeric)
@@ -19,14 +19,14 @@ enum status where_begin(struct whereabouts *where, const char *address)
     return length < ENDPOINT_BYTES ? STATUS_OK : STATUS_INVALID;
 }
 
-void where_end(struct whereabouts *where)
+void where_end(struct peer_location *where)
 {
     lookup_end(where->lookup);
     where->lookup = NULL;
 }
 
 /* Keeps the current endpoint selected, wherever it is in the new list. */
-static void replace_endpoints(struct whereabouts *where, const struct endpoints *answer)
+static void replace_endpoints(struct peer_location *where, const struct endpoints *answer)
 {
     const uint32_t count =
         answer->count < WHERE_ENDPOINTS_MAX ? answer->count : WHERE_ENDPOINTS_MAX;
@@ -40,7 +40,7 @@ static void replace_endpoints(struct whereabouts *where, const struct endpoints 
 }
 
 /* A failed lookup keeps the previous endpoints. */
-static void take_answer(struct whereabouts *where)
+static void take_answer(struct peer_location *where)
 {
     const char *why = NULL;
     const struct endpoints *answer =
@@ -54,17 +54,17 @@ static void take_answer(struct whereabouts *where)
     where_end(where);
 }
 
-static void look_up(struct whereabouts *where)
+static void look_up(struct peer_location *where)
 {
     const uint64_t now_ms = peers_now_ms();
     if (where->lookup != NULL ||
-        (where->asked_ms != 0 && now_ms - where->asked_ms < LOOKUP_AGAIN_MS))
+        (where->lookup_ms != 0 && now_ms - where->lookup_ms < LOOKUP_AGAIN_MS))
         return;
-    where->asked_ms = now_ms;
+    where->lookup_ms = now_ms;
     where->lookup = lookup_begin(&where->address);
 }
 
-const char *where_present(struct whereabouts *where)
+const char *where_present(struct peer_location *where)
 {
     take_answer(where);
     if (where->count > 0)
@@ -73,7 +73,7 @@ const char *where_present(struct whereabouts *where)
     return NULL;
 }
 
-bool where_has_moved(struct whereabouts *where, const char *endpoint)
+bool where_has_moved(struct peer_location *where, const char *endpoint)
 {
     if (where->address.numeric)
         return false;
@@ -82,7 +82,7 @@ bool where_has_moved(struct whereabouts *where, const char *endpoint)
     return strcmp(where->endpoints[where->at], endpoint) != 0;
 }
 
-void where_found(struct whereabouts *where)
+void where_found(struct peer_location *where)
 {
     where->missed = 0;
     where->refused = false;
@@ -90,7 +90,7 @@ void where_found(struct whereabouts *where)
     where->problem = NULL;
 }
 
-bool where_missed(struct whereabouts *where, int error)
+bool where_missed(struct peer_location *where, int error)
 {
     CHECK(where->count > 0);
     if (where->missed == 0) {

@@ -15,8 +15,8 @@ struct rpc *rpc_new(const struct rpc_settings *settings)
     rpc->settings = *settings;
     TAILQ_INIT(&rpc->whole);
     for (uint32_t i = 0; i < NODES_MAX; i++) {
-        TAILQ_INIT(&rpc->nodes[i].asking);
-        TAILQ_INIT(&rpc->nodes[i].asked);
+        TAILQ_INIT(&rpc->nodes[i].calls);
+        TAILQ_INIT(&rpc->nodes[i].requests);
     }
     return rpc;
 }
@@ -26,8 +26,8 @@ void rpc_free(struct rpc *rpc)
     if (rpc == NULL)
         return;
     for (uint32_t i = 0; i < NODES_MAX; i++) {
-        asking_free_all(rpc, &rpc->nodes[i]);
-        asked_free_all(&rpc->nodes[i]);
+        rpc_client_free_all(rpc, &rpc->nodes[i]);
+        rpc_server_free_all(&rpc->nodes[i]);
     }
     CHECK(rpc->held_bytes == 0);
     free(rpc);
@@ -80,14 +80,14 @@ static struct rpc_node *add_node(struct rpc *rpc, uint64_t node)
 {
     struct rpc_node *place = rpc_find(rpc, 0);
     for (uint32_t i = 0; i < NODES_MAX && place == NULL; i++) {
-        if (rpc->nodes[i].asking_count + rpc->nodes[i].asked_count == 0)
+        if (rpc->nodes[i].call_count + rpc->nodes[i].request_count == 0)
             place = &rpc->nodes[i];
     }
     if (place == NULL)
         return NULL;
     *place = (struct rpc_node){.node = node};
-    TAILQ_INIT(&place->asking);
-    TAILQ_INIT(&place->asked);
+    TAILQ_INIT(&place->calls);
+    TAILQ_INIT(&place->requests);
     return place;
 }
 
@@ -100,8 +100,8 @@ static void restart(struct rpc *rpc, struct rpc_node *node, uint64_t boot)
     node->begun_last = 0;
     for (uint32_t i = 0; i < BEGUN_MAX / 64; i++)
         node->begun[i] = 0;
-    asked_abandon(node);
-    asking_expire(rpc, node, true);
+    rpc_server_abandon(node);
+    rpc_client_expire(rpc, node, true);
 }
 
 /* Returns NULL if the frame is from an earlier boot, or the table is full. */
@@ -183,15 +183,15 @@ static bool take_hello(struct rpc *rpc, struct rpc_node *node, const struct peer
     return true;
 }
 
-static bool take_text(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
+static bool take_payload(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
 {
-    struct text_frame text;
-    if (!text_frame_read(&text, frame))
+    struct payload_frame text;
+    if (!payload_frame_read(&text, frame))
         return false;
     if (frame->kind == RPC_FRAME_REQUEST)
-        incoming_request(rpc, node, &text);
+        rpc_server_on_request(rpc, node, &text);
     else
-        asking_answer(rpc, node, &text);
+        rpc_client_on_response(rpc, node, &text);
     return true;
 }
 
@@ -204,11 +204,11 @@ static bool take_small(struct rpc *rpc, struct rpc_node *node, const struct peer
     if (!reader_done(&reader))
         return false;
     if (frame->kind == RPC_FRAME_REQUEST_ACK)
-        asking_taken(rpc, node, number, frames);
+        rpc_client_on_ack(rpc, node, number, frames);
     else if (frame->kind == RPC_FRAME_RESPONSE_ACK)
-        asked_taken(node, number, frames);
+        rpc_server_on_ack(node, number, frames);
     else
-        asking_refused(rpc, node, number);
+        rpc_client_on_rejected(rpc, node, number);
     return true;
 }
 
@@ -226,7 +226,7 @@ static void take(struct rpc *rpc, struct rpc_peer from, const struct peer_frame 
         break;
     case RPC_FRAME_REQUEST:
     case RPC_FRAME_RESPONSE:
-        taken = take_text(rpc, node, frame);
+        taken = take_payload(rpc, node, frame);
         break;
     case RPC_FRAME_REQUEST_ACK:
     case RPC_FRAME_RESPONSE_ACK:
@@ -255,7 +255,7 @@ void rpc_peer_gone(struct rpc *rpc, uint64_t node)
 {
     struct rpc_node *known = rpc_find(rpc, node);
     if (known != NULL)
-        asking_expire(rpc, known, true);
+        rpc_client_expire(rpc, known, true);
 }
 
 void rpc_tick(struct rpc *rpc, uint64_t now_ms)
@@ -263,11 +263,11 @@ void rpc_tick(struct rpc *rpc, uint64_t now_ms)
     rpc->now_ms = now_ms;
     for (uint32_t i = 0; i < NODES_MAX; i++) {
         struct rpc_node *node = &rpc->nodes[i];
-        if (node->asked_count > 0)
-            asked_tick(node);
-        if (node->asking_count > 0) {
-            asking_expire(rpc, node, false);
-            asking_send(rpc, node);
+        if (node->request_count > 0)
+            rpc_server_tick(node);
+        if (node->call_count > 0) {
+            rpc_client_expire(rpc, node, false);
+            rpc_client_send(rpc, node);
         }
     }
 }
@@ -277,8 +277,8 @@ struct rpc_stats rpc_get_stats(const struct rpc *rpc)
     struct rpc_stats measures = {
         .held_bytes = rpc->held_bytes, .lost = rpc->lost, .passed_by = rpc->passed_by};
     for (uint32_t i = 0; i < NODES_MAX; i++) {
-        measures.asking += rpc->nodes[i].asking_count;
-        measures.answering += rpc->nodes[i].asked_count;
+        measures.asking += rpc->nodes[i].call_count;
+        measures.answering += rpc->nodes[i].request_count;
     }
     return measures;
 }

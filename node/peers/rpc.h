@@ -143,9 +143,9 @@ void rpc_cancel(struct rpc *rpc, uint64_t number);
 struct rpc_request *rpc_next_request(struct rpc *rpc, const char **ret_text, size_t *ret_bytes);
 
 /* Sends a copy of the response, of 1 to RPC_BYTES_MAX bytes. */
-void rpc_respond(struct rpc_request *asked, const struct rpc_payload *answer);
+void rpc_respond(struct rpc_request *request, const struct rpc_payload *answer);
 /* Rejects a request that was not executed. */
-void rpc_reject(struct rpc_request *asked);
+void rpc_reject(struct rpc_request *request);
 
 /* Statistics. */
 struct rpc_stats {

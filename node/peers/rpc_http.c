@@ -53,7 +53,7 @@ static size_t head_capacity(const struct http_request *request)
     return bytes;
 }
 
-static void put_peer_conn(struct writer *writer, const struct http_request *request)
+static void put_request_line(struct writer *writer, const struct http_request *request)
 {
     const char *query = http_request_query(request);
     /* For HEAD, this node omits the body when it replies. */
@@ -75,7 +75,7 @@ char *rpc_write_head(const struct http_request *request, bool sees_all, size_t *
         return NULL;
     struct writer writer;
     writer_init(&writer, text, buffer);
-    put_peer_conn(&writer, request);
+    put_request_line(&writer, request);
     for (size_t i = 0; i < PASSED_ON_COUNT; i++) {
         const char *value = http_request_header(request, passed_on[i]);
         if (value == NULL)
@@ -125,32 +125,32 @@ static bool is_of_connection(const char *name)
 }
 
 /* Parses "Name: value", without the line ending. */
-static bool read_header(struct answer_head *head, char *conn)
+static bool read_header(struct answer_head *head, char *line)
 {
-    char *colon = strstr(conn, ": ");
-    if (colon == NULL || colon == conn)
+    char *colon = strstr(line, ": ");
+    if (colon == NULL || colon == line)
         return false;
     *colon = '\0';
     const char *value = colon + 2;
-    if (strcasecmp(conn, "Content-Type") == 0) {
+    if (strcasecmp(line, "Content-Type") == 0) {
         head->type = value;
         return true;
     }
-    if (is_of_connection(conn))
+    if (is_of_connection(line))
         return true;
     if (head->count == ANSWER_HEADERS_MAX)
         return false;
-    head->headers[head->count++] = (struct http_header){conn, value};
+    head->headers[head->count++] = (struct http_header){line, value};
     return true;
 }
 
 /* Parses "HTTP/1.1 200 OK". Accepts only statuses that http_reply() does. */
-static bool read_status(struct answer_head *head, const char *conn)
+static bool read_status(struct answer_head *head, const char *line)
 {
     static const char version[] = "HTTP/1.1 ";
-    if (strncmp(conn, version, sizeof version - 1) != 0)
+    if (strncmp(line, version, sizeof version - 1) != 0)
         return false;
-    const char *digits = conn + sizeof version - 1;
+    const char *digits = line + sizeof version - 1;
     if (strspn(digits, "0123456789") != 3 || digits[0] < '2' || digits[0] > '5')
         return false;
     head->status = (digits[0] - '0') * 100 + (digits[1] - '0') * 10 + (digits[2] - '0');
@@ -160,15 +160,15 @@ static bool read_status(struct answer_head *head, const char *conn)
 /* The scan has verified that lines end with CR LF and that the last is empty. */
 static bool read_head(struct answer_head *head, char *text)
 {
-    char *conn = text;
-    for (bool first = true; *conn != '\r'; first = false) {
-        char *end = strstr(conn, "\r\n");
+    char *line = text;
+    for (bool first = true; *line != '\r'; first = false) {
+        char *end = strstr(line, "\r\n");
         if (end == NULL)
             return false;
         *end = '\0';
-        if (first ? !read_status(head, conn) : !read_header(head, conn))
+        if (first ? !read_status(head, line) : !read_header(head, line))
             return false;
-        conn = end + 2;
+        line = end + 2;
     }
     return head->status != 0;
 }

@@ -15,7 +15,7 @@
 #include "node/peers/rpc.h"
 
 /* Header of a payload frame. */
-#define TEXT_HEAD_BYTES 16
+#define PAYLOAD_HEAD_BYTES 16
 
 /* Size of the per-node deduplication window. Older call numbers are treated as duplicates. */
 #define BEGUN_MAX 4096
@@ -39,7 +39,7 @@ struct incoming {
 };
 
 /* One frame of a payload. */
-struct text_frame {
+struct payload_frame {
     uint64_t number;
     uint32_t bytes; /* of the whole payload */
     uint32_t index;
@@ -48,7 +48,7 @@ struct text_frame {
 };
 
 /* Returns false if the frame is malformed. */
-bool text_frame_read(struct text_frame *ret_frame, const struct peer_frame *frame);
+bool payload_frame_read(struct payload_frame *ret_frame, const struct peer_frame *frame);
 
 void outgoing_init(struct rpc_outgoing *outgoing, const struct rpc_payload *text);
 bool outgoing_is_sent(const struct rpc_outgoing *outgoing);
@@ -57,13 +57,13 @@ void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t frames);
 
 /* The result of receiving a frame. */
 enum incoming_step {
-    INCOMING_PASSED, /* ignored: mismatched or duplicate */
-    INCOMING_FULL,   /* out of memory */
+    INCOMING_IGNORED, /* ignored: mismatched or duplicate */
+    INCOMING_FULL,    /* out of memory */
     INCOMING_MORE,
     INCOMING_WHOLE,
 };
 enum incoming_step incoming_take(struct rpc *rpc, struct incoming *incoming,
-                                 const struct text_frame *frame);
+                                 const struct payload_frame *frame);
 void incoming_fini(struct rpc *rpc, struct incoming *incoming);
 
 /* --- Nodes ------------------------------------------------------------------------------------ */
@@ -78,46 +78,46 @@ struct rpc_pending {
     rpc_done_fn *ended;
     void *context;
 };
-TAILQ_HEAD(asking_list, rpc_pending);
+TAILQ_HEAD(rpc_pending_list, rpc_pending);
 
 struct rpc_node;
 
-/*    COMING --> WHOLE --> HANDLED --> ANSWERED --> freed
+/*    RECEIVING --> QUEUED --> HANDLING --> RESPONDING --> freed
  *
  * A request is dropped early if its node restarts, or on a timeout while it is received, queued or
- * sent. It is never dropped while HANDLED, since the handler will still respond. */
-enum asked_state {
-    ASKED_COMING,
-    ASKED_WHOLE,
-    ASKED_HANDLED,
-    ASKED_ANSWERED,
+ * sent. It is never dropped while HANDLING, since the handler will still respond. */
+enum rpc_request_state {
+    RPC_REQUEST_RECEIVING,
+    RPC_REQUEST_QUEUED,
+    RPC_REQUEST_HANDLING,
+    RPC_REQUEST_RESPONDING,
 };
 
 /* An incoming call. */
 struct rpc_request {
     TAILQ_ENTRY(rpc_request) entry;
-    TAILQ_ENTRY(rpc_request) next; /* among those that are WHOLE */
+    TAILQ_ENTRY(rpc_request) next; /* among those that are QUEUED */
     struct rpc *rpc;
     struct rpc_node *node;
     uint64_t number;
-    uint64_t until_ms; /* ignored while HANDLED */
-    enum asked_state state;
+    uint64_t until_ms; /* ignored while HANDLING */
+    enum rpc_request_state state;
     bool gone; /* the client has restarted */
     struct incoming call;
     struct rpc_outgoing answer;
     char *answer_data;
     size_t answer_bytes;
 };
-TAILQ_HEAD(asked_list, rpc_request);
+TAILQ_HEAD(rpc_request_list, rpc_request);
 
 struct rpc_node {
     uint64_t node; /* 0: free */
     uint64_t boot;
     bool answers;  /* it has sent HELLO */
     bool heard_us; /* it has acknowledged ours */
-    struct asking_list asking;
-    struct asked_list asked;
-    uint32_t asking_count, asked_count;
+    struct rpc_pending_list calls;
+    struct rpc_request_list requests;
+    uint32_t call_count, request_count;
     uint64_t begun_last; /* highest call number seen from it */
     uint64_t begun[BEGUN_MAX / 64];
 };
@@ -125,14 +125,14 @@ struct rpc_node {
 struct rpc {
     struct rpc_settings settings;
     struct rpc_node nodes[NODES_MAX];
-    struct asked_list whole; /* complete requests, in arrival order */
-    uint64_t number;         /* of our newest call */
-    uint64_t now_ms;         /* as last passed in */
+    struct rpc_request_list whole; /* complete requests, in arrival order */
+    uint64_t number;               /* of our newest call */
+    uint64_t now_ms;               /* as last passed in */
     size_t held_bytes;
     uint64_t lost, passed_by;
     struct drop_log drops;
     /* Scratch space for one payload frame. */
-    uint8_t buffer[TEXT_HEAD_BYTES + RPC_FRAME_BYTES];
+    uint8_t buffer[PAYLOAD_HEAD_BYTES + RPC_FRAME_BYTES];
 };
 
 /* rpc.c */
@@ -156,21 +156,23 @@ void rpc_send_ack(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number,
 void rpc_send_rejected(struct rpc *rpc, uint64_t node, uint64_t number);
 
 /* rpc_client.c */
-void asking_answer(struct rpc *rpc, struct rpc_node *node, const struct text_frame *frame);
-void asking_taken(struct rpc *rpc, struct rpc_node *node, uint64_t number, uint32_t frames);
-void asking_refused(struct rpc *rpc, struct rpc_node *node, uint64_t number);
+void rpc_client_on_response(struct rpc *rpc, struct rpc_node *node,
+                            const struct payload_frame *frame);
+void rpc_client_on_ack(struct rpc *rpc, struct rpc_node *node, uint64_t number, uint32_t frames);
+void rpc_client_on_rejected(struct rpc *rpc, struct rpc_node *node, uint64_t number);
 /* Ends overdue calls or, with `all`, every call. */
-void asking_expire(struct rpc *rpc, struct rpc_node *node, bool all);
-void asking_send(struct rpc *rpc, struct rpc_node *node);
-void asking_free_all(struct rpc *rpc, struct rpc_node *node);
+void rpc_client_expire(struct rpc *rpc, struct rpc_node *node, bool all);
+void rpc_client_send(struct rpc *rpc, struct rpc_node *node);
+void rpc_client_free_all(struct rpc *rpc, struct rpc_node *node);
 
 /* rpc_server.c */
-void incoming_request(struct rpc *rpc, struct rpc_node *node, const struct text_frame *frame);
-void asked_taken(struct rpc_node *node, uint64_t number, uint32_t frames);
+void rpc_server_on_request(struct rpc *rpc, struct rpc_node *node,
+                           const struct payload_frame *frame);
+void rpc_server_on_ack(struct rpc_node *node, uint64_t number, uint32_t frames);
 /* Drops overdue requests and continues sending responses. */
-void asked_tick(struct rpc_node *node);
+void rpc_server_tick(struct rpc_node *node);
 /* Abandons the requests of a node that has restarted. */
-void asked_abandon(struct rpc_node *node);
-void asked_free_all(struct rpc_node *node);
+void rpc_server_abandon(struct rpc_node *node);
+void rpc_server_free_all(struct rpc_node *node);
 
 #endif

@@ -17,11 +17,11 @@ static uint32_t frame_bytes(uint32_t bytes, uint32_t index)
     return left < RPC_FRAME_BYTES ? left : RPC_FRAME_BYTES;
 }
 
-bool text_frame_read(struct text_frame *ret_frame, const struct peer_frame *frame)
+bool payload_frame_read(struct payload_frame *ret_frame, const struct peer_frame *frame)
 {
     struct reader reader;
     reader_init(&reader, frame->data, frame->bytes);
-    struct text_frame read = {
+    struct payload_frame read = {
         .number = take_u64(&reader), .bytes = take_u32(&reader), .index = take_u32(&reader)};
     if (!reader_ok(&reader) || read.number == 0 || read.bytes == 0 || read.bytes > RPC_BYTES_MAX ||
         read.index >= frames_of(read.bytes))
@@ -57,8 +57,8 @@ void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t frames)
 }
 
 /* Writes `bytes` from offset `from`, across both parts of the payload. */
-static void put_text(struct writer *writer, const struct rpc_payload *text, size_t from,
-                     size_t bytes)
+static void put_payload(struct writer *writer, const struct rpc_payload *text, size_t from,
+                        size_t bytes)
 {
     size_t of_head = 0;
     if (from < text->head_bytes) {
@@ -80,7 +80,7 @@ static struct peer_frame write_frame(struct rpc *rpc, uint8_t kind, uint64_t num
     put_u64(&writer, number);
     put_u32(&writer, outgoing->bytes);
     put_u32(&writer, outgoing->sent);
-    put_text(&writer, &outgoing->text, (size_t)outgoing->sent * RPC_FRAME_BYTES, bytes);
+    put_payload(&writer, &outgoing->text, (size_t)outgoing->sent * RPC_FRAME_BYTES, bytes);
     CHECK(writer_ok(&writer));
     return (struct peer_frame){.kind = kind, .data = rpc->buffer, .bytes = (uint32_t)writer.used};
 }
@@ -121,19 +121,19 @@ static bool ensure_capacity(struct rpc *rpc, struct incoming *incoming, size_t b
 }
 
 /* Returns true if the frame belongs to this payload, is new, and is within the window. */
-static bool fits(const struct incoming *incoming, const struct text_frame *frame)
+static bool fits(const struct incoming *incoming, const struct payload_frame *frame)
 {
     const bool here = (incoming->have[frame->index / 64] >> frame->index % 64 & 1) != 0;
     return frame->bytes == incoming->bytes && !here && frame->index < incoming->taken + RPC_WINDOW;
 }
 
 enum incoming_step incoming_take(struct rpc *rpc, struct incoming *incoming,
-                                 const struct text_frame *frame)
+                                 const struct payload_frame *frame)
 {
     if (incoming->bytes == 0)
         incoming->bytes = frame->bytes;
     if (!fits(incoming, frame))
-        return INCOMING_PASSED;
+        return INCOMING_IGNORED;
     const size_t from = (size_t)frame->index * RPC_FRAME_BYTES;
     if (!ensure_capacity(rpc, incoming, from + frame->data_bytes))
         return INCOMING_FULL;

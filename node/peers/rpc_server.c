@@ -6,25 +6,25 @@
 
 static struct rpc_request *find(const struct rpc_node *node, uint64_t number)
 {
-    struct rpc_request *asked;
-    TAILQ_FOREACH(asked, &node->asked, entry)
+    struct rpc_request *request;
+    TAILQ_FOREACH(request, &node->requests, entry)
     {
-        if (asked->number == number && !asked->gone)
-            return asked;
+        if (request->number == number && !request->gone)
+            return request;
     }
     return NULL;
 }
 
-static void drop(struct rpc_request *asked)
+static void drop(struct rpc_request *request)
 {
-    struct rpc *rpc = asked->rpc;
-    if (asked->state == ASKED_WHOLE)
-        TAILQ_REMOVE(&rpc->whole, asked, next);
-    TAILQ_REMOVE(&asked->node->asked, asked, entry);
-    asked->node->asked_count--;
-    incoming_fini(rpc, &asked->call);
-    rpc_give(rpc, asked->answer_data, asked->answer_bytes);
-    rpc_give(rpc, asked, sizeof *asked);
+    struct rpc *rpc = request->rpc;
+    if (request->state == RPC_REQUEST_QUEUED)
+        TAILQ_REMOVE(&rpc->whole, request, next);
+    TAILQ_REMOVE(&request->node->requests, request, entry);
+    request->node->request_count--;
+    incoming_fini(rpc, &request->call);
+    rpc_give(rpc, request->answer_data, request->answer_bytes);
+    rpc_give(rpc, request, sizeof *request);
 }
 
 /* Ensures at-most-once execution. Returns false for a number that was seen before or is too old to
@@ -51,164 +51,166 @@ static bool note_begun(struct rpc_node *node, uint64_t number)
 /* Returns NULL if at capacity. */
 static struct rpc_request *begin(struct rpc *rpc, struct rpc_node *node, uint64_t number)
 {
-    if (node->asked_count == RPC_WAITING_MAX)
+    if (node->request_count == RPC_WAITING_MAX)
         return NULL;
-    struct rpc_request *asked = rpc_take(rpc, sizeof *asked);
-    if (asked == NULL)
+    struct rpc_request *request = rpc_take(rpc, sizeof *request);
+    if (request == NULL)
         return NULL;
-    asked->rpc = rpc;
-    asked->node = node;
-    asked->number = number;
-    asked->state = ASKED_COMING;
-    asked->until_ms = rpc->now_ms + RPC_MOVE_MS;
-    TAILQ_INSERT_TAIL(&node->asked, asked, entry);
-    node->asked_count++;
-    return asked;
+    request->rpc = rpc;
+    request->node = node;
+    request->number = number;
+    request->state = RPC_REQUEST_RECEIVING;
+    request->until_ms = rpc->now_ms + RPC_MOVE_MS;
+    TAILQ_INSERT_TAIL(&node->requests, request, entry);
+    node->request_count++;
+    return request;
 }
 
-static void take_frame(struct rpc *rpc, struct rpc_request *asked, const struct text_frame *frame)
+static void take_frame(struct rpc *rpc, struct rpc_request *request,
+                       const struct payload_frame *frame)
 {
-    switch (incoming_take(rpc, &asked->call, frame)) {
-    case INCOMING_PASSED:
+    switch (incoming_take(rpc, &request->call, frame)) {
+    case INCOMING_IGNORED:
         rpc->passed_by++;
         return;
     case INCOMING_FULL:
-        rpc_send_rejected(rpc, asked->node->node, asked->number);
-        drop(asked);
+        rpc_send_rejected(rpc, request->node->node, request->number);
+        drop(request);
         return;
     case INCOMING_MORE:
-        rpc_send_ack(rpc, asked->node->node, RPC_FRAME_REQUEST_ACK, asked->number,
-                     asked->call.taken);
+        rpc_send_ack(rpc, request->node->node, RPC_FRAME_REQUEST_ACK, request->number,
+                     request->call.taken);
         return;
     case INCOMING_WHOLE:
-        asked->state = ASKED_WHOLE;
-        TAILQ_INSERT_TAIL(&rpc->whole, asked, next);
+        request->state = RPC_REQUEST_QUEUED;
+        TAILQ_INSERT_TAIL(&rpc->whole, request, next);
         rpc->settings.asked(rpc->settings.context);
         return;
     }
     UNREACHABLE();
 }
 
-void incoming_request(struct rpc *rpc, struct rpc_node *node, const struct text_frame *frame)
+void rpc_server_on_request(struct rpc *rpc, struct rpc_node *node,
+                           const struct payload_frame *frame)
 {
-    struct rpc_request *asked = find(node, frame->number);
-    if (asked == NULL && !note_begun(node, frame->number)) {
+    struct rpc_request *request = find(node, frame->number);
+    if (request == NULL && !note_begun(node, frame->number)) {
         rpc->passed_by++;
         return;
     }
-    if (asked == NULL)
-        asked = begin(rpc, node, frame->number);
-    if (asked == NULL)
+    if (request == NULL)
+        request = begin(rpc, node, frame->number);
+    if (request == NULL)
         rpc_send_rejected(rpc, node->node, frame->number);
-    else if (asked->state == ASKED_COMING)
-        take_frame(rpc, asked, frame);
+    else if (request->state == RPC_REQUEST_RECEIVING)
+        take_frame(rpc, request, frame);
     else
         rpc->passed_by++;
 }
 
 struct rpc_request *rpc_next_request(struct rpc *rpc, const char **ret_text, size_t *ret_bytes)
 {
-    struct rpc_request *asked = TAILQ_FIRST(&rpc->whole);
-    if (asked == NULL)
+    struct rpc_request *request = TAILQ_FIRST(&rpc->whole);
+    if (request == NULL)
         return NULL;
-    TAILQ_REMOVE(&rpc->whole, asked, next);
-    asked->state = ASKED_HANDLED;
-    *ret_text = asked->call.data;
-    *ret_bytes = asked->call.bytes;
-    return asked;
+    TAILQ_REMOVE(&rpc->whole, request, next);
+    request->state = RPC_REQUEST_HANDLING;
+    *ret_text = request->call.data;
+    *ret_bytes = request->call.bytes;
+    return request;
 }
 
 /* Sends what the window allows, and frees the request after the last frame. Returns false if the
  * link's queue is full. */
-static bool send_answer(struct rpc_request *asked)
+static bool send_answer(struct rpc_request *request)
 {
-    const bool buffer = rpc_send_payload(asked->rpc, asked->node->node, RPC_FRAME_RESPONSE,
-                                         asked->number, &asked->answer);
-    if (outgoing_is_sent(&asked->answer))
-        drop(asked);
+    const bool buffer = rpc_send_payload(request->rpc, request->node->node, RPC_FRAME_RESPONSE,
+                                         request->number, &request->answer);
+    if (outgoing_is_sent(&request->answer))
+        drop(request);
     return buffer;
 }
 
-void asked_taken(struct rpc_node *node, uint64_t number, uint32_t frames)
+void rpc_server_on_ack(struct rpc_node *node, uint64_t number, uint32_t frames)
 {
-    struct rpc_request *asked = find(node, number);
-    if (asked == NULL || asked->state != ASKED_ANSWERED)
+    struct rpc_request *request = find(node, number);
+    if (request == NULL || request->state != RPC_REQUEST_RESPONDING)
         return; /* the last acknowledgements are not awaited */
-    outgoing_taken(&asked->answer, frames);
-    (void)send_answer(asked);
+    outgoing_taken(&request->answer, frames);
+    (void)send_answer(request);
 }
 
 /* Returns false if out of memory. */
-static bool keep_answer(struct rpc_request *asked, const struct rpc_payload *answer)
+static bool keep_answer(struct rpc_request *request, const struct rpc_payload *answer)
 {
-    struct rpc *rpc = asked->rpc;
+    struct rpc *rpc = request->rpc;
     const size_t bytes = answer->head_bytes + answer->body_bytes;
     if (bytes > RPC_BYTES_MAX)
         return false;
-    asked->answer_data = rpc_take(rpc, bytes);
-    if (asked->answer_data == NULL)
+    request->answer_data = rpc_take(rpc, bytes);
+    if (request->answer_data == NULL)
         return false;
-    asked->answer_bytes = bytes;
-    memcpy(asked->answer_data, answer->head, answer->head_bytes);
+    request->answer_bytes = bytes;
+    memcpy(request->answer_data, answer->head, answer->head_bytes);
     if (answer->body_bytes > 0)
-        memcpy(asked->answer_data + answer->head_bytes, answer->body, answer->body_bytes);
-    outgoing_init(&asked->answer,
-                  &(struct rpc_payload){.head = asked->answer_data, .head_bytes = bytes});
+        memcpy(request->answer_data + answer->head_bytes, answer->body, answer->body_bytes);
+    outgoing_init(&request->answer,
+                  &(struct rpc_payload){.head = request->answer_data, .head_bytes = bytes});
     return true;
 }
 
-void rpc_respond(struct rpc_request *asked, const struct rpc_payload *answer)
+void rpc_respond(struct rpc_request *request, const struct rpc_payload *answer)
 {
-    CHECK(asked->state == ASKED_HANDLED);
+    CHECK(request->state == RPC_REQUEST_HANDLING);
     CHECK(answer->head_bytes > 0);
     /* The request may have been executed, so without memory for the response it is lost, not
      * rejected. */
-    if (asked->gone || !keep_answer(asked, answer)) {
-        drop(asked);
+    if (request->gone || !keep_answer(request, answer)) {
+        drop(request);
         return;
     }
-    incoming_fini(asked->rpc, &asked->call);
-    asked->state = ASKED_ANSWERED;
-    asked->until_ms = asked->rpc->now_ms + RPC_MOVE_MS;
-    (void)send_answer(asked);
+    incoming_fini(request->rpc, &request->call);
+    request->state = RPC_REQUEST_RESPONDING;
+    request->until_ms = request->rpc->now_ms + RPC_MOVE_MS;
+    (void)send_answer(request);
 }
 
-void rpc_reject(struct rpc_request *asked)
+void rpc_reject(struct rpc_request *request)
 {
-    CHECK(asked->state == ASKED_HANDLED);
-    if (!asked->gone)
-        rpc_send_rejected(asked->rpc, asked->node->node, asked->number);
-    drop(asked);
+    CHECK(request->state == RPC_REQUEST_HANDLING);
+    if (!request->gone)
+        rpc_send_rejected(request->rpc, request->node->node, request->number);
+    drop(request);
 }
 
-void asked_tick(struct rpc_node *node)
+void rpc_server_tick(struct rpc_node *node)
 {
-    struct rpc_request *asked = TAILQ_FIRST(&node->asked);
+    struct rpc_request *request = TAILQ_FIRST(&node->requests);
     bool buffer = true;
-    while (asked != NULL) {
-        struct rpc_request *next = TAILQ_NEXT(asked, entry);
-        if (asked->state != ASKED_HANDLED && asked->rpc->now_ms >= asked->until_ms)
-            drop(asked);
-        else if (asked->state == ASKED_ANSWERED && buffer)
-            buffer = send_answer(asked);
-        asked = next;
+    while (request != NULL) {
+        struct rpc_request *next = TAILQ_NEXT(request, entry);
+        if (request->state != RPC_REQUEST_HANDLING && request->rpc->now_ms >= request->until_ms)
+            drop(request);
+        else if (request->state == RPC_REQUEST_RESPONDING && buffer)
+            buffer = send_answer(request);
+        request = next;
     }
 }
 
-void asked_abandon(struct rpc_node *node)
+void rpc_server_abandon(struct rpc_node *node)
 {
-    struct rpc_request *asked = TAILQ_FIRST(&node->asked);
-    while (asked != NULL) {
-        struct rpc_request *next = TAILQ_NEXT(asked, entry);
-        asked->gone = true;
-        if (asked->state != ASKED_HANDLED)
-            drop(asked);
-        asked = next;
+    struct rpc_request *request = TAILQ_FIRST(&node->requests);
+    while (request != NULL) {
+        struct rpc_request *next = TAILQ_NEXT(request, entry);
+        request->gone = true;
+        if (request->state != RPC_REQUEST_HANDLING)
+            drop(request);
+        request = next;
     }
 }
 
-void asked_free_all(struct rpc_node *node)
+void rpc_server_free_all(struct rpc_node *node)
 {
-    while (!TAILQ_EMPTY(&node->asked))
-        drop(TAILQ_FIRST(&node->asked));
+    while (!TAILQ_EMPTY(&node->requests))
+        drop(TAILQ_FIRST(&node->requests));
 }

@@ -19,7 +19,7 @@ struct seed {
 struct seeds {
     struct seed_list list;
     bool ipv6; /* this node listens on such an address */
-    bool told_overflow;
+    bool logged_overflow;
     uint32_t count;
     struct seed entries[];
 };
@@ -73,14 +73,14 @@ static bool add_required(struct seeds *seeds, const struct seed *seed)
     return (!seed->address.numeric && !seed->failed) || add(&seeds->list, seed->entry);
 }
 
-static void tell_overflow(struct seeds *seeds, const struct seed *seed)
+static void log_overflow(struct seeds *seeds, const struct seed *seed)
 {
-    if (!seeds->told_overflow)
+    if (!seeds->logged_overflow)
         log_write(LOG_LEVEL_WARNING,
                   "cluster.join resolves to too many addresses: the rest is ignored, and no "
                   "cluster is founded",
                   LOG_FIELDS(log_text("entry", seed->entry), log_number("limit", SEEDS_MAX)));
-    seeds->told_overflow = true;
+    seeds->logged_overflow = true;
 }
 
 static void make_list(struct seeds *seeds)
@@ -91,7 +91,7 @@ static void make_list(struct seeds *seeds)
         const struct seed *seed = &seeds->entries[i];
         const bool fit = add_required(seeds, seed);
         if (!fit)
-            tell_overflow(seeds, seed);
+            log_overflow(seeds, seed);
         if (!fit || (!seed->address.numeric && seed->known.count == 0))
             list->unresolved = seed->entry;
         list->named |= !seed->address.numeric;

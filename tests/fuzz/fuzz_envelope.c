@@ -1,5 +1,5 @@
-/* Messages from other nodes: the input as it came; and a good message, sealed or not, of which some
- * bytes are changed. What is opened can be closed again; what was changed is never opened. */
+/* Fuzzes envelopes with raw input, and with mutations of a valid message, encrypted or not. An
+ * opened message must round-trip; a mutated one must never open. */
 #include <sodium.h>
 
 #include "proto/envelope.h"
@@ -70,7 +70,7 @@ static void open_raw(struct fuzz_input *input)
     free(message);
 }
 
-/* Changes as many bytes as the input says; returns whether any is another one now. */
+/* Mutates bytes as the input directs. Returns true if any changed. */
 static bool damage(struct fuzz_input *input, uint8_t *message, size_t bytes)
 {
     uint8_t *before = malloc(bytes);

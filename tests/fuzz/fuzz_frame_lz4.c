@@ -1,10 +1,9 @@
-/* LZ4 frames: two bytes of room for what comes out, then a frame; and the same bytes as what goes
- * in. */
+/* Fuzzes LZ4 frames: two bytes of output capacity, then a frame. The same bytes are also
+ * compressed. */
 #include "proto/frame_lz4.h"
 #include "tests/fuzz/fuzz.h"
 
-/* Blocks have just the size that they are said to have, so that a sanitizer sees a byte too many.
- */
+/* Buffers have their exact size, so that a sanitizer catches any overrun. */
 static uint8_t *block(size_t bytes)
 {
     uint8_t *data = malloc(bytes > 0 ? bytes : 1);

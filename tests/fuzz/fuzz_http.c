@@ -1,8 +1,7 @@
-/* The HTTP server's input path: a byte that says in which pieces the rest arrives, then what a
- * client sends. The bytes go through a socket pair into a real server; then once more, in one
- * piece, and each head is read as if it were the first. However that is, the handler sees the same
- * requests and the same ones are refused; the answers are well-formed, one for each request and in
- * order, and a refusal is the last, is problem+json, and says that the connection closes. */
+/* Fuzzes the HTTP server's input. The first byte chooses how the rest is split. The bytes go
+ * through a socket pair into a real server, and then again unsplit and without the head cache. Both
+ * runs must dispatch and reject the same requests. Responses must be well-formed, one per request
+ * and in order; a rejection must be last, be problem+json, and close the connection. */
 #include <errno.h>
 #include <stdbool.h>
 #include <sys/socket.h>
@@ -25,12 +24,12 @@
 static struct event_base *base;
 static struct http_server *server;
 
-/* What became of one connection. */
+/* The outcome of one connection. */
 static struct play {
     uint64_t digest; /* over what the handler saw */
     uint32_t calls;
-    bool bodiless[CALLS_MAX]; /* the answer of this call has none */
-    bool forgets;             /* what the last head was like */
+    bool bodiless[CALLS_MAX]; /* this call's response has no body */
+    bool forgets;             /* disables the head cache */
     struct http_request *later;
     int client;
     char *answers;
@@ -143,7 +142,7 @@ static void send_chunk(const uint8_t *data, size_t bytes)
     CHECK(sent == bytes);
 }
 
-/* The length that a head says; the head ends with a zero. */
+/* Returns the Content-Length of a zero-terminated head. */
 static size_t body_bytes(const char *head)
 {
     const char *line = strstr(head, "\r\nContent-Length: ");
@@ -166,7 +165,7 @@ static void check_refusal(const char *head, const char *body, size_t bytes)
     json_decref(problem);
 }
 
-/* Takes one answer off the bytes; returns how many it has. */
+/* Parses one response and returns its size. */
 static size_t check_answer(char *at, size_t left, uint32_t number)
 {
     CHECK(strncmp(at, "HTTP/1.1 ", 9) == 0);

@@ -1,5 +1,5 @@
-/* What peers send: a body of pieces. Each is a message or not; what is one has no list over its
- * limit, and written again it is the same bytes, but for gossip. */
+/* Fuzzes bodies of peer frames. A decoded message must respect all list limits and, except for
+ * gossip, re-encode to the same bytes. */
 #include "cluster/query_message.h"
 #include "cluster/values/effects.h"
 #include "proto/peer_group.h"

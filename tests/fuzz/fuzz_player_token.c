@@ -1,5 +1,5 @@
-/* Players' tokens: whatever text comes, none holds that this cluster did not write; and what it
- * wrote is read as it was. */
+/* Fuzzes player tokens. Only tokens that this cluster issued may verify, and those must
+ * round-trip. */
 #include <sodium.h>
 
 #include "proto/player_token.h"

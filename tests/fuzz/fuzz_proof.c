@@ -1,4 +1,4 @@
-/* What people have kept of a hunt's proofs: any text; a line that is read is written the same. */
+/* Fuzzes the parser of saved proofs. A parsed line must round-trip. */
 #include "proto/proof_check.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -1,4 +1,5 @@
-/* POST /hunt in protobuf: a byte of flags, then the body; and an answer, as clients read it. */
+/* Fuzzes POST /hunt in protobuf (a byte of flags, then the body), and the client's decoding of
+ * responses. */
 #include "proto/actions.h"
 #include "tests/fuzz/fuzz_actions.h"
 
@@ -34,7 +35,7 @@ static void read_request(struct actions_bytes body, bool names_hunt)
     arena_fini(&arena);
 }
 
-/* What a client made of it, written as a server would, is read as the same. */
+/* A decoded response must round-trip. */
 static void read_reply(struct actions_bytes body)
 {
     struct arena arena;

@@ -1,7 +1,6 @@
-/* What another node sends as questions and answers: a script of pieces, some of them as long as one
- * can be, while time passes and the link is full now and then. Whole questions become requests of a
- * real server, and whole answers are what another request is answered with. No more memory is taken
- * than may be, every question ends once, and nothing is left. */
+/* Fuzzes RPC with a script of incoming frames, some of full size, while time passes and the link is
+ * sometimes full. Complete requests go to a real HTTP server, and complete responses are relayed.
+ * Memory must stay within its limit, every call must end once, and nothing may leak. */
 #include <event2/event.h>
 
 #include "node/http/http.h"
@@ -12,7 +11,7 @@
 #define PEER ((struct rpc_peer){7, 1})
 
 /* Steps of a script. */
-#define FULL_FRAME 0x80 /* a piece of a long text, which the script would be too short for */
+#define FULL_FRAME 0x80 /* a full frame, which would not fit into the script */
 #define TIME       0xc0
 
 #define ASKED 3
@@ -26,7 +25,7 @@ static struct play {
     uint64_t now_ms;
     bool full; /* the link */
     bool over[ASKED];
-    const char *answer; /* that the next request is to have; NULL: it is another node's */
+    const char *answer; /* response for the next request; NULL: it is another node's */
     size_t answer_bytes;
     uint32_t answered;
 } play;
@@ -75,7 +74,7 @@ static void start_server(void)
     CHECK(http_server_start(&server, &settings, base, handle, NULL) == STATUS_OK);
 }
 
-/* --- The questions ---------------------------------------------------------------------------- */
+/* --- Calls ------------------------------------------------------------------------------------ */
 
 static bool take_frame(void *context, uint64_t node, const struct peer_frame *frame)
 {
@@ -108,7 +107,7 @@ static void note_end(void *context, enum rpc_outcome end, const char *answer, si
     CHECK(play.answered == before + 1);
 }
 
-/* One of each length: of one piece, of some, and of more than may be on their way. */
+/* One call of each size: one frame, several, and more than the window. */
 static void ask_all(void)
 {
     static char text[(RPC_WINDOW + 2) * RPC_FRAME_BYTES];

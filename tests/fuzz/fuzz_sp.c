@@ -1,11 +1,11 @@
-/* What strangers send to the port for peers: whatever way the bytes are cut, the same messages come
- * out, and what is kept of a message is at most twice what has come of it. */
+/* Fuzzes the peer port's stream parser. Any split of the input must yield the same messages, and a
+ * partial message may take at most twice the bytes received. */
 #include "node/peers/sp.h"
 #include "tests/fuzz/fuzz.h"
 
 #define MESSAGE_BYTES_MAX 300
 
-/* What came of the whole input, told apart by a sum. */
+/* A checksum of everything parsed from the input. */
 struct came {
     uint32_t greetings, messages;
     uint64_t sum;
@@ -35,7 +35,7 @@ static void read_on(struct sp_stream *stream, struct sp_bytes read, struct came 
     CHECK(stream->capacity <= 2 * stream->used || stream->capacity <= 256);
 }
 
-/* In portions of the given bytes at most. */
+/* Feeds the input in portions of at most the given size. */
 static struct came read_all(const uint8_t *data, size_t bytes, size_t portion)
 {
     struct came came = {.last = SP_WAITS};

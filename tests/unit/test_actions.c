@@ -1,5 +1,5 @@
-/* tests/unit/test_actions.c -- Actions in protobuf: what is taken, what is refused and why, and the
- * bytes of answers. */
+/* tests/unit/test_actions.c -- Protobuf actions: accepted and rejected requests, and the encoding
+ * of responses. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -57,7 +57,7 @@ static const uint8_t player[16] = "0123456789abcde";
 enum { HUNT_NAME = 1, CLAIMS = 2, REACTIONS = 3 };
 enum { PLAYER = 1, SEQ = 2, X = 3, Y = 4, TIME = 5, TO = 3, EMOJI = 4 };
 
-/* A good action, but for the fields of tags from `drop` (0: none), to which a test adds. */
+/* A valid action without the fields in `drop` (0: none), for a test to extend. */
 static void put_claim(struct body *body, uint32_t drop)
 {
     if (drop != PLAYER)
@@ -310,7 +310,7 @@ static void fields_of_later_versions_are_passed_over(void **state)
     struct body claim = {0};
     put_claim(&claim, 0);
     put_block(&claim, 16, "\x0b no message", 12);
-    put_whole(&claim, 16, 7); /* there is nothing to say about them */
+    put_whole(&claim, 16, 7);
     put_whole(&claim, 70000, UINT64_MAX);
     struct body body = {0};
     put_whole(&body, 4, 1);
@@ -327,7 +327,7 @@ static void fields_of_later_versions_are_passed_over(void **state)
     free(read.list);
 }
 
-/* What is not known must still be a field: no group, no wire type that does not exist, no end. */
+/* Unknown fields must still be well-formed: no groups, invalid wire types or truncation. */
 static void what_is_no_field_is_refused_whatever_its_number(void **state)
 {
     (void)state;
@@ -574,7 +574,7 @@ static void a_seq_that_was_not_taken_tells_how_to_go_on(void **state)
     results[1].outcome = OUTCOME_CONFLICT;
     results[1].remark = (struct remark){
         .known = true, .last_seq = 9, .first = {.outcome = OUTCOME_PENDING, .points = 50}};
-    results[2].remark = results[1].remark; /* it has none to tell */
+    results[2].remark = results[1].remark; /* not encoded for this outcome */
     const struct actions_bytes bytes = actions_reply_write(&arena, results, 3);
     struct actions_results read;
     assert_int_equal(actions_reply_read(&read, &arena, bytes), STATUS_OK);
@@ -589,8 +589,8 @@ static void a_seq_that_was_not_taken_tells_how_to_go_on(void **state)
     arena_reset(&arena, CAPACITY);
 }
 
-/* It is written without being measured. */
-static void the_largest_answer_has_room(void **state)
+/* The response is packed without being measured first. */
+static void the_largest_response_fits(void **state)
 {
     (void)state;
     static struct result results[ACTIONS_PER_REQUEST_MAX];
@@ -674,7 +674,7 @@ int main(void)
         cmocka_unit_test(an_answer_has_these_bytes),
         cmocka_unit_test(what_does_not_apply_is_absent_and_the_rest_reads_back),
         cmocka_unit_test(a_seq_that_was_not_taken_tells_how_to_go_on),
-        cmocka_unit_test(the_largest_answer_has_room),
+        cmocka_unit_test(the_largest_response_fits),
         cmocka_unit_test(outcomes_have_the_numbers_of_the_schema),
     };
     return cmocka_run_group_tests(tests, NULL, close_arena);

@@ -1,5 +1,5 @@
-/* tests/unit/test_allocations.c -- Whatever asks the allocator is counted, by whichever name, on
- * whichever thread, and gets what it asked for. */
+/* tests/unit/test_allocations.c -- Every allocator function is counted, on every thread, and still
+ * works. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,7 +18,7 @@
 
 #define OF_A_THREAD 1000
 
-/* Read through this, so that no compiler leaves out a block that nobody looks at. */
+/* Keeps the compiler from eliminating unused allocations. */
 static void *volatile kept;
 
 static void *keep(void *block)

@@ -1,5 +1,5 @@
-/* tests/unit/test_certificate.c -- Certificates and keys as people save them, and what is said of
- * those that are of no use. */
+/* tests/unit/test_certificate.c -- Loading of certificates and keys in their common forms, and the
+ * errors for unusable files. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -92,7 +92,7 @@ static void expect_fault(const char *name, const char *key_name, bool of_key, co
     assert_int_equal(fault.of_key, of_key);
 }
 
-/* How a text is saved elsewhere. */
+/* The ways in which editors save a text. */
 typedef size_t save_fn(char *to, const char *from, size_t bytes);
 
 static size_t with_crlf(char *to, const char *from, size_t bytes)
@@ -200,14 +200,14 @@ static void files_that_are_something_else_are_named(void **state)
     expect_fault("n1.pem", "der", true, "is binary (DER or PKCS #12)");
     static const char request[] = "-----BEGIN CERTIFICATE REQUEST-----\n";
     save("request", request, sizeof request - 1);
-    expect_fault("request", "n1.key", false, "has the request for a certificate");
+    expect_fault("request", "n1.key", false, "is a certificate signing request");
     static const char public[] = "-----BEGIN PUBLIC KEY-----\n";
     save("public", public, sizeof public - 1);
     expect_fault("n1.pem", "public", true, "has a public key");
     static const char encrypted[] = "-----BEGIN ENCRYPTED PRIVATE KEY-----\nMIIB\n"
                                     "-----END ENCRYPTED PRIVATE KEY-----\n";
     save("encrypted", encrypted, sizeof encrypted - 1);
-    expect_fault("n1.pem", "encrypted", true, "is encrypted, and nobody is there");
+    expect_fault("n1.pem", "encrypted", true, "is encrypted; remove the passphrase");
     save("prose", "Hello\n", 6);
     expect_fault("prose", "n1.key", false, "has no certificate");
     expect_fault("n1.pem", "prose", true, "has no key");
@@ -218,13 +218,12 @@ static void a_pair_that_is_none_is_refused(void **state)
     char text[FILE_BYTES];
     char path[PATH_BYTES];
     (void)state;
-    expect_fault("n1.pem", "n2.key", true,
-                 "has another key than the one that the certificate is for");
+    expect_fault("n1.pem", "n2.key", true, "has a key that does not match the certificate");
     /* The issuer's first, and then the server's. */
     const size_t bytes = load("ca.pem", text);
     (void)load("n1.pem", text + bytes);
     save("turned.pem", text, strlen(text));
-    expect_fault("turned.pem", "n1.key", false, "has the server's own certificate behind");
+    expect_fault("turned.pem", "n1.key", false, "has the server certificate after its issuers");
     save("open.key", text, load("n1.key", text));
     assert_int_equal(chmod(path_of(path, "open.key"), 0644), 0);
     expect_fault("n1.pem", "open.key", true, "may be read by everybody: chmod o-rw");
@@ -255,7 +254,7 @@ static void short_keys_are_refused(void **state)
     expect_fault("old.pem", "old.key", false, "is refused by OpenSSL: ee key too small");
 }
 
-/* Whoever starts with it shall know; its clients will. */
+/* It loads, and its validity period is reported. */
 static void one_that_has_ended_is_taken_and_tells(void **state)
 {
     char path[PATH_BYTES], key_path[PATH_BYTES];

@@ -1,4 +1,4 @@
-/* The node's clock over made-up ones: no jump of the wall clock enters it. */
+/* The node's clock with simulated readings: wall-clock steps never reach it. */
 #include <stdarg.h>
 #include <limits.h>
 #include <stddef.h>

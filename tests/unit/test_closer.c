@@ -1,4 +1,4 @@
-/* What blocks for ever while it is closed holds up nobody else. */
+/* A close that blocks for ever does not delay the others. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -14,7 +14,7 @@
 #define THINGS 100
 
 struct thing {
-    sem_t *until; /* its closing waits for this; NULL: for nothing */
+    sem_t *until; /* its close waits for this, unless NULL */
     atomic_uint *closed;
 };
 

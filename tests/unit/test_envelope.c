@@ -1,4 +1,4 @@
-/* Messages between nodes: what is sealed opens for whom it is meant, and for nobody else. */
+/* Envelopes: an encrypted message opens only for its recipient. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -153,7 +153,7 @@ static void sealed_and_plain_do_not_mix(void **state)
     assert_int_equal(ENVELOPE_NOT_ENCRYPTED, open_as(&reader, bytes));
 }
 
-static void another_version_is_told_from_garbage(void **state)
+static void another_version_is_distinguished_from_garbage(void **state)
 {
     (void)state;
     const struct envelope_reader reader = receiver(&no_keys);
@@ -166,7 +166,7 @@ static void another_version_is_told_from_garbage(void **state)
     assert_int_equal(ENVELOPE_GARBAGE, open_as(&reader, ENVELOPE_BYTES - 1));
 }
 
-/* Flips each bit, and cuts at each length: nothing of it may open. */
+/* No bit flip or truncation may open. */
 static void damage_is_refused(const struct envelope_keys *ring, size_t body_bytes)
 {
     const struct envelope_reader reader = receiver(ring);
@@ -224,7 +224,7 @@ int main(void)
         cmocka_unit_test(a_first_contact_names_neither_cluster_nor_receiver),
         cmocka_unit_test(every_key_of_the_ring_opens_and_no_other),
         cmocka_unit_test(sealed_and_plain_do_not_mix),
-        cmocka_unit_test(another_version_is_told_from_garbage),
+        cmocka_unit_test(another_version_is_distinguished_from_garbage),
         cmocka_unit_test(damage_anywhere_is_refused),
         cmocka_unit_test(a_body_that_would_grow_beyond_the_limit_is_refused),
         cmocka_unit_test(every_fault_has_a_name),

@@ -1,4 +1,4 @@
-/* tests/unit/test_frame_lz4.c -- LZ4 frames from strangers: what fits is decoded, nothing else. */
+/* tests/unit/test_frame_lz4.c -- Untrusted LZ4 frames are decoded only if they fit. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -36,7 +36,7 @@ static void assert_refused(const void *bytes, size_t count, enum status status)
     free(copy);
 }
 
-/* A frame of so many zeros; `declares` their number. */
+/* A frame of zeros; with `declares`, it states its content size. */
 static size_t zeros(size_t count, bool declares)
 {
     uint8_t *data = calloc(count, 1);

@@ -1,5 +1,4 @@
-/* tests/unit/test_gossip.c -- Membership's messages in protobuf: what is taken and what is refused.
- */
+/* tests/unit/test_gossip.c -- The gossip codec: accepted and rejected messages. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -150,7 +149,7 @@ static void the_map_of_ranges_comes_back_wherever_it_is_set(void **state)
     assert_true(member_hints_lead(&hints, 9));
 }
 
-/* Bytes by hand. */
+/* Hand-built encodings. */
 
 struct body {
     uint8_t data[GOSSIP_BYTES_MAX + 1];
@@ -346,7 +345,7 @@ static void what_is_cut_short_is_refused_or_less(void **state)
         refused += gossip_read(&read, &arena, (struct gossip_bytes){bytes.data, i}) != STATUS_OK;
         arena_reset(&arena, 1 << 24);
     }
-    /* It may end where a field does. */
+    /* Truncation at a field boundary is valid. */
     assert_true(refused > bytes.bytes - 20);
 }
 

@@ -1,6 +1,6 @@
-/* tests/unit/test_http.c -- The HTTP server, over real sockets on loopback. Server and clients
- * share one thread: a client that waits turns the server's event loop meanwhile. With the argument
- * "secure" all of it is spoken over TLS. */
+/* tests/unit/test_http.c -- The HTTP server, over loopback sockets. Server and clients share one
+ * thread: a waiting client runs the server's event loop. With the argument "secure", all tests use
+ * TLS. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -64,7 +64,7 @@ struct world {
     size_t held_count;
     unsigned released;
     char *big;
-    unsigned sharing; /* who have not taken all of it */
+    unsigned sharing; /* references to the shared body */
     struct loop_event *beat;
     unsigned handled_at_beat;
     struct http_stream stream;
@@ -95,7 +95,7 @@ static void reply_text(struct http_request *request, const char *text)
                         });
 }
 
-/* Its connection broke; it still wants its reply. */
+/* Its connection broke, but it still needs a reply. */
 static bool is_gone(const struct http_request *request)
 {
     return request->connection->stream == NULL;
@@ -135,7 +135,7 @@ static void reply_facts(struct http_request *request)
     reply_text(request, text);
 }
 
-/* Takes its time; the first one sets an urgent timer. */
+/* A slow handler; the first call sets an urgent timer. */
 static void reply_slowly(struct http_request *request, struct world *world)
 {
     if (world->handled == 1)
@@ -153,7 +153,7 @@ static void hold(struct http_request *request, struct world *world)
     world->held[world->held_count++] = request;
 }
 
-/* Its connection is ours from then on. */
+/* The test owns the connection from then on. */
 static void reply_endlessly(struct http_request *request, struct world *world)
 {
     const struct http_answer answer = {
@@ -229,7 +229,7 @@ static void handle(struct http_request *request, void *context)
         reply_echo(request);
 }
 
-/* The world. */
+/* The fixture. */
 
 static int set_up(void **state)
 {
@@ -248,7 +248,7 @@ static int set_up(void **state)
     return 0;
 }
 
-/* A handshake has the same time, and is not to be what it is too short for. */
+/* The handshake shares this timeout, and must not be what exceeds it. */
 static uint32_t with_handshake(uint32_t ms)
 {
     return trust != NULL ? ms + 400 : ms;
@@ -331,7 +331,7 @@ static void client_close(struct client *client)
     client->data = NULL;
 }
 
-/* What most tests begin with. The client is closed at their end. */
+/* The common setup. The client is closed at teardown. */
 static struct client *start_and_connect(struct world *world)
 {
     start(world);
@@ -351,7 +351,7 @@ static int tear_down(void **state)
     return 0;
 }
 
-/* What is there; false when that is nothing. */
+/* Receives what is available. Returns false if there is nothing. */
 static bool client_receive(struct client *client)
 {
     if (client->used == client->capacity) {
@@ -371,8 +371,8 @@ static bool client_receive(struct client *client)
     return got > 0;
 }
 
-/* Goes on receiving meanwhile, as a client must that sends more than the buffers hold; stops when
- * the server closed. */
+/* Keeps receiving while it sends, as a client must if it overfills the buffers. Stops when the
+ * server closes. */
 static void client_send_bytes(struct client *client, const char *data, size_t bytes)
 {
     const uint64_t until_ms = now_ms() + PATIENCE_MS;
@@ -473,7 +473,7 @@ static bool has_line(const struct reply *reply, const char *line)
     return strstr(reply->head, text) != NULL;
 }
 
-/* A problem of that status in the right form, after which the server closes. */
+/* Expects a well-formed problem with that status, and then a close. */
 static void expect_refusal(struct client *client, int status)
 {
     struct reply reply;
@@ -533,7 +533,7 @@ static void a_post_is_answered_and_the_connection_stays_open(void **state)
     assert_int_equal(counters(world)->answer_time.count, 2);
 }
 
-/* What is known of the last head must not be said of another. */
+/* The cached head must not be applied to a different one. */
 static void each_request_is_what_its_own_head_says(void **state)
 {
     struct world *world = *state;
@@ -633,7 +633,7 @@ static void what_a_client_sends_ahead_stays_in_the_kernel(void **state)
     client_send(client, "GET /later HTTP/1.1\r\nHost: x\r\n\r\n");
     WAIT_UNTIL(world, world->held_count == 1);
 
-    /* The sockets' buffers end; ours must not take up what they cannot. */
+    /* Once the socket buffers are full, the server must not buffer without limit. */
     const char chunk[4096] = {0};
     size_t accepted = 0;
     for (int refusals = 0; refusals < 50;) {
@@ -672,7 +672,7 @@ static void a_half_closed_client_gets_its_answers(void **state)
     assert_int_equal(counters(world)->connections_open, 0);
 }
 
-/* More than what is refused has come, and the end too, before the answer leaves. */
+/* Further input and EOF arrive before the rejection is sent. */
 static void a_half_closed_client_sees_why_it_is_refused(void **state)
 {
     struct world *world = *state;
@@ -953,7 +953,7 @@ static void expect_100_is_answered_before_the_body(void **state)
     client_send(client, "hi");
     expect_body(client, "POST /echo  [hi]");
 
-    /* Who has begun to send does not wait; 1.0 does not know of it. */
+    /* No 100 Continue once the body has begun, or for HTTP/1.0. */
     client_send(client, "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n"
                         "Expect: 100-continue\r\n\r\nho");
     expect_body(client, "POST /echo  [ho]");
@@ -970,7 +970,7 @@ static void expect_100_is_answered_before_the_body(void **state)
         world, "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\nExpect: a-pony\r\n\r\n", 417);
 }
 
-/* What is refused. */
+/* Rejections. */
 
 static void ambiguous_framing_is_400(void **state)
 {
@@ -1261,7 +1261,7 @@ static void a_request_that_takes_too_long_is_408(void **state)
     world->settings.request_ms = with_handshake(100);
     start(world);
 
-    /* Bytes that keep coming do not put the deadline off. */
+    /* Trickling bytes do not extend the deadline. */
     client_open(&client, world);
     const uint64_t began_ms = now_ms();
     client_send(&client, "GET /");
@@ -1335,7 +1335,7 @@ static void a_client_that_does_not_take_its_answer_is_cut_off(void **state)
     client_send(client, "GET /big HTTP/1.1\r\nHost: x\r\n\r\nGET /big HTTP/1.1\r\nHost: x\r\n\r\n");
     WAIT_UNTIL(world, world->handled > 0);
     WAIT_UNTIL(world, counters(world)->connections_open == 0);
-    /* The second waited for the first to be taken. */
+    /* The second waited until the first was read. */
     assert_int_equal(world->handled, 1);
 }
 
@@ -1464,7 +1464,7 @@ static void on_beat(void *context)
 }
 
 /* A few are handled, then the loop looks for what is urgent. */
-static void a_crowd_of_requests_does_not_keep_the_loop_from_urgent_events(void **state)
+static void a_burst_of_requests_does_not_delay_urgent_events(void **state)
 {
     struct world *world = *state;
     struct client clients[CROWD];
@@ -1627,7 +1627,7 @@ static void close_releases_pending_requests(void **state)
 
 /* Starting. */
 
-/* What the stream's holder would do, on whatever thread. */
+/* What the stream's owner would do, on any thread. */
 static void stream_send(struct world *world, const char *text, size_t bytes)
 {
     const struct http_stream *stream = &world->stream;
@@ -1653,7 +1653,7 @@ static void an_endless_answer_leaves_with_its_connection(void **state)
     assert_true(world->stream.chunked);
     assert_int_equal(counters(world)->connections_open, 0);
     assert_int_equal(http_server_busy(world->server), 0);
-    http_server_stop(world->server); /* is nothing to it */
+    http_server_stop(world->server); /* does not affect the stream */
     stream_send(world, world->stream.first, world->stream.first_bytes);
     stream_send(world, "5\r\nhello\r\n", 10);
     read_head(client, &reply);
@@ -1669,7 +1669,7 @@ static void an_endless_answer_leaves_with_its_connection(void **state)
     expect_end(client);
 }
 
-/* Its client takes it with what he was still owed. */
+/* The stream includes the responses that were still unsent. */
 static void an_endless_answer_follows_those_before_it(void **state)
 {
     struct world *world = *state;
@@ -1867,7 +1867,7 @@ static void note_handshake(const SSL *session, int where, int value)
         atomic_fetch_add(&handshakes_begun, 1);
 }
 
-/* A crowd that gives up waiting and calls again would else keep the server from all of it. */
+/* Otherwise clients that time out and reconnect would take all the server's time. */
 static void a_client_that_has_left_costs_no_handshake(void **state)
 {
     struct world *world = *state;
@@ -1880,7 +1880,7 @@ static void a_client_that_has_left_costs_no_handshake(void **state)
     trust = NULL;
     client_open(&client, world);
     trust = trusted;
-    /* What it says leaves together with its end. */
+    /* Its data is sent together with its FIN. */
     assert_int_equal(send(client.fd, "\x16\x03\x01", 3, MSG_MORE), 3);
     client_close(&client);
     WAIT_UNTIL(world, counters(world)->handshakes_failed == 1);
@@ -1957,7 +1957,7 @@ int main(int argc, char **argv)
         ON_SOCKETS(a_flood_of_connections_over_the_limit_is_closed_and_counted),
         ON_SOCKETS(a_client_has_more_time_as_long_as_it_takes_a_big_answer),
         ON_SOCKETS(a_refused_body_is_not_read_without_end),
-        ON_SOCKETS(a_crowd_of_requests_does_not_keep_the_loop_from_urgent_events),
+        ON_SOCKETS(a_burst_of_requests_does_not_delay_urgent_events),
         ON_SOCKETS(accepting_goes_on_when_descriptors_are_free_again),
         ON_SOCKETS(a_reply_after_the_client_left_only_frees),
         ON_SOCKETS(requests_of_several_connections_are_answered_in_any_order),

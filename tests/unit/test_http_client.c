@@ -1,5 +1,5 @@
-/* tests/unit/test_http_client.c -- The HTTP client against a server that says what a test wants it
- * to, on loopback and on the same event loop. */
+/* tests/unit/test_http_client.c -- The HTTP client against a scripted server, on loopback and on
+ * the same event loop. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -23,7 +23,7 @@
 
 #define ANSWER_MS 5000
 
-/* What the server does with each request; it knows its end by the empty line. */
+/* The server's behaviour for each request, which ends at the empty line. */
 struct script {
     const char *reply; /* NULL: nothing */
     bool byte_by_byte; /* a turn of the loop for each */
@@ -333,7 +333,7 @@ static void a_connection_closed_in_between_is_opened_again(void **state)
     world->script.reply = OK_HELLO;
     assert_string_equal(get(world).body, "hello");
     close_stream(world, world->streams[0]);
-    /* The client hears of it in this turn, or the next. */
+    /* The client notices in this loop iteration or the next. */
     for (int i = 0; i < 10; i++)
         assert_true(event_base_loop(world->base, EVLOOP_NONBLOCK) >= 0);
 
@@ -380,7 +380,7 @@ static void a_body_over_the_limit_is_refused(void **state)
     new_client(world, ANSWER_MS, 4);
     const struct http_response response = get(world);
     assert_int_equal(response.failure, HTTP_FAILURE_TOO_LARGE);
-    assert_string_equal(response.problem, "the answer is larger than the limit of 4 bytes");
+    assert_string_equal(response.problem, "the response is larger than the limit of 4 bytes");
 }
 
 static void silence_has_its_limit(void **state)
@@ -433,7 +433,7 @@ static void count_answer(void *context, const struct http_response *response)
     assert_int_equal(response->failure, HTTP_FAILURE_CONNECT);
 }
 
-static void nobody_listening_is_told_later(void **state)
+static void a_refused_connection_is_reported_from_the_loop(void **state)
 {
     struct world *world = *state;
     evconnlistener_free(world->listener);
@@ -514,7 +514,7 @@ int main(void)
         TEST(silence_has_its_limit),
         TEST(an_answer_that_keeps_arriving_may_outlast_the_deadline),
         TEST(a_deadline_is_that_of_its_own_call),
-        TEST(nobody_listening_is_told_later),
+        TEST(a_refused_connection_is_reported_from_the_loop),
         TEST(a_freed_client_tells_nothing),
         cmocka_unit_test(urls_are_read),
     };

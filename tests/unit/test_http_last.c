@@ -1,4 +1,4 @@
-/* tests/unit/test_http_last.c -- Which head says the same as the one before it. */
+/* tests/unit/test_http_last.c -- The cache of the last head. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

@@ -1,4 +1,4 @@
-/* tests/unit/test_http_received.c -- Bytes that wait for their request. */
+/* tests/unit/test_http_received.c -- A connection's input buffer. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -28,7 +28,7 @@ static void what_comes_later_is_behind_what_was_there(void **state)
     http_received_fini(&received);
 }
 
-/* However it is cut into pieces, and whether it has to move or to grow for them. */
+/* For any split of the input, whether the buffer has to compact or grow. */
 static void nothing_is_lost_on_the_way(void **state)
 {
     (void)state;

@@ -1,4 +1,4 @@
-/* tests/unit/test_loop.c -- The order of the loop's work. */
+/* tests/unit/test_loop.c -- Priorities and timers of the event loop. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -12,8 +12,8 @@
 #define REQUEST_US   200
 #define HEARTBEAT_US 2000
 
-/* A crowd of requests that are there at once, and a heartbeat among them. */
-struct crowd {
+/* A burst of requests, with a heartbeat timer among them. */
+struct burst {
     struct event_base *base;
     struct loop_event *requests[REQUESTS];
     struct loop_event *heartbeat;
@@ -24,65 +24,65 @@ struct crowd {
 
 static void on_request(void *context)
 {
-    struct crowd *crowd = context;
+    struct burst *burst = context;
     const uint64_t until_us = clock_monotonic_us() + REQUEST_US;
     while (clock_monotonic_us() < until_us)
         ;
-    if (++crowd->handled == REQUESTS)
-        loop_stop(crowd->base);
+    if (++burst->handled == REQUESTS)
+        loop_stop(burst->base);
 }
 
 static void on_heartbeat(void *context)
 {
-    struct crowd *crowd = context;
-    if (crowd->beats++ == 0)
-        crowd->handled_at_first_beat = crowd->handled;
-    loop_timer_after(crowd->heartbeat, HEARTBEAT_US);
+    struct burst *burst = context;
+    if (burst->beats++ == 0)
+        burst->handled_at_first_beat = burst->handled;
+    loop_timer_after(burst->heartbeat, HEARTBEAT_US);
 }
 
-static void a_crowd_of_requests_delays_no_heartbeat(void **state)
+static void a_burst_of_requests_delays_no_heartbeat(void **state)
 {
     (void)state;
-    static struct crowd crowd;
-    crowd.base = loop_new();
-    assert_non_null(crowd.base);
-    crowd.heartbeat = loop_timer_new(crowd.base, LOOP_URGENT, on_heartbeat, &crowd);
-    assert_non_null(crowd.heartbeat);
+    static struct burst burst;
+    burst.base = loop_new();
+    assert_non_null(burst.base);
+    burst.heartbeat = loop_timer_new(burst.base, LOOP_URGENT, on_heartbeat, &burst);
+    assert_non_null(burst.heartbeat);
     for (uint32_t i = 0; i < REQUESTS; i++) {
-        crowd.requests[i] = loop_timer_new(crowd.base, LOOP_REQUESTS, on_request, &crowd);
-        assert_non_null(crowd.requests[i]);
-        loop_timer_now(crowd.requests[i]);
+        burst.requests[i] = loop_timer_new(burst.base, LOOP_REQUESTS, on_request, &burst);
+        assert_non_null(burst.requests[i]);
+        loop_timer_now(burst.requests[i]);
     }
-    loop_timer_after(crowd.heartbeat, HEARTBEAT_US);
-    loop_run(crowd.base);
+    loop_timer_after(burst.heartbeat, HEARTBEAT_US);
+    loop_run(burst.base);
 
-    /* All in one go they would have taken a hundred milliseconds, without a beat. */
-    assert_int_equal(crowd.handled, REQUESTS);
-    assert_true(crowd.beats >= 5);
-    assert_true(crowd.handled_at_first_beat < REQUESTS / 2);
-    loop_event_free(crowd.heartbeat);
+    /* Without time slices they would block the heartbeat for a hundred milliseconds. */
+    assert_int_equal(burst.handled, REQUESTS);
+    assert_true(burst.beats >= 5);
+    assert_true(burst.handled_at_first_beat < REQUESTS / 2);
+    loop_event_free(burst.heartbeat);
     for (uint32_t i = 0; i < REQUESTS; i++)
-        loop_event_free(crowd.requests[i]);
-    loop_free(crowd.base);
+        loop_event_free(burst.requests[i]);
+    loop_free(burst.base);
 }
 
 static void what_is_put_off_comes_behind_what_is_there(void **state)
 {
     (void)state;
-    struct crowd crowd = {.base = loop_new()};
-    assert_non_null(crowd.base);
-    crowd.requests[0] = loop_timer_new(crowd.base, LOOP_REQUESTS, on_heartbeat, &crowd);
-    crowd.requests[1] = loop_timer_new(crowd.base, LOOP_REQUESTS, on_request, &crowd);
-    crowd.heartbeat = loop_timer_new(crowd.base, LOOP_REQUESTS, on_heartbeat, &crowd);
-    crowd.handled = REQUESTS - 1; /* the next one stops the loop */
-    loop_timer_now(crowd.requests[1]);
-    loop_timer_now(crowd.requests[0]);
-    loop_run(crowd.base);
-    assert_int_equal(crowd.beats, 0);
-    loop_event_free(crowd.requests[0]);
-    loop_event_free(crowd.requests[1]);
-    loop_event_free(crowd.heartbeat);
-    loop_free(crowd.base);
+    struct burst burst = {.base = loop_new()};
+    assert_non_null(burst.base);
+    burst.requests[0] = loop_timer_new(burst.base, LOOP_REQUESTS, on_heartbeat, &burst);
+    burst.requests[1] = loop_timer_new(burst.base, LOOP_REQUESTS, on_request, &burst);
+    burst.heartbeat = loop_timer_new(burst.base, LOOP_REQUESTS, on_heartbeat, &burst);
+    burst.handled = REQUESTS - 1; /* the next one stops the loop */
+    loop_timer_now(burst.requests[1]);
+    loop_timer_now(burst.requests[0]);
+    loop_run(burst.base);
+    assert_int_equal(burst.beats, 0);
+    loop_event_free(burst.requests[0]);
+    loop_event_free(burst.requests[1]);
+    loop_event_free(burst.heartbeat);
+    loop_free(burst.base);
 }
 
 /* What a timer finds when it is called. */
@@ -115,8 +115,8 @@ static void on_work(void *context)
     loop_timer_after(moment->other, HEARTBEAT_US / 2);
 }
 
-/* libevent takes a timer's beginning from when it woke up, which was before the work, and looks
- * again when it is woken for something else. */
+/* libevent starts a timer at its cached time, from before the work, and checks again when another
+ * event wakes it. */
 static void a_moment_is_never_before_its_time(void **state)
 {
     (void)state;
@@ -140,7 +140,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_moment_is_never_before_its_time),
-        cmocka_unit_test(a_crowd_of_requests_delays_no_heartbeat),
+        cmocka_unit_test(a_burst_of_requests_delays_no_heartbeat),
         cmocka_unit_test(what_is_put_off_comes_behind_what_is_there),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

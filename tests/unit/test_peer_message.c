@@ -1,5 +1,5 @@
-/* tests/unit/test_peer_message.c -- What nodes say to each other survives as bytes; what is cut,
- * changed or too much is refused, and costs nothing. */
+/* tests/unit/test_peer_message.c -- Peer messages round-trip. Truncated, corrupt or oversized ones
+ * are rejected cheaply. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -382,7 +382,7 @@ static struct body written(const struct message *message)
     return body;
 }
 
-/* The only piece of a body, or what there is instead. */
+/* Decodes the only frame of a body, or returns the error. */
 static enum status read_body(const struct body *body, struct arena *arena, struct message *ret)
 {
     struct reader reader;
@@ -545,7 +545,7 @@ static void nothing_of_a_remark_is_left_out(void **state)
     free(body.data);
 }
 
-/* Kinds whose content ends with bytes of any length are messages when they are cut there too. */
+/* Kinds that end with variable-length data stay valid when that is truncated. */
 static bool may_be_shorter(enum message_kind kind)
 {
     return kind == MESSAGE_SUMMARY || kind == MESSAGE_JOIN || kind == MESSAGE_SNAPSHOT ||
@@ -562,9 +562,9 @@ static void what_is_cut_is_refused(void **state)
             struct arena arena;
             arena_init(&arena);
             struct message read = {0};
-            /* The piece says more than there is ... */
+            /* The frame declares more bytes than are present ... */
             assert_int_equal(STATUS_INVALID, read_body(&cut, &arena, &read));
-            /* ... or no more than that. */
+            /* ... or exactly the truncated size. */
             if (bytes >= PEER_FRAME_HEAD) {
                 const size_t left = bytes - PEER_FRAME_HEAD;
                 for (unsigned k = 0; k < 4; k++)
@@ -600,7 +600,7 @@ static void what_goes_on_after_its_end_is_refused(void **state)
     }
 }
 
-/* What every receiver may take for granted. */
+/* Invariants that every receiver may rely on. */
 static void assert_within_limits(const struct message *message, size_t bytes)
 {
     switch (message->kind) {
@@ -726,7 +726,7 @@ static void actions_in_a_message_are_bounded(void **state)
     assert_int_equal(STATUS_INVALID, read_message(&none));
 }
 
-/* Nobody writes more, so the count is changed in the bytes. */
+/* The writer cannot exceed the limit, so the encoded count is patched. */
 static enum status read_results(uint32_t count)
 {
     struct forwarded_result *list = calloc(FORWARD_ACTIONS_MAX, sizeof *list);
@@ -832,7 +832,7 @@ static void fill(char *text, size_t bytes)
     text[bytes - 1] = '\0';
 }
 
-static void the_longest_gossip_has_room(void **state)
+static void the_longest_gossip_fits(void **state)
 {
     (void)state;
     struct member_details details = {0};
@@ -883,7 +883,7 @@ static void the_longest_gossip_has_room(void **state)
     free(body.data);
 }
 
-/* ---- Bodies of several pieces. */
+/* ---- Bodies of several frames. */
 
 static void kinds_that_are_not_known_are_passed_over(void **state)
 {
@@ -919,7 +919,7 @@ static void kinds_that_are_not_known_are_passed_over(void **state)
     arena_fini(&arena);
 }
 
-static void a_body_that_ends_within_a_piece_has_failed(void **state)
+static void a_body_that_ends_within_a_frame_fails(void **state)
 {
     (void)state;
     struct body body = written(&samples[SAMPLES - 1]);
@@ -949,9 +949,9 @@ int main(void)
         cmocka_unit_test(entries_are_bounded),
         cmocka_unit_test(chunks_are_bounded),
         cmocka_unit_test(an_action_of_a_hunt_that_cannot_be_is_refused),
-        cmocka_unit_test(the_longest_gossip_has_room),
+        cmocka_unit_test(the_longest_gossip_fits),
         cmocka_unit_test(kinds_that_are_not_known_are_passed_over),
-        cmocka_unit_test(a_body_that_ends_within_a_piece_has_failed),
+        cmocka_unit_test(a_body_that_ends_within_a_frame_fails),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/unit/test_peer_query.c -- What ranges say to a question is bounded: the longest answer goes
- * in one message, and a longer one is refused before there is room for it. */
+/* tests/unit/test_peer_query.c -- Query replies are bounded: the longest fits into one message, and
+ * a longer one is rejected before allocating. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -38,7 +38,7 @@ static const struct event_positions positions;
 static struct query_reply_message happened = {
     .kind = ASK_EVENTS, .events = events, .event_count = QUERY_LIMIT_MAX, .reached = &positions};
 
-/* As many players as go with all treasures that an answer may name. */
+/* Enough players to reach a reply's limit of treasures. */
 static int fill_lines(void **state)
 {
     (void)state;
@@ -50,7 +50,7 @@ static int fill_lines(void **state)
     for (uint32_t i = 0; i < LIST_TREASURES_MAX / TREASURE_NUMBERS_MAX; i++)
         lines[i].won = TREASURE_NUMBERS_MAX;
     players.line_count = ASK_LIMIT_MAX;
-    /* All ranges, and as many names as an answer has room for. */
+    /* All ranges, and as many names as fit into a reply. */
     memset(&happened.ranges, 0xff, sizeof happened.ranges);
     for (uint32_t i = 0; i < QUERY_LIMIT_MAX; i++) {
         events[i] = (struct hunt_event){.type = HUNT_EVENT_WON, .hlc = i};
@@ -63,7 +63,7 @@ static const struct query_reply_message *const longest_of[] = {&awards, &around,
                                                                &happened};
 #define KINDS (sizeof longest_of / sizeof longest_of[0])
 
-/* The bytes are the caller's. */
+/* The caller owns the bytes. */
 static struct writer write_answer(const struct query_reply_message *told)
 {
     const size_t capacity = peer_query_reply_bytes(told);
@@ -107,11 +107,11 @@ static void the_longest_answers_are_shorter_than_a_chunk(void **state)
     }
 }
 
-/* Behind u64 number, u8 kind, 128 bytes of ranges and a moment there is the first count; in lists
- * of lines a place and a flag are before it. */
+/* The first count follows u64 number, u8 kind, 128 bytes of ranges and a timestamp. In lists, a
+ * place and a flag precede it too. */
 #define COUNT_AT       145
 #define LINES_COUNT_AT (COUNT_AT + 13)
-/* Events are behind a flag and a stamp of each range. */
+/* Events follow a flag and one stamp per range. */
 #define EVENTS_COUNT_AT (COUNT_AT + 1 + RANGES_MAX * 8)
 
 static void a_count_beyond_the_bounds_is_refused(void **state)
@@ -133,7 +133,7 @@ static void a_count_beyond_the_bounds_is_refused(void **state)
     }
 }
 
-/* Whoever reads on from the last line must come further. */
+/* Paging from the last row must make progress. */
 static void lines_that_do_not_rise_are_refused(void **state)
 {
     (void)state;

@@ -61,7 +61,7 @@ static void a_key_is_long_enough_and_of_base64url(void **state)
     assert_true(player_key_is_one(long_one + 1));
 }
 
-/* It stands in phones: another release must read what this one wrote. */
+/* Devices store tokens, so the format must not change between releases. */
 static void a_token_stays_as_it_is(void **state)
 {
     (void)state;

@@ -1,5 +1,5 @@
-/* What a hunt proves: the published example comes out to the letter, and whatever somebody changes
- * afterwards is noticed, even when it is signed again with the real key. */
+/* Proofs: the published example is reproduced exactly, and any later change is detected, even if it
+ * is signed with the real key. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -46,7 +46,7 @@ static int set_up(void **state)
     return sodium_init() < 0 ? -1 : 0;
 }
 
-/* A list as a node tells it, whatever the order in which it has heard of the lines. */
+/* Builds a list as a node does, whatever the order of the entries. */
 static size_t write_list(char *text, const struct proof_line *of, size_t count)
 {
     static struct proof_entry entries[8];
@@ -134,8 +134,7 @@ static void test_a_key_with_one_wrong_letter_is_none(void **state)
     assert_int_equal(STATUS_OK, proof_key_read(&key, text));
 }
 
-/* --- What is changed afterwards -----------------------------------------------------------------
- */
+/* --- Tampering -------------------------------------------------------------------------------- */
 
 static void test_no_byte_of_a_list_can_be_changed(void **state)
 {
@@ -206,9 +205,8 @@ static void test_only_what_was_won_is_taken_back_and_once(void **state)
     assert_int_equal(PROOF_BAD_VOID, proof_check_list(&nothing, lines, &at));
 }
 
-/* --- Signed again, with the real key ------------------------------------------------------------
- * Of three winners and a prize of another treasure, where each has a receipt and somebody has kept
- * the checkpoint of the first two. */
+/* Forgeries signed with the real key. There are three winners and an award of another treasure,
+ * each with a receipt, and a saved checkpoint of the first two. */
 
 static struct proof_line honest[4];
 
@@ -221,7 +219,7 @@ static void play_honestly(void)
     honest[3].treasure = (struct name){"gate"};
 }
 
-/* What a claim's first receipt says of the forged list, and what the later one does. */
+/* The verdicts of a claim's first and later receipts on the forged list. */
 static void assert_told(const struct proof_line *forged, size_t count,
                         const struct proof_line *victim, enum proof_fault at_first,
                         enum proof_fault later)
@@ -293,8 +291,7 @@ static void test_a_friend_who_was_put_in_leaves_somebody_out(void **state)
     assert_told(forged, 3, &honest[2], PROOF_SOUND, PROOF_LEFT_OUT);
 }
 
-/* --- Receipts -----------------------------------------------------------------------------------
- */
+/* --- Receipts --------------------------------------------------------------------------------- */
 
 static void test_a_receipt_shows_who_was_left_out(void **state)
 {
@@ -341,8 +338,7 @@ static void test_a_receipt_is_signed_and_read_again(void **state)
     assert_false(proof_is_signed(&receipt, keys.public));
 }
 
-/* --- What lines are made of -------------------------------------------------------------------
- */
+/* --- Entries ---------------------------------------------------------------------------------- */
 
 static struct proof_entry taken_back(uint64_t claim_hlc)
 {

@@ -1,5 +1,5 @@
-/* tests/unit/test_proxy.c -- The limits of passing requests to other nodes over HTTP. Clients, the
- * proxy and the other nodes are all on loopback and on one event loop. */
+/* tests/unit/test_proxy.c -- The proxy's limits. Clients, the proxy and the upstream nodes all run
+ * on loopback and on one event loop. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,7 +26,7 @@ struct world {
     struct event_base *base;
     struct proxy *proxy;
     struct http_server *front, *nodes[NODES];
-    size_t target; /* the node that the proxy asks */
+    size_t target; /* the upstream node */
     size_t answer_bytes;
     bool holding; /* nodes do not answer */
     struct http_request *held[CONNECTIONS];
@@ -196,7 +196,7 @@ static void what_is_too_long_to_be_passed_on_is_rejected_as_that(void **state)
     assert_int_equal(world->served, 1);
     world->answer_bytes++;
     ask(world, NULL);
-    assert_non_null(strstr(world->rejection, "the answer is too large"));
+    assert_non_null(strstr(world->rejection, "the response is too large"));
     memset(token, 'x', sizeof token - 1);
     ask(world, token);
     assert_non_null(strstr(world->rejection, "the request is too long"));

@@ -1,5 +1,5 @@
-/* tests/unit/test_rpc.c -- Questions between two nodes, over a link that the test moves by
- * hand: it may lose a piece, turn the order round, or bring one twice. */
+/* tests/unit/test_rpc.c -- RPC between two nodes, over a simulated link that can drop, reorder and
+ * duplicate frames. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -16,12 +16,12 @@
 #define ONE          UINT64_C(101)
 #define TWO          UINT64_C(202)
 #define FRAME        RPC_FRAME_BYTES
-#define RECORD_BYTES 1024 /* more than a question takes without its text */
+#define RECORD_BYTES 1024 /* upper bound for a call without its payload */
 #define LETTERS      2048
 #define ENDED_MAX    600
 #define ANSWER_MAX   (3 * FRAME + 1000)
 
-/* A piece on its way. */
+/* A frame in flight. */
 struct letter {
     uint64_t to;
     struct rpc_peer from;
@@ -30,7 +30,7 @@ struct letter {
     uint32_t bytes;
 };
 
-/* What became of a question. */
+/* The outcome of a call. */
 struct ending {
     bool over;
     enum rpc_outcome end;
@@ -44,7 +44,7 @@ struct side {
     struct world *world;
     uint64_t node, boot;
     struct rpc *rpc;
-    uint32_t asked; /* how often it was told of one */
+    uint32_t asked; /* notifications of requests */
     bool full;      /* its link takes nothing */
 };
 
@@ -167,7 +167,7 @@ static int close_world(void **state)
     return 0;
 }
 
-/* Bytes that tell their place. */
+/* Bytes that depend on their offset. */
 static void fill(char *text, size_t bytes, uint64_t seed)
 {
     for (size_t i = 0; i < bytes; i++)
@@ -191,10 +191,10 @@ static void note_end(void *context, enum rpc_outcome end, const char *answer, si
     ending->sum = sum_of(answer, bytes);
 }
 
-/* What all questions begin with. */
+/* The common prefix of all requests. */
 static char rpc_payload[RPC_BYTES_MAX];
 
-/* Asks something of so many bytes, which lies in two parts. */
+/* Starts a call with a two-part payload of that size. */
 static uint64_t ask(struct side *side, size_t bytes, struct ending *ending)
 {
     const size_t head_bytes = bytes < 100 ? bytes : 100;
@@ -211,7 +211,7 @@ static uint64_t ask(struct side *side, size_t bytes, struct ending *ending)
     return rpc_start(side->rpc, &call);
 }
 
-/* Answers the next question with so many bytes; it must be as it was asked. */
+/* Verifies the next request, and responds with that many bytes. */
 static void answer(struct side *side, size_t rpc_bytes, size_t answer_bytes)
 {
     static char text[RPC_BYTES_MAX];
@@ -247,7 +247,7 @@ static void assert_nothing_is_held(const struct world *world)
     assert_int_equal(one.held_bytes + two.held_bytes, 0);
 }
 
-/* --- Who may be asked ------------------------------------------------------------------------- */
+/* --- HELLO ------------------------------------------------------------------------------------ */
 
 static void who_has_said_nothing_is_not_asked(void **state)
 {
@@ -255,7 +255,7 @@ static void who_has_said_nothing_is_not_asked(void **state)
     assert_false(rpc_supported(world->one.rpc, TWO));
     assert_false(rpc_supported(world->one.rpc, 0));
     rpc_greet(world->one.rpc, TWO);
-    /* That one greets says nothing of the other. */
+    /* HELLO applies to one direction only. */
     assert_false(rpc_supported(world->one.rpc, TWO));
     deliver(world, 0);
     assert_true(rpc_supported(world->two.rpc, ONE));
@@ -276,8 +276,8 @@ static void a_greeting_is_repeated_until_it_was_heard(void **state)
     assert_int_equal(world->count, 0);
 }
 
-/* What a node says of itself is of its present start: the program may be another one now. */
-static void a_node_that_started_anew_must_say_it_again(void **state)
+/* HELLO applies to one boot, since the program may have changed. */
+static void a_restarted_node_must_repeat_its_hello(void **state)
 {
     struct world *world = *state;
     rpc_free(world->two.rpc);
@@ -291,7 +291,7 @@ static void a_node_that_started_anew_must_say_it_again(void **state)
     assert_true(rpc_supported(world->one.rpc, TWO));
 }
 
-/* --- Questions and answers -------------------------------------------------------------------- */
+/* --- Requests and responses ------------------------------------------------------------------- */
 
 static void a_rpc_is_answered(void **state)
 {
@@ -306,7 +306,7 @@ static void a_rpc_is_answered(void **state)
     assert_nothing_is_held(world);
 }
 
-/* At the ends of pieces, and as long as can be. */
+/* Sizes at frame boundaries, and the maximum. */
 static void texts_of_all_lengths_arrive(void **state)
 {
     static const size_t lengths[] = {1, FRAME - 1, FRAME, FRAME + 1, 9 * FRAME, RPC_BYTES_MAX};
@@ -322,16 +322,16 @@ static void texts_of_all_lengths_arrive(void **state)
     }
 }
 
-static void only_four_pieces_are_on_their_way(void **state)
+static void only_four_frames_are_in_flight(void **state)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 9 * FRAME, &world->endings[0]) != 0);
     assert_int_equal(world->count, 4);
     pass(world, 10);
     assert_int_equal(world->count, 4);
-    deliver(world, 0); /* three, and that one has come */
+    deliver(world, 0); /* three frames and one acknowledgement remain */
     assert_int_equal(world->count, 4);
-    deliver(world, 3); /* a fifth piece */
+    deliver(world, 3); /* a fifth frame */
     assert_int_equal(world->count, 4);
     deliver_all(world);
     answer(&world->two, 9 * FRAME, 9 * FRAME);
@@ -349,7 +349,7 @@ static void both_ask_at_once(void **state)
         assert_true(ask(&world->two, (i + 1) * FRAME / 3, &world->endings[10 + i]) != 0);
     }
     deliver_all(world);
-    /* They are whole in another order than they were asked in, so each is answered alike. */
+    /* They complete out of order, so all get the same response. */
     for (uint32_t i = 0; i < 10; i++) {
         const char *text;
         size_t bytes;
@@ -365,7 +365,7 @@ static void both_ask_at_once(void **state)
     assert_nothing_is_held(world);
 }
 
-static void a_refused_question_ends_at_once(void **state)
+static void a_rejected_call_ends_at_once(void **state)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 20, &world->endings[0]) != 0);
@@ -379,7 +379,7 @@ static void a_refused_question_ends_at_once(void **state)
     assert_nothing_is_held(world);
 }
 
-/* --- What links do ---------------------------------------------------------------------------- */
+/* --- Link faults ------------------------------------------------------------------------------ */
 
 static void assert_lost_in_time(struct world *world, const struct ending *ending)
 {
@@ -394,8 +394,8 @@ static void assert_lost_in_time(struct world *world, const struct ending *ending
     assert_nothing_is_held(world);
 }
 
-/* Each of the pieces in turn, there and back. */
-static void what_loses_a_piece_is_lost_and_nothing_stays(void **state)
+/* Drops each frame in turn, in both directions. */
+static void a_lost_frame_loses_the_call_without_a_leak(void **state)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 3; i++) {
@@ -455,8 +455,8 @@ static void what_comes_twice_is_done_once(void **state)
     assert_nothing_is_held(world);
 }
 
-/* Long after it was answered, and when others have been asked meanwhile. */
-static void a_question_that_comes_again_late_is_not_done_again(void **state)
+/* Long after its response, and after other calls. */
+static void a_late_duplicate_is_not_executed_again(void **state)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
@@ -479,7 +479,7 @@ static void a_question_that_comes_again_late_is_not_done_again(void **state)
     assert_int_equal(world->two.asked, 5001);
 }
 
-static void what_finds_no_room_on_the_link_follows(void **state)
+static void frames_blocked_by_a_full_link_are_sent_later(void **state)
 {
     struct world *world = *state;
     world->one.full = true;
@@ -501,7 +501,7 @@ static void what_finds_no_room_on_the_link_follows(void **state)
     assert_nothing_is_held(world);
 }
 
-/* --- What nodes do ---------------------------------------------------------------------------- */
+/* --- Node faults ------------------------------------------------------------------------------ */
 
 static void questions_to_a_start_that_is_over_are_lost_at_once(void **state)
 {
@@ -517,7 +517,7 @@ static void questions_to_a_start_that_is_over_are_lost_at_once(void **state)
         assert_true(world->endings[i].over);
         assert_int_equal(world->endings[i].end, RPC_LOST);
     }
-    /* And it is asked again. */
+    /* Calls work again. */
     assert_true(ask(&world->one, 10, &world->endings[2]) != 0);
     deliver_all(world);
     answer(&world->two, 10, 10);
@@ -525,9 +525,9 @@ static void questions_to_a_start_that_is_over_are_lost_at_once(void **state)
     assert_answered(&world->endings[2], 10);
 }
 
-/* Its numbers begin anew, and must not be taken for those of before; nor is it told what the former
- * start had asked. */
-static void who_starts_anew_may_ask_anew(void **state)
+/* Its call numbers restart and must not count as duplicates. Nor does it get responses meant for
+ * its previous boot. */
+static void a_restarted_client_may_reuse_call_numbers(void **state)
 {
     struct world *world = *state;
     const char *text;
@@ -553,7 +553,7 @@ static void who_starts_anew_may_ask_anew(void **state)
     assert_nothing_is_held(world);
 }
 
-static void a_node_that_is_gone_loses_its_questions_at_once(void **state)
+static void calls_to_a_removed_node_are_lost_at_once(void **state)
 {
     struct world *world = *state;
     assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
@@ -562,8 +562,8 @@ static void a_node_that_is_gone_loses_its_questions_at_once(void **state)
     assert_int_equal(world->endings[0].end, RPC_LOST);
 }
 
-/* Questions that begin and never end cost little, for a time, and leave room for others. */
-static void a_node_that_never_ends_its_questions_is_bounded(void **state)
+/* Incomplete requests cost little, expire, and leave capacity for others. */
+static void incomplete_requests_are_bounded(void **state)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < RPC_WAITING_MAX; i++) {
@@ -591,7 +591,7 @@ static void a_node_that_never_ends_its_questions_is_bounded(void **state)
     assert_answered(&world->endings[502], 10);
 }
 
-/* Nobody takes more than all may have together: whoever comes then is refused. */
+/* Requests beyond the total memory limit are rejected. */
 static void memory_for_texts_is_bounded(void **state)
 {
     struct world *world = *state;
@@ -606,7 +606,7 @@ static void memory_for_texts_is_bounded(void **state)
     assert_int_equal(world->endings[19].end, RPC_REJECTED);
 }
 
-static void a_forgotten_question_ends_in_silence(void **state)
+static void a_cancelled_call_has_no_callback(void **state)
 {
     struct world *world = *state;
     const uint64_t number = ask(&world->one, 10, &world->endings[0]);
@@ -620,7 +620,7 @@ static void a_forgotten_question_ends_in_silence(void **state)
     assert_nothing_is_held(world);
 }
 
-/* --- What is no piece of ours ----------------------------------------------------------------- */
+/* --- Malformed frames ------------------------------------------------------------------------- */
 
 struct written {
     uint64_t number;
@@ -646,13 +646,13 @@ static void lengths_are_checked_before_memory_is_taken(void **state)
         {1, 0, 0, 0},                          /* nothing */
         {1, RPC_BYTES_MAX + 1, 0, FRAME},      /* too long */
         {1, UINT32_MAX, 0, FRAME},             /* ... by far */
-        {1, 10, 1, 10},                        /* behind its end */
-        {1, 10, 0, 9},                         /* too short a piece */
-        {1, 10, 0, 11},                        /* too long a one */
+        {1, 10, 1, 10},                        /* past the end */
+        {1, 10, 0, 9},                         /* frame too short */
+        {1, 10, 0, 11},                        /* frame too long */
         {1, 2 * FRAME, 0, FRAME - 1},          /* only the last may be short */
         {1, 2 * FRAME, 1, FRAME + 1},          /* and none longer */
-        {1, RPC_BYTES_MAX, UINT32_MAX, FRAME}, /* no such piece */
-        {1, RPC_BYTES_MAX, RPC_WINDOW, FRAME}  /* further ahead than may be */
+        {1, RPC_BYTES_MAX, UINT32_MAX, FRAME}, /* no such frame */
+        {1, RPC_BYTES_MAX, RPC_WINDOW, FRAME}  /* beyond the window */
     };
     struct world *world = *state;
     const size_t count = sizeof bad / sizeof bad[0];
@@ -665,7 +665,7 @@ static void lengths_are_checked_before_memory_is_taken(void **state)
     assert_int_equal(world->two.asked, 0);
 }
 
-/* Nobody counts that far, but a peer may send it; twice, it is done once. */
+/* No client counts this far, but a peer may send it. A duplicate is still executed once. */
 static void the_highest_number_is_one_as_others(void **state)
 {
     struct world *world = *state;
@@ -679,7 +679,7 @@ static void answers_that_nobody_waits_for_are_passed_by(void **state)
     struct world *world = *state;
     receive_text(world, RPC_FRAME_RESPONSE, &(struct written){1, 10, 0, 10});
     assert_true(ask(&world->two, 6 * FRAME, &world->endings[0]) != 0);
-    /* Before it was even asked in full. */
+    /* Before the request was fully sent. */
     receive_text(world, RPC_FRAME_RESPONSE, &(struct written){1, 10, 0, 10});
     assert_false(world->endings[0].over);
     assert_true(rpc_get_stats(world->two.rpc).held_bytes < RECORD_BYTES);
@@ -694,23 +694,23 @@ int main(void)
                                         close_world),
         cmocka_unit_test_setup_teardown(a_greeting_is_repeated_until_it_was_heard, open_strangers,
                                         close_world),
-        TEST(a_node_that_started_anew_must_say_it_again),
+        TEST(a_restarted_node_must_repeat_its_hello),
         TEST(a_rpc_is_answered),
         TEST(texts_of_all_lengths_arrive),
-        TEST(only_four_pieces_are_on_their_way),
+        TEST(only_four_frames_are_in_flight),
         TEST(both_ask_at_once),
-        TEST(a_refused_question_ends_at_once),
-        TEST(what_loses_a_piece_is_lost_and_nothing_stays),
+        TEST(a_rejected_call_ends_at_once),
+        TEST(a_lost_frame_loses_the_call_without_a_leak),
         TEST(pieces_may_come_in_any_order),
         TEST(what_comes_twice_is_done_once),
-        TEST(a_question_that_comes_again_late_is_not_done_again),
-        TEST(what_finds_no_room_on_the_link_follows),
+        TEST(a_late_duplicate_is_not_executed_again),
+        TEST(frames_blocked_by_a_full_link_are_sent_later),
         TEST(questions_to_a_start_that_is_over_are_lost_at_once),
-        TEST(who_starts_anew_may_ask_anew),
-        TEST(a_node_that_is_gone_loses_its_questions_at_once),
-        TEST(a_node_that_never_ends_its_questions_is_bounded),
+        TEST(a_restarted_client_may_reuse_call_numbers),
+        TEST(calls_to_a_removed_node_are_lost_at_once),
+        TEST(incomplete_requests_are_bounded),
         TEST(memory_for_texts_is_bounded),
-        TEST(a_forgotten_question_ends_in_silence),
+        TEST(a_cancelled_call_has_no_callback),
         TEST(lengths_are_checked_before_memory_is_taken),
         TEST(the_highest_number_is_one_as_others),
         TEST(answers_that_nobody_waits_for_are_passed_by),

@@ -1,4 +1,4 @@
-/* The addresses that cluster.join expands to. The test answers for the name service. */
+/* The addresses that cluster.join expands to, with a fake resolver. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,4 +1,4 @@
-/* What a service manager is told of this process. */
+/* Notifications to the service manager. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -30,7 +30,7 @@ static int remove_folder(void **state)
     return folder_remove(folder);
 }
 
-/* A manager's socket; `name` is as $NOTIFY_SOCKET has it, where @ stands for a zero. */
+/* A manager's socket. `name` is as in $NOTIFY_SOCKET, where @ stands for a zero byte. */
 static int listen_at(const char *name)
 {
     struct sockaddr_un address = {.sun_family = AF_UNIX};
