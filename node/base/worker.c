@@ -17,14 +17,14 @@ void worker_init(struct worker *worker)
     (void)pthread_condattr_init(&attributes);
     (void)pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC);
     (void)pthread_cond_init(&worker->wake, &attributes);
-    (void)pthread_cond_init(&worker->told, &attributes);
+    (void)pthread_cond_init(&worker->notified, &attributes);
     (void)pthread_condattr_destroy(&attributes);
 }
 
 void worker_fini(struct worker *worker)
 {
     CHECK(!worker->running);
-    (void)pthread_cond_destroy(&worker->told);
+    (void)pthread_cond_destroy(&worker->notified);
     (void)pthread_cond_destroy(&worker->wake);
     (void)pthread_mutex_destroy(&worker->mutex);
 }
@@ -131,16 +131,16 @@ bool worker_sleep_ms(struct worker *worker, uint32_t ms)
 
 void worker_tell(struct worker *worker)
 {
-    (void)pthread_cond_broadcast(&worker->told);
+    (void)pthread_cond_broadcast(&worker->notified);
 }
 
 void worker_await(struct worker *worker)
 {
-    (void)pthread_cond_wait(&worker->told, &worker->mutex);
+    (void)pthread_cond_wait(&worker->notified, &worker->mutex);
 }
 
 void worker_await_ms(struct worker *worker, uint32_t ms)
 {
     const struct timespec until = in_ms(ms);
-    (void)pthread_cond_timedwait(&worker->told, &worker->mutex, &until);
+    (void)pthread_cond_timedwait(&worker->notified, &worker->mutex, &until);
 }

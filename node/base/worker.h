@@ -19,9 +19,9 @@
 
 struct worker {
     pthread_mutex_t mutex;
-    pthread_cond_t wake; /* for the thread */
-    pthread_cond_t told; /* for the owner */
-    bool ending;         /* the thread should return; guarded by the mutex */
+    pthread_cond_t wake;     /* for the thread */
+    pthread_cond_t notified; /* for the owner */
+    bool ending;             /* the thread should return; guarded by the mutex */
 
     /* Used by the owner only. */
     bool running;

@@ -119,8 +119,9 @@ static void note_refused(struct peers *peers, const struct parcel *parcel,
         peers->measures.other_cluster_ms = now_ms;
         parcel_from(parcel, peers->measures.other_cluster_from);
     }
-    const uint64_t told_ms = peers->refused_ms[fault];
-    if (told_ms != 0 && (fault == ENVELOPE_OTHER_NODE || now_ms - told_ms < REFUSED_AGAIN_MS))
+    const uint64_t reported_ms = peers->refused_ms[fault];
+    if (reported_ms != 0 &&
+        (fault == ENVELOPE_OTHER_NODE || now_ms - reported_ms < REFUSED_AGAIN_MS))
         return;
     peers->refused_ms[fault] = now_ms;
     char from[PARCEL_FROM_BYTES];

@@ -81,8 +81,8 @@ struct link {
     struct peer_conn *conn; /* NULL: it is dialled at `dial_ms` */
     uint64_t dial_ms, dialled_ms;
     uint64_t redial_ms;           /* reconnect backoff */
-    uint64_t told_ms;             /* last report of failure; 0: none since it was up */
-    bool told_refused;            /* that report was PEER_REFUSED */
+    uint64_t reported_ms;         /* last report of failure; 0: none since it was up */
+    bool reported_refused;        /* that report was PEER_REFUSED */
     bool logged_other;            /* a different node at the address was logged */
     char dialled[ENDPOINT_BYTES]; /* endpoint of `conn` */
     struct bulk_conn *apart;      /* the bulk connection, or NULL */

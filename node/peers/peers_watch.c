@@ -87,11 +87,11 @@ static void extend_ack_timeout(struct link *link)
  * however soon it comes. */
 bool peers_may_tell(struct link *link, enum peer_news news, uint64_t now_ms)
 {
-    const bool more = news == PEER_REFUSED && !link->told_refused;
-    if (link->told_ms != 0 && !more && now_ms - link->told_ms < REPORT_MS)
+    const bool more = news == PEER_REFUSED && !link->reported_refused;
+    if (link->reported_ms != 0 && !more && now_ms - link->reported_ms < REPORT_MS)
         return false;
-    link->told_ms = now_ms;
-    link->told_refused = news == PEER_REFUSED;
+    link->reported_ms = now_ms;
+    link->reported_refused = news == PEER_REFUSED;
     return true;
 }
 
@@ -120,8 +120,8 @@ static void come_up(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     link->up = true;
     link->redial_ms = 0;
-    link->told_ms = 0;
-    link->told_refused = false;
+    link->reported_ms = 0;
+    link->reported_refused = false;
     link->logged_other = false;
     link->owes_ms = now_ms; /* announces our boot, in case of a restart */
     where_found(&link->where);

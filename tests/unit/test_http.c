@@ -36,7 +36,7 @@
 #define PATIENCE_MS 10000
 #define BIG_BYTES   ((size_t)16 << 20)
 #define HELD_MAX    8
-#define CROWD       40
+#define BURST       40
 #define SLOW_US     500
 #define BEAT_US     2000
 
@@ -1467,7 +1467,7 @@ static void on_beat(void *context)
 static void a_burst_of_requests_does_not_delay_urgent_events(void **state)
 {
     struct world *world = *state;
-    struct client clients[CROWD];
+    struct client clients[BURST];
     event_base_free(world->base);
     world->base = loop_new();
     assert_non_null(world->base);
@@ -1475,16 +1475,16 @@ static void a_burst_of_requests_does_not_delay_urgent_events(void **state)
     world->beat = loop_timer_new(world->base, LOOP_URGENT, on_beat, world);
     assert_non_null(world->beat);
     start(world);
-    for (size_t i = 0; i < CROWD; i++) {
+    for (size_t i = 0; i < BURST; i++) {
         client_open(&clients[i], world);
         client_send(&clients[i], "GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
     }
-    for (size_t i = 0; i < CROWD; i++) {
+    for (size_t i = 0; i < BURST; i++) {
         expect_body(&clients[i], "done");
         client_close(&clients[i]);
     }
-    assert_int_equal(world->handled, CROWD);
-    assert_in_range(world->handled_at_beat, 1, CROWD / 2);
+    assert_int_equal(world->handled, BURST);
+    assert_in_range(world->handled_at_beat, 1, BURST / 2);
     loop_event_free(world->beat);
 }
 

@@ -674,7 +674,7 @@ static void the_highest_number_is_one_as_others(void **state)
     assert_int_equal(world->two.asked, 1);
 }
 
-static void answers_that_nobody_waits_for_are_passed_by(void **state)
+static void unexpected_responses_are_ignored(void **state)
 {
     struct world *world = *state;
     receive_text(world, RPC_FRAME_RESPONSE, &(struct written){1, 10, 0, 10});
@@ -713,7 +713,7 @@ int main(void)
         TEST(a_cancelled_call_has_no_callback),
         TEST(lengths_are_checked_before_memory_is_taken),
         TEST(the_highest_number_is_one_as_others),
-        TEST(answers_that_nobody_waits_for_are_passed_by),
+        TEST(unexpected_responses_are_ignored),
     };
     fill(rpc_payload, sizeof rpc_payload, 0);
     return cmocka_run_group_tests(tests, NULL, NULL);

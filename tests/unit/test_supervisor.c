@@ -48,7 +48,7 @@ static int listen_at(const char *name)
     return fd;
 }
 
-static void assert_told(const char *name)
+static void assert_notified(const char *name)
 {
     char text[64] = "";
     const int fd = listen_at(name);
@@ -63,7 +63,7 @@ static void the_lines_come_as_one_datagram(void **state)
     (void)state;
     char name[FOLDER_BYTES + 16];
     (void)snprintf(name, sizeof name, "%s/notify", folder);
-    assert_told(name);
+    assert_notified(name);
 }
 
 static void a_name_with_an_at_sign_is_an_abstract_one(void **state)
@@ -71,7 +71,7 @@ static void a_name_with_an_at_sign_is_an_abstract_one(void **state)
     (void)state;
     char name[FOLDER_BYTES + 16];
     (void)snprintf(name, sizeof name, "@%s", folder);
-    assert_told(name);
+    assert_notified(name);
 }
 
 static void without_a_manager_the_process_goes_on(void **state)
