@@ -50,23 +50,23 @@ def check(key: str, path: str) -> Tuple[str, List[bytes]]:
         sys.exit(path + ": the checkpoint was not signed with this key")
     name, count, hashed = checkpoint.split()
     if name.split(b"/")[2:] != key.split("+")[0].encode().split(b"/")[2:]:
-        sys.exit(path + ": this is of another hunt")
+        sys.exit(path + ": this is from another hunt")
     if int(count) != len(lines) or base64.b64decode(hashed) != root(lines):
-        sys.exit(path + ": these are not the lines that were signed")
+        sys.exit(path + ": the lines do not match the signature")
     return name.decode(), lines
 
 
 def main(key: str, path: str, *older: str) -> None:
     name, lines = check(key, path)
     if name != key.split("+")[0]:
-        sys.exit(path + ": this is of another cluster, which has a key of its own")
+        sys.exit(path + ": this is from another cluster, which has its own key")
     for old in older:
         old_name, before = check(key, old)
         same = len(list(takewhile(lambda pair: pair[0] == pair[1], zip(lines, before))))
         if same < len(before):
-            sys.exit("%s: only its first %d lines are those of the list: %s" % (
+            sys.exit("%s: only its first %d lines match the list: %s" % (
                 old, same, "rewritten" if old_name == name else "restored from an earlier backup, or rewritten"))
-    print("%d lines, as they were signed" % len(lines))
+    print("%d lines, unchanged since they were signed" % len(lines))
 
 
 if __name__ == "__main__":

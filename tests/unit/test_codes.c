@@ -185,9 +185,9 @@ static void an_invalid_code_is_reported_at_its_line(void **state)
                       "- { id: b, points: 1, code: K7QX M2 }\n",
                  6, "treasures[1].code", "the same as treasures[0].code");
     assert_fault(HEAD "- { id: a, code: k7qxm2, points: 1,\n    radius: 5 }\n", 6,
-                 "treasures[0].radius", "is of no place");
+                 "treasures[0].radius", "is not allowed for a treasure without `at`");
     assert_fault(HEAD "- { id: a, code: k7qxm2, points: 1,\n    shown: yes }\n", 6,
-                 "treasures[0].shown", "needs a place");
+                 "treasures[0].shown", "needs a position");
     assert_fault(HEAD "- { id: a, code: k7qxm2, at: { x: 0, y: 0 }, points: 1 }\n", 5,
                  "treasures[0].radius", "is missing");
     assert_fault(HEAD "- { id: a, radius: 5, points: 1 }\n", 5, "treasures[0].at", "is missing");
