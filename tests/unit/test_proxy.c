@@ -199,7 +199,7 @@ static void what_is_too_long_to_be_passed_on_is_rejected_as_that(void **state)
     assert_non_null(strstr(world->rejection, "the response is too large"));
     memset(token, 'x', sizeof token - 1);
     ask(world, token);
-    assert_non_null(strstr(world->rejection, "the request is too long"));
+    assert_non_null(strstr(world->rejection, "the request is too large"));
 }
 
 #define PROXY_TEST(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
