@@ -336,7 +336,8 @@ static void faults_of_syntax_have_their_place(void **state)
     assert_fault("node:\n\tname: n1\n",
                  "n1.yaml:2:1: the line begins with a tab: YAML is indented with spaces");
     assert_fault(MINIMAL "---\nnode: {}\n", "n1.yaml:2:1: the file must hold one document");
-    assert_fault("node: {name: n1, data: x}\nhttp: *a\n", "n1.yaml:2:7: aliases (*) are not taken");
+    assert_fault("node: {name: n1, data: x}\nhttp: *a\n",
+                 "n1.yaml:2:7: aliases (*) are not supported");
     assert_fault("- n1\n", "n1.yaml:1:1: the file must be a mapping of sections");
 }
 
@@ -527,7 +528,7 @@ static void keys_that_startup_would_reject_are_rejected(void **state)
     for (size_t i = 0; i <= ENVELOPE_KEYS_MAX; i++)
         paths[i] = key;
     assert_keys_fault(paths, 2, "holds the same key as another");
-    assert_keys_fault(paths, ENVELOPE_KEYS_MAX + 1, "9 key files are more than 8");
+    assert_keys_fault(paths, ENVELOPE_KEYS_MAX + 1, "too many key files: 9 (the limit is 8)");
     paths[1] = hex;
     assert_keys_fault(paths, 2, "does not hold 32 bytes in Base64");
     remove_file(hex);

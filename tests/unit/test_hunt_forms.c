@@ -177,16 +177,15 @@ static void invisible_characters_are_taken_around_values_and_named_elsewhere(voi
     assert_line_accepted(8, "    radius" NBSP ": 80");
     assert_line_accepted(6, "  - id: \xef\xbb\xbfport");
     assert_line_rejected(8, "    radius:" NBSP "80",
-                         "8 : a no-break space stands where a space must be: type it again");
+                         "8 : found a no-break space instead of a space: retype it");
     assert_line_rejected(6, "  - id:" NBSP "port",
-                         "6 : a no-break space stands where a space must be: type it again");
+                         "6 : found a no-break space instead of a space: retype it");
     assert_line_rejected(8, NBSP NBSP NBSP NBSP "radius: 80",
-                         "8 : a no-break space stands where a space must be: type it again");
+                         "8 : found a no-break space instead of a space: retype it");
     assert_line_rejected(6, "  - id: po" ZWSP "rt",
                          "6 treasures[0].id: contains a zero-width space: retype it");
     static const char json[] = "{\"hunt\":\n" NBSP "\"walk\"}";
-    assert_rejected(json, sizeof json - 1, HUNT_FILE_JSON,
-                    "2 : a no-break space stands here: delete it");
+    assert_rejected(json, sizeof json - 1, HUNT_FILE_JSON, "2 : found a no-break space: delete it");
 }
 
 static void texts_for_people_stay_as_they_are(void **state)
@@ -249,10 +248,9 @@ static void encodings_that_a_file_does_not_name_are_not_guessed(void **state)
     (void)state;
     char text[2048], wide[4096];
     size_t size = make(text, 2, "title: \xc9t\xe9", "\r\n");
-    assert_rejected(
-        text, size, HUNT_FILE_YAML,
-        "2 : the byte C9 is not UTF-8, but of another encoding, as Windows-1252: save the "
-        "file as UTF-8");
+    assert_rejected(text, size, HUNT_FILE_YAML,
+                    "2 : byte C9 is not valid UTF-8 (the file may be Windows-1252): save the "
+                    "file as UTF-8");
     (void)make(text, 0, NULL, "\n");
     assert_rejected(wide, widen(wide, text, false), HUNT_FILE_YAML,
                     "1 : the file is UTF-16 without a byte order mark: save it as UTF-8");
@@ -297,15 +295,14 @@ static void null_is_no_value_for_what_is_required(void **state)
 static void what_was_copied_from_a_page_is_named(void **state)
 {
     (void)state;
-    assert_line_rejected(1, "```yaml\nhunt: walk",
-                         "1 : ``` is from the page that this was copied from: delete it");
+    assert_line_rejected(1, "```yaml\nhunt: walk", "1 : ``` is a Markdown code fence: delete it");
     assert_line_rejected(8, "\tradius: 80",
                          "8 : the line begins with a tab: YAML is indented with spaces");
     assert_line_rejected(
         2, "title: Nice: the port",
-        "2 : a colon too many: a text with a colon and a space in it needs quotes, and "
+        "2 : unexpected colon: a text with a colon and a space in it needs quotes, and "
         "the keys of one mapping begin in the same column");
-    assert_line_rejected(8, "    radius 80", "8 : a key needs a colon and a space behind it");
+    assert_line_rejected(8, "    radius 80", "8 : a key needs a colon and a space after it");
     static const char json[] = "{\"hunt\": “walk”}";
     assert_rejected(json, sizeof json - 1, HUNT_FILE_JSON, "1 : quotes must be straight, as \"");
 }
