@@ -1,4 +1,4 @@
-/* One core, this tree's or the first release's: whichever headers are found first. */
+/* The actor for one core. The include path selects this tree's or the first release's. */
 #include "tests/mixed/actor.h"
 
 #include <stdio.h>
@@ -50,7 +50,7 @@ static void wish(struct actor *actor, const struct actor_wish *wish)
     actor->world.wish(actor->world.context, wish);
 }
 
-/* --- What it wants ---------------------------------------------------------------------------- */
+/* --- Effects ---------------------------------------------------------------------------------- */
 
 static void send_message(struct actor *actor, const struct effect *effect)
 {
@@ -130,7 +130,7 @@ static void write_hard_state(struct actor *actor, const struct effect *effect)
                 });
 }
 
-/* Kinds that only a later release knows are about the node, not about the cluster. */
+/* Effect kinds that only later releases have concern the node, not the cluster. */
 static void carry_out(struct actor *actor, const struct effect *effect)
 {
     actor->wrote |= effect->ticket != 0;
@@ -251,7 +251,7 @@ static void answer_read(struct actor *actor, struct actor_now now)
     free(entries);
 }
 
-/* An event, and everything that follows at once. */
+/* Steps one event and its immediate follow-up events. */
 static void step(struct actor *actor, struct actor_now now, const struct cluster_event *event)
 {
     step_through(actor, now, event);
@@ -262,7 +262,7 @@ static void step(struct actor *actor, struct actor_now now, const struct cluster
     end_turn(actor);
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 static void describe(struct member *member, uint32_t number, uint64_t boot)
 {
@@ -293,7 +293,7 @@ static void found(struct actor *actor, const struct actor_start *start)
         .kind = EVENT_FOUND,
         .found = {.settings = &settings, .members = members, .count = ACTOR_NODES},
     };
-#ifdef RULES_FIRST /* the first release writes nothing else, and says nothing of it */
+#ifdef RULES_FIRST /* the first release has only this level, and no field for it */
     event.found.level = RULES_FIRST;
 #endif
     step(actor, start->now, &event);
@@ -360,7 +360,7 @@ static struct actor *start_actor(const struct actor_start *start, const struct a
         .snapshot_bytes = start->snapshot_bytes,
         .spread_after_ms = 1000,
     };
-#ifdef RULES_FIRST /* any node may go back to the first release */
+#ifdef RULES_FIRST /* any node may be downgraded to the first release */
     config.level_wait_ms = UINT32_MAX;
 #endif
     describe(&config.self, start->number, start->boot);
@@ -397,7 +397,7 @@ static void persisted(struct actor *actor, struct actor_now now, uint64_t ticket
     step(actor, now, &(struct cluster_event){.kind = EVENT_PERSISTED, .ticket = ticket});
 }
 
-/* What it does not know it passes over, as the node around it does. */
+/* Unknown frames are skipped, as on a real node. */
 static void receive(struct actor *actor, struct actor_now now, const struct actor_wish *letter,
                     uint64_t boot)
 {

@@ -1,11 +1,11 @@
-/* Worlds in which some nodes run the first release's core and some this tree's: restarts change
- * which.
+/* Mixed-version simulation: some nodes run the first release's core and some this tree's, and a
+ * restart may switch between them.
  *
  *   mixed [SEED [SEEDS]]
  *
- * At each index of a range's log all have the same state, whoever applied it; a snapshot has the
- * same bytes, whoever took it; complete boards are equal; what was acknowledged is told again by
- * any node; and in the calm at the end all epochs settle. */
+ * Checks that all replicas have the same state at each index of a range's log, that snapshots at
+ * the same index are byte-identical, that complete boards are equal, that any node repeats an
+ * acknowledged result on retry, and that all epochs settle once the restarts stop. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +22,7 @@
 
 #define START_US     UINT64_C(1790000000000000)
 #define ROUGH_MS     20000 /* simulated time with restarts */
-#define QUIET_MS     20000 /* then everything must have come to rest within this */
+#define QUIET_MS     20000 /* time allowed for convergence afterwards */
 #define EPOCH_MS     500
 #define AWAY_MS_MAX  1500
 #define PUT_AGAIN_MS 700
@@ -34,20 +34,20 @@ struct letter {
     struct letter *next;
     uint64_t at_ms, boot;
     uint32_t to;
-    struct actor_wish wish; /* its data are the letter's */
+    struct actor_wish wish; /* its data belongs to this message */
 };
 
 struct node {
     struct world *world;
     uint32_t number;
     const struct actor_program *program;
-    struct actor *actor; /* NULL: it is off */
+    struct actor *actor; /* NULL: the node is down */
     struct disk disk;
-    struct actor_entry *read; /* what was read last */
+    struct actor_entry *read; /* the result of the last read */
     uint64_t boot, start_ms;
 };
 
-/* What was seen first of something; every other sight of it must be equal. */
+/* The first observed digest for a key. Every later observation must equal it. */
 struct sight {
     uint64_t key, digest;
 };
@@ -62,11 +62,11 @@ struct world {
     uint64_t now_ms, restart_ms;
     struct node nodes[ACTOR_NODES];
     struct letter *letters;
-    struct sight *sights; /* by hash; a key of 0 is free */
+    struct sight *sights; /* hash table; key 0 is a free slot */
     struct definition *definition;
     struct generate_players *players;
-    uint64_t active_epoch; /* 0: the hunt is not taken yet */
-    uint64_t put_ms;       /* when it was put last */
+    uint64_t active_epoch; /* 0: the hunt is not accepted yet */
+    uint64_t put_ms;       /* time of the last upload */
     struct told_action actions[ACTIONS_MAX];
     uint32_t action_count;
     uint32_t upgrades, downgrades, compared, answers;
@@ -94,7 +94,7 @@ static uint64_t present_epoch(const struct world *world)
 
 /* --- Comparing -------------------------------------------------------------------------------- */
 
-/* The same thing, seen anywhere at any time, is the same. */
+/* Fails if `digest` differs from an earlier one for the same key, on any node. */
 static void compare(struct world *world, const char *what, const uint64_t key[3], uint64_t digest)
 {
     const uint64_t hash = hash_bytes(key, 3 * sizeof key[0]) | 1;
@@ -115,10 +115,10 @@ static void look_at(struct world *world, const struct node *node)
     struct actor_state state;
     node->program->look(node->actor, &state);
     for (uint32_t range = 0; range < ACTOR_RANGES; range++)
-        compare(world, "two states of one range at one index (range, index)",
+        compare(world, "range states differ at the same index (range, index)",
                 (uint64_t[3]){1, range, state.applied[range]}, state.digest[range]);
     if (state.complete)
-        compare(world, "two boards of one epoch (epoch)", (uint64_t[3]){2, state.board_epoch, 0},
+        compare(world, "boards differ for the same epoch (epoch)", (uint64_t[3]){2, state.board_epoch, 0},
                 state.board_digest);
 }
 
@@ -131,11 +131,11 @@ static void compare_snapshot(struct world *world, const struct node *node,
     CHECK(snapshot != NULL);
     for (uint32_t i = 0; i < snapshot->count; i++)
         digest = hash_chain(digest, snapshot->chunks[i].data, snapshot->chunks[i].bytes);
-    compare(world, "two snapshots of one group at one index (group, index)",
+    compare(world, "snapshots differ at the same index (group, index)",
             (uint64_t[3]){3, wish->group, wish->index}, digest);
 }
 
-/* --- What actors want ------------------------------------------------------------------------- */
+/* --- Effects ---------------------------------------------------------------------------------- */
 
 static void post(struct world *world, const struct node *from, const struct actor_wish *wish)
 {
@@ -168,18 +168,18 @@ static void answered(struct world *world, const struct actor_result *result)
         told->result = *result;
         return;
     }
-    /* A pending one has been settled meanwhile; all else is as it was. */
+    /* A pending claim may have been settled since; any other result must be unchanged. */
     const bool settled = told->result.outcome == OUTCOME_PENDING;
     if (!outcome_accepted((enum outcome)told->result.outcome))
         return;
     if (result->hlc != told->result.hlc || result->log_index != told->result.log_index ||
         (!settled &&
          (result->outcome != told->result.outcome || result->points != told->result.points)))
-        fail(world, "an acknowledged action is told in another way (outcomes)",
+        fail(world, "a retry of an acknowledged action got a different result (outcomes)",
              told->result.outcome, result->outcome);
 }
 
-/* What is written goes to the disk that all tests of this tree share. */
+/* Writes go to the simulated disk of tests/sim. */
 static void store(struct node *node, const struct actor_wish *wish)
 {
     struct effect effect = {.kind = EFFECT_HARD_STATE, .group = wish->group};
@@ -297,7 +297,7 @@ static const struct actor_entry *read_log(void *context, uint32_t group, uint64_
 
 /* --- Nodes ------------------------------------------------------------------------------------ */
 
-/* The lists are the caller's to free. */
+/* The caller frees the lists. */
 static struct actor_stored stored_group(const struct node *node, const struct disk_group *group)
 {
     const struct disk_snapshot *snapshot =
@@ -379,8 +379,8 @@ static void stop_node(struct world *world, struct node *node)
     tell_links(world, node);
 }
 
-/* Another program, or the same once more: as an operator goes back and forth before the cluster's
- * level rises. */
+/* Restarts the node with either release, as an operator may upgrade and downgrade until the
+ * cluster's level rises. */
 static void start_again(struct world *world, struct node *node)
 {
     const struct actor_program *program =
@@ -450,7 +450,7 @@ static void send_action(struct world *world, uint32_t number)
     writer_init(&writer, bytes, sizeof bytes);
     action_encode(&world->actions[number].action, &writer);
     CHECK(writer_ok(&writer));
-    /* The token says which action it is, and is never 0. */
+    /* The token identifies the action and is never 0. */
     if (node != NULL)
         node->program->act(node->actor, now_of(world), ACTIONS_MAX + number, bytes, writer.used);
 }
@@ -458,7 +458,7 @@ static void send_action(struct world *world, uint32_t number)
 static void play(struct world *world, bool quiet)
 {
     if (world->active_epoch == 0) {
-        /* Whoever was asked may be gone, or not lead. */
+        /* Retry: the node that got the upload may be down, or not the leader. */
         if (world->now_ms >= world->put_ms + PUT_AGAIN_MS)
             put_hunt(world);
         return;
@@ -471,7 +471,7 @@ static void play(struct world *world, bool quiet)
                         &world->actions[world->action_count].action);
         send_action(world, world->action_count++);
     }
-    /* Whoever has an answer, or none, asks again now and then. */
+    /* Retry a random action from time to time, answered or not. */
     if (world->now_ms % 7 == 0 && world->action_count > 0)
         send_action(world, (uint32_t)rng_below(&world->rng, world->action_count));
 }
@@ -570,14 +570,14 @@ static void run(uint64_t seed)
     const uint64_t epoch = present_epoch(world);
     while (!at_rest(world, epoch)) {
         if (world->now_ms > ROUGH_MS + QUIET_MS)
-            fail(world, "an epoch is not settled by all (epoch)", epoch, 0);
+            fail(world, "an epoch is not settled on every node (epoch)", epoch, 0);
         advance(world, true);
     }
     (void)printf(" upgrades=%u downgrades=%u actions=%u answers=%u compared=%u\n",
                  (unsigned)world->upgrades, (unsigned)world->downgrades,
                  (unsigned)world->action_count, (unsigned)world->answers,
                  (unsigned)world->compared);
-    /* Without these it was no test of what it says. */
+    /* Guard against a vacuous run. */
     CHECK(world->upgrades > 0);
     CHECK(world->answers > world->action_count / 2);
     end(world);

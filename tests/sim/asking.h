@@ -1,11 +1,11 @@
-/* tests/sim/asking.h -- Questions to all ranges, asked on the table-top cluster: the newest answer
- * with copies of its lists, which go with the turn. Needs cmocka included before. */
+/* tests/sim/asking.h -- Helpers for scatter queries on the rig. They keep the latest reply with
+ * copies of its lists, which are otherwise freed with the turn. Include cmocka first. */
 #ifndef CAIRN_TESTS_SIM_ASKING_H
 #define CAIRN_TESTS_SIM_ASKING_H
 
 #include "tests/sim/play.h"
 
-#define ASKING_MS 3100 /* a question is given up after three seconds */
+#define ASKING_MS 3100 /* a query times out after three seconds */
 
 #define ASKING_WINNERS_MAX 64
 #define ASKING_AROUND_MAX  100
@@ -17,15 +17,15 @@ struct asking {
     struct award_winner winners[ASKING_WINNERS_MAX];
     struct around_entry entries[ASKING_AROUND_MAX];
     struct list_line lines[ASKING_LINES_MAX];
-    uint16_t named[ASKING_LINES_MAX][PLAY_TREASURES]; /* the treasures of each line */
+    uint16_t named[ASKING_LINES_MAX][PLAY_TREASURES]; /* the treasures of each row */
     struct hunt_event events[QUERY_LIMIT_MAX];
-    struct event_positions told; /* with them */
+    struct event_positions told; /* positions that came with the events */
     uint32_t missing[PLAY_RANGES_MAX];
-    uint32_t count; /* of answers */
+    uint32_t count; /* replies received */
     enum query_kind kind;
 };
 
-/* There is one rig in a test, and it says nothing but the reply. */
+/* Global because the rig's callback has no context argument. A test has only one rig. */
 static struct asking heard;
 
 static inline void asking_hear_list(const struct list_answer *list)
@@ -77,7 +77,7 @@ static inline void asking_begin(struct rig *rig)
     rig->answered = asking_hear;
 }
 
-/* Runs until it is answered; returns how long it took. */
+/* Sends the query and runs until it is answered. Returns the time taken. */
 static inline uint32_t asking_ask(struct rig *rig, uint32_t node, const struct query *query)
 {
     const uint32_t before = heard.count;

@@ -5,29 +5,30 @@
 #include "cluster/base/check.h"
 #include "tests/sim/world_internal.h"
 
-/* Simulated time between two looks. */
+/* Simulated time between two checks. */
 #define LOOK_US 5000
 
-/* Clocks further apart than this are no matter of waiting: messages are refused for them, and a
- * node that stood aside for its own leads again when it has been right for ten seconds. */
+/* Delays do not count while clocks are further apart than this: messages are rejected for skew, and
+ * a node that stepped down because of its clock leads again only after ten seconds of correct
+ * time. */
 #define APART_US   200000
 #define SETTLED_US 12000000
 
-/* An election takes up to a second, and may fail once or twice where messages are lost, late by a
- * quarter of a second, and a node outside the majority takes the office and loses it. */
+/* An election takes up to a second. It may fail once or twice when messages are lost or delayed by
+ * a quarter of a second, or when a node outside the majority wins and then loses leadership. */
 #define LEADERLESS_US_MAX UINT64_C(8000000)
 
-/* A node holds an action of a range without a leader for three seconds, and then the answer is
- * `unavailable`; a leader that waits for a hunt's version holds it for five. What is in the log
- * waits for the outcome, at most until it is clear that its leader leads no more. */
+/* A node holds an action for a leaderless range for three seconds before replying `unavailable`; a
+ * leader that waits for a hunt's version holds it for five. A proposed action waits until it is
+ * applied, or at most until its leader is known to be deposed. */
 #define WAIT_US_MAX UINT64_C(8000000)
 
 #define NEVER UINT64_MAX
 
-/* Hundreds of questions may be open, and each answer looks for its own. */
+/* Hash buckets: hundreds of requests may be open, and each reply looks up its own. */
 #define QUERY_LISTS 64
 
-/* An attempt of a client at one node. */
+/* One attempt by a client at one node. */
 struct timed_query {
     struct timed_query *next;
     uint64_t token, asked_us;
@@ -37,10 +38,10 @@ struct timed_query {
 
 struct delays {
     uint64_t looked_us;
-    uint64_t unsettled_us;             /* when clocks were far apart last */
-    uint64_t well_us[WORLD_NODES_MAX]; /* since; NEVER: it is not */
+    uint64_t unsettled_us;             /* when clocks were last far apart */
+    uint64_t well_us[WORLD_NODES_MAX]; /* healthy since; NEVER: unhealthy */
     uint64_t linked_us[WORLD_NODES_MAX][WORLD_NODES_MAX];
-    uint64_t led_us[WORLD_RANGES_MAX]; /* when somebody led the range last */
+    uint64_t led_us[WORLD_RANGES_MAX]; /* when the range last had a leader */
     bool grown[WORLD_RANGES_MAX];
     struct timed_query *queries[QUERY_LISTS]; /* by token */
 };
@@ -73,7 +74,7 @@ void delays_free(struct delays *delays)
     free(delays);
 }
 
-/* --- Who is well ------------------------------------------------------------------------------ */
+/* --- Node health ------------------------------------------------------------------------------ */
 
 static bool is_well(const struct world *world, const struct node *node)
 {
@@ -114,7 +115,7 @@ static uint64_t later(uint64_t a, uint64_t b)
     return a > b ? a : b;
 }
 
-/* Since when all of a set of nodes are well, and linked to each other. */
+/* Returns since when all nodes of the set have been healthy and connected to each other. */
 static uint64_t set_since(const struct world *world, uint32_t set)
 {
     const struct delays *delays = world->delays;
@@ -139,7 +140,7 @@ static uint32_t set_size(uint32_t set)
     return size;
 }
 
-/* Since when there is a majority that is well, of all of these nodes and others. */
+/* Returns since when there has been a healthy majority that includes the nodes in `with`. */
 static uint64_t majority_since(const struct world *world, uint32_t with)
 {
     uint64_t since = NEVER;
@@ -184,12 +185,12 @@ static void look_at_leaders(struct world *world)
         const uint64_t us = passed(world, later(since_us, delays->led_us[range]));
         world->report->leaderless_us = later(world->report->leaderless_us, us);
         if (us > LEADERLESS_US_MAX)
-            world_fail(world, "delays: range %u has no leader for %llu ms, with a majority there",
+            world_fail(world, "delays: range %u has had no leader for %llu ms despite a healthy quorum",
                        range, (unsigned long long)(us / 1000));
     }
 }
 
-/* --- Answers ---------------------------------------------------------------------------------- */
+/* --- Replies ---------------------------------------------------------------------------------- */
 
 static bool all_grown(const struct world *world)
 {
@@ -208,7 +209,7 @@ static void note_wait(struct world *world, const struct timed_query *timed)
     const uint64_t us = passed(world, later(since_us, timed->asked_us));
     world->report->waited_us = later(world->report->waited_us, us);
     if (us > WAIT_US_MAX)
-        world_fail(world, "delays: an action waits for its answer by n%u for %llu ms",
+        world_fail(world, "delays: n%u has not answered an action for %llu ms",
                    timed->node + 1, (unsigned long long)(us / 1000));
 }
 
@@ -238,7 +239,7 @@ void delays_answered(struct world *world, const struct node *node, const struct 
     }
 }
 
-/* Those that wait still, and those that are over: all is answered, or the node has stopped. */
+/* Checks the open requests, and drops those that are fully answered or whose node has stopped. */
 static void look_at_queries(struct world *world, struct timed_query **link)
 {
     while (*link != NULL) {

@@ -6,7 +6,7 @@
 #include "cluster/base/check.h"
 #include "tests/sim/disk_snapshot.h"
 
-/* One write; the entries' data are its own. */
+/* One write. It owns its entries' data. */
 struct disk_operation {
     struct disk_operation *next;
     enum effect_kind kind;
@@ -27,7 +27,7 @@ struct disk_turn {
     struct disk_turn *next;
     uint64_t ticket, done_us;
     size_t bytes; /* of entries */
-    bool urgent;  /* it has an operation that cannot wait for the next write */
+    bool urgent;  /* has an operation that cannot be deferred */
     struct disk_operation *first, **end;
 };
 
@@ -94,7 +94,7 @@ static struct log_entry *copy_entries(const struct log_entry *entries, uint32_t 
     return copies;
 }
 
-/* An entry without data is behind another replica's snapshot and was never here: so it stays. */
+/* An entry without data was skipped by an installed snapshot. It stays empty in the copy. */
 static struct log_entry *copy_log(const struct disk_group *group)
 {
     struct log_entry *copies = copy_entries(group->entries, group->count);
@@ -107,7 +107,7 @@ static struct log_entry *copy_log(const struct disk_group *group)
     return copies;
 }
 
-/* As a start writes its number before anything else. */
+/* Like a real node, records the start before any other write. */
 struct cluster_directory disk_open(struct disk *disk)
 {
     struct cluster_directory directory = disk->marks;
@@ -231,7 +231,7 @@ static void truncate_group(struct disk_group *group, uint64_t from)
 
 static void append_group(struct disk_group *group, struct disk_operation *operation)
 {
-    /* The core must truncate before it writes an index again, and leave no gap. */
+    /* The core must truncate before it rewrites an index, and must leave no gap. */
     CHECK(operation->from == (uint64_t)group->count + 1);
     const uint32_t count = group->count + operation->count;
     if (count > group->capacity) {
@@ -242,11 +242,11 @@ static void append_group(struct disk_group *group, struct disk_operation *operat
     memcpy(group->entries + group->count, operation->entries,
            operation->count * sizeof *group->entries);
     group->count = count;
-    /* The data have a new owner. */
+    /* The group has taken ownership of the data. */
     operation->count = 0;
 }
 
-/* The log is empty and goes on behind a snapshot that another replica took. */
+/* Empties the log, which continues after a snapshot installed from another replica. */
 static void begin_behind(struct disk *disk, struct disk_group *group,
                          const struct disk_operation *operation)
 {
@@ -261,7 +261,7 @@ static void begin_behind(struct disk *disk, struct disk_group *group,
     disk->adopted++;
 }
 
-/* The core compacts behind a stored snapshot only, and what it has. */
+/* The core may compact only entries that it has, and only up to a stored snapshot. */
 static void compact_group(struct disk *disk, struct disk_group *group,
                           const struct disk_operation *operation)
 {

@@ -121,7 +121,7 @@ static bool in_progress(const struct disk_snapshot *snapshot)
 
 static void begin(struct disk *disk, const struct effect *effect)
 {
-    /* One at a time, and none twice. */
+    /* Only one snapshot is written at a time, and none twice. */
     for (const struct disk_snapshot *each = disk->snapshots; each != NULL; each = each->next)
         CHECK(!in_progress(each));
     CHECK(disk_snapshot_find(disk, effect->group, effect->snapshot.index) == NULL);

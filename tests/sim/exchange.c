@@ -13,22 +13,22 @@
 #define FINDS_MAX   20
 #define POINTS_EACH 500
 
-/* What a merged row says of each range besides its board: number, last HLC, how far it has settled
- * with which digest, the digest of its own summary. */
+/* Bytes per range in a merged row, besides the board: the range number, its last HLC, its settled
+ * epoch and digest, and the digest of its own summary. */
 #define ROW_RANGE_BYTES 36
 
 struct exchange {
     const struct exchange_options *options;
-    uint32_t rows;        /* of as many nodes each as can be */
-    uint64_t *node_bytes; /* what each node's ranges say, packed */
-    uint64_t *row_bytes;  /* what each row's nodes say together */
+    uint32_t rows;        /* as equal in length as possible */
+    uint64_t *node_bytes; /* each node's summaries, compressed */
+    uint64_t *row_bytes;  /* each row's merged summary */
     uint64_t plain_bytes; /* of all summaries */
 };
 
 struct cost {
     uint64_t messages, bytes;
-    uint64_t node_messages, node_bytes; /* sent by the one who sends most */
-    double first_us, last_us;           /* until a node had everything: the first, the last */
+    uint64_t node_messages, node_bytes; /* of the busiest sender */
+    double first_us, last_us;           /* when the first and last node had everything */
 };
 
 static uint32_t row_first(const struct exchange *exchange, uint32_t row)
@@ -53,7 +53,7 @@ static uint32_t players_of(const struct exchange_options *options, uint32_t rang
     return options->players / options->ranges + (range < options->players % options->ranges);
 }
 
-/* A range's players, the same each time, onto a board. */
+/* Adds a range's players to a board, deterministically. */
 static void play(const struct exchange_options *options, uint32_t range, struct board *board)
 {
     struct rng rng;
@@ -122,11 +122,11 @@ static void measure_rows(struct exchange *exchange)
     }
 }
 
-/* The network: lines out and in, one message after the other on each. */
+/* The network model: each uplink and downlink carries one message at a time. */
 
 struct network {
     const struct exchange_options *options;
-    double *out_us, *in_us; /* when each node's line is free */
+    double *out_us, *in_us; /* when each node's link is free */
     uint64_t *messages, *bytes;
 };
 
@@ -178,7 +178,7 @@ static struct cost cost_of(const struct network *network)
     return cost;
 }
 
-/* Each begins with the node after itself, so that nobody is sent to by all at once. */
+/* Each node starts with its successor, so that no node receives from all others at once. */
 static struct cost all_to_all(const struct exchange *exchange)
 {
     const uint32_t nodes = exchange->options->nodes;
@@ -210,8 +210,8 @@ static void through_rows(const struct exchange *exchange, struct network *networ
     }
 }
 
-/* To each of a row's nodes from the other rows' nodes of the same column, those rows at different
- * times. Where a row is shorter by one, its first node has two columns. */
+/* Each node of a row receives from the same column of the other rows, staggered by row. In a row
+ * that is one node shorter, the first node serves two columns. */
 static void down_columns(const struct exchange *exchange, struct network *network)
 {
     for (uint32_t step = 1; step < exchange->rows; step++) {
@@ -229,7 +229,7 @@ static struct cost over_grid(const struct exchange *exchange)
     struct network network;
     network_init(&network, exchange->options);
     through_rows(exchange, &network);
-    /* A row is merged when all of it is there. */
+    /* A row is merged once all its summaries have arrived. */
     for (uint32_t i = 0; i < exchange->options->nodes; i++) {
         if (network.out_us[i] < network.in_us[i])
             network.out_us[i] = network.in_us[i];
@@ -251,8 +251,7 @@ static void print_json_cost(const char *name, const struct cost *cost)
 
 static void print_cost(const char *name, const struct cost *cost)
 {
-    (void)printf("  %-11s %7llu messages, %8.1f MB; a node sends at most %4llu, %7.2f MB; all have "
-                 "all after %.0f ms\n",
+    (void)printf("  %-11s %7llu messages, %8.1f MB; a node sends at most %4llu, %7.2f MB; complete after %.0f ms\n",
                  name, (unsigned long long)cost->messages, (double)cost->bytes / 1e6,
                  (unsigned long long)cost->node_messages, (double)cost->node_bytes / 1e6,
                  cost->last_us / 1000);
@@ -278,10 +277,10 @@ static void print(const struct exchange *exchange, const struct cost *all, const
     (void)printf("%u nodes, %u ranges, %u players, %u us one way, %u Mbit/s: one epoch\n",
                  options->nodes, options->ranges, options->players, options->latency_us,
                  options->megabits);
-    (void)printf("  summaries: %.2f MB, packed %.2f MB (%.0f bytes a range)\n",
+    (void)printf("  summaries: %.2f MB, compressed %.2f MB (%.0f bytes per range)\n",
                  (double)exchange->plain_bytes / 1e6, (double)packed_bytes / 1e6,
                  (double)packed_bytes / options->ranges);
-    print_cost("all to all", all);
+    print_cost("all-to-all", all);
     print_cost("grid", grid);
 }
 

@@ -1,13 +1,13 @@
-/* tests/sim/exchange.h -- cairn-sim --exchange: what it costs to bring the summaries of one epoch
- * to every node, all to all and over a grid.
+/* tests/sim/exchange.h -- cairn-sim --exchange: estimates the cost of delivering one epoch's
+ * summaries to every node, all-to-all and over a grid.
  *
- * Sizes are those of summary_build, in LZ4 frames. The network is reckoned: each node has one line
- * out and one in, of the same rate, and a message takes a latency besides.
+ * Sizes are those of summary_build, in LZ4 frames. The network is modelled: each node has an uplink
+ * and a downlink of the same rate, and each message also incurs a fixed latency.
  *
- *   all to all   each node sends its ranges' summaries to every other one
- *   grid         nodes stand in sqrt(N) rows. Each sends its summaries through its row; each merges
- *                what its row has, and sends that down its column. A merged row has one board, and
- *                of each range what settling needs (here: an empty ledger). */
+ *   all-to-all   Each node sends its ranges' summaries to every other node.
+ *   grid         Nodes form sqrt(N) rows. Each sends its summaries along its row, merges the
+ *                row's summaries and sends the result down its column. A merged row has one
+ *                board, and each range's input to settlement (here: an empty ledger). */
 #ifndef CAIRN_TESTS_SIM_EXCHANGE_H
 #define CAIRN_TESTS_SIM_EXCHANGE_H
 
@@ -23,7 +23,7 @@ struct exchange_options {
     uint32_t players;    /* spread over the ranges; each has found up to 20 treasures of 1 to 500
                           * points */
     uint32_t latency_us; /* one way */
-    uint32_t megabits;   /* per second and line */
+    uint32_t megabits;   /* per second and link */
     bool json;
 };
 

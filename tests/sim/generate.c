@@ -6,26 +6,26 @@
 
 #include "cluster/base/check.h"
 
-/* A geo hunt is drawn as a flat one of metres around this place, then put on the earth. */
+/* A geo hunt is generated as a flat one, in metres, and then projected around this position. */
 #define GEO_LONGITUDE       72712000
 #define GEO_LATITUDE        436942000
 #define GEO_UNITS_PER_METRE 100
 
-/* Half the width of the field on which treasures lie, squared, for each of them: a quarter of the
- * field is treasure then, so that random clicks often hit. */
+/* The square of the field's half-width, per treasure. Treasures then cover a quarter of the field,
+ * so that random claims often hit. */
 #define FIELD_SQUARED_PER_TREASURE 900
 #define FIELD_MIN                  60
 
-/* What a player still knows of what he sent, for retries. */
+/* Number of sent actions that a player keeps for retries. */
 #define SENT_KEPT 48
 
 struct player {
     struct player_id id;
     uint32_t next_seq;
     struct action sent[SENT_KEPT]; /* a ring */
-    uint32_t sent_count;           /* ever */
-    uint32_t skipped_seq;          /* the newest number left out; 0: none */
-    uint32_t taken_seq;            /* of his newest claim that was accepted; 0: none */
+    uint32_t sent_count;           /* total */
+    uint32_t skipped_seq;          /* the latest skipped seq; 0: none */
+    uint32_t taken_seq;            /* of the latest accepted claim; 0: none */
     uint32_t limited_seq;          /* the same on a limited treasure */
     bool has[TREASURE_NUMBERS_MAX];
 };
@@ -57,7 +57,7 @@ static uint32_t number(struct rng *rng, uint32_t low, uint32_t high)
     return (uint32_t)rng_between(rng, low, high);
 }
 
-/* Somewhere around the time of play, and not before 1970, which definitions do not know. */
+/* Returns a time near the period of play, but not before 1970, which definitions cannot express. */
 static int64_t moment(struct rng *rng, const struct generate_hunt *hunt)
 {
     const uint64_t length = (uint64_t)hunt->length_ms;
@@ -281,7 +281,7 @@ void generate_change(struct generate_players *players, const struct definition *
     players->definition = definition;
 }
 
-/* A random treasure that he has, or lacks. NULL: none was drawn. */
+/* Picks a random treasure that the player has (`own`) or lacks. Returns NULL if none was found. */
 static const struct treasure *draw_target(const struct generate_players *players,
                                           const struct player *player, struct rng *rng, bool own)
 {
@@ -297,7 +297,7 @@ static const struct treasure *draw_target(const struct generate_players *players
     return NULL;
 }
 
-/* A click somewhere inside the radius, so that overlapping treasures compete. */
+/* Aims anywhere inside the radius, so that overlapping treasures compete. */
 static void aim_at(const struct definition *definition, const struct treasure *treasure,
                    struct rng *rng, struct action *action)
 {
@@ -307,7 +307,7 @@ static void aim_at(const struct definition *definition, const struct treasure *t
     action->y = treasure->y + between(rng, -reach, reach);
 }
 
-/* At times the wrong one, and at times without the place that it needs. */
+/* Adds the treasure's code. Sometimes the code is wrong or the required position is missing. */
 static void bring_code(const struct definition *definition, const struct treasure *treasure,
                        struct rng *rng, struct action *action)
 {
@@ -347,13 +347,13 @@ static void draw_reaction(const struct generate_players *players, struct rng *rn
     const struct definition *definition = players->definition;
     static const struct emoji unknown = {.length = 1, .text = "?"};
     action->kind = ACTION_REACTION;
-    action->to = players->list[rng_below(rng, players->count)].id; /* himself, at times */
+    action->to = players->list[rng_below(rng, players->count)].id; /* may be the sender */
     action->emoji = rng_chance(rng, 1, 20)
                         ? unknown
                         : definition->emoji[rng_below(rng, definition->emoji_count)];
 }
 
-/* The client's clock: mostly a little behind ours, at times far off, and rarely absurd. */
+/* Returns the client's time: usually slightly behind, sometimes far off, rarely absurd. */
 static int64_t draw_time(struct rng *rng, int64_t now_ms)
 {
     const uint64_t dice = rng_below(rng, 1000);
@@ -416,7 +416,7 @@ static const struct action *draw_sent(const struct player *player, struct rng *r
     return &player->sent[rng_below(rng, kept)];
 }
 
-/* Same number, other content: at times only the time differs, or only the place. */
+/* Keeps the seq but changes the content, sometimes only the time or only the position. */
 static void spoil(const struct generate_players *players, const struct player *player,
                   struct rng *rng, struct action *action)
 {
@@ -444,7 +444,7 @@ void generate_action(struct generate_players *players, struct rng *rng, int64_t 
     player->sent[player->sent_count++ % SENT_KEPT] = *ret_action;
 }
 
-/* NULL: another one's. */
+/* Returns NULL if the id is not one of these players. */
 static struct player *find_player(const struct generate_players *players,
                                   const struct player_id *id)
 {
@@ -483,7 +483,7 @@ const struct player_id *generate_player(const struct generate_players *players, 
 
 static enum correction_kind draw_kind(struct rng *rng)
 {
-    /* So that most bans end. */
+    /* Weighted so that most bans are lifted. */
     static const enum correction_kind kinds[] = {
         CORRECTION_BAN,    CORRECTION_UNBAN,    CORRECTION_UNBAN,  CORRECTION_UNBAN,
         CORRECTION_ADJUST, CORRECTION_ADJUST,   CORRECTION_ADJUST, CORRECTION_VOID,
@@ -492,7 +492,7 @@ static enum correction_kind draw_kind(struct rng *rng)
     return kinds[rng_below(rng, sizeof kinds / sizeof kinds[0])];
 }
 
-/* Few have won something, so he is looked for. */
+/* Searches for a winner, since a random player is rarely one. */
 static const struct player *find_winner(const struct generate_players *players, struct rng *rng)
 {
     const uint32_t from = (uint32_t)rng_below(rng, players->count);

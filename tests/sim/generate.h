@@ -1,7 +1,8 @@
-/* tests/sim/generate.h -- Random hunts and random players for the simulator and for comparing the
- * engine with the model. All chance comes from the caller's rng, drawn one statement after another:
- * C leaves the order of calls within an argument list or an initializer to the compiler, and a seed
- * must mean the same to all of them. One thread; aborts when memory runs out. */
+/* tests/sim/generate.h -- Generators of random hunts and players, for the simulator and for
+ * differential tests of the engine against the model. All randomness comes from the caller's rng,
+ * with one draw per statement: C does not specify the order of calls in an argument list or
+ * initialiser, and a seed must mean the same under every compiler. Single-threaded; aborts when out
+ * of memory. */
 #ifndef CAIRN_TESTS_SIM_GENERATE_H
 #define CAIRN_TESTS_SIM_GENERATE_H
 
@@ -15,7 +16,7 @@
 #include "cluster/values/correction.h"
 #include "cluster/values/result.h"
 
-/* What a hunt may have; a bit allows it, chance decides where it is used. */
+/* Hunt features. A set bit allows the feature, which is then used at random. */
 #define GENERATE_REQUIRES  (1u << 0)
 #define GENERATE_WINDOW    (1u << 1)
 #define GENERATE_TAPS      (1u << 2)
@@ -31,61 +32,62 @@
 #define GENERATE_REACTIONS (1u << 12)
 #define GENERATE_UNLOCK    (1u << 13)
 
-#define GENERATE_PLAIN 0u /* every treasure once for everyone, on the plane, always */
+#define GENERATE_PLAIN 0u /* flat plane, no limits on supply or time */
 #define GENERATE_ALL   ((1u << 14) - 1)
 
-/* Speed and rate may go by the players' own times. Not part of ALL: only rules 2 know it. */
+/* Speed and rate limits may use the players' own timestamps. Not in ALL: needs rules 2. */
 #define GENERATE_TIMING (1u << 14)
 
-/* Treasures may have codes. Not part of ALL: only rules 4 know them. */
+/* Treasures may have codes. Not in ALL: needs rules 4. */
 #define GENERATE_CODES (1u << 15)
 
 struct generate_hunt {
     const char *name;
     uint32_t features;
     uint16_t treasures; /* 1 to TREASURES_MAX */
-    int64_t start_ms;   /* the hunt is played from then on ... */
-    int64_t length_ms;  /* ... for so long; windows and opening times lie around it */
+    int64_t start_ms;   /* start of play */
+    int64_t length_ms;  /* duration; windows and opening times fall around it */
 };
 
-/* A hunt that passes definition_check. Its treasures are numbered from 0 in their order. The caller
- * frees it with definition_free. */
+/* Returns a hunt that passes definition_check, with treasures numbered from 0. The caller frees it
+ * with definition_free. */
 struct definition *generate_definition(struct rng *rng, const struct generate_hunt *hunt);
 
-/* The next version of a hunt: most treasures go on under their ids, changed at will but for what
- * may not change (limited or not, the plane); some are gone, some are new, with ids t`*next_id` up.
- */
+/* Returns the next version of a hunt. Most treasures keep their ids and change at random, except in
+ * what is immutable (whether they are limited, and the plane). Some are removed, and some are added
+ * with ids from t`*next_id` up. */
 struct definition *generate_next(struct rng *rng, const struct generate_hunt *hunt,
                                  const struct definition *before, uint32_t *next_id);
 
-/* Some players of one hunt, what they sent, and what they know they have. */
+/* The players of one hunt, with the actions that they sent and the treasures that they know they
+ * have. */
 struct generate_players;
 
-/* The definition is the caller's and outlives the players, or until generate_change. */
+/* The caller owns the definition, which must outlive the players or last until generate_change. */
 struct generate_players *generate_players_new(struct rng *rng, uint32_t players, uint16_t hunt,
                                               const struct definition *definition);
 void generate_players_free(struct generate_players *players);
 
-/* A new version is active: players aim at its treasures from now on. */
+/* Switches the players to the treasures of a newly active version. */
 void generate_change(struct generate_players *players, const struct definition *definition);
 
-/* What a random player does next: mostly a new click (60 % aimed at nothing in particular, 30 % at
- * a treasure he has, 10 % at one he lacks), some reactions where the hunt has them; now and then a
- * retry, the same seq with other content, a gap in the numbers, a number from a gap or from far
- * below. */
+/* Generates a random player's next action. Most are new claims: 60 % at no particular place, 30 %
+ * at a treasure that the player has, 10 % at one that they lack. Some are reactions, if the hunt
+ * allows them. A few are retries, reuse a seq with different content, skip seqs, or use a skipped
+ * or very old seq. */
 void generate_action(struct generate_players *players, struct rng *rng, int64_t now_ms,
                      struct action *ret_action);
 
-/* What an organiser does to one of them: he is banned, or no longer, given or taken some points, or
- * a claim of his is voided; often one that is no find, or was voided before. */
+/* Generates a correction for one of the players: a ban, an unban, a score adjustment or a void. A
+ * void often names a claim that is not a find or is already voided. */
 void generate_correction(const struct generate_players *players, struct rng *rng,
                          struct correction *ret_correction);
 
-/* They number their actions up to the end of all numbers, in steps that may be taken there
- * (hunt/window.h). */
+/* Makes the players advance their seqs to the end of the sequence space, in steps that are allowed
+ * there (hunt/window.h). */
 void generate_high_seqs(struct generate_players *players);
 
-/* An answer came back. Whoever numbers high goes on from where it tells him. */
+/* Records a result. A player with high seqs continues from the seq that the result suggests. */
 void generate_learn(struct generate_players *players, const struct result *result);
 
 uint32_t generate_players_count(const struct generate_players *players);

@@ -25,7 +25,7 @@ void checker_check(const struct group_checker *checker, int condition, const cha
 {
     if (condition)
         return;
-    (void)fprintf(stderr, "seed=%" PRIu64 ": broken: %s\n", checker->seed, promise);
+    (void)fprintf(stderr, "seed=%" PRIu64 ": invariant violated: %s\n", checker->seed, promise);
     abort();
 }
 
@@ -74,7 +74,7 @@ void checker_entry(struct group_checker *checker, uint64_t index, const struct l
     const uint64_t hash = hash_of(entry);
     struct seen_entry *seen = place_of(checker, index, entry->term);
     if (seen->index != 0) {
-        checker_check(checker, seen->hash == hash, "an index and a term make an entry");
+        checker_check(checker, seen->hash == hash, "an index and a term identify one entry");
         return;
     }
     *seen = (struct seen_entry){index, entry->term, hash};

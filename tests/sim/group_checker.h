@@ -1,13 +1,13 @@
-/* tests/sim/group_checker.h -- What Raft promises (Ongaro, 2014, figure 3.2), checked as it
- * happens.
+/* tests/sim/group_checker.h -- Online checker of Raft's safety properties (Ongaro, 2014, figure
+ * 3.2).
  *
- *  - election safety: a term has one leader;
- *  - an index and a term make an entry, on whatever disk it was synced and in whatever message;
- *  - state machine safety: all replicas apply the same entry at an index;
- *  - leader completeness: a new leader has everything that was applied anywhere;
- *  - what is committed is on the disks of a majority of the voters: no crash takes it back.
+ * - Election safety: a term has at most one leader.
+ * - Log matching: an index and a term identify one entry, on every disk and in every message.
+ * - State machine safety: all replicas apply the same entry at an index.
+ * - Leader completeness: a new leader has every entry that was applied anywhere.
+ * - Durability: a committed entry is on the disks of a quorum, so no crash can undo it.
  *
- * A broken promise prints the seed and aborts the test. */
+ * A violation prints the seed and aborts the test. */
 #ifndef CAIRN_TESTS_SIM_GROUP_CHECKER_H
 #define CAIRN_TESTS_SIM_GROUP_CHECKER_H
 
@@ -37,10 +37,10 @@ void checker_fini(struct group_checker *checker);
 
 void checker_entry(struct group_checker *checker, uint64_t index, const struct log_entry *entry);
 void checker_leader(struct group_checker *checker, uint64_t term, uint64_t leader);
-/* `entry` NULL: a barrier or a change was passed over. */
+/* `entry` is NULL for a skipped barrier or configuration change. */
 void checker_applied(struct group_checker *checker, uint64_t index, uint64_t term,
                      const struct log_entry *entry);
-/* Term of what was applied somewhere; 0: nothing yet. */
+/* Returns the term of the entry applied at `index`, or 0 if no replica has applied it. */
 uint64_t checker_applied_term(const struct group_checker *checker, uint64_t index);
 
 /* Fails unless the condition holds. */

@@ -160,7 +160,7 @@ static void start_read(struct group_world *world, struct group_world_node *node,
                        const struct effect *effect)
 {
     struct group_disk_read *read = &node->disk.read;
-    /* What is asked for is on disk: nothing else can be read back. */
+    /* Only entries that are on disk may be requested. */
     CHECK(effect->read_log.first >= 1);
     CHECK(effect->read_log.last >= effect->read_log.first);
     CHECK(effect->read_log.last <= node->disk.durable.count);
@@ -175,7 +175,7 @@ static void start_read(struct group_world *world, struct group_world_node *node,
     };
 }
 
-/* The disks of how many of the voters hold this entry? */
+/* Returns true if the entry is on the disks of a quorum of the voters. */
 static bool majority_has(const struct group_world *world, const struct group_world_node *node,
                          uint64_t index, uint64_t term)
 {
@@ -194,18 +194,18 @@ static bool majority_has(const struct group_world *world, const struct group_wor
     return have * 2 > voters;
 }
 
-/* The first to know that something is committed is the leader, in whose configuration it was. */
+/* The leader is the first to see a commit, so its configuration defines the quorum. */
 static void watch_commits(struct group_world *world, const struct group_world_node *node)
 {
     struct group_view view;
     group_view(node->group, &view);
     for (; world->committed < view.commit_index; world->committed++) {
         const uint64_t index = world->committed + 1;
-        /* The founding entry is agreed on beforehand. */
+        /* The bootstrap entry is agreed in advance. */
         checker_check(&world->checker,
                       index == 1 ||
                           majority_has(world, node, index, group_term_of(node->group, index)),
-                      "what is committed is on the disks of a majority");
+                      "a committed entry is on the disks of a quorum");
     }
 }
 
@@ -261,7 +261,7 @@ static void apply(struct group_world *world, struct group_world_node *node)
         }
         while (++node->applied < index)
             apply_one(world, node, node->applied, NULL);
-        checker_check(&world->checker, node->applied == index, "each is applied once, in order");
+        checker_check(&world->checker, node->applied == index, "each entry is applied once, in order");
         CHECK(entry.term == group_term_of(node->group, index));
         apply_one(world, node, index, &entry);
         memcpy(&node->last_value, entry.data, 8);
@@ -279,7 +279,7 @@ static void observe(struct group_world *world, struct group_world_node *node)
     struct group_view view;
     group_view(node->group, &view);
     checker_check(&world->checker, !view.broken, "no replica breaks");
-    checker_check(&world->checker, view.term >= node->seen_term, "terms never fall");
+    checker_check(&world->checker, view.term >= node->seen_term, "terms never decrease");
     node->seen_term = view.term;
     const bool leads = view.role == GROUP_LEADER;
     if (leads)
@@ -333,7 +333,7 @@ static bool deliver(struct group_world *world, struct group_world_node *node)
     return any;
 }
 
-/* What was neither sent nor synced may well come back as something else. */
+/* An entry that was neither sent nor synced may be replaced by a different one after a crash. */
 static void sync_upto(struct group_world *world, struct group_disk *disk, uint64_t ticket)
 {
     for (uint32_t i = 0; i < disk->write_count; i++) {
@@ -421,8 +421,7 @@ bool group_world_run_until(struct group_world *world, bool (*done)(struct group_
     return done(world);
 }
 
-/* --- Lives ---------------------------------------------------------------------------------------
- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 static struct group_world_node *begin_life(struct group_world *world, uint64_t number)
 {
@@ -492,7 +491,7 @@ void group_world_crash_losing(struct group_world *world, uint64_t number)
 void group_world_crash(struct group_world *world, uint64_t number)
 {
     struct group_disk *disk = &world->nodes[number].disk;
-    /* A sync may have finished without anybody having been told. */
+    /* A sync may have finished without being reported. */
     if (disk->write_count > 0 && rng_chance(&world->rng, 1, 2)) {
         const uint64_t some = rng_below(&world->rng, disk->write_count);
         sync_upto(world, disk, disk->writes[some].effect.ticket);
@@ -504,7 +503,7 @@ void group_world_restart(struct group_world *world, uint64_t number)
 {
     struct group_world_node *node = begin_life(world, number);
     const struct group_disk_log *log = &node->disk.durable;
-    CHECK(!log->compacted); /* nobody keeps the snapshots here */
+    CHECK(!log->compacted); /* this world does not store snapshots */
     for (uint64_t i = 0; i < log->count; i++)
         CHECK(group_restore(node->group, &log->entries[i]) == STATUS_OK);
     struct group_turn turn = turn_of(world, node);
@@ -528,8 +527,7 @@ void group_world_isolate(struct group_world *world, uint64_t node, bool cut)
     }
 }
 
-/* --- What tests do -------------------------------------------------------------------------------
- */
+/* --- Test operations -------------------------------------------------------------------------- */
 
 struct group_view group_world_view(const struct group_world *world, uint64_t node)
 {

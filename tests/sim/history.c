@@ -12,7 +12,7 @@
 #define EPOCH_MS    100
 #define REPLICAS    3
 #define PATIENCE_MS 30000
-#define SPREAD_MS   20 /* until what a leader has applied is on all running replicas' disks */
+#define SPREAD_MS   20 /* time for an applied entry to reach all running replicas' disks */
 
 #define AWAIT(history, condition)                                                                  \
     for (uint32_t waited_ms = 0; !(condition); waited_ms++) {                                      \
@@ -84,7 +84,7 @@ void history_settle(struct history *history)
     AWAIT(history, all_have_settled(history, epoch));
 }
 
-/* Every group has its voters and no other replica, and every node holds something. */
+/* Returns true if every group has exactly its voters, and every node holds a replica. */
 static bool is_balanced(const struct rig *rig)
 {
     uint32_t replicas = 0;
@@ -110,7 +110,7 @@ static uint64_t terms_and_holders(const struct rig *rig)
     return digest;
 }
 
-/* Replicas and leaders have not moved for a while. */
+/* Returns true if no replica or leader moves for a while. */
 static bool stays_balanced(struct history *history)
 {
     if (!is_balanced(&history->rig))
@@ -334,7 +334,7 @@ static void await_answer(struct history *history)
     HISTORY_EXPECT(history, answer->status == STATUS_OK && answer->missing_count == 0);
 }
 
-/* Returns the version's number when it judges. */
+/* Waits until the version is active, and returns its number. */
 static uint32_t await_version(struct history *history)
 {
     await_answer(history);
@@ -373,7 +373,7 @@ static void delete_hunt(struct history *history, struct history_hunt *hunt)
 {
     send_order(history, (struct hunt_command){.kind = HUNT_DELETE, .hunt = hunt->number});
     (void)await_version(history);
-    /* Where all numbers have been used, the next hunt needs a freed one. */
+    /* Once all numbers have been used, the next hunt needs a freed one. */
     if (rng_chance(&history->rng, 1, 3) || system_state_hunts(system_of(history)) == HUNTS_MAX)
         AWAIT(history, system_state_hunt(system_of(history), hunt->number)->freed);
     *hunt = (struct history_hunt){0};
@@ -381,7 +381,8 @@ static void delete_hunt(struct history *history, struct history_hunt *hunt)
 
 enum change { RACE, VOID, JOIN, PAUSE, DELETE, UPLOAD, BURST, CHANGES };
 
-/* Percentages. A seed has one theme, because a fault needs several changes of related kinds. */
+/* Percentages. Each seed has one theme, because a bug usually takes several related changes to
+ * trigger. */
 enum { MIXED, PRIZES, PAUSES, LIFETIMES, THEMES };
 static const uint8_t shares[THEMES][CHANGES] = {
     [MIXED] = {[RACE] = 15,
@@ -451,9 +452,9 @@ void history_step(struct history *history)
     history->before[++history->step] = history->now;
 }
 
-/* --- Beginning -------------------------------------------------------------------------------- */
+/* --- Setup ------------------------------------------------------------------------------------ */
 
-/* Creates and deletes so many hunts that every later one reuses a number. */
+/* Creates and deletes enough hunts that every later one reuses a number. */
 static void use_all_numbers(struct history *history)
 {
     for (uint16_t first = 0; first < HUNTS_MAX; first += 16) {

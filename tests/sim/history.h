@@ -1,9 +1,9 @@
-/* tests/sim/history.h -- A random organiser and random players on the rig, with a record of all
- * that the cluster has acknowledged.
+/* tests/sim/history.h -- Random histories on the rig: an organiser and players, with a record of
+ * everything that the cluster has acknowledged.
  *
  * A history is a sequence of steps. Each step runs until it has taken effect on every running
- * replica, and checks that effect in every range. So a disk that is copied during step n has all of
- * the steps before n, and any part of n. Failures end the process. */
+ * replica, and checks that effect in every range. A disk that is copied during step n therefore has
+ * all steps before n, and any part of n. A failure aborts the process. */
 #ifndef CAIRN_TESTS_SIM_HISTORY_H
 #define CAIRN_TESTS_SIM_HISTORY_H
 
@@ -11,10 +11,10 @@
 #include "cluster/hunt/engine.h"
 #include "tests/sim/rig.h"
 
-#define HISTORY_HUNTS      3 /* ids that are in use */
+#define HISTORY_HUNTS      3 /* hunt ids in use */
 #define HISTORY_STEPS_MAX  256
 #define HISTORY_CLAIMS_MAX 4096
-#define HISTORY_AWARDS_MAX 128 /* of one hunt */
+#define HISTORY_AWARDS_MAX 128 /* per hunt */
 
 /* Treasure numbers of every hunt. A third treasure differs from version to version. */
 enum { HISTORY_PRIZE, HISTORY_COIN };
@@ -26,7 +26,7 @@ struct history_hunt {
     bool paused;
     uint32_t supply;   /* of the prize */
     uint32_t join_max; /* 0: players cannot join by themselves */
-    uint32_t excess;   /* winners beyond the supply that a recovery has reported */
+    uint32_t excess;   /* winners beyond the supply, as reported by a recovery */
 };
 
 struct history_state {
@@ -47,9 +47,9 @@ struct history {
     uint64_t seed;
     uint64_t token;
     uint32_t serials, players;
-    uint32_t step; /* the one that is under way, or next */
+    uint32_t step; /* the current or next step */
     struct history_state now;
-    struct history_state before[HISTORY_STEPS_MAX + 1]; /* each step */
+    struct history_state before[HISTORY_STEPS_MAX + 1]; /* the state before each step */
     uint32_t bursts, burst_hunt; /* versions of one hunt that the next steps upload */
     struct history_claim claims[HISTORY_CLAIMS_MAX];
     uint32_t claim_count;
@@ -68,21 +68,21 @@ struct history *history_new(uint64_t seed);
 void history_free(struct history *history);
 
 void history_run(struct history *history, uint32_t ms);
-/* Runs until all ranges have settled the present epoch. */
+/* Runs until all ranges have settled the current epoch. */
 void history_settle(struct history *history);
 /* Gives all nodes but `first`, which runs alone, an empty disk, and lets them join. */
 void history_grow(struct history *history, uint32_t first);
 
 void history_step(struct history *history);
 
-/* The hunt under one of the ids, as the system group has it; NULL: none has an active version. */
+/* Returns the system group's hunt for one of the ids, or NULL if it has no active version. */
 const struct hunt *history_find(const struct history *history, uint32_t id);
-/* The engine of a range's leader. */
+/* Returns the engine of a range's leader. */
 struct engine *history_engine(const struct history *history, uint32_t range);
-/* NULL: no such claim was accepted. */
+/* Returns NULL if the player has no accepted claim. */
 struct history_claim *history_claim_of(struct history *history, const struct player_id *player);
 
-/* The awards of the prize that stand. Checks that no place was given twice. */
+/* Lists the prize's awards that are not voided. Checks that no place was awarded twice. */
 uint32_t history_winners(const struct history *history, const struct history_hunt *hunt,
                          struct engine_award ret_list[HISTORY_AWARDS_MAX]);
 void history_void(struct history *history, struct history_hunt *hunt,

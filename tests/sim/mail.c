@@ -7,7 +7,7 @@
 #include "proto/envelope.h"
 #include "proto/peer_message.h"
 
-/* Memory of mail that was read, for the next: blocks are large, and most messages live a
+/* A pool of memory from delivered messages: blocks are large, and most messages live for a
  * millisecond. */
 #define SPARE_MAX  32
 #define SPARE_KEPT ((size_t)1 << 18)

@@ -1,6 +1,5 @@
-/* tests/sim/mail.h -- Messages between simulated nodes outlive the turn of their sender. They
- * travel as the bytes that real nodes would send, so every simulation is a test of the codec too.
- */
+/* tests/sim/mail.h -- Messages in transit between simulated nodes, which outlive their sender's
+ * turn. They are encoded as on real nodes, so every simulation also tests the codec. */
 #ifndef CAIRN_TESTS_SIM_MAIL_H
 #define CAIRN_TESTS_SIM_MAIL_H
 
@@ -8,12 +7,12 @@
 #include "cluster/values/message.h"
 
 struct mail {
-    struct message message; /* as it was read */
+    struct message message; /* decoded */
     uint8_t *bytes;
     struct arena arena;
 };
 
-/* False: a real node would drop the message as too large. */
+/* Returns false if a real node would drop the message as too large. */
 bool mail_fits(const struct message *message);
 
 void mail_init(struct mail *mail, const struct message *message);

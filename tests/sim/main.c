@@ -1,4 +1,4 @@
-/* cairn-sim: runs simulated clusters, each from one seed, and checks the promises. */
+/* cairn-sim: runs simulated clusters, one per seed, and checks their invariants. */
 #include <argp.h>
 #include <limits.h>
 #include <malloc.h>
@@ -27,46 +27,44 @@ struct options {
     uint32_t nodes, seconds;
     bool json, trace, plain;
     uint32_t level;
-    uint32_t members;                 /* 0: whole clusters */
-    struct exchange_options exchange; /* nodes 0: not that either */
+    uint32_t members;                 /* 0: simulate whole clusters */
+    struct exchange_options exchange; /* unused if its `nodes` is 0 */
 };
 
-/* What the workers share: each takes every n-th seed, and says which one it is at, so that a seed
- * that kills its worker has a name too. */
+/* Memory shared by the workers. Each takes every n-th seed and records the current one, so that a
+ * seed that crashes its worker can be reported. */
 struct board {
     struct {
-        uint64_t seed; /* the one under way */
+        uint64_t seed; /* in progress */
         bool running;
     } at[WORKERS_MAX];
     uint64_t done;
-    struct world_report total; /* sums; `digest` folds all seeds in any order, by exclusive or */
+    struct world_report total; /* sums; `digest` is the XOR of all seeds' digests */
     uint64_t failed_seed;
 };
 
 static const struct argp_option choices[] = {
-    {"seed", 's', "S", 0, "First seed (1)", 0},
-    {"seeds", 'n', "N", 0, "How many seeds, from the first up; all cores are used (1)", 0},
-    {"nodes", 'N', "N", 0, "Nodes of each cluster, up to 24, but not 2 (1)", 0},
-    {"seconds", 't', "S", 0, "Simulated seconds with faults (30)", 0},
+    {"seed", 's', "S", 0, "First seed (default: 1)", 0},
+    {"seeds", 'n', "N", 0, "Number of consecutive seeds to run, on all cores (default: 1)", 0},
+    {"nodes", 'N', "N", 0, "Nodes per cluster: 1, or 3 to 24 (default: 1)", 0},
+    {"seconds", 't', "S", 0, "Simulated seconds of fault injection (default: 30)", 0},
     {"plain", 'p', NULL, 0,
-     "Crashes, loss and slow disks only: no partitions, pauses, odd clocks, full disks, joining",
+     "Inject only crashes, message loss and slow disks: no partitions, pauses, clock faults, full disks or joins",
      0},
     {"level", 'l', "N", 0,
-     "The highest level that the programs know; 1: as those of the first release (the newest)", 0},
-    {"trace", 'T', NULL, 0, "Print what happens", 0},
-    {"json", 'j', NULL, 0, "Print one JSON object", 0},
-    {NULL, 0, NULL, 0, "Membership alone, measured:", 1},
+     "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
+    {"trace", 'T', NULL, 0, "Print a trace of the run", 0},
+    {"json", 'j', NULL, 0, "Print the report as one JSON object", 0},
+    {NULL, 0, NULL, 0, "Membership benchmark:", 1},
     {"members", 'm', "N", 0,
-     "Nodes, 2 to 1000: what they send while idle for --seconds, and how long it takes until all "
-     "know of a kill -9, of silence, of one who joins, and agree after a partition (1000 nodes: "
-     "2 GB, some minutes)",
+     "Simulate only the membership of N nodes (2 to 1000). Measures idle traffic for --seconds, and the time to converge after a kill -9, a silent failure, a join and a partition. 1000 nodes take 2 GB and several minutes",
      1},
-    {NULL, 0, NULL, 0, "The exchange of one epoch's summaries, reckoned from their real sizes:", 2},
-    {"exchange", 'x', "N", 0, "Nodes, 2 to 1024: all to all, and over a grid of merged rows", 2},
-    {"ranges", 'R', "R", 0, "Ranges, up to 1024 (as many as nodes)", 2},
-    {"players", 'P', "P", 0, "Players with up to 20 finds each (1000000)", 2},
-    {"latency-us", 'L', "US", 0, "One way (500)", 2},
-    {"megabits", 'M', "MBIT", 0, "Per second, each node's line in and out (1000)", 2},
+    {NULL, 0, NULL, 0, "Cost estimate for exchanging one epoch's summaries:", 2},
+    {"exchange", 'x', "N", 0, "Compare all-to-all with a grid of merged rows for N nodes (2 to 1024), using real summary sizes", 2},
+    {"ranges", 'R', "R", 0, "Ranges, up to 1024 (default: one per node)", 2},
+    {"players", 'P', "P", 0, "Players, with up to 20 finds each (default: 1000000)", 2},
+    {"latency-us", 'L', "US", 0, "One-way latency in microseconds (default: 500)", 2},
+    {"megabits", 'M', "MBIT", 0, "Bandwidth of each node in Mbit/s, in each direction (default: 1000)", 2},
     {0},
 };
 
@@ -185,7 +183,7 @@ static void add_report(struct world_report *total, const struct world_report *re
         total->outcomes[i] += report->outcomes[i];
 }
 
-/* One worker: its reports come back through its own slot's sums. Returns the exit code. */
+/* Runs one worker's seeds and adds their reports to `sums`. Returns the exit code. */
 static int work(const struct options *options, struct board *board, uint32_t worker,
                 uint32_t workers, struct world_report *sums)
 {
@@ -239,7 +237,7 @@ static void show_progress(const struct options *options, const struct board *boa
                       (unsigned long long)options->seeds);
 }
 
-/* Waits for the workers; the others are stopped when one fails. */
+/* Waits for the workers. When one fails, the others are stopped. */
 static bool wait_for(const struct options *options, const struct board *board, pid_t *pids,
                      uint32_t workers)
 {
@@ -285,25 +283,21 @@ static void print_outcomes(const struct world_report *total)
                          (unsigned long long)total->outcomes[i]);
     }
     (void)printf(
-        "\n  settled: won %llu, lost %llu; players named or erased: %llu; events told: %llu\n",
+        "\n  settled: won %llu, lost %llu; player commands %llu; events read %llu\n",
         (unsigned long long)total->settled_won, (unsigned long long)total->settled_lost,
         (unsigned long long)total->commands, (unsigned long long)total->events);
     (void)printf(
-        "  by hand: players corrected %llu, places given back %llu; frozen boards seen %llu; "
-        "ranges that forgot a hunt %llu\n",
+        "  corrections %llu, awards voided %llu; frozen boards checked %llu; deleted hunts purged from replicas %llu\n",
         (unsigned long long)total->corrected, (unsigned long long)total->returned,
         (unsigned long long)total->frozen, (unsigned long long)total->forgotten);
     (void)printf(
-        "  hunts %llu (created again %llu, up to %llu versions); seeds with small caps %llu\n"
-        "  full restarts %llu, long outages %llu, machines replaced %llu, nodes left out of "
-        "an upgrade %llu, messages without a link %llu\n",
+        "  hunts %llu (recreated %llu, up to %llu versions); seeds with small caps %llu\n  full restarts %llu, long outages %llu, machines replaced %llu, nodes left out of an upgrade %llu, messages without a link %llu\n",
         (unsigned long long)total->hunts, (unsigned long long)total->recreated,
         (unsigned long long)total->versions_max, (unsigned long long)total->small_caps,
         (unsigned long long)total->full_restarts, (unsigned long long)total->outages,
         (unsigned long long)total->retired, (unsigned long long)total->left_out,
         (unsigned long long)total->undialled);
-    (void)printf("  longest with a majority there: a range without a leader %llu ms, an action "
-                 "without an answer %llu ms\n",
+    (void)printf("  longest wait with a healthy quorum: for a leader %llu ms, for a reply %llu ms\n",
                  (unsigned long long)(total->leaderless_us / 1000),
                  (unsigned long long)(total->waited_us / 1000));
 }
@@ -311,11 +305,7 @@ static void print_outcomes(const struct world_report *total)
 static void print_text(const struct options *options, const struct world_report *total)
 {
     (void)printf(
-        "%llu seed%s from %llu, %u node%s, %u simulated seconds: every promise held\n"
-        "  actions %llu, acknowledged %llu (replays %llu), unavailable %llu\n"
-        "  crashes %llu, disks lost %llu, joins %llu, leaderships %llu, epochs %llu, entries %llu\n"
-        "  snapshots %llu, started from %llu, taken over from others %llu\n"
-        "  digest %016llx\n",
+        "%llu seed%s from %llu, %u node%s, %u simulated seconds: all checks passed\n  actions %llu, acknowledged %llu (replays %llu), unavailable %llu\n  crashes %llu, disks lost %llu, joins %llu, leaderships %llu, epochs %llu, entries %llu\n  snapshots taken %llu, restored %llu, installed from peers %llu\n  digest %016llx\n",
         (unsigned long long)options->seeds, options->seeds == 1 ? "" : "s",
         (unsigned long long)options->seed, options->nodes, options->nodes == 1 ? "" : "s",
         options->seconds, (unsigned long long)total->actions,
@@ -368,7 +358,7 @@ static bool run(const struct options *options, struct world_report *ret_total)
     return passed;
 }
 
-/* Parts of a cluster by themselves. */
+/* Runs --members or --exchange, which simulate only one component. */
 static void run_part(const struct options *options)
 {
     if (options->members > 0) {
@@ -388,9 +378,9 @@ static void run_part(const struct options *options)
     exchange_report(&exchange);
 }
 
-/* Nodes start again and again, and snapshots are read by the thousand to be checked, each into
- * megabytes that are hardly touched: these are better had from the kernel, as zeros, than zeroed
- * here. All else stays with the process. */
+/* Tunes malloc. Every restart and snapshot check allocates megabytes that are hardly touched, so
+ * zero pages from mmap are cheaper than clearing memory here. Smaller blocks are never returned to
+ * the kernel. */
 static void keep_memory(void)
 {
     (void)mallopt(M_MMAP_THRESHOLD, 128 << 10);
@@ -410,9 +400,7 @@ int main(int argc, char **argv)
         .options = choices,
         .parser = parse,
         .children = option_children,
-        .doc = "Runs whole clusters in simulated time, each from one seed, with crashes, lost "
-               "writes and messages, and checks what they promised against a model of the hunt. "
-               "Exit code 1 and seed=... at a violation; the same seed gives the same digest.",
+        .doc = "Runs whole clusters in simulated time, one per seed, with crashes, lost writes and lost messages, and checks the results against an independent model of the hunt. On a violation, prints seed=... and exits with 1. The same seed always gives the same digest.",
     };
     keep_memory();
     option_parse(&argp, argc, argv, &options);

@@ -10,16 +10,17 @@
 #define MS     UINT64_C(1000)
 #define SECOND UINT64_C(1000000)
 
-/* Every node keeps links to all others up to this many; above it connects when it must. */
+/* Up to this cluster size every node keeps links to all others; above it, nodes connect on
+ * demand. */
 #define REPORT_LINKS_MAX 64
 
-/* Times that each thing is done with one seed, and what is waited for it at most. */
+/* Repetitions of each scenario per seed, and the timeout for each. */
 #define ROUNDS      5
 #define PATIENCE_US (60 * SECOND)
 
 #define SAMPLES_MAX 10000
 
-/* How long something took, each time. */
+/* The durations measured for one scenario. */
 struct times {
     uint32_t count;
     uint64_t us[SAMPLES_MAX];
@@ -27,7 +28,7 @@ struct times {
 
 struct figures {
     struct times cold, refused, silent, join, heal;
-    uint64_t idle_us, messages, bytes; /* of all nodes while they idled */
+    uint64_t idle_us, messages, bytes; /* totals of all nodes while idle */
     uint64_t digest;
 };
 
@@ -85,7 +86,7 @@ static void kill_one(struct members_world *world, bool refuses, struct times *ti
     (void)members_world_until_agreed(world, PATIENCE_US);
 }
 
-/* One more node comes onto the list, and dies again. */
+/* Adds a node to the member list, and then kills it. */
 static void join_one(struct members_world *world, struct times *times)
 {
     const uint32_t node = world->options.nodes;
@@ -123,10 +124,10 @@ static void measure(const struct members_report_options *options, uint64_t seed,
         .delay_us_max = 1000,
     };
     struct members_world *world = members_world_new(&wish);
-    tell(options, seed, "all start at once");
+    tell(options, seed, "cold start");
     members_world_start_all(world);
     add_time(&figures->cold, members_world_until_agreed(world, PATIENCE_US));
-    tell(options, seed, "all idle");
+    tell(options, seed, "idle");
     idle(world, options->seconds, figures);
     for (uint32_t i = 0; i < ROUNDS; i++) {
         tell(options, seed, "kill -9");
@@ -136,7 +137,7 @@ static void measure(const struct members_report_options *options, uint64_t seed,
         tell(options, seed, "join");
         join_one(world, &figures->join);
     }
-    tell(options, seed, "two halves");
+    tell(options, seed, "partition");
     part(world, &figures->heal);
     figures->digest ^= world->digest;
     members_world_free(world);
@@ -148,19 +149,19 @@ static void print_text(const struct members_report_options *options, struct figu
     (void)printf("%u members, %llu seed%s from %llu, 0.1 to 1 ms one way, %s\n", options->nodes,
                  (unsigned long long)options->seeds, options->seeds == 1 ? "" : "s",
                  (unsigned long long)options->seed,
-                 options->nodes <= REPORT_LINKS_MAX ? "links between all"
-                                                    : "connecting when needed");
-    (void)printf("  idle: %.1f messages/s and %.0f bytes/s sent by each (envelopes not counted)\n",
+                 options->nodes <= REPORT_LINKS_MAX ? "full mesh"
+                                                    : "connecting on demand");
+    (void)printf("  idle: each node sends %.1f messages/s and %.0f bytes/s (excluding envelopes)\n",
                  (double)figures->messages / node_seconds, (double)figures->bytes / node_seconds);
     struct {
         const char *what;
         struct times *times;
     } const lines[] = {
-        {"all start at once, views agree", &figures->cold},
-        {"kill -9 known to all", &figures->refused},
-        {"silence known to all", &figures->silent},
-        {"join known to all", &figures->join},
-        {"30 s in two halves, views agree", &figures->heal},
+        {"cold start, views agree", &figures->cold},
+        {"kill -9 detected by all", &figures->refused},
+        {"silent failure detected by all", &figures->silent},
+        {"join seen by all", &figures->join},
+        {"30 s partition, views agree", &figures->heal},
     };
     for (uint32_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
         (void)printf("  %-32s median %.0f ms, worst %.0f ms (of %u)\n", lines[i].what,

@@ -12,10 +12,10 @@
 #define START_US     UINT64_C(1700000000000000)
 #define DIAL_US      UINT64_C(200000)
 
-/* A connection that is silent for so long is given up by the system below. */
+/* The transport drops a connection that has been silent for this time. */
 #define TORN_US UINT64_C(3000000)
 
-/* An id is random but for its last part, which is the node's place. */
+/* An id is random except for its low part, which is the node's index. */
 #define PLACES 4096
 
 enum link_state {
@@ -27,15 +27,15 @@ enum link_state {
 enum event_kind {
     EVENT_KIND_TICK,
     EVENT_KIND_LETTER,
-    EVENT_KIND_NEWS, /* of a link */
+    EVENT_KIND_NEWS, /* a link changed state */
     EVENT_KIND_DIAL,
 };
 
 struct world_event {
     uint64_t due_us, number;
     enum event_kind kind;
-    uint32_t node, peer; /* whom it happens to, and with whom */
-    uint64_t boot;       /* of `node`: nothing happens to a later one */
+    uint32_t node, peer; /* the affected node and its peer */
+    uint64_t boot;       /* of `node`; later boots ignore the event */
     uint64_t peer_boot;
     enum members_link link;
     uint8_t *data;
@@ -47,7 +47,7 @@ static size_t pair(const struct members_world *world, uint32_t a, uint32_t b)
     return (size_t)a * world->count + b;
 }
 
-/* Events: a binary heap, equal times in the order of their making. */
+/* The event queue: a binary heap. Ties are broken by insertion order. */
 
 static bool before(const struct world_event *a, const struct world_event *b)
 {
@@ -96,7 +96,7 @@ static struct world_event take_event(struct members_world *world)
 {
     const struct world_event first = world->events[0];
     world->events[0] = world->events[--world->event_count];
-    world->events[world->event_count].data = NULL; /* its letter has moved, or is taken */
+    world->events[world->event_count].data = NULL; /* its payload was moved or taken */
     sift_down(world->events, world->event_count);
     return first;
 }
@@ -112,7 +112,7 @@ static uint64_t arrival(struct members_world *world)
            rng_between(&world->rng, world->options.delay_us_min, world->options.delay_us_max);
 }
 
-/* Life. */
+/* Lifecycle. */
 
 struct members_world *members_world_new(const struct members_world_options *options)
 {
@@ -184,7 +184,7 @@ struct now members_world_now(const struct members_world *world, uint32_t node)
     };
 }
 
-/* What holds whatever happens. */
+/* Invariants. */
 
 static void check_seen(struct members_world *world, uint32_t observer, uint32_t about)
 {
@@ -197,7 +197,7 @@ static void check_seen(struct members_world *world, uint32_t observer, uint32_t 
     const struct life claimed = {view.life.boot, view.life.incarnation, LIVENESS_UNHEARD};
     const struct life said = {truth->boot, truth->incarnation, LIVENESS_UNHEARD};
     if (life_compare(&view.life, seen) < 0 || life_compare(&claimed, &said) > 0)
-        (void)fprintf(stderr, "seed=%llu at %llu us: node %u of node %u\n",
+        (void)fprintf(stderr, "seed=%llu at %llu us: node %u has an invalid view of node %u\n",
                       (unsigned long long)world->options.seed, (unsigned long long)world->now_us,
                       (unsigned)observer, (unsigned)about);
     CHECK(life_compare(&view.life, seen) >= 0);
@@ -213,7 +213,7 @@ static void check_node(struct members_world *world, uint32_t node)
     CHECK(life_compare(&own.life, &self->truth) >= 0);
     CHECK(own.life.boot == self->boot);
     self->truth = own.life;
-    /* Everybody after every step in small worlds, those who changed in large ones. */
+    /* Small worlds check every member after each step, large ones only those that changed. */
     if (world->count <= 16) {
         for (uint32_t i = 0; i < world->count; i++)
             check_seen(world, node, i);
@@ -246,7 +246,7 @@ static void note_changes(struct members_world *world, uint32_t node)
     }
 }
 
-/* Links and letters. */
+/* Links and messages. */
 
 /* Links are kept to members that are routable or listed. */
 static void dial_all(struct members_world *world, uint32_t node)
@@ -345,7 +345,7 @@ static void carry_out(struct members_world *world, uint32_t node)
         dial_all(world, node);
 }
 
-/* What happens. */
+/* Event handling. */
 
 static void deliver(struct members_world *world, const struct world_event *event)
 {
@@ -404,7 +404,7 @@ static void happen(struct members_world *world, struct world_event *event)
     if (node->members == NULL || node->boot != event->boot)
         return;
     if (node->paused_until_us > world->now_us) {
-        /* It all waits for him, in its order. */
+        /* Events for a paused node are deferred, in order. */
         struct world_event later = *event;
         later.due_us = node->paused_until_us;
         event->data = NULL;
@@ -443,9 +443,9 @@ void members_world_run(struct members_world *world, uint64_t us)
     world->now_us = end_us;
 }
 
-/* What is done to them. */
+/* Test operations. */
 
-/* The system group's list reaches a node. */
+/* Delivers the system group's member list to a node. */
 static void list_all(struct members_world *world, uint32_t node)
 {
     struct members_listed *list = calloc(world->listed, sizeof *list);
@@ -504,7 +504,7 @@ void members_world_start_all(struct members_world *world)
         members_world_start(world, i);
 }
 
-/* The connection from a node to its peer is gone; the node dials on. */
+/* Breaks the connection from a node to its peer. The node keeps redialling. */
 static void tear(struct members_world *world, uint32_t node, uint32_t peer, uint64_t dial_us)
 {
     uint8_t *link = &world->links[pair(world, node, peer)];
@@ -526,7 +526,7 @@ void members_world_kill(struct members_world *world, uint32_t node, bool refuses
     self->members = NULL;
     self->refuses = refuses;
     for (uint32_t i = 0; i < world->count; i++) {
-        /* A host that is silent is noticed when the system gives the connection up. */
+        /* A silent host is noticed only when the connection times out. */
         const uint64_t dial_us = refuses ? rng_below(&world->rng, 5000) : TORN_US;
         tear(world, i, node, dial_us);
     }
@@ -563,7 +563,7 @@ void members_world_heal(struct members_world *world)
     }
 }
 
-/* What they think. */
+/* Views. */
 
 bool members_world_agreed(const struct members_world *world)
 {

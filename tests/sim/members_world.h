@@ -1,15 +1,15 @@
-/* tests/sim/members_world.h -- Membership alone, in simulated time: nodes with cluster/members and
- * nothing else, links between them, and whatever can happen to both. Every message is encoded and
- * decoded by proto/gossip, so sizes are real.
+/* tests/sim/members_world.h -- Simulation of the membership protocol alone: nodes that run only
+ * cluster/members, the links between them, and faults of both. Every message is encoded and decoded
+ * by proto/gossip, so sizes are real.
  *
- * Two kinds of links. With `links` every node keeps one open to each member and learns at once when
- * the process behind it dies (a refused connection); so it is in a real cluster of up to 64.
- * Without, it connects when it has something to say, and is refused then. Silence (a host that is
- * off, a cut cable) gives no sign in either.
+ * With `links`, every node keeps a connection to each member and learns at once, from a refused
+ * connection, when a process dies, as in a real cluster of up to 64 nodes. Without it, a node
+ * connects when it has something to send, and is refused only then. A silent failure (a host that
+ * is off, a cut cable) gives no signal in either mode.
  *
- * After every step the invariants that hold whatever happens are checked (CHECK, with seed= on
- * stderr): what is known of a node's life never shrinks while the observer runs, and never exceeds
- * what the node itself has said. */
+ * Two invariants are checked after every step (CHECK, with seed= on stderr): a running observer's
+ * view of a node's `life` never goes backwards, and never exceeds what that node itself has
+ * announced. */
 #ifndef CAIRN_TESTS_SIM_MEMBERS_WORLD_H
 #define CAIRN_TESTS_SIM_MEMBERS_WORLD_H
 
@@ -26,20 +26,20 @@ struct members_world_options {
     bool links;
     uint32_t delay_us_min, delay_us_max; /* one way */
     uint32_t loss_permille, duplicate_permille;
-    uint32_t capacity; /* nodes that may ever be; 0: as many as at the start */
+    uint32_t capacity; /* most nodes ever; 0: the initial number */
 };
 
 struct world_member {
     uint64_t id, boot;
     struct members *members; /* NULL: down */
-    bool refuses;            /* while down: the host answers, with a refusal */
+    bool refuses;            /* while down, its host refuses connections */
     uint64_t paused_until_us;
-    int64_t clock_us;  /* off by so much */
-    struct life truth; /* the largest that it ever said of itself */
+    int64_t clock_us;  /* clock offset */
+    struct life truth; /* the highest that it has announced */
     uint64_t messages, bytes;
 };
 
-/* Every change of liveness that a node told, in order. */
+/* A change of liveness that a node reported. All are recorded, in order. */
 struct world_change {
     uint64_t at_us;
     uint32_t observer, about;
@@ -65,53 +65,55 @@ struct members_world {
     struct arena arena;
     struct members_output output;
     uint64_t by_kind[GOSSIP_VIEW + 1];
-    uint64_t digest; /* of all that happened */
+    uint64_t digest; /* of all events */
 };
 
-/* All nodes are down at first. Aborts without memory. */
+/* All nodes are down at first. Aborts when out of memory. */
 struct members_world *members_world_new(const struct members_world_options *options);
 void members_world_free(struct members_world *world);
 
-/* The next boot of a node, which knows the system group's list: at first that of the first `nodes`.
- */
+/* Boots a node with the system group's member list, which initially has the first `nodes` nodes. */
 void members_world_start(struct members_world *world, uint32_t node);
-/* The system group's list has one more node, which starts. */
+/* Adds a node to the system group's member list and starts it. */
 void members_world_join(struct members_world *world, uint32_t node);
 void members_world_start_all(struct members_world *world);
 
-/* The process ends; from then on connections are refused, or nothing answers. */
+/* Kills the process. Connections to it are then refused, or go unanswered. */
 void members_world_kill(struct members_world *world, uint32_t node, bool refuses);
 void members_world_pause(struct members_world *world, uint32_t node, uint64_t pause_us);
 
-/* Nothing passes from one to the other; a message under way still does. */
+/* The state of one direction of a link. Messages already in transit still arrive. */
 enum world_cut {
     WORLD_OPEN = 0,
-    WORLD_CUT,   /* silently */
-    WORLD_RESET, /* connections are refused by something in between */
+    WORLD_CUT,   /* drops silently */
+    WORLD_RESET, /* a middlebox refuses connections */
 };
 void members_world_cut(struct members_world *world, uint32_t from, uint32_t to, enum world_cut cut);
 void members_world_heal(struct members_world *world);
 
 void members_world_run(struct members_world *world, uint64_t us);
 
-/* The time as this node has it. */
+/* Returns the time on the node's clock. */
 struct now members_world_now(const struct members_world *world, uint32_t node);
 
-/* All nodes that run have one view, and in it just these are alive (not suspect). */
+/* Returns true if all running nodes share one view, in which exactly they are alive (not
+ * suspect). */
 bool members_world_agreed(const struct members_world *world);
-/* What one node thinks of another. */
+/* Returns the liveness of `about` in the observer's view. */
 enum liveness members_world_liveness(const struct members_world *world, uint32_t observer,
                                      uint32_t about);
-/* How many running nodes think so. */
+/* Counts the running nodes that see `about` with this liveness. */
 uint32_t members_world_thinking(const struct members_world *world, uint32_t about,
                                 enum liveness liveness);
 uint32_t members_world_running(const struct members_world *world);
 
-/* The first time after `since_us` that an observer said so of somebody; UINT64_MAX: never. */
+/* Returns when an observer first reported this liveness for `about` after `since_us`, or UINT64_MAX
+ * if none did. */
 uint64_t members_world_said(const struct members_world *world, uint64_t since_us, uint32_t about,
                             enum liveness liveness);
 
-/* Runs until all who run think so of a node, at most `most_us`; returns how long it took. */
+/* Runs until all running nodes see `about` with this liveness, for at most `most_us`. Returns the
+ * time taken. */
 uint64_t members_world_until(struct members_world *world, uint32_t about, enum liveness liveness,
                              uint64_t most_us);
 uint64_t members_world_until_agreed(struct members_world *world, uint64_t most_us);

@@ -14,7 +14,7 @@
 
 void *model_list_grow(void *list, uint32_t count, size_t size)
 {
-    /* Room is doubled at each power of two, so that no list needs a capacity beside its count. */
+    /* The allocation doubles at each power of two, so lists need no capacity field. */
     if (count > 0 && (count & (count - 1)) != 0)
         return list;
     void *grown = realloc(list, (count == 0 ? 1 : (size_t)count * 2) * size);
@@ -90,7 +90,7 @@ uint64_t model_epoch_of(uint64_t hlc, uint32_t epoch_ms)
     return (hlc >> COUNTER_BITS) / ((uint64_t)epoch_ms * 1000);
 }
 
-/* The first stamp of an epoch, or the last of all stamps where none is left for it. */
+/* Returns the first stamp of an epoch, saturating at the largest stamp. */
 static uint64_t epoch_start(uint64_t epoch, uint32_t epoch_ms)
 {
     const uint64_t epoch_us = (uint64_t)epoch_ms * 1000;
@@ -129,7 +129,7 @@ void model_close(struct model *model, uint32_t range, uint64_t stamp, uint64_t e
         larger(saturating_add(moved, 1), epoch_start(saturating_add(epoch, 1), model->epoch_ms));
 }
 
-/* Claims of this range that were settled. */
+/* Counts the range's settled claims. */
 static uint32_t count_settled(const struct model *model, uint32_t range)
 {
     uint32_t count = 0;
@@ -146,7 +146,8 @@ void model_rules(struct model *model, uint32_t range, uint32_t rules)
 {
     CHECK(range < model->ranges);
     struct range_log *log = &model->logs[range];
-    /* From rules 3 on what is settled has stamps of its own; what was before gets them then. */
+    /* From rules 3 on, each settled claim has its own stamp. Earlier ones get theirs at the
+     * upgrade. */
     if (log->rules < 3 && rules >= 3)
         log->last_hlc = saturating_add(log->last_hlc, count_settled(model, range));
     log->rules = rules > log->rules ? rules : log->rules;
@@ -238,7 +239,7 @@ static bool brings_points(const struct judged *judged)
            !judged->voided && judged->points > 0;
 }
 
-/* Below zero too. */
+/* The sum may be negative. */
 static int64_t sum_of(const struct record *record)
 {
     int64_t sum = 0;
@@ -285,7 +286,7 @@ const struct awarded *model_awarded_so_far(const struct model *model, uint32_t r
     for (uint32_t i = model->awarded_count; i-- > 0;) {
         const struct awarded *awarded = &model->awarded[i];
         if (awarded->range == range && awarded->hunt == hunt && awarded->treasure == treasure)
-            return awarded; /* later ones overrule */
+            return awarded; /* the latest entry wins */
     }
     return NULL;
 }
@@ -368,7 +369,7 @@ static bool differs(char *why, size_t size, const char *format, ...)
     return false;
 }
 
-/* A field as a number, so that all are compared and reported alike. */
+/* A field as a number, so that all fields are compared and reported in the same way. */
 struct field {
     const char *name;
     uint64_t expected, actual;
@@ -386,7 +387,7 @@ static bool compare_names(const struct result *expected, const struct result *ac
                    actual->treasure_id);
 }
 
-/* A node that passed the action on may not have heard it. */
+/* A node that forwarded the action may not have received the remark. */
 static bool compare_remarks(const struct result *expected, const struct result *actual, char *why,
                             size_t size)
 {
@@ -398,7 +399,7 @@ static bool compare_remarks(const struct result *expected, const struct result *
          told->first.treasure == right->first.treasure &&
          told->first.points == right->first.points))
         return true;
-    return differs(why, size, "remark: last seq %u and first %s, not %u and %s", told->last_seq,
+    return differs(why, size, "remark: got last seq %u and first %s, expected %u and %s", told->last_seq,
                    outcome_name(told->first.outcome), right->last_seq,
                    outcome_name(right->first.outcome));
 }
@@ -424,7 +425,7 @@ bool model_compare_result(const struct result *expected, const struct result *ac
         {"final_epoch", expected->final_epoch, actual->final_epoch},
     };
     if (memcmp(expected->player.bytes, actual->player.bytes, sizeof actual->player.bytes) != 0)
-        return differs(why, size, "player: the answer is for another one");
+        return differs(why, size, "player: the result is for a different player");
     if (expected->outcome != actual->outcome)
         return differs(why, size, "outcome: expected %s, got %s (seq %" PRIu32 ")",
                        outcome_name(expected->outcome), outcome_name(actual->outcome),

@@ -1,4 +1,4 @@
-/* What can be read from the model: receipts, players' pages, boards. */
+/* The model's read operations: receipts, player pages and boards. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -94,7 +94,8 @@ void model_record_at(const struct model *model, uint32_t at, uint16_t *ret_hunt,
     *ret_player = model->records[at].player;
 }
 
-/* A player as he stood at the end of an epoch. NULL: he had no record yet, or was banned. */
+/* Returns a player's score at the end of an epoch, or NULL if they had no record yet or were
+ * banned. */
 static const struct standing *standing_at(const struct record *record, uint64_t epoch)
 {
     const struct standing *standing = NULL;
@@ -113,7 +114,7 @@ bool model_score_at(const struct model *model, uint32_t at, uint64_t epoch, int6
     return standing != NULL;
 }
 
-/* All players of a hunt at the end of an epoch, in no order; the caller frees the list. */
+/* Lists all players of a hunt at the end of an epoch, unsorted. The caller frees the list. */
 static struct model_board_entry *standings_all(const struct model *model, uint16_t hunt,
                                                uint64_t epoch, uint32_t *ret_count)
 {
@@ -136,7 +137,7 @@ static struct model_board_entry *standings_all(const struct model *model, uint16
     return all;
 }
 
-/* Score from high to low, then the first to reach it, then range, then the player's bytes. */
+/* Orders by descending score, then by who reached it first, then by range, then by player id. */
 static int board_order(const void *left, const void *right)
 {
     const struct model_board_entry *a = left;
@@ -152,8 +153,8 @@ static int board_order(const void *left, const void *right)
 
 static bool first_is_ahead(const struct model *model, uint16_t hunt, uint64_t epoch)
 {
-    /* Every range has the version that is active, so the first may speak for all. Where there is
-     * none yet, players have points by an organiser's hand only. */
+    /* Every range has the active version, so range 0 will do. Before any version is active, players
+     * can have points only from adjustments. */
     const struct version *version = model_version_active(model, 0, hunt, epoch);
     return version == NULL || version->definition.ties == TIES_FIRST;
 }
@@ -191,10 +192,10 @@ uint64_t model_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
 {
     const struct record *record = model_record_find(model, hunt, player);
     const struct standing *then = record != NULL ? standing_at(record, epoch) : NULL;
-    /* Somebody else, who is forgotten since, may have had his id by then. */
+    /* The id may have belonged to another player at that time, who has since been erased. */
     if (then == NULL)
         return 0;
-    /* He stands on that board under the id that he had, and nothing says that it is he. */
+    /* That board lists the player under their former id, which cannot be linked to them. */
     if (epoch < record->erased_in)
         return model_rank_of_score(model, hunt, epoch, then->score);
     uint32_t count;

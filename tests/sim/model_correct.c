@@ -1,4 +1,4 @@
-/* What an organiser does to a player by hand. */
+/* Corrections in the model: bans, adjustments and voids. */
 #include <string.h>
 
 #include "cluster/base/check.h"

@@ -1,6 +1,6 @@
-/* Distances. On the plane they are exact. On the earth the two places are put on the WGS84
- * ellipsoid as points in space and the straight line between them is bent to an arc: no case for
- * poles or the date line, and exact to a millimetre over ten kilometres. */
+/* Distances in the model. Flat distances are exact. Geo positions are mapped to points on the WGS84
+ * ellipsoid, and the chord between them is converted to an arc. This needs no special case for the
+ * poles or the date line, and is accurate to a millimetre over ten kilometres. */
 #include <math.h>
 
 #include "tests/sim/model_state.h"

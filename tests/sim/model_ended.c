@@ -1,5 +1,5 @@
-/* A hunt that is frozen, and one that is deleted: its last version judges nothing, and a range that
- * has settled all epochs before it forgets the hunt. */
+/* Frozen and deleted hunts in the model. A deleted hunt's last version accepts nothing, and a range
+ * purges the hunt once it has settled all earlier epochs. */
 #include "cluster/base/check.h"
 #include "tests/sim/model_state.h"
 

@@ -1,4 +1,4 @@
-/* The answer to an action, and what it leaves behind. */
+/* Judging in the model: an action's result and its state changes. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -123,7 +123,7 @@ static struct record *record_make(struct model *model, const struct trial *trial
     return record;
 }
 
-/* Does the action take a place in the window? */
+/* Returns true if the action takes a slot in the seq window. */
 static bool is_new(const struct trial *trial)
 {
     return trial->line > 2;

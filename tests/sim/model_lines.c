@@ -1,4 +1,4 @@
-/* How an action is judged: a function for each line of docs/hunts.md, in its order. */
+/* The judging rules: one function for each numbered rule of docs/hunts.md, in the same order. */
 #include <math.h>
 #include <string.h>
 
@@ -52,7 +52,7 @@ static enum outcome line_window(struct trial *trial)
     trial->anew = model_begins_anew(trial->model, trial->record, seq);
     if (!trial->anew && !model_window_holds(trial->record, seq))
         return OUTCOME_STALE;
-    /* Between this line and the next: he has no part in the hunt, and nothing of it is kept. */
+    /* Between rules 1 and 2: a banned player's action is rejected and not stored. */
     trial->banned = trial->known && model_standing_now(trial->record)->banned;
     if (trial->banned)
         return OUTCOME_ENDED;
@@ -61,7 +61,7 @@ static enum outcome line_window(struct trial *trial)
     return no_capacity(trial) && !paused ? OUTCOME_FULL : OUTCOME_NONE;
 }
 
-/* Between 1 and 2. The organiser's hand. */
+/* Between rules 1 and 2: paused hunts. */
 
 static enum outcome line_pause(struct trial *trial)
 {
@@ -70,7 +70,7 @@ static enum outcome line_pause(struct trial *trial)
     return trial->paused ? OUTCOME_NOT_OPEN : OUTCOME_NONE;
 }
 
-/* 2. The hunt's own time. */
+/* 2. Opening times. */
 
 static bool before(uint64_t t_us, int64_t time_ms)
 {
@@ -161,7 +161,7 @@ static enum outcome line_reaction(struct trial *trial)
     return OUTCOME_INVALID;
 }
 
-/* 6. Speed. A claim without a place has none, and leaves the last place as it was. */
+/* 6. Speed. A claim without a position has no speed, and leaves the last position unchanged. */
 
 static const struct judged *last_accepted(const struct record *record)
 {
@@ -182,7 +182,7 @@ static enum outcome line_speed(struct trial *trial)
     const uint64_t place_us = trial->record->place_us;
     const uint64_t passed_us = model_made_us(trial, place_us) - place_us;
 
-    /* way > speed * passed / 10^6, both sides times 10^6; on the plane both squared. */
+    /* distance > speed * elapsed / 10^6, with both sides times 10^6, and squared if flat. */
     const uint64_t million = 1000000;
     if (hunt->plane == PLANE_GEO) {
         const long double allowed =
@@ -203,7 +203,7 @@ static enum outcome line_speed(struct trial *trial)
 
 /* 7. Candidates. */
 
-/* Has the player this treasure with one of these two outcomes? */
+/* Returns true if the player has claimed this treasure with either outcome. */
 static bool has(const struct record *record, uint16_t treasure, enum outcome a, enum outcome b)
 {
     for (uint32_t i = 0; i < record->judged_count; i++) {
@@ -259,10 +259,10 @@ static enum outcome class_of(const struct trial *trial, const struct treasure *t
     if (treasure->supply != 0 && awarded != NULL &&
         awarded->count >= treasure->supply + awarded->returned)
         return OUTCOME_SOLD_OUT;
-    return OUTCOME_NONE; /* goes on to line 8 */
+    return OUTCOME_NONE; /* continues with rule 8 */
 }
 
-/* (a) is the best. */
+/* Class (a) ranks highest. */
 static unsigned class_place(enum outcome class)
 {
     const enum outcome best_first[] = {OUTCOME_NONE, OUTCOME_SOLD_OUT, OUTCOME_CLOSED,
@@ -291,7 +291,8 @@ static bool nearer(struct trial *trial, const struct candidate *a, const struct 
     return choose(&trial->chooser, a->distance.metres < b->distance.metres, close);
 }
 
-/* Does the claim come to this treasure? One with a code only to the treasure with the same. */
+/* Returns true if the claim matches the treasure. A claim with a code matches only the treasure
+ * with that code. */
 static bool comes_to(struct trial *trial, const struct treasure *treasure,
                      const struct distance *distance)
 {
@@ -323,7 +324,7 @@ static enum outcome line_candidates(struct trial *trial)
     return best.treasure == NULL ? OUTCOME_NOTHING : best.class;
 }
 
-/* 8. Click patterns. */
+/* 8. Tap patterns. */
 
 static enum outcome line_taps(struct trial *trial)
 {

@@ -1,5 +1,5 @@
-/* A hunt that an organiser interrupts. Pauses are counted; a version ends those up to the one that
- * it resumes the hunt from, once it judges. */
+/* Paused hunts in the model. Pauses are numbered. Once active, a version ends all pauses up to the
+ * one that it resumes from. */
 #include "cluster/base/check.h"
 #include "tests/sim/model_state.h"
 

@@ -1,4 +1,4 @@
-/* What is done to players by hand, in the model. */
+/* Player commands in the model: set a name, join, replace a token, erase. */
 #include <string.h>
 
 #include "cluster/base/check.h"

@@ -1,16 +1,16 @@
-/* A player's numbers: which of them are known, used up or refused, and what a client is told whose
- * seq was not taken. */
+/* A player's seqs in the model: which are known, stale or rejected, and the remark that a client
+ * gets when its seq is not accepted. */
 #include "cluster/base/check.h"
 #include "tests/sim/model_trial.h"
 
-/* The last 2^20 numbers, and how near to one of them a player must have come to use it. */
+/* The last 2^20 seqs are guarded: a player may use one only after coming within NEAR of it. */
 #define GUARDED_FROM UINT64_C(4293918720)
 #define NEAR         65536
 
-/* From here on less than a step is left. */
+/* From here on, less than one step remains. */
 #define END_FROM (UINT64_C(4294967296) - NEAR)
 
-/* Since his numbers began anew last, as far as the log had come. */
+/* Returns the highest seq since the last wraparound, as of `until_hlc`. */
 static uint32_t highest_seq(const struct record *record, uint64_t until_hlc)
 {
     uint32_t highest = 0;
@@ -22,7 +22,7 @@ static uint32_t highest_seq(const struct record *record, uint64_t until_hlc)
     return highest;
 }
 
-/* Where those lie in the list that belong to his present numbers. */
+/* Returns the index of the first judged action since the last wraparound. */
 static uint32_t present_from(const struct record *record)
 {
     uint32_t from = record->judged_count;
@@ -89,7 +89,7 @@ void model_remark_fill(const struct trial *trial, struct result *result)
         (struct remark){.known = true, .last_seq = model_last_seq(trial->model, trial->record)};
     if (result->outcome != OUTCOME_CONFLICT)
         return;
-    /* He must get past what is in his way. */
+    /* The suggested seq must get the player past the conflicting one. */
     const uint32_t seq = trial->action->seq, last = result->remark.last_seq;
     if (seq > last && seq - last <= NEAR)
         result->remark.last_seq = seq;

@@ -1,12 +1,11 @@
-/* tests/sim/model_state.h -- What the model remembers: lists, and nothing clever. Only for the
- * model's own files. */
+/* tests/sim/model_state.h -- The model's state, as plain lists. Private to the model. */
 #ifndef CAIRN_TESTS_SIM_MODEL_STATE_H
 #define CAIRN_TESTS_SIM_MODEL_STATE_H
 
 #include "tests/sim/model.h"
 #include "tests/sim/model_wide.h"
 
-/* An action that took a place in its player's window, and what became of it. */
+/* An action that took a slot in its player's window, with its result. */
 struct judged {
     struct action action;
     struct model_place place;
@@ -15,18 +14,18 @@ struct judged {
     uint32_t points;
     uint32_t version;
     uint64_t final_epoch;
-    bool anew;   /* his numbers begin anew with it */
-    bool voided; /* by hand */
+    bool anew;   /* the seqs wrap around at this action */
+    bool voided; /* by a correction */
 };
 
-/* Points that he was given or taken by hand, and still is. */
+/* A score adjustment that is still in force. */
 struct adjustment {
     struct name key;
     int32_t points;
     uint64_t hlc;
 };
 
-/* The score from an epoch on; the newest of an epoch counts. */
+/* The score from an epoch on. The last entry of an epoch counts. */
 struct standing {
     uint64_t epoch;
     bool banned;
@@ -34,16 +33,16 @@ struct standing {
     uint64_t score_hlc;
 };
 
-/* An unfinished click pattern: every click since it began. */
+/* An unfinished tap pattern, with every tap since it began. */
 struct pattern {
     uint16_t treasure;
-    uint64_t last_hlc; /* of the last click: many may lie in one microsecond */
+    uint64_t last_hlc; /* of the last tap; many can share a microsecond */
     uint64_t *clicks_us;
     uint32_t click_count;
 };
 #define PATTERNS_MAX 4
 
-/* What he is called from an epoch on; the newest counts. */
+/* The player's name from an epoch on. The last entry counts. */
 struct called {
     uint64_t epoch;
     char name[161];
@@ -57,7 +56,7 @@ struct received {
 /* One player in one hunt. */
 struct record {
     struct player_id player;
-    struct player_id former; /* until the epoch in which he was erased; 0: he was not */
+    struct player_id former; /* the id before erasure; 0: not erased */
     uint64_t erased_in;
     uint16_t hunt;
     uint32_t range;
@@ -72,7 +71,7 @@ struct record {
     bool bucket_used;
     struct model_wide bucket_units;
     uint64_t bucket_us; /* when it held those units */
-    uint64_t place_us;  /* when he was at his last accepted place */
+    uint64_t place_us;  /* time of the last accepted position */
 
     struct pattern patterns[PATTERNS_MAX];
     uint32_t pattern_count;
@@ -83,7 +82,7 @@ struct record {
     struct called *called;
     uint32_t called_count;
 
-    uint16_t generation; /* of his token; 0: he has none */
+    uint16_t generation; /* of the token; 0: none */
 };
 
 /* A version in one range, with a copy of the definition that has no texts. */
@@ -121,64 +120,65 @@ struct model {
     uint32_t pause_count;
 };
 
-/* Makes room for one more member of `size` bytes in a list of `count`. */
+/* Grows a list of `count` elements of `size` bytes to hold one more. */
 void *model_list_grow(void *list, uint32_t count, size_t size);
 
 void model_record_fini(struct record *record);
 
-/* NULL: none. */
+/* Returns NULL if there is no such record. */
 struct record *model_record_find(const struct model *model, uint16_t hunt,
                                  const struct player_id *player);
-/* The newest with this seq, kept or not. */
+/* Returns the latest action with this seq, whether or not its receipt is kept. */
 const struct judged *model_judged_find(const struct record *record, uint32_t seq);
 const struct version *model_version_active(const struct model *model, uint32_t range, uint16_t hunt,
                                            uint64_t epoch);
 
-/* Whether the range's log pauses the hunt in an epoch (model_pause.c). */
+/* Returns true if the range's log has the hunt paused in an epoch (model_pause.c). */
 bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch);
 
-/* The name of a treasure in any version of its hunt. */
+/* Returns the name of a treasure from any version of its hunt. */
 const char *model_treasure_name(const struct model *model, uint16_t hunt, uint16_t number);
 
-/* NULL: none was awarded. */
+/* Returns NULL if the treasure was never awarded. */
 const struct awarded *model_awarded_so_far(const struct model *model, uint32_t range, uint16_t hunt,
                                            uint16_t treasure);
 
-/* "": he had no name at the end of the epoch. */
+/* Returns the name at the end of the epoch, or "" if there was none. */
 const char *model_called_at(const struct record *record, uint64_t epoch);
 
-/* The present score, and what it comes to with all that the record has now. */
+/* Get the current score, and append one that is recomputed from the record. */
 const struct standing *model_standing_now(const struct record *record);
 void model_standing_add(struct record *record, uint64_t epoch, bool banned);
-/* What the score would be with these points more. */
+/* Returns the score with `points` added. */
 int64_t model_score_with(const struct record *record, uint32_t points);
 
-/* ---- A player's numbers (model_seq.c).
+/* ---- A player's seqs (model_seq.c).
  *
- * They rise to the end of all numbers, where from rules 2 on they begin anew, above those that
- * anybody may use at once: what he did before is over, but for what was accepted. */
+ * Seqs rise to the end of the sequence space. From rules 2 on they then wrap around, to above the
+ * range that any player may use at once. Only accepted actions are remembered from before the
+ * wraparound. */
 
-/* In the window of the 16 highest judged seqs lies what has fewer than 16 of them above it. Where
- * the numbers have begun anew, nothing does that lies below or out of reach. */
+/* Returns true if fewer than 16 judged seqs are higher, so that `seq` is in the window. After a
+ * wraparound, seqs below the restart point or out of reach are never in it. */
 bool model_window_holds(const struct record *record, uint32_t seq);
 
-/* What is still known of a seq: it was accepted, or lies in the window. NULL: nothing. */
+/* Returns the action with this seq if it was accepted or is in the window, or else NULL. */
 const struct judged *model_kept(const struct record *record, uint32_t seq);
 
-/* The seq above which he goes on. */
+/* Returns the seq after which the player should continue. */
 uint32_t model_last_seq(const struct model *model, const struct record *record);
 
-/* Whether a seq of which nothing is known lets his numbers begin anew. */
+/* Returns true if an unknown seq makes the player's seqs wrap around. */
 bool model_begins_anew(const struct model *model, const struct record *record, uint32_t seq);
 
-/* A stored action as an answer, as it stands now. */
+/* Builds the current receipt of a stored action. */
 void model_receipt_fill(const struct model *model, const struct record *record,
                         const struct judged *judged, struct result *ret_receipt);
 
-/* A time in ms as microseconds. It stops at 2^53 ms either way, far beyond every stamp. */
+/* Converts milliseconds to microseconds, saturating at +/-2^53 ms, far beyond any stamp. */
 int64_t model_us_of_ms(int64_t time_ms);
 
-/* How far two places are apart. */
+/* The distance between two positions. */
 struct distance {
     enum plane plane;
     struct model_wide squared; /* flat: exact */

@@ -1,5 +1,5 @@
-/* tests/sim/model_wide.h -- Unsigned integers of 256 bits, so that no product in the model can
- * overflow and none needs an argument why it does not. */
+/* tests/sim/model_wide.h -- 256-bit unsigned integers, so that no product in the model can
+ * overflow. */
 #ifndef CAIRN_TESTS_SIM_MODEL_WIDE_H
 #define CAIRN_TESTS_SIM_MODEL_WIDE_H
 
@@ -14,11 +14,11 @@ struct model_wide {
 struct model_wide model_wide_of(uint64_t value);
 struct model_wide model_wide_add(struct model_wide a, struct model_wide b);
 
-/* a - b; b is at most a. */
+/* Returns a - b; b must not exceed a. */
 struct model_wide model_wide_subtract(struct model_wide a, struct model_wide b);
 struct model_wide model_wide_multiply(struct model_wide a, struct model_wide b);
 
-/* Below, equal to or above zero. */
+/* Returns a negative, zero or positive value, like strcmp. */
 int model_wide_compare(struct model_wide a, struct model_wide b);
 
 #endif

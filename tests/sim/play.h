@@ -1,5 +1,5 @@
-/* tests/sim/play.h -- A small hunt on the table-top cluster, and what the tests of settling ask of
- * it: who claimed, who won, what everybody's points come to. Needs cmocka included before. */
+/* tests/sim/play.h -- Test fixture: a small hunt on the rig, with helpers to send claims and to
+ * check winners and scores. Include cmocka first. */
 #ifndef CAIRN_TESTS_SIM_PLAY_H
 #define CAIRN_TESTS_SIM_PLAY_H
 
@@ -15,16 +15,16 @@
 
 #define PLAY_HUNT       0 /* the first hunt that is defined */
 #define PLAY_RANGES_MAX 8
-#define PLAY_EACH       60 /* players of a range */
+#define PLAY_EACH       60 /* players per range */
 #define PLAY_SENT_MAX   8192
-#define PLAY_OWN_MAX    20 /* treasures that everybody finds */
+#define PLAY_OWN_MAX    20 /* unlimited treasures */
 
-/* Treasure i lies at (100 i, 0). */
+/* Treasure i is at (100 i, 0). */
 enum {
     PLAY_RARE, /* limited */
     PLAY_BELL, /* limited */
-    PLAY_GATE, /* opens to whoever has received two reactions */
-    PLAY_OWN,  /* everybody's; the first of PLAY_OWN_MAX */
+    PLAY_GATE, /* requires two received reactions */
+    PLAY_OWN,  /* the first of PLAY_OWN_MAX unlimited ones */
     PLAY_TREASURES = PLAY_OWN + PLAY_OWN_MAX,
 };
 
@@ -36,7 +36,7 @@ enum {
 static const struct emoji PLAY_FIRE = {.length = 4, .text = "\xf0\x9f\x94\xa5"};
 static const struct emoji PLAY_CLAP = {.length = 4, .text = "\xf0\x9f\x91\x8f"};
 
-/* An action that was sent, and where its answer is found. */
+/* A sent action, and where to find its result. */
 struct play_sent {
     uint64_t token;
     uint32_t place;
@@ -54,7 +54,7 @@ struct play {
     uint32_t sent_count;
 };
 
-/* Players whose hash lies in the range, found by trying. */
+/* Finds player ids that hash to each range, by trial. */
 static inline void play_find_players(struct play *play)
 {
     const uint32_t ranges = play->rig.settings.ranges;
@@ -73,7 +73,7 @@ static inline void play_find_players(struct play *play)
     }
 }
 
-/* The hunt with this supply of PLAY_RARE and two of PLAY_BELL. */
+/* Returns the hunt with this supply of PLAY_RARE, and two of PLAY_BELL. */
 static inline struct definition *play_hunt(uint32_t supply)
 {
     struct definition *definition = definition_new(PLAY_TREASURES);
@@ -101,7 +101,7 @@ static inline struct definition *play_hunt(uint32_t supply)
     return definition;
 }
 
-/* Frees the definition; returns when the change is answered, which must be with OK. */
+/* Uploads and frees the definition, and waits for the reply, which must be OK. */
 static inline void play_define(struct play *play, struct definition *definition)
 {
     const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
@@ -116,7 +116,7 @@ static inline void play_define(struct play *play, struct definition *definition)
     assert_int_equal(play->rig.defined.status, STATUS_OK);
 }
 
-/* What an organiser wants of a hunt; returns when it is answered. */
+/* Sends a hunt command and waits for the reply. */
 static inline const struct rig_defined *play_ordered(struct play *play,
                                                      const struct hunt_command *order)
 {
@@ -139,7 +139,7 @@ static inline void play_run_to_epoch(struct play *play, uint64_t epoch)
         rig_run(&play->rig, 1);
 }
 
-/* Runs until this long before the end of the present epoch; at once, where that is past. */
+/* Runs until `ms` before the end of the current epoch. Returns at once if that time has passed. */
 static inline void play_run_before_end(struct play *play, uint32_t ms)
 {
     const uint64_t length_us = UINT64_C(1000) * play->rig.settings.epoch_ms;
@@ -147,8 +147,8 @@ static inline void play_run_before_end(struct play *play, uint32_t ms)
         rig_run(&play->rig, 1);
 }
 
-/* The cluster was founded just now: brings it to the start of an epoch in which this version of the
- * hunt is active. Frees the definition. */
+/* Runs a newly founded cluster to the start of an epoch in which the definition is active. Frees
+ * the definition. */
 static inline void play_begin(struct play *play, struct definition *definition)
 {
     assert_true(play->rig.settings.ranges <= PLAY_RANGES_MAX);
@@ -180,7 +180,7 @@ static inline void play_fini(struct play *play)
     rig_fini(&play->rig);
 }
 
-/* The engine of a range on a node. */
+/* Returns the engine of a range on a node. */
 static inline struct engine *play_engine(const struct play *play, uint32_t node, uint32_t range)
 {
     struct range_state *state = cluster_range_state(play->rig.nodes[node].core, range);
@@ -188,7 +188,7 @@ static inline struct engine *play_engine(const struct play *play, uint32_t node,
     return range_state_engine(state);
 }
 
-/* The same where the range is led. */
+/* Returns the engine of a range's leader. */
 static inline struct engine *play_leading(const struct play *play, uint32_t range)
 {
     const uint32_t leader = rig_leader(&play->rig, range);
@@ -196,7 +196,7 @@ static inline struct engine *play_leading(const struct play *play, uint32_t rang
     return play_engine(play, leader, range);
 }
 
-/* ---- Acting. */
+/* ---- Sending actions. */
 
 static inline struct play_sent *play_next(struct play *play, uint32_t range, uint32_t number)
 {
@@ -248,7 +248,7 @@ static inline const struct play_sent *play_react(struct play *play, uint32_t ran
     return play_send(play, sent);
 }
 
-/* Asks a node to do something to a player; rig.answer has what came of it. */
+/* Sends a player command to a node. The reply goes to rig.answer. */
 static inline void play_ask_player_command(struct play *play, uint32_t node,
                                            const struct player_command *command)
 {
@@ -274,8 +274,7 @@ static inline struct player_command play_erasure(const struct player_id *player,
     return command;
 }
 
-/* Players `first` up of all ranges claim at once: one request to each node that leads some of
- * them. */
+/* Sends claims for players `first` and up of all ranges at once, in one request to each leader. */
 static inline void play_claim_everywhere(struct play *play, uint32_t first, uint32_t count,
                                          uint16_t treasure)
 {
@@ -300,9 +299,9 @@ static inline void play_claim_everywhere(struct play *play, uint32_t first, uint
     }
 }
 
-/* ---- Asking. */
+/* ---- Reading results. */
 
-/* What was answered; the answer must have come. */
+/* Returns the action's result, which must have arrived. */
 static inline const struct result *play_answer(const struct play *play,
                                                const struct play_sent *sent)
 {
@@ -311,7 +310,7 @@ static inline const struct result *play_answer(const struct play *play,
     return result;
 }
 
-/* Sends a claim and returns what is answered soon. */
+/* Sends a claim, waits briefly and returns the result. */
 static inline struct result play_now(struct play *play, uint32_t range, uint32_t number,
                                      uint16_t treasure)
 {
@@ -320,7 +319,7 @@ static inline struct result play_now(struct play *play, uint32_t range, uint32_t
     return *play_answer(play, sent);
 }
 
-/* The receipt as it is now. */
+/* Returns the current receipt. */
 static inline struct result play_receipt(const struct play *play, const struct play_sent *sent)
 {
     struct result result;
@@ -345,7 +344,7 @@ static inline const struct player_page *play_page(const struct play *play, uint3
     return &page;
 }
 
-/* Runs until each node that has power knows every range to have settled through the epoch. */
+/* Returns true if every running node knows that all ranges have settled through the epoch. */
 static inline bool play_settles(const struct play *play, uint64_t epoch)
 {
     for (uint32_t node = 0; node < play->rig.count; node++) {
@@ -379,7 +378,8 @@ static inline bool play_level(const struct play *play)
     return true;
 }
 
-/* All nodes must have power. Runs until they have applied the same logs, and compares. */
+/* Runs until all nodes have applied the same logs, and compares their states. All must be
+ * running. */
 static inline void play_assert_replicas_agree(struct play *play)
 {
     for (uint32_t ms = 0; !play_level(play); ms++) {
@@ -404,7 +404,7 @@ struct play_pending {
     const struct result *result;
 };
 
-/* The published order: hlc, range; log index and place in it follow the hlc in one range. */
+/* The documented order: hlc, then range. Within a range, log index and position follow the hlc. */
 static inline int play_order(const void *left, const void *right)
 {
     const struct result *a = ((const struct play_pending *)left)->result;
@@ -414,8 +414,8 @@ static inline int play_order(const void *left, const void *right)
     return (a->range > b->range) - (a->range < b->range);
 }
 
-/* The claims on a treasure that were answered with pending, in the published order; the list is
- * the caller's to free. */
+/* Lists the claims on a treasure that were answered `pending`, in the documented order. The caller
+ * frees the list. */
 static inline uint32_t play_list_pending(const struct play *play, uint16_t treasure,
                                          struct play_pending **ret_list)
 {
@@ -434,7 +434,7 @@ static inline uint32_t play_list_pending(const struct play *play, uint16_t treas
     return count;
 }
 
-/* The award of a place on one node, from whichever range has it; false: nobody's. */
+/* Finds the award of a place in any range on one node. Returns false if it was not awarded. */
 static inline bool play_award(const struct play *play, uint32_t node, uint16_t treasure,
                               uint32_t place, struct engine_award *ret_award)
 {
@@ -451,7 +451,7 @@ static inline bool play_award(const struct play *play, uint32_t node, uint16_t t
     return false;
 }
 
-/* How many awards of a treasure all ranges have together on a node. */
+/* Counts a treasure's awards in all ranges on a node. */
 static inline uint32_t play_awards(const struct play *play, uint32_t node, uint16_t treasure)
 {
     uint32_t count = 0;
@@ -482,9 +482,9 @@ static inline void play_assert_award(const struct play *play, uint32_t place,
     }
 }
 
-/* Of all claims on a treasure that were ever pending, exactly the earliest have won, with the
- * places 1 up, on every node, and all others have lost; returns how many have won. For a treasure
- * whose supply never changed, once everything is settled. */
+/* Asserts on every node that exactly the earliest pending claims on a treasure won, with places
+ * from 1 up, and that all others lost. Returns the number of winners. The supply must never have
+ * changed, and everything must be settled. */
 static inline uint32_t play_assert_earliest_won(const struct play *play, uint16_t treasure,
                                                 uint32_t supply)
 {
@@ -510,7 +510,7 @@ static inline uint32_t play_assert_earliest_won(const struct play *play, uint16_
     return won;
 }
 
-/* The scores of all players together on one node. */
+/* Returns the sum of all players' scores on one node. */
 static inline int64_t play_points(const struct play *play, uint32_t node)
 {
     int64_t sum = 0;
@@ -533,7 +533,7 @@ static inline void play_assert_points(const struct play *play, int64_t points)
 
 /* ---- Logs. */
 
-/* How many entries of a range's log on a node's disk, from `first` on, are records of this kind. */
+/* Counts the records of this kind in a range's log on a node's disk, from `first` on. */
 static inline uint32_t play_count_records(const struct play *play, uint32_t node, uint32_t range,
                                           uint64_t first, enum record_kind kind)
 {
@@ -557,7 +557,7 @@ static inline uint64_t play_log_end(const struct play *play, uint32_t node, uint
     return group->count;
 }
 
-/* Writes into the log on the disk of a node without power, as nobody does. */
+/* Tampers with the log on the disk of a node that is off. */
 static inline void play_forge(struct play *play, uint32_t node, const struct effect *effect)
 {
     struct disk *disk = &play->rig.nodes[node].disk;
@@ -601,7 +601,7 @@ static inline void play_power_off(struct play *play)
         rig_off(&play->rig, node);
 }
 
-/* Starts all nodes and runs until they lead. */
+/* Starts all nodes and runs until every group has a leader. */
 static inline void play_power_on(struct play *play)
 {
     for (uint32_t node = 0; node < play->rig.count; node++)

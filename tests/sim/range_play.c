@@ -82,7 +82,7 @@ static void release(const struct range_applied *applied)
         summary_release(applied->summaries[i]);
 }
 
-/* The twin must answer the same. */
+/* The twin must produce the same results. */
 static void apply_to_twin(struct range_play *play, const struct log_entry *entry,
                           const struct range_applied *expected)
 {
@@ -137,7 +137,7 @@ static void learn(struct range_play *play, uint16_t hunt)
     CHECK(!applied.ignored);
 }
 
-/* Decides the version that was learned: mostly it becomes active soon. */
+/* Resolves the learned version. It usually becomes active soon. */
 static void resolve(struct range_play *play, uint16_t hunt)
 {
     const bool active = rng_chance(&play->rng, 9, 10) || play->hunts[hunt].active == NULL;
@@ -258,11 +258,11 @@ static void settle(struct range_play *play)
     uint64_t through;
     if (!ledgers_have_all(play->ledgers, range_state_settle_next(play->state), &through))
         return;
-    /* Its stamps may lie in an epoch that must not open yet. */
+    /* Its stamps could fall in an epoch that must not open yet. */
     if (range_state_rules(play->state) >= 3 && range_state_promise(play->state) != PROMISE_NONE)
         return;
     struct settlement *settlement = compute(play, through);
-    /* Now and then it is known what all have settled. */
+    /* Occasionally advance the epoch that all ranges are known to have settled. */
     if (rng_chance(&play->rng, 1, 4))
         play->all_settled_next = range_state_settle_next(play->state);
     const struct settle_share share = {.settlement = settlement,

@@ -1,6 +1,6 @@
-/* tests/sim/range_play.h -- One range's log, written by chance: versions of two hunts, players'
- * actions, closes, settlements, and from rules 3 on corrections. The records are applied to one or
- * two states as they are written. One thread; aborts when memory runs out. */
+/* tests/sim/range_play.h -- A generator of one range's log: versions of two hunts, actions, closes,
+ * settlements and, from rules 3 on, corrections. Each record is applied to one or two states as it
+ * is written. Single-threaded; aborts when out of memory. */
 #ifndef CAIRN_TESTS_SIM_RANGE_PLAY_H
 #define CAIRN_TESTS_SIM_RANGE_PLAY_H
 
@@ -17,12 +17,12 @@ struct range_play {
     struct rng rng;
     struct settings settings;
     struct range_state *state;
-    struct range_state *twin; /* NULL: none; must stay equal */
-    bool differed;            /* and it did not */
+    struct range_state *twin; /* optional; must stay equal to `state` */
+    bool differed;            /* the twin diverged */
     struct arena arena;
     struct ledgers *ledgers;
     uint64_t now_us, index, all_settled_next;
-    uint32_t rules; /* the version of what is written from now on; 0: the first */
+    uint32_t rules; /* rules of new records; 0: the first */
     struct {
         struct definition *active, *next;
         struct definition_names *names;
@@ -38,10 +38,10 @@ void range_play_fini(struct range_play *play);
 /* Writes and applies the next record. */
 void range_play_next(struct range_play *play);
 
-/* A part of a settlement that will not be finished. */
+/* Writes part of a settlement that is never finished. */
 void range_play_half_settle(struct range_play *play);
 
-/* Where the state is; the term and the replicas are made up. */
+/* Returns the state's log position, with a made-up term and replicas. */
 struct group_base range_play_base(const struct range_play *play);
 
 #endif

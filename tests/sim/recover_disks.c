@@ -47,7 +47,7 @@ static void read_group(struct recovery *recovery, const struct disk *disk,
         CHECK(recovery_entry(recovery, place, index, &group->entries[index - 1]) == STATUS_OK);
 }
 
-/* The system group first: it has the settings. */
+/* Reads the system group first, because it has the settings. */
 static void read_all(struct recovery *recovery, const struct recover_disk *left, uint32_t count,
                      const struct recovery_choice *choice)
 {
@@ -172,7 +172,7 @@ enum recovery_verdict recover_disks(const struct recover_disk *left, uint32_t co
 void recover_boards(const struct recover_disk *left, const struct recovery_config *config,
                     uint64_t boards[RANGES_MAX])
 {
-    struct recovery_choice choice = {.verdict = RECOVERY_POSSIBLE}; /* the first has all */
+    struct recovery_choice choice = {.verdict = RECOVERY_POSSIBLE}; /* use the first disk */
     struct recovery *recovery = recovery_new(config);
     CHECK(recovery != NULL);
     read_all(recovery, left, 1, &choice);

@@ -1,5 +1,4 @@
-/* tests/sim/recover_disks.h -- What node/recover does with data directories, with simulated disks.
- */
+/* tests/sim/recover_disks.h -- Recovery on simulated disks: the counterpart of node/recover. */
 #ifndef CAIRN_TESTS_SIM_RECOVER_DISKS_H
 #define CAIRN_TESTS_SIM_RECOVER_DISKS_H
 
@@ -9,29 +8,29 @@
 struct recover_disk {
     const struct disk *disk;
     uint64_t cluster, node, made_of;
-    const struct settings *settings; /* that the directory has stored; NULL: none */
+    const struct settings *settings; /* as stored in the directory; NULL: none */
 };
 
-/* What the disk says of itself; the caller's to free. */
+/* Returns the disk's metadata. The caller frees it. */
 struct recovery_directory *recover_look(const struct recover_disk *disk);
 
-/* Makes the new cluster of what is left on these; *disk is initialized. The first member is the
- * first disk's node. Where the verdict is another one, *disk is as it was. */
+/* Builds a new cluster from the surviving disks onto *disk, which must be initialised. The first
+ * disk's node becomes the first member. If recovery is not possible, *disk is unchanged. */
 enum recovery_verdict recover_disks(const struct recover_disk *left, uint32_t count,
                                     const struct recovery_config *config, struct disk *disk);
 
-/* The two halves of that, for disks that can be put together. The recovery is finished, and the
- * caller's. */
+/* The two halves of recover_disks, for disks that are known to be compatible. The caller owns the
+ * finished recovery. */
 struct recovery *recover_build(const struct recover_disk *left, uint32_t count,
                                const struct recovery_config *config);
 void recover_write(struct recovery *recovery, struct disk *disk);
 
-/* Whether --recover would say that these nodes only need to be started. */
+/* Returns true if --recover would report that these nodes only need to be started. */
 bool recover_is_needless(const struct recover_disk *left, uint32_t count,
                          const struct recovery_config *config);
 
-/* What one disk has, read up to config->last_epoch: each range's boards at its end; 0: not known.
- */
+/* Reads one disk up to config->last_epoch, and gets each range's boards at the end of that epoch; 0
+ * if unknown. */
 void recover_boards(const struct recover_disk *left, const struct recovery_config *config,
                     uint64_t boards[RANGES_MAX]);
 

@@ -21,7 +21,7 @@ struct rig_letter {
     struct rig_letter *next; /* in the order of sending */
     uint64_t sent_us, stamp, boot, to_boot;
     uint32_t from, to;
-    bool nameless; /* the sender does not act, so it does not bear its id */
+    bool nameless; /* the sender is not active, so it omits its id */
     struct mail mail;
 };
 
@@ -40,7 +40,7 @@ uint64_t rig_epoch(const struct rig *rig)
     return epoch_of(hlc_from_us(RIG_START_US + rig->now_us), rig->settings.epoch_ms);
 }
 
-/* Whether it is a summary that nobody has asked for, and such ones are lost. */
+/* Returns true if the message is an unsolicited summary and `pushes_lost` is set. */
 static bool is_lost_push(struct rig *rig, uint32_t from, uint32_t to, const struct message *message)
 {
     if (message->kind == MESSAGE_PULL)
@@ -53,7 +53,7 @@ static bool is_lost_push(struct rig *rig, uint32_t from, uint32_t to, const stru
     return false;
 }
 
-/* RIG_NOBODY: the id is of a disk that was replaced. */
+/* Returns RIG_NOBODY for the id of a replaced disk. */
 static uint32_t find_node(const struct rig *rig, uint64_t id)
 {
     CHECK(id >= FIRST_NODE_ID);
@@ -73,7 +73,7 @@ static uint32_t find_address(const struct rig *rig, const char *address)
     return RIG_NOBODY;
 }
 
-/* `link_count`: there is none. */
+/* Returns `link_count` if there is no such link. */
 static uint32_t find_link(const struct rig_node *it, uint64_t id)
 {
     uint32_t at = 0;
@@ -112,7 +112,7 @@ static bool reaches(const struct rig *rig, uint32_t from, uint32_t to)
     return from == to || strcmp(rig->nodes[from].dialled[to], rig->members[to].peer) == 0;
 }
 
-/* NULL: the message goes to a node's id. */
+/* Returns NULL if the message is addressed to a node id. */
 static const char *address_of(const struct rig *rig, uint32_t from, const struct effect *effect)
 {
     const uint64_t node = effect->send.node;
@@ -147,7 +147,7 @@ static void put_letter(struct rig *rig, uint32_t from, uint32_t to, const struct
     *link = letter;
 }
 
-/* Heartbeats wait behind bulk. */
+/* Limits chunks per turn, because heartbeats queue behind bulk data. */
 static void count_chunk(struct rig *rig, const struct message *message)
 {
     if (message->kind != MESSAGE_SNAPSHOT || message->snapshot.to == 0)
@@ -186,7 +186,7 @@ static void post(struct rig *rig, uint32_t from, const struct effect *effect)
         put_letter(rig, from, to, effect, RIG_LATE);
 }
 
-/* P1, at the moment of the acknowledgement. */
+/* Checks durability (P1) at the moment of the acknowledgement. */
 static void check_durable(const struct rig *rig, const struct result *result)
 {
     if (!outcome_accepted(result->outcome))
@@ -196,7 +196,7 @@ static void check_durable(const struct rig *rig, const struct result *result)
         const struct disk_group *group = disk_find(&rig->nodes[i].disk, result->range);
         disks += group != NULL && group->count >= result->log_index;
     }
-    /* By the leader's configuration; where nobody leads now, by the least that there can be. */
+    /* Use the leader's configuration or, without a leader, the smallest possible one. */
     const uint32_t leader = rig_leader(rig, result->range);
     const uint32_t voters =
         leader != RIG_NOBODY ? cluster_voters(rig->nodes[leader].core, result->range) : 1;
@@ -325,7 +325,7 @@ static void end_turn(struct rig *rig, uint32_t node)
     rig->turn_chunks = 0;
 }
 
-/* One step and its effects; what it wants to read is noted, to be answered after the turn. */
+/* Runs one step and its effects. Log reads are collected and answered after the turn. */
 static void step(struct rig *rig, uint32_t node, const struct cluster_event *event,
                  struct effect *ret_reads, uint32_t *reads)
 {
@@ -406,7 +406,7 @@ static void boot(struct rig *rig, uint32_t node)
         .self = rig->members[node],
     };
     config.self.boot = it->boot;
-    /* A program refuses data that are marked with a level that it does not know. */
+    /* A real node refuses to open data marked with a level that it does not support. */
     CHECK(it->knows == 0 || it->disk.level <= it->knows);
     config.directory = disk_open(&it->disk);
     it->core = cluster_new(&config);
@@ -516,8 +516,8 @@ void rig_init_empty(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t e
     lay_out(rig, nodes, ranges, epoch_ms, 0);
 }
 
-/* Links to the addresses of the nodes that are `asked`, and steps EVENT_JOIN with them. Only a name
- * stands for the node's own address. */
+/* Links to the addresses of the `asked` nodes, and steps EVENT_JOIN with them. The node's own
+ * address is included only when it comes from a host name. */
 static void ask_contacts(struct rig *rig, uint32_t node, const bool asked[RIG_NODES_MAX],
                          struct cluster_event event)
 {
@@ -570,7 +570,7 @@ void rig_resolve(struct rig *rig, uint32_t node, uint32_t nodes, uint32_t expect
             (struct cluster_event){.join = {.founds = true, .named = true, .expect = expect}});
 }
 
-/* A restarted node that needs contacts asks all whose addresses it has not forgotten. */
+/* A restarted node that needs contacts tries every address that it remembers. */
 static void seek(struct rig *rig, uint32_t node)
 {
     const struct rig_node *it = &rig->nodes[node];
@@ -603,7 +603,7 @@ void rig_put_back(struct rig *rig, uint32_t node, const struct disk *disk)
     disk_copy(&it->disk, disk);
 }
 
-/* What EFFECT_FOUND asks for, when its step is over. */
+/* Performs a requested EFFECT_FOUND, after its step has ended. */
 static void found_if_due(struct rig *rig, uint32_t node)
 {
     if (!rig->nodes[node].founds || system_state_settings(cluster_system(rig->nodes[node].core)))
@@ -644,8 +644,8 @@ void rig_fini(struct rig *rig)
     }
 }
 
-/* Every message names the life of the receiver that the sender has heard; one for another life is
- * lost, unless it may be a first contact. */
+/* Every message names the receiver's boot as the sender last heard it. A message for another boot
+ * is dropped, unless it may be a first contact. */
 static bool is_taken(struct rig *rig, const struct rig_letter *letter)
 {
     struct rig_node *to = &rig->nodes[letter->to];
@@ -703,8 +703,8 @@ static void link_event(struct rig *rig, uint32_t from, uint32_t to, enum members
     rig_event(rig, from, &event);
 }
 
-/* What the transport notices: a node that went, refused connections, one that is back. A deaf one
- * is silent. */
+/* Reports what the transport would notice: a lost link, a refused connection or a reconnect. A deaf
+ * node gives no signal. */
 static void watch_link(struct rig *rig, uint32_t from, uint32_t to)
 {
     struct rig_node *it = &rig->nodes[from];
@@ -721,7 +721,7 @@ static void watch_link(struct rig *rig, uint32_t from, uint32_t to)
         return;
     it->redial_us[to] = rig->now_us + REDIAL_US;
     it->linked[to] = present;
-    if (present != 0) /* a link begins with a message that tells the sender's life */
+    if (present != 0) /* a link opens with a message that names the sender's boot */
         rig->nodes[to].heard[from] = it->boot;
     link_event(rig, from, to, present != 0 ? MEMBERS_LINK_UP : MEMBERS_LINK_REFUSED);
 }
@@ -872,7 +872,7 @@ void rig_move(struct rig *rig, uint32_t node)
 void rig_restart_taking(struct rig *rig, uint32_t node, uint32_t snapshot_bytes)
 {
     rig->snapshot_bytes = snapshot_bytes;
-    rig_run(rig, 100); /* what founded it must be on disk */
+    rig_run(rig, 100); /* the bootstrap entries must reach the disk first */
     rig_restart(rig, node);
 }
 

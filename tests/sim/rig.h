@@ -1,13 +1,12 @@
-/* tests/sim/rig.h -- One to six cores on a table, for tests that tell a story: the test holds the
- * clock, the disks and the wires.
+/* tests/sim/rig.h -- Harness for scripted tests: one to six cores, whose clock, disks and network
+ * the test controls.
  *
- * Every message takes a millisecond. Nodes hear at once of a link that is made, and lost; a node
- * that is off refuses connections, every 100 ms, unless it is deaf. Every write is on disk a
+ * Every message takes a millisecond. Nodes learn at once when a link comes up or goes down. A node
+ * that is off refuses connections, every 100 ms, unless it is deaf. Every write is durable a
  * millisecond later, unless the disk is stuck. As on real nodes, a message needs a link and must
- * fit into an envelope, and a node without the cluster's settings has links to addresses only.
- * Nothing happens by chance. While it runs, the rig itself checks that no accepted claim is
- * acknowledged before its entry is on the disks of a quorum, and that no turn sends replicas more
- * than a chunk. */
+ * fit into an envelope, and a node without the cluster's settings has links only to addresses.
+ * Nothing is random. While running, the rig checks that no accepted claim is acknowledged before
+ * its entry is on the disks of a quorum, and that no turn sends more than one snapshot chunk. */
 #ifndef CAIRN_TESTS_SIM_RIG_H
 #define CAIRN_TESTS_SIM_RIG_H
 
@@ -27,35 +26,35 @@ struct rig_node {
     struct cluster *core;
     struct disk disk;
     uint64_t boot;
-    bool full;                      /* no snapshot finds room on its disk */
-    bool off;                       /* without power, until rig_restart */
-    bool stuck;                     /* its disk finishes nothing */
-    bool mute, deaf;                /* nothing leaves it; nothing reaches it */
-    uint32_t deaf_to;               /* no message of this group reaches it; RIG_NO_GROUP: all do */
+    bool full;                      /* its disk has no space for snapshots */
+    bool off;                       /* powered off until rig_restart */
+    bool stuck;                     /* its disk completes no writes */
+    bool mute, deaf;                /* drops outgoing; drops incoming messages */
+    uint32_t deaf_to;               /* drops this group's messages; or RIG_NO_GROUP */
     int64_t offset_us;              /* of its clock */
-    uint64_t linked[RIG_NODES_MAX]; /* to which start of each other node; 0: to none */
-    uint64_t heard[RIG_NODES_MAX];  /* which start of each other node it has heard */
-    uint64_t redial_us[RIG_NODES_MAX]; /* when a connection is tried again */
+    uint64_t linked[RIG_NODES_MAX]; /* the boot of each peer it is linked to; 0: none */
+    uint64_t heard[RIG_NODES_MAX];  /* the boot of each peer that it last heard from */
+    uint64_t redial_us[RIG_NODES_MAX]; /* time of the next connection attempt */
     bool founds;                       /* it has decided to found a cluster */
-    uint64_t refused;                  /* it has refused to, because of this one */
+    uint64_t refused;                  /* the node because of which it refused to found */
     uint32_t clock_notes;              /* warnings about clocks */
-    uint32_t knows; /* the highest level that the program knows which boots next; 0: the newest */
-    uint64_t ticks; /* that it was given */
-    uint64_t continued; /* how often it had more to do than one list holds */
-    /* Where it dials each node since it booted; a message arrives only where that node is. */
+    uint32_t knows; /* highest level supported from its next boot; 0: the newest */
+    uint64_t ticks; /* received */
+    uint64_t continued; /* steps that overflowed one effect list */
+    /* The address dialled for each node since boot. A message arrives only if the node is there. */
     char dialled[RIG_NODES_MAX][ADDRESS_LENGTH_MAX + 1];
-    uint64_t links[LINKS_MAX]; /* the ids that it has dialled and not hung up on */
+    uint64_t links[LINKS_MAX]; /* ids dialled and not hung up */
     uint32_t link_count;
     bool seeks; /* it was given contacts, and still needs them */
-    /* Its links to addresses, while cluster_needs_contacts; the core calls the n-th one n + 1. */
+    /* Its links to addresses, while cluster_needs_contacts. The core numbers them from 1. */
     struct rig_contact {
         char address[ADDRESS_LENGTH_MAX + 1]; /* "": none */
-        uint64_t linked;                      /* to which start of the node there; 0: to none */
+        uint64_t linked;                      /* the boot it is linked to; 0: none */
     } contacts[RIG_NODES_MAX];
-    bool forgot[RIG_NODES_MAX]; /* it does not remember that node's address when it restarts */
+    bool forgot[RIG_NODES_MAX]; /* it forgets that node's address on restart */
 };
 
-/* What became of a DEFINE. */
+/* The result of a DEFINE. */
 struct rig_defined {
     uint64_t token;
     enum status status;
@@ -67,13 +66,13 @@ struct rig_defined {
 
 struct rig_letter;
 
-/* What becomes of a message on its way. */
+/* The fault to inject into a message in transit. */
 enum rig_fate {
     RIG_ARRIVES,
     RIG_LOST,
     RIG_TWICE,
-    RIG_LATE,    /* by a few milliseconds: others overtake it */
-    RIG_DAMAGED, /* a byte of a snapshot's chunk is another */
+    RIG_LATE,    /* by a few milliseconds, so others overtake it */
+    RIG_DAMAGED, /* one byte of a snapshot chunk is corrupted */
 };
 
 struct rig {
@@ -82,71 +81,72 @@ struct rig {
     struct settings settings;
     struct member members[RIG_NODES_MAX];
     struct rig_node nodes[RIG_NODES_MAX];
-    uint32_t founded;         /* by rig_start_founder: clusters */
-    uint32_t spread_after_ms; /* of cores that boot from now on; 0: leaders stay where they are */
-    uint32_t level_wait_ms;   /* of cores that boot from now on */
-    uint32_t silent_group;    /* whose messages are all lost; RIG_NO_GROUP: none */
-    bool pushes_lost;         /* summaries come only to those who asked for them */
-    /* How many pulls are not answered yet: of the second node, by the first. */
+    uint32_t founded;         /* clusters founded through rig_start_founder */
+    uint32_t spread_after_ms; /* for later boots; 0: no leader rebalancing */
+    uint32_t level_wait_ms;   /* for later boots */
+    uint32_t silent_group;    /* all its messages are lost; or RIG_NO_GROUP */
+    bool pushes_lost;         /* summaries arrive only when pulled */
+    /* Unanswered pulls, by the node that must answer and the node that asked. */
     uint32_t pulls[RIG_NODES_MAX][RIG_NODES_MAX];
-    uint32_t snapshot_bytes; /* cluster_config; 0: none are taken */
-    uint64_t snapshot_us;    /* the same, of cores that boot from now on */
-    struct caps caps;        /* the same */
+    uint32_t snapshot_bytes; /* cluster_config; 0: no snapshots */
+    uint64_t snapshot_us;    /* cluster_config, for later boots */
+    struct caps caps;        /* likewise */
     uint32_t oversized;      /* messages that were dropped as too large */
     enum rig_fate (*fate)(const struct message *message); /* NULL: all arrive */
-    uint32_t turn_chunks; /* of snapshots that went to replicas in this turn */
-    uint32_t chunks;      /* in all */
+    uint32_t turn_chunks; /* snapshot chunks sent in this turn */
+    uint32_t chunks;      /* snapshot chunks sent in total */
     struct rig_letter *letters;
     struct effects effects;
 
-    struct reply replies[RIG_REPLIES_MAX]; /* in the order in which they came */
+    struct reply replies[RIG_REPLIES_MAX]; /* in order of arrival */
     uint32_t reply_count;
-    void (*replied)(const struct reply *reply); /* takes them in place of the list; may be NULL */
-    struct rig_defined defined;                 /* the newest */
+    void (*replied)(const struct reply *reply); /* optional; replaces the list */
+    struct rig_defined defined;                 /* the latest */
     uint32_t defined_count;
-    char warning[256]; /* the newest note of that level */
-    char error[256];   /* the newest note of that level */
+    char warning[256]; /* the latest warning */
+    char error[256];   /* the latest error */
     uint32_t error_count;
-    struct query_reply answer; /* the newest */
+    struct query_reply answer; /* the latest */
     uint64_t answer_token;
     uint32_t answer_count;
-    void (*answered)(const struct query_reply *reply); /* while its lists are there; may be NULL */
+    void (*answered)(const struct query_reply *reply); /* optional; the lists are valid in the call */
 };
 
-/* Founds a cluster; nothing has run yet. */
+/* Founds a cluster, without running it yet. */
 void rig_init(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms);
-/* The same, and its groups take a snapshot for each so many bytes of log. */
+/* Like rig_init, but groups take a snapshot after every `snapshot_bytes` of log. */
 void rig_init_taking(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms,
                      uint32_t snapshot_bytes);
-/* The same, by programs that know nothing but level 1. */
+/* Like rig_init, with nodes that support only level 1. */
 void rig_init_old(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms);
-/* The first node founds alone, and the others are off until they join by asking a contact. */
+/* Founds a cluster on the first node alone. The others are off until rig_join. */
 void rig_init_alone(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,
                     uint32_t epoch_ms);
-/* The same, by programs that know level 2 and no higher one. */
+/* Like rig_init_alone, with nodes that support only up to level 2. */
 void rig_init_alone_old(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,
                         uint32_t epoch_ms);
 void rig_join(struct rig *rig, uint32_t node, uint32_t contact);
-/* The same as rig_init, with one node more that is off: for what a test puts there. */
+/* Like rig_init, with one spare node that is off, for the test's own use. */
 void rig_init_beside(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms);
-/* Nothing is founded, all are off and empty. */
+/* Founds nothing: all nodes are off and empty. */
 void rig_init_empty(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms);
-/* The first nodes of such a rig found a cluster with `rig->settings`. */
+/* Founds a cluster with `rig->settings` on the first nodes of an empty rig. */
 void rig_found(struct rig *rig, uint32_t founders);
-/* An empty node starts that may found, and asks all others; when it has decided to, it does. */
+/* Starts an empty node that is allowed to found. It contacts all others, and founds a cluster if it
+ * decides to. */
 void rig_start_founder(struct rig *rig, uint32_t node);
-/* The same with one host name in cluster.join, which this node resolves to `nodes` (a bit for each)
- * from now on. The node is started if it is off. */
+/* Like rig_start_founder, with one host name in cluster.join, which this node resolves to the bit
+ * set `nodes` from now on. Starts the node if it is off. */
 void rig_resolve(struct rig *rig, uint32_t node, uint32_t nodes, uint32_t expect);
-/* The node, which is off, is given this disk, and what was on its own is gone. */
+/* Overwrites the disk of a node that is off with a copy of `disk`. */
 void rig_put_back(struct rig *rig, uint32_t node, const struct disk *disk);
-/* The node, which is off, gets an empty disk, and with it a new id. */
+/* Gives a node that is off an empty disk, and therefore a new id. */
 void rig_replace_disk(struct rig *rig, uint32_t node);
 void rig_fini(struct rig *rig);
 
-/* One event of one node, and everything that follows from it at once. */
+/* Steps one event on a node, and its immediate follow-up events. */
 void rig_event(struct rig *rig, uint32_t node, const struct cluster_event *event);
-/* Several events in one turn, as on a busy node. */
+/* Steps several events in one turn, as on a busy node. */
 void rig_turn(struct rig *rig, uint32_t node, const struct cluster_event *events,
               uint32_t event_count);
 
@@ -155,15 +155,16 @@ void rig_run(struct rig *rig, uint32_t ms);
 /* Runs until every group has a leader that is ready; fails after ten seconds. */
 void rig_settle(struct rig *rig);
 
-/* Who leads and takes actions; RIG_NOBODY. */
+/* Returns the leader that is ready for actions, or RIG_NOBODY. */
 uint32_t rig_leader(const struct rig *rig, uint32_t group);
 
-/* Power loss and start: what was not on disk is gone. */
+/* Power off and restart. Unsynced writes are lost. */
 void rig_off(struct rig *rig, uint32_t node);
 void rig_restart(struct rig *rig, uint32_t node);
-/* It is elsewhere from its next start on, and reached there only. */
+/* Gives the node a new address from its next start. The old one stops working. */
 void rig_move(struct rig *rig, uint32_t node);
-/* The same; from now on cores that boot take a snapshot for each so many bytes of log. */
+/* Like rig_restart. Cores that boot from now on take a snapshot after every `snapshot_bytes` of
+ * log. */
 void rig_restart_taking(struct rig *rig, uint32_t node, uint32_t snapshot_bytes);
 
 uint64_t rig_epoch(const struct rig *rig);
@@ -174,7 +175,7 @@ void rig_define(struct rig *rig, uint32_t node, uint64_t token,
                 const struct definition *definition);
 void rig_ask(struct rig *rig, uint32_t node, const struct query *query);
 
-/* The newest result that came for this action of this request; NULL: none. */
+/* Returns the latest result for this action of this request, or NULL. */
 const struct result *rig_result(const struct rig *rig, uint64_t token, uint32_t place);
 
 #endif

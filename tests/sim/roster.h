@@ -1,4 +1,5 @@
-/* tests/sim/roster.h -- Adding, draining and removing the members of a rig, as an operator does. */
+/* tests/sim/roster.h -- Helpers that add, drain and remove members of a rig, as an operator
+ * does. */
 #ifndef CAIRN_TESTS_SIM_ROSTER_H
 #define CAIRN_TESTS_SIM_ROSTER_H
 
@@ -7,7 +8,7 @@
 
 #define ROSTER_WAIT_MS 30000
 
-/* Orders the node's standing at the system group's leader; returns the answer. */
+/* Asks the system group's leader to set the node's member state, and returns the status. */
 static inline enum status roster_order(struct play *play, uint32_t node,
                                        enum member_state member_state, bool forced)
 {
@@ -57,7 +58,8 @@ static inline void roster_remove(struct play *play, uint32_t node)
     }
 }
 
-/* Every group has three voters, no move is under way, and all replicas on running nodes agree. */
+/* Returns true if every group has three voters, no move is in progress, and all replicas on running
+ * nodes agree. */
 static inline bool roster_is_stable(const struct play *play)
 {
     const struct rig *rig = &play->rig;
@@ -83,7 +85,7 @@ static inline bool roster_is_stable(const struct play *play)
     return true;
 }
 
-/* For two seconds, so that the planner has nothing left to begin. */
+/* Waits for two seconds of stability, so that the planner has no move left to start. */
 static inline void roster_await_stable(struct play *play)
 {
     for (uint32_t ms = 0, stable_ms = 0; stable_ms < 2000; ms += 10) {

@@ -48,8 +48,8 @@ static uint32_t draw(struct rng *rng, uint32_t low, uint32_t high)
     return (uint32_t)rng_between(rng, low, high);
 }
 
-/* Some seeds are quiet, some are rough in one way only, some in all. One draw a statement: within
- * an initializer their order would be the compiler's choice. */
+/* Draws the fault rates. Some seeds have few faults, some only one kind, some all kinds. Each draw
+ * is its own statement, because an initialiser's evaluation order is unspecified. */
 static void draw_climate(struct world *world)
 {
     struct rng *rng = &world->rng;
@@ -165,7 +165,7 @@ static uint64_t next_moment(const struct world *world)
     return next;
 }
 
-/* Everything that is due at the next moment. */
+/* Advances to the next due time and runs everything that is due. */
 static void advance(struct world *world)
 {
     const uint64_t next = next_moment(world);
@@ -223,7 +223,8 @@ static uint64_t present_epoch(const struct world *world)
     return epoch_of(hlc_from_us(WORLD_START_US + world->now_us), world->settings.epoch_ms);
 }
 
-/* By one that answers: who was elected just now has yet to commit something. */
+/* Returns true if every range has a leader that serves requests. A new leader does not until it has
+ * committed an entry. */
 static bool all_served(const struct world *world)
 {
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
@@ -266,18 +267,18 @@ static void fail_if_not_ready(struct world *world)
 static void fail_to_converge(struct world *world, uint64_t epoch)
 {
     fail_if_not_ready(world);
-    const char *what = "the events are not all told";
+    const char *what = "not all events were delivered";
     if (!boards_complete(world, epoch))
         what = "an epoch is not complete and settled on every node";
     else if (!levels_risen(world))
         what = "the level has not risen";
     else if (!all_served(world) || !moves_done(world))
-        what = "replicas or leaders are not where they should be";
+        what = "replicas or leaders are not balanced";
     world_fail(world, "liveness: %s", what);
 }
 
-/* The faults are over: everything that was asked is answered, and an epoch that began afterwards
- * is complete everywhere. */
+/* Stops the faults, and runs until every request is answered and a later epoch is complete on every
+ * node. */
 static void quiet_down(struct world *world)
 {
     world->quiet = true;
@@ -288,10 +289,10 @@ static void quiet_down(struct world *world)
     const uint64_t until = world->now_us + QUIET_US_MAX;
     while (!world->report->failed && !(clients_quiet(world) && organiser_quiet(world))) {
         if (world->now_us > until) {
-            const char *what = world->requests != NULL ? "a player's request" : "a hunt's version";
+            const char *what = world->requests != NULL ? "a player's request" : "a hunt upload";
             fail_if_not_ready(world);
-            world_fail(world, "liveness: %s is not answered %llu ms after the last fault",
-                       clients_quiet(world) ? "a command of the organiser" : what,
+            world_fail(world, "liveness: %s is still unanswered %llu ms after the last fault",
+                       clients_quiet(world) ? "a player command" : what,
                        (unsigned long long)(QUIET_US_MAX / 1000));
             return;
         }

@@ -1,10 +1,10 @@
 /* Small internal caps and batch sizes. A third of the worlds lower about half of them, so that a
- * few players reach the paths that otherwise take a large or old cluster.
+ * few players reach code paths that otherwise need a large or old cluster.
  *
- * It is drawn from a random stream of its own, so that a seed keeps its other draws. */
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "tests/sim/world_internal.h"
 
-/* 0: the default. */
+/* Returns 0 to keep the default. */
 static uint32_t draw(struct rng *rng, uint32_t low, uint32_t high)
 {
     const uint32_t value = (uint32_t)rng_between(rng, low, high);

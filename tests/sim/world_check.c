@@ -1,13 +1,13 @@
-/* What must be true of a simulated world.
+/* The invariants of a simulated world.
  *
- * After every step of a node: nobody else leads the same range in the same term, its stamps and
- * epochs do not fall while it runs, its stamps are not ahead of what it may believe (P7), and a
- * range's state after an index is the same wherever that index is applied (P10).
+ * After every step of a node: no other node leads the same range in the same term; its stamps and
+ * epochs never decrease while it runs; its stamps are not too far ahead of its clock (P7); and a
+ * range's state at an index is the same on every replica (P10).
  *
- * At the end the committed logs are played to the independent model: every answer that a client was
- * given is the model's for an occurrence of that action in the log (P1, P2), every player's page
- * and receipts are the model's on the node that leads, and every node's newest complete board is
- * the model's, down to each rank (P6). */
+ * At the end, the committed logs are replayed into the reference model. Every result that a client
+ * received must match the model's for an occurrence of that action in the log (P1, P2). Every
+ * player's page and receipts on the leader must match the model's, as must every node's newest
+ * complete board, including each rank (P6). */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -44,7 +44,7 @@ static void check_digest(struct world *world, const struct node *node, uint32_t 
     if (*known == 0)
         *known = digest;
     else if (*known != digest)
-        world_fail(world, "P10: range %u after index %" PRIu64 ": node %u has another state", range,
+        world_fail(world, "P10: range %u after index %" PRIu64 ": the state of node %u differs", range,
                    index, node->number);
 }
 
@@ -74,7 +74,7 @@ void check_boot(struct node *node)
     memset(node->compared, 0, sizeof node->compared);
 }
 
-/* Where most clocks have jumped, their time is the cluster's. */
+/* Returns true if most clocks have jumped, in which case their time is the cluster's. */
 static bool most_ran_off(const struct world *world)
 {
     uint32_t count = 0;
@@ -83,7 +83,8 @@ static bool most_ran_off(const struct world *world)
     return 2 * count > world->options.nodes;
 }
 
-/* Of a clock that runs well, where all can be heard from the start. */
+/* Returns true if the stamp is too far ahead. Applies only to a node with a good clock, in a world
+ * where all nodes are reachable from the start. */
 static bool believes_too_much(struct world *world, const struct node *node, uint64_t stamp)
 {
     if (world->rough.grows || world->moves.happen || node->ran_off || world->options.nodes == 1 ||
@@ -95,12 +96,13 @@ static bool believes_too_much(struct world *world, const struct node *node, uint
     return stamp >> 12 > now.physical_us + HLC_MAX_OFFSET_US + 1000;
 }
 
-/* What a node may believe is measured by its own clock, which the world gives it. */
+/* Checks the simulator itself: the limit on a node's stamps is relative to the clock that the world
+ * gives it. */
 static void check_given_clock(struct world *world, struct node *node)
 {
     const uint64_t physical_us = node_now(world, node).physical_us;
     if (!node->ran_off && physical_us < node->physical_us)
-        world_fail(world, "the world: the clock of node %u runs backwards", node->number);
+        world_fail(world, "simulator bug: the clock of node %u runs backwards", node->number);
     node->physical_us = physical_us;
 }
 
@@ -111,9 +113,9 @@ static void check_clock(struct world *world, struct node *node)
     if (node->stamp > 0 && world_lies(world, WORLD_TURN_BACK))
         stamp = node->stamp - 1;
     if (stamp < node->stamp)
-        world_fail(world, "node %u: its stamps have turned back", node->number);
+        world_fail(world, "node %u: its stamps went backwards", node->number);
     if (believes_too_much(world, node, stamp))
-        world_fail(world, "P7: node %u has taken over a time that is too far ahead", node->number);
+        world_fail(world, "P7: node %u adopted a time that is too far ahead", node->number);
     node->stamp = world->effects.stamp;
 }
 
@@ -122,9 +124,9 @@ static void check_epochs(struct world *world, struct node *node)
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         const struct range_state *state = cluster_range_state(node->core, range);
         const uint64_t open = state != NULL ? range_state_open_epoch(state) : 0;
-        /* A replica that left may be followed by another one, which begins anew. */
+        /* A removed replica may be followed by a new one, which starts from scratch. */
         if (state != NULL && open < node->open_epochs[range])
-            world_fail(world, "node %u: an epoch of range %u is open again", node->number, range);
+            world_fail(world, "node %u: an epoch of range %u was reopened", node->number, range);
         node->open_epochs[range] = open;
     }
     uint64_t complete;
@@ -132,7 +134,7 @@ static void check_epochs(struct world *world, struct node *node)
     if (merge == NULL || !merge_complete(merge, &complete))
         return;
     if (complete + 1 < node->complete_next)
-        world_fail(world, "node %u: its newest complete epoch has gone", node->number);
+        world_fail(world, "node %u: its newest complete epoch went backwards", node->number);
     node->complete_next = complete + 1;
 }
 
@@ -154,18 +156,18 @@ void check_step(struct world *world, struct node *node)
 
 /* ---- At the end. */
 
-#define AWARDS_CHECKED   64 /* treasures of a hunt */
-#define RECEIPTS_CHECKED 60 /* of a player */
+#define AWARDS_CHECKED   64 /* treasures per hunt */
+#define RECEIPTS_CHECKED 60 /* per player */
 
 struct verdict {
     struct world *world;
     struct play *play;
-    struct model *model; /* the play's */
+    struct model *model; /* owned by the play */
     const struct occurrence *list;
     size_t count;
 };
 
-/* ---- What the clients were told. */
+/* ---- Results that clients received. */
 
 static const struct occurrence *first_occurrence(const struct verdict *verdict,
                                                  const struct occurrence *wanted)
@@ -190,7 +192,7 @@ static void check_acknowledgement(struct verdict *verdict, const struct acknowle
         .seq = told->action.seq,
         .content = action_content(&told->action),
     };
-    char why[200] = "it stands in no log";
+    char why[200] = "it is not in any log";
     if (model_refuses_seq(verdict->model, &told->action, &told->result))
         return;
     const struct occurrence *end = verdict->list + verdict->count;
@@ -203,11 +205,11 @@ static void check_acknowledgement(struct verdict *verdict, const struct acknowle
     }
     char player[PLAYER_TEXT_LENGTH + 1];
     player_id_format(player, &told->action.player);
-    world_fail(verdict->world, "P1/P2: player %s seq %u was told %s (hlc %" PRIu64 "), but %s",
+    world_fail(verdict->world, "P1/P2: player %s seq %u was answered %s (hlc %" PRIu64 "), but %s",
                player, told->action.seq, outcome_name(told->result.outcome), told->result.hlc, why);
 }
 
-/* ---- What the nodes show. */
+/* ---- Reads from the nodes. */
 
 static struct node *leader_of(struct world *world, uint32_t range)
 {
@@ -227,7 +229,7 @@ static bool in_set(const struct model_set *set, uint16_t number)
     return false;
 }
 
-/* Lost and not pending or won since. */
+/* Counts the treasures that were lost and are neither pending nor won since. */
 static uint16_t still_lost(const struct model_page *page)
 {
     uint16_t count = 0;
@@ -245,7 +247,7 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
     const uint32_t range = hash_range(hash_player(player), world->settings.ranges);
     struct node *leader = leader_of(world, range);
     if (leader == NULL) {
-        world_fail(world, "liveness: nobody serves range %u", range);
+        world_fail(world, "liveness: no node serves range %u", range);
         return;
     }
     const struct query query = {.kind = QUERY_PLAYER, .hunt = hunt, .player = *player};
@@ -253,7 +255,7 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
     struct model_page page;
     const bool known = model_player(verdict->model, hunt, player, &page);
     if (reply == NULL || reply->status != STATUS_OK || !known) {
-        world_fail(world, "a player's page is not answered by n%u: %s%s", leader->number + 1,
+        world_fail(world, "n%u did not return a player's page: %s%s", leader->number + 1,
                    reply != NULL ? status_name(reply->status) : "no reply",
                    known ? "" : " (the model does not know the hunt)");
         return;
@@ -271,24 +273,24 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
                    shown->pending_count, shown->won_count, shown->lost_count, shown->reactions,
                    page.pending.count, page.won.count, still_lost(&page), page.reactions);
     if (shown->banned != page.banned)
-        world_fail(world, "a player is shown as %s", shown->banned ? "banned" : "not banned");
+        world_fail(world, "a player is wrongly shown as %s", shown->banned ? "banned" : "not banned");
     if (shown->score != page.score || shown->last_seq != page.last_seq ||
         shown->score_hlc != page.score_hlc || shown->found_count != page.found.count)
         world_fail(world,
                    "a player's page has score %" PRId64 " and %u finds, not %" PRId64 " and %u",
                    shown->score, shown->found_count, page.score, page.found.count);
     if (shown->last_seq > SEQ_FREE_MAX && !world->options.high)
-        world_fail(world, "a player has no seqs left: his last one is %u", shown->last_seq);
+        world_fail(world, "a player has run out of seqs: the last one is %u", shown->last_seq);
     const char *name = model_called(verdict->model, hunt, player);
     if (strcmp(reply->name.text, name) != 0)
-        world_fail(world, "a player is called '%s', not '%s'", reply->name.text, name);
-    /* 0: he had no record when that epoch ended, and has no rank. */
+        world_fail(world, "a player's name is '%s', expected '%s'", reply->name.text, name);
+    /* Rank 0 means that the player had no record when that epoch ended. */
     if (rank != shown_rank)
         world_fail(world, "P6: rank %" PRIu64 " in epoch %" PRIu64 " is shown as %" PRIu64, rank,
                    epoch, shown_rank);
 }
 
-/* Some of a player's receipts, as they stand now: the first, or where all number high the last. */
+/* Checks some of a player's current receipts: the first ones or, with high seqs, the last. */
 static void check_receipts(struct verdict *verdict, uint16_t hunt, const struct player_id *player)
 {
     struct world *world = verdict->world;
@@ -306,7 +308,7 @@ static void check_receipts(struct verdict *verdict, uint16_t hunt, const struct 
         const struct query_reply *reply = node_ask(world, leader, query);
         struct result expected;
         const enum model_receipt kept = model_receipt(verdict->model, hunt, player, seq, &expected);
-        char why[200] = "it should be there or not be there";
+        char why[200] = "it is missing, or should not exist";
         const bool there = reply != NULL && reply->status == STATUS_OK;
         if (there != (kept == MODEL_RECEIPT_KEPT) ||
             (there && !model_compare_result(&expected, &reply->receipt, why, sizeof why)))
@@ -352,7 +354,7 @@ static void check_board(struct verdict *verdict, struct node *node, uint16_t hun
         const bool lie = node->number == 1 && world_lies(world, WORLD_ALTER_BOARD);
         const uint64_t told = shown->digest ^ (lie ? 1 : 0);
         if (*digest != 0 && *digest != told)
-            world_fail(world, "P5: node %u has another board of epoch %" PRIu64, node->number,
+            world_fail(world, "P5: node %u has a different board for epoch %" PRIu64, node->number,
                        epoch);
         *digest = shown->digest;
         world_fold(world, shown->digest);
@@ -361,7 +363,7 @@ static void check_board(struct verdict *verdict, struct node *node, uint16_t hun
     global_board_release(board);
 }
 
-/* The newest epoch that is complete on every node. */
+/* Returns the newest epoch that is complete on every node. */
 static uint64_t common_epoch(const struct world *world)
 {
     uint64_t common = UINT64_MAX;
@@ -375,8 +377,8 @@ static uint64_t common_epoch(const struct world *world)
     return common;
 }
 
-/* Where not every node holds every range, one that was away may have missed parts of an epoch that
- * was over when it came back. */
+/* Unless every node holds every range, a node that was down may have missed parts of an epoch that
+ * ended before it returned. */
 static bool has_missed(const struct world *world, const struct node *node, uint64_t epoch)
 {
     struct global_board *board = cluster_board(node->core, epoch);
@@ -421,7 +423,7 @@ static void check_awarded(struct verdict *verdict, struct range_state *state, ui
                    awarded, right);
 }
 
-/* What the ranges say of how many have won is never more than the logs give. */
+/* Checks that no range reports more awards than the logs justify. */
 static void check_awards(struct verdict *verdict)
 {
     const struct world *world = verdict->world;

@@ -1,5 +1,5 @@
-/* The players of a simulated world: they send requests, lose answers, and ask again with the same
- * seq until they know. And whoever puts new versions of the hunts. */
+/* The clients of a simulated world: players, who send requests, lose replies and retry with the
+ * same seq until they have a result; and the organiser who uploads new versions of the hunts. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,11 +8,11 @@
 #include "tests/sim/world_internal.h"
 
 #define PLAYERS_PER_HUNT 24
-#define PATIENCE_US      UINT64_C(800000) /* then a client asks again */
+#define PATIENCE_US      UINT64_C(800000) /* retry timeout */
 #define REQUESTS_MAX     200              /* open at a time */
 #define ADOPT_US         5000             /* how often the players look for new versions */
 
-/* Nodes start after the first hunts are made up. */
+/* The first hunts are generated before the nodes start. */
 static bool may_have_codes(const struct world *world)
 {
     return world->options.codes && (!world->levels.upgrades || levels_risen(world));
@@ -88,7 +88,7 @@ static struct node *any_node(struct world *world)
     return &world->nodes[rng_below(&world->rng, world->options.nodes)];
 }
 
-/* Sends what is not answered yet to some node; asks again later unless all is answered. */
+/* Sends the request's unanswered actions to a random node, and schedules a retry. */
 static void send_request(struct world *world, struct request *request)
 {
     struct node *node = any_node(world);
@@ -97,7 +97,7 @@ static void send_request(struct world *world, struct request *request)
         return;
     struct action actions[REQUEST_ACTIONS_MAX];
     uint32_t count = 0;
-    /* An answer belongs to the newest attempt only: places are counted anew. */
+    /* Each attempt has a new token, because its actions are renumbered. */
     request->token = ++world->next_token;
     request->node = node->number;
     for (uint32_t i = 0; i < request->count; i++) {
@@ -147,7 +147,7 @@ static void new_request(struct world *world)
     send_request(world, request);
 }
 
-/* Forgets requests that are answered, and finds out when the next one of the others is due. */
+/* Frees answered requests, and computes when the next retry is due. */
 static void drop_answered(struct world *world)
 {
     struct request **link = &world->requests;
@@ -201,10 +201,10 @@ static void take_result(struct world *world, struct request *request, uint32_t a
         return;
     }
     if (!player_id_equal(&result->player, &action->player) || result->seq != action->seq) {
-        world_fail(world, "a reply names another action than the one that was asked");
+        world_fail(world, "a reply does not match the action that was sent");
         return;
     }
-    /* Its seq is not used up: some send it again until the hunt goes on. */
+    /* The seq is not consumed, so some players retry until the hunt resumes. */
     if (result->why == WHY_PAUSED && hunt_commands_insist(world)) {
         remember(world, action, result);
         return;
@@ -224,7 +224,7 @@ static void take_result(struct world *world, struct request *request, uint32_t a
     world_fold(world, (uint64_t)result->outcome);
 }
 
-/* NULL: the answer is to an attempt that was given up. Answers to one request come together. */
+/* Returns NULL if the reply is to an abandoned attempt. Replies to one request arrive together. */
 static struct request *find_request(struct world *world, const struct node *node, uint64_t token)
 {
     struct request *request = world->replied;
@@ -256,7 +256,8 @@ void clients_replied(struct world *world, struct node *node, const struct reply 
         retry_soon(world, request);
 }
 
-/* Retries of what is due. Sending may answer, but never frees, so the walk is safe. */
+/* Retries the requests that are due. Sending may deliver replies but never frees a request, so the
+ * iteration is safe. */
 static void retry_due(struct world *world)
 {
     for (struct request *request = world->requests; request != NULL; request = request->next) {
@@ -265,7 +266,7 @@ static void retry_due(struct world *world)
     }
 }
 
-/* A node that lags still has a deleted hunt under the name. */
+/* A lagging node may still have a deleted hunt under this name. */
 static bool is_of_another(const struct world *world, const struct played_hunt *hunt,
                           uint16_t number)
 {
@@ -276,7 +277,7 @@ static bool is_of_another(const struct world *world, const struct played_hunt *h
     return false;
 }
 
-/* The version that is active as the players will know it: numbered, from the system group. */
+/* Gives the players the active version, with its treasure numbers, from the system group. */
 static void adopt_active(struct world *world, struct played_hunt *hunt)
 {
     for (uint32_t i = 0; i < world->options.nodes; i++) {
@@ -321,7 +322,7 @@ void clients_defined(struct world *world, const struct effect *effect)
         struct played_hunt *hunt = &world->hunts[i];
         if (!hunt->put_waits || hunt->put_token != effect->defined.token)
             continue;
-        world_trace(world, "%s: put: %s", hunt->name, status_name(effect->defined.status));
+        world_trace(world, "%s: upload: %s", hunt->name, status_name(effect->defined.status));
         hunt->put_waits = false;
         hunt->put_us = world->now_us + rng_between(&world->rng, 10000, 300000);
         if (effect->defined.status == STATUS_OK || effect->defined.status == STATUS_INVALID) {
@@ -331,7 +332,7 @@ void clients_defined(struct world *world, const struct effect *effect)
     }
 }
 
-/* A node passes an upload on to the system group's leader, as far as it knows one. */
+/* A node forwards an upload to the system group's leader, if it knows one. */
 static struct node *system_leader_of(struct world *world, struct node *asked)
 {
     const uint64_t leader = asked->core != NULL ? cluster_system_leader(asked->core) : 0;

@@ -1,7 +1,7 @@
-/* An organiser's hand: now and then a player is banned, or not any more, given points, or a claim
- * of his is voided. What the organiser is told must stand in the log.
+/* Random corrections: bans, unbans, score adjustments and voids. Every result that the organiser
+ * receives must match the log.
  *
- * It is drawn from a stream of chance of its own, so that a seed keeps its other draws. */
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +11,7 @@
 
 #define EVERY_US 40000
 
-/* Answers have tokens; those that are asked for at once have none. */
+/* The base of this module's request tokens. Synchronous queries have no token. */
 #define TOKENS (UINT64_C(1) << 40)
 
 void corrections_draw(struct world *world)
@@ -88,7 +88,7 @@ bool corrections_answered(struct world *world, const struct effect *effect)
     ordered->told = true;
     ordered->status = reply->corrected.status;
     if (ordered->status == STATUS_TRUNCATED)
-        ordered->status = STATUS_NOT_FOUND; /* as the model says it */
+        ordered->status = STATUS_NOT_FOUND; /* the model's status for this case */
     ordered->score = reply->corrected.score;
     world->report->corrected += ordered->status == STATUS_OK;
     return true;
@@ -111,7 +111,7 @@ void corrections_check(struct world *world, const struct ordered_correction *pla
                     told->status == played[j].status && told->score == played[j].score;
         if (!found)
             world_fail(world,
-                       "P1: correction %d of a player was told to be %s, and is not in the log",
+                       "P1: correction %d of a player was answered %s, but is not in the log",
                        (int)told->correction.kind, status_name(told->status));
     }
 }

@@ -1,18 +1,18 @@
-/* A directory that is put back: in some worlds one node's disk is copied, the node plays on for
- * some seconds, and then starts from the copy. It has forgotten votes and acknowledgements, so it
- * must take no part, whatever happens to the others. When the faults end, its newest disk is put
- * back, and it is a member like any other.
+/* Data directory rollback. In some worlds one node's disk is copied, the node runs for some
+ * seconds, and then restarts from the copy. It has lost votes and acknowledgements, so it must not
+ * participate, whatever happens to the others. When the faults end, its newest disk is restored and
+ * it is a normal member again.
  *
- * For the exchange itself the world holds still: what a node wrote in its last second may be known
- * to nobody who is left (cluster/step/nodes/start.h), and is not promised. It is drawn from a
- * stream of chance of its own. */
+ * Other faults are suspended around the swap, because a node's last second of writes may be unknown
+ * to every surviving peer (cluster/step/nodes/start.h), and detection is then not guaranteed. Uses
+ * its own random stream. */
 #include "cluster/base/check.h"
 #include "tests/sim/world_internal.h"
 
-/* All have heard of all by then. */
+/* Time for all nodes to exchange watermarks. */
 #define STILL_US UINT64_C(3000000)
 
-/* By then the node has asked the others. */
+/* Time for the restarted node to query its peers. */
 #define JUDGED_US UINT64_C(1500000)
 
 #define LOOK_US UINT64_C(100000)
@@ -32,7 +32,7 @@ void directories_draw(struct world *world)
         directories->phase = DIRECTORIES_DONE;
 }
 
-/* The one disk becomes what the other is; that stays. */
+/* Overwrites `disk` with a copy of `from`. */
 static void exchange(struct disk *disk, const struct disk *from)
 {
     disk_fini(disk);
@@ -44,7 +44,7 @@ static bool acts(const struct world *world, const struct node *node)
     return node->core != NULL && !faults_paused(world, node) && cluster_acts(node->core);
 }
 
-/* A disk that no other can replace goes on when it is old, and what it lacks is lost. */
+/* An irreplaceable disk is used even if it was rolled back, and its missing writes are lost. */
 static bool all_vote(const struct world *world, const struct node *node)
 {
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
@@ -71,7 +71,7 @@ static void copy_disk(struct world *world, const struct node *node)
 {
     struct world_directories *directories = &world->directories;
     directories->next_us = world->now_us + LOOK_US;
-    /* A copy from when the node was alone knows nobody to ask. */
+    /* A copy made while the node was alone would know no peers to query. */
     if (!acts(world, node) || !all_vote(world, node))
         return;
     world_trace(world, "n%u: its disk is copied", node->number + 1);
@@ -92,7 +92,7 @@ static void put_back(struct world *world, struct node *node)
 {
     struct world_directories *directories = &world->directories;
     directories->next_us = world->now_us + LOOK_US;
-    /* Somebody must have had the time to hear of a write that the copy lacks. */
+    /* A peer must have had time to learn of a write that the copy lacks. */
     if (!is_still(world) || directories->written <= directories->copy.writes) {
         directories->still_us = world->now_us;
         directories->written = node->disk.writes;
@@ -100,7 +100,7 @@ static void put_back(struct world *world, struct node *node)
     if (world->now_us - directories->still_us < STILL_US)
         return;
     node_crash(world, node);
-    world_trace(world, "n%u: an older disk is put back", node->number + 1);
+    world_trace(world, "n%u: disk rolled back", node->number + 1);
     exchange(&directories->newest, &node->disk);
     exchange(&node->disk, &directories->copy);
     node->restart_us = world->now_us + LOOK_US;
@@ -113,7 +113,7 @@ static void judge(struct world *world, const struct node *node)
 {
     world->directories.phase = DIRECTORIES_JUDGED;
     if (node->core == NULL || cluster_acts(node->core))
-        world_fail(world, "P1: node %u takes part with a disk that was put back", node->number);
+        world_fail(world, "P1: node %u participates with a rolled-back disk", node->number);
 }
 
 void directories_wake(struct world *world)
@@ -170,7 +170,7 @@ void directories_end(struct world *world)
             node_crash(world, node);
         exchange(&node->disk, &directories->newest);
         node->restart_us = world->now_us + LOOK_US;
-        world_trace(world, "n%u: its newest disk is put back", node->number + 1);
+        world_trace(world, "n%u: newest disk restored", node->number + 1);
     }
     directories->phase = DIRECTORIES_DONE;
 }

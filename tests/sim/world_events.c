@@ -1,12 +1,11 @@
-/* A reader of events, which follows the hunts of a simulated world and asks one node after the
- * other what has happened since. Now and then it keeps only the stamp up to which nothing was
- * missing.
+/* An event feed consumer, which polls one node after another for each hunt's new events.
+ * Occasionally it discards its positions and resumes from the stamp up to which the feed was
+ * complete.
  *
- * An event is the same whenever it is read, except that an erasure replaces its player's id. No
- * event reports that, so a reader has to read again (docs/back-ends.md). This one does when the
- * faults are over: nothing may come that it had not been told before its position, and the events
- * up to an epoch must add up to each player's score on the board of that epoch, as the model has
- * it. */
+ * An event is immutable, except that an erasure replaces its player's id. No event reports that, so
+ * a consumer has to read the feed again (docs/back-ends.md). This one does so after the faults end.
+ * It must then see no new event before its earlier position, and each player's events up to an
+ * epoch must add up to their score on the model's board for that epoch. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +18,7 @@
 #include "tests/sim/world_internal.h"
 #include "tests/sim/world_play.h"
 
-/* Beyond those of corrections. */
+/* The base of this module's request tokens, above those of corrections. */
 #define TOKENS (UINT64_C(1) << 41)
 
 #define PATIENCE_US UINT64_C(500000)
@@ -44,9 +43,9 @@ uint64_t follower_next_us(const struct world *world)
     return world->events.next_us;
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Polling ---------------------------------------------------------------------------------- */
 
-/* False: all have been read to the end. */
+/* Returns false if every hunt has been read to the end. */
 static bool choose_hunt(struct world *world)
 {
     struct world_events *events = &world->events;
@@ -90,9 +89,9 @@ void follower_wake(struct world *world)
     ask(world);
 }
 
-/* --- What he is told -------------------------------------------------------------------------- */
+/* --- Received events -------------------------------------------------------------------------- */
 
-/* All but what may change: who he is when he is erased, and what he is called. */
+/* Hashes the immutable fields: all but the player's id and name. */
 static uint64_t digest_of(const struct hunt_event *event)
 {
     const uint64_t numbers[] = {
@@ -152,11 +151,11 @@ static void take(struct world *world, const struct hunt_event *event)
     }
     if (at < told->count && told->list[at].hlc == event->hlc) {
         if (told->list[at].digest != one.digest)
-            world_fail(world, "event %u-%" PRIu64 " is told as another one", event->range,
+            world_fail(world, "event %u-%" PRIu64 " changed between two reads", event->range,
                        event->hlc);
         told->list[at].player = one.player;
     } else if (at < told->count || event->hlc <= told->through) {
-        world_fail(world, "event %u-%" PRIu64 " was left out", event->range, event->hlc);
+        world_fail(world, "event %u-%" PRIu64 " was skipped", event->range, event->hlc);
     } else {
         if (world_lies(world, WORLD_ALTER_PLAYER))
             one.first_player.bytes[0] ^= 1;
@@ -164,7 +163,7 @@ static void take(struct world *world, const struct hunt_event *event)
     }
 }
 
-/* Each is behind what he knew, in the order of the logs. */
+/* Checks that the events come after the reader's position, in log order. */
 static void check_order(struct world *world, const struct reader_of_events *reader,
                         const struct events_answer *answer)
 {
@@ -173,7 +172,7 @@ static void check_order(struct world *world, const struct reader_of_events *read
                                 *before = &answer->list[i > 0 ? i - 1 : 0];
         if (event->hlc <= reader->told.through[event->range] ||
             event->hlc > answer->told->through[event->range])
-            world_fail(world, "event %u-%" PRIu64 " is not within what is told", event->range,
+            world_fail(world, "event %u-%" PRIu64 " is outside the page's positions", event->range,
                        event->hlc);
         if (i > 0 && (event->hlc < before->hlc ||
                       (event->hlc == before->hlc && event->range <= before->range)))
@@ -189,13 +188,13 @@ static void go_on(struct world *world, const struct events_answer *answer)
         struct told_events *told = &events->told[events->hunt * WORLD_RANGES_MAX + range];
         const uint64_t through = answer->told->through[range];
         if (through < reader->told.through[range] || answer->complete > through)
-            world_fail(world, "a reader of range %u goes back", range);
+            world_fail(world, "a reader's position in range %u went backwards", range);
         told->through = through > told->through ? through : told->through;
     }
     reader->told = *answer->told;
     reader->complete = answer->complete;
     reader->done = answer->complete >= events->until;
-    /* He has lost all but the stamp. */
+    /* Simulate a consumer that has lost everything but the stamp. */
     if (!events->last && rng_chance(&events->rng, 1, 8)) {
         for (uint32_t range = 0; range < world->settings.ranges; range++)
             reader->told.through[range] = answer->complete;
@@ -211,7 +210,7 @@ bool follower_answered(struct world *world, const struct effect *effect)
     if (!events->waits || effect->queried.token != TOKENS + events->asked)
         return true;
     events->waits = false;
-    /* Some replicas of a deleted hunt have forgotten its events, and others not yet. */
+    /* Some replicas of a deleted hunt may have purged its events while others have not. */
     if (reply->status != STATUS_OK || world->hunts[events->hunt].ending)
         return true;
     check_order(world, &events->readers[events->hunt], &reply->events);
@@ -222,10 +221,10 @@ bool follower_answered(struct world *world, const struct effect *effect)
     return true;
 }
 
-/* --- The end ---------------------------------------------------------------------------------- */
+/* --- Final checks ----------------------------------------------------------------------------- */
 
-/* Wins of before there were decisions are told behind the record that raised their range's rules:
- * then all is read up to the end of an epoch that comes behind those records. */
+/* Wins that predate decision stamps are published after the record that raised their range's rules.
+ * The final read therefore extends to the end of an epoch after those records. */
 static bool choose_end(struct world *world, uint64_t epoch)
 {
     struct world_events *events = &world->events;
@@ -276,7 +275,7 @@ static int by_player(const void *left, const void *right)
     return order != 0 ? order : a->hlc < b->hlc ? -1 : a->hlc > b->hlc;
 }
 
-/* All that he was told, by hunt, player and stamp. */
+/* Returns all received events, sorted by hunt, player and stamp. */
 static struct told_event *sort_all(const struct world_events *events, uint32_t *ret_count)
 {
     uint32_t count = 0;
@@ -298,7 +297,7 @@ struct summed {
     bool banned;
 };
 
-/* What a table of scores would have. */
+/* Computes what a consumer's score table would hold. */
 static struct summed add_up(const struct told_event *list, uint32_t count,
                             const struct told_event *wanted, uint64_t epoch)
 {
@@ -361,8 +360,8 @@ void follower_check(struct world *world, const struct play *play)
                 sum.score++;
             if (counted ? sum.banned || sum.score != score : !sum.banned && sum.score > 0)
                 world_fail(world,
-                           "a player's events up to epoch %" PRIu64 " come to %" PRId64
-                           "%s, and the board has %" PRId64,
+                           "a player's events up to epoch %" PRIu64 " add up to %" PRId64
+                           "%s, but the board has %" PRId64,
                            epoch, sum.score, sum.banned ? ", banned" : "", score);
         }
     }

@@ -1,8 +1,8 @@
-/* What makes a world rough besides crashes, loss and slow disks: links that are cut, in one
- * direction or both, nodes cut off or stopped for a while, clocks that drift and jump, disks that
- * stall or are full, and nodes that join while all this goes on.
+/* Fault injection beyond crashes, message loss and slow disks: one-way and two-way partitions,
+ * isolated and paused nodes, clock drift and jumps, stalled and full disks, and nodes that join
+ * meanwhile.
  *
- * It is drawn from a stream of chance of its own, so that a seed keeps its other draws. */
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "cluster/base/check.h"
 #include "tests/sim/world_internal.h"
 
@@ -13,7 +13,7 @@ static uint32_t draw(struct rng *rng, uint32_t low, uint32_t high)
     return (uint32_t)rng_between(rng, low, high);
 }
 
-/* On average; 0: in this world it does not happen. */
+/* Returns the mean interval of a fault, or 0 to disable it in this world. */
 static uint64_t draw_every(struct rng *rng)
 {
     const bool happens = rng_chance(rng, 1, 2);
@@ -50,9 +50,9 @@ void faults_draw(struct world *world)
     }
 }
 
-/* A node's clock never runs backwards while it is right: it drifts, and once the faults are over it
- * is slewed by a hundredth to where no two are as far apart as keeps a node aside that stood there
- * before. Only the jumps are gone at once. */
+/* Apart from jumps, a node's clock drifts but never runs backwards. After the faults end, it is
+ * slewed by 1 % until all clocks are close enough for a node that stepped down for skew to lead
+ * again. Only jumps are undone at once. */
 int64_t faults_clock_us(const struct world *world, const struct node *node)
 {
     const uint64_t until_us = world->quiet ? world->quiet_us : world->now_us;
@@ -82,7 +82,7 @@ static struct node *any_node(struct world *world)
     return &world->nodes[rng_below(&world->rough.rng, world->options.nodes)];
 }
 
-/* One direction, both, or everything of one node. */
+/* Cuts one direction of a link, both directions, or all links of one node. */
 static void cut_links(struct world *world)
 {
     struct world_rough *rough = &world->rough;
@@ -110,7 +110,7 @@ static void pause(struct world *world)
                 (unsigned)(node->paused_until_us / 1000));
 }
 
-/* It comes back with the next one, at the latest when the world calms down. */
+/* The jump lasts until the next one, or until the faults end. */
 static void jump(struct world *world)
 {
     struct node *node = any_node(world);
@@ -161,7 +161,7 @@ uint64_t faults_next_us(const struct world *world)
     return next;
 }
 
-/* Whoever has not joined yet does so now. */
+/* Nodes that have not joined yet do so now. */
 void faults_end(struct world *world)
 {
     for (uint32_t i = 0; i < world->options.nodes; i++) {

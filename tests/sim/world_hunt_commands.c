@@ -1,8 +1,7 @@
-/* An organiser who interrupts hunts and lets them go on, whatever else happens: during elections,
- * at levels that do not know it, while versions are being decided on. At the end a hunt may be
- * paused still.
+/* An organiser who pauses and resumes hunts at any time: during elections, at levels that do not
+ * support it, and while versions are being activated. A hunt may still be paused at the end.
  *
- * It is drawn from a stream of chance of its own, so that a seed keeps its other draws. */
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "tests/sim/world_internal.h"
 
 static void schedule(struct world *world)
@@ -22,7 +21,7 @@ void hunt_commands_draw(struct world *world)
         schedule(world);
 }
 
-/* The leader, where there is one; else anybody, who refuses. */
+/* Returns the leader or, if there is none, any node, which will reject the command. */
 static struct node *asked_node(struct world *world)
 {
     uint64_t term;

@@ -1,8 +1,8 @@
-/* The organiser's commands for whole hunts: messages to the players, frozen boards, and deleting a
- * hunt, as after a rehearsal, while its players still send claims. Some are created again under the
- * same id.
+/* The organiser's operations on whole hunts: messages to the players, frozen boards, and deleting a
+ * hunt while its players still send claims, as after a rehearsal. Some hunts are recreated under
+ * the same id.
  *
- * It is drawn from a random stream of its own, so that a seed keeps its other draws. */
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,7 +15,7 @@
 
 #define EVERY_US UINT64_C(700000)
 
-/* Programs that do not know any of this are not there. */
+/* Returns true if no node is too old to support these operations. */
 static bool are_new(const struct world *world)
 {
     const uint32_t level = world->levels.founding;
@@ -27,7 +27,8 @@ void hunts_draw(struct world *world)
     struct world_hunts *hunts = &world->whole;
     rng_init(&hunts->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1717);
     hunts->next_us = are_new(world) && rng_chance(&hunts->rng, 2, 3) ? EVERY_US : UINT64_MAX;
-    /* Whose numbers are near their end is refused by what is known of him, which is over then. */
+    /* A seq near the end of the range is rejected based on the player's record, which deletion
+     * removes. */
     hunts->deletes =
         rng_chance(&hunts->rng, 1, 3) && !world->options.high && !world->options.misnumbered;
     hunts->delete_us = rng_below(&hunts->rng, UINT64_C(700000) * world->options.seconds);
@@ -40,7 +41,7 @@ uint64_t hunts_next_us(const struct world *world)
 
 /* --- Freezing --------------------------------------------------------------------------------- */
 
-/* Some time ago, or in a while. */
+/* Sets a freeze time in the recent past or near future. */
 void hunts_freeze(struct world *world, struct definition *definition)
 {
     struct rng *rng = &world->whole.rng;
@@ -51,7 +52,7 @@ void hunts_freeze(struct world *world, struct definition *definition)
                                    (int64_t)rng_below(rng, 10000);
 }
 
-/* The last epoch that everybody may see. */
+/* *ret_last is the last epoch that the public may see. */
 static bool is_frozen(const struct world *world, const struct model *model,
                       const struct played_hunt *hunt, uint64_t *ret_last)
 {
@@ -82,7 +83,8 @@ static bool is_same(const struct global_hunt *shown, const struct model_board *r
     return true;
 }
 
-/* What everybody sees of a frozen hunt is the board that it had then, on every node. */
+/* Checks that every node's public board of a frozen hunt is the board from the time of the
+ * freeze. */
 static void check_frozen(struct world *world, const struct model *model,
                          const struct played_hunt *hunt)
 {
@@ -97,7 +99,7 @@ static void check_frozen(struct world *world, const struct model *model,
         if (board == NULL)
             continue;
         if (board->complete && !is_same(global_board_hunt(board, hunt->number), right))
-            world_fail(world, "n%u: the board that %s is frozen with is not that of epoch %llu",
+            world_fail(world, "n%u: the frozen board of %s is not that of epoch %llu",
                        i + 1, hunt->name, (unsigned long long)last);
         world->report->frozen += board->complete;
         global_board_release(board);
@@ -105,10 +107,10 @@ static void check_frozen(struct world *world, const struct model *model,
     free(right);
 }
 
-/* --- Telling players something ---------------------------------------------------------------- */
+/* --- Messages to players ---------------------------------------------------------------------- */
 
-/* "7": a later message has a higher number. Nobody may be told an earlier one than the last that
- * was acknowledged, and all nodes tell the same. */
+/* Messages are increasing numbers, such as "7". All nodes must show the same one, and it must not
+ * be older than the last acknowledged one. */
 static void check_message(struct world *world, uint32_t at)
 {
     const struct played_hunt *hunt = &world->hunts[at];
@@ -119,12 +121,12 @@ static void check_message(struct world *world, uint32_t at)
         const char *shown = known != NULL ? known->message : "";
         first = first != NULL ? first : shown;
         if (strtoul(shown, NULL, 10) < world->whole.told[at] || strcmp(shown, first) != 0)
-            world_fail(world, "P1: n%u tells the players of %s '%s', after '%u' was acknowledged",
+            world_fail(world, "P1: n%u shows the players of %s message '%s', after '%u' was acknowledged",
                        i + 1, hunt->name, shown, (unsigned)world->whole.told[at]);
     }
 }
 
-/* --- Orders ----------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 static struct node *find_leader(struct world *world)
 {
@@ -138,21 +140,22 @@ static struct node *find_leader(struct world *world)
     return NULL;
 }
 
-/* Not while a version of it is on its way: that would make another hunt of its name. */
+/* A hunt is not deleted while an upload is in flight, which would create a new hunt with its
+ * name. */
 static bool is_to_end(const struct world *world, const struct played_hunt *hunt)
 {
     return world->whole.deletes && hunt != &world->hunts[0] && hunt->wanted == NULL &&
            world->now_us > world->whole.delete_us;
 }
 
-/* The leader knows that it is deleted. */
+/* Called once the leader knows that the hunt is deleted. */
 static void create_again(struct world *world, struct played_hunt *hunt)
 {
     if (world->hunt_count == WORLD_HUNTS_MAX || !rng_chance(&world->whole.rng, 1, 2))
         return;
     char name[sizeof hunt->name];
     memcpy(name, hunt->name, sizeof name);
-    world_trace(world, "%s: create again", name);
+    world_trace(world, "%s: recreate", name);
     hunt->succeeded = true;
     clients_create(world, name);
     world->report->recreated++;
@@ -214,7 +217,7 @@ void hunts_defined(struct world *world, const struct effect *effect)
 
 /* --- At the end ------------------------------------------------------------------------------- */
 
-/* Nothing is left of a deleted hunt in a range that has settled all that was played. */
+/* Checks that a deleted hunt is purged from every range that has settled all its actions. */
 static void check_forgotten(struct world *world, const struct model *model,
                             const struct played_hunt *hunt)
 {

@@ -1,28 +1,27 @@
-/* tests/sim/world_internal.h -- The parts of a simulated world.
+/* tests/sim/world_internal.h -- State and interfaces shared by the parts of a simulated world.
  *
- *   world.c          time: who is next
- *   world_node.c     one node: stepping its core, its disk, crash and restart
- *   world_net.c      messages between nodes
- *   world_links.c    links and contacts: whom a node can reach
- *   world_caps.c     small internal caps and batch sizes
- *   world_outages.c  restarts of all nodes, and long outages
- *   world_faults.c   partitions, pauses, clocks, disks, and who joins when
- *   world_levels.c   older programs, and when they are upgraded
- *   world_directories.c  a node's disk that goes back in time
- *   world_moves.c    nodes that drain, lose their disks, are replaced
- *   world_hunt_commands.c   an organiser who pauses hunts
- *   world_clients.c  players, their requests and retries; the hunts they play
- *   world_player_commands.c    the organiser, who does things to players by hand
- *   world_thief.c    somebody with a player's old token
- *   world_corrections.c  what an organiser does to them by hand
- *   world_events.c   somebody who follows what happens
- *   world_hunts.c    and with whole hunts
- *   world_check.c    what must be true
- *   world_what_if.c  and by other rules would have been
- *   delays.c         how long what is not wrong may take
- *   world_snapshot.c the same of snapshots
- *   world_lies.c     what is made untrue, to check the checks
- */
+ *   world.c                  the scheduler
+ *   world_node.c             one node: stepping its core, its disk, crash and restart
+ *   world_net.c              messages between nodes
+ *   world_links.c            links and contacts: which peers a node can reach
+ *   world_caps.c             small internal caps and batch sizes
+ *   world_outages.c          restarts of all nodes, and long outages
+ *   world_faults.c           partitions, pauses, clock and disk faults, late joins
+ *   world_levels.c           rolling upgrades
+ *   world_directories.c      data directory rollback
+ *   world_moves.c            draining, disk loss and node replacement
+ *   world_clients.c          players, their requests and retries; hunt uploads
+ *   world_hunt_commands.c    pausing and resuming hunts
+ *   world_hunts.c            messages, frozen boards and deletion of hunts
+ *   world_player_commands.c  names, erasures, joins and token replacement
+ *   world_thief.c            claims with revoked tokens
+ *   world_corrections.c      bans, adjustments and voids
+ *   world_events.c           an event feed consumer
+ *   world_check.c            the invariants
+ *   world_snapshot.c         the invariants of snapshots
+ *   world_what_if.c          checks of what-if replay
+ *   delays.c                 latency bounds
+ *   world_lies.c             mutations that test the checkers */
 #ifndef CAIRN_TESTS_SIM_WORLD_INTERNAL_H
 #define CAIRN_TESTS_SIM_WORLD_INTERNAL_H
 
@@ -40,18 +39,18 @@
 #define WORLD_HUNTS_MAX     12 /* deleted ones included */
 #define REQUEST_ACTIONS_MAX 8
 
-/* How rough this seed's world is: drawn once. */
+/* The world's size, load and fault rates, drawn once from the seed. */
 struct world_climate {
     uint32_t ranges, epoch_ms, players_max;
     uint32_t tail_bytes_max;
     uint32_t snapshot_bytes;
-    uint32_t sync_us_max;       /* a sync takes up to this */
-    uint32_t slow_sync_percent; /* and some take fifty times as long */
-    uint32_t delay_us_max;      /* a message takes up to this */
+    uint32_t sync_us_max;       /* longest normal sync */
+    uint32_t slow_sync_percent; /* syncs that take fifty times as long */
+    uint32_t delay_us_max;      /* longest message delay */
     uint32_t loss_percent, duplicate_percent;
     uint32_t reply_loss_percent;
     uint32_t crash_every_ms; /* on average; 0: no crashes */
-    uint32_t away_ms_max;    /* a crashed node stays away up to this */
+    uint32_t away_ms_max;    /* longest downtime after a crash */
     uint32_t request_every_us;
     uint32_t redefine_every_ms;
     uint32_t spread_after_ms;
@@ -60,19 +59,19 @@ struct world_climate {
     uint32_t hunts;    /* at the start */
 };
 
-/* A connection that a node was told to keep, as its transport sees it. */
+/* A connection that the core asked for, as the transport sees it. */
 struct link {
     uint64_t peer; /* a node's id, or the placeholder of a contact */
     bool is_contact;
     char address[32];
-    uint32_t to;     /* the machine at that address; WORLD_NOBODY: there is none */
-    uint64_t boot;   /* of the process that accepted it; 0: it is not connected */
+    uint32_t to;     /* the machine at that address, or WORLD_NOBODY */
+    uint64_t boot;   /* of the process that accepted it; 0: not connected */
     uint64_t due_us; /* when the transport notices a change */
 };
 
 #define WORLD_NOBODY UINT32_MAX
 
-/* What the transport and node/turn/ keep beside the core. */
+/* The state that the transport and node/turn/ keep outside the core. */
 struct node_links {
     struct link list[LINKS_MAX + CONTACTS_MAX];
     uint32_t count;
@@ -80,8 +79,8 @@ struct node_links {
     bool seeks;      /* its contacts are open */
     struct heard_start {
         uint64_t id, boot;
-    } heard[WORLD_NODES_MAX]; /* of the last process that spoke from each machine */
-    bool in_cluster;          /* on disk, as are the addresses: */
+    } heard[WORLD_NODES_MAX]; /* the last process heard from on each machine */
+    bool in_cluster;          /* persistent, like the addresses below */
     struct remembered_address {
         uint64_t id;
         char address[32];
@@ -99,18 +98,18 @@ struct node {
     int64_t clock_offset_us;
     uint64_t ticked_us;
     struct node_links links;
-    bool joins;     /* world_moves.c: its disk was lost, and it founds nothing any more */
-    uint32_t knows; /* world_levels.c: the highest level that its program knows; 0: the newest */
+    bool joins;     /* world_moves.c: its disk was lost, so it must join */
+    uint32_t knows; /* world_levels.c: highest supported level; 0: the newest */
 
     /* world_faults.c */
     uint64_t paused_until_us, full_until_us;
-    bool pause_loses; /* what comes meanwhile; else it waits */
+    bool pause_loses; /* messages are dropped during the pause, not queued */
     int32_t drift_ppm;
     int64_t jump_us;
-    bool ran_off;         /* its clock has jumped, once or more */
-    uint64_t physical_us; /* what it showed last */
+    bool ran_off;         /* its clock has jumped at least once */
+    uint64_t physical_us; /* its last clock reading */
 
-    /* What must not fall while it runs. */
+    /* Values that must not decrease while the node runs. */
     uint64_t stamp, complete_next, open_epochs[WORLD_RANGES_MAX];
     uint64_t compared[WORLD_RANGES_MAX]; /* world_snapshot.c: the last index */
 };
@@ -119,29 +118,29 @@ struct envelope {
     struct envelope *next; /* by time */
     uint64_t at_us;
     uint64_t from;             /* the sender's id */
-    uint64_t boot;             /* and which start of it */
-    uint64_t to_node, to_boot; /* whom the sender expects there; 0: anybody */
+    uint64_t boot;             /* the sender's boot */
+    uint64_t to_node, to_boot; /* the expected receiver; 0: any */
     bool in_cluster;
     uint32_t sender, to; /* machines */
     uint64_t stamp;
     struct mail mail;
 };
 
-/* A request that a client sent and still wants answered. */
+/* A client request that is not fully answered yet. */
 struct request {
     struct request *next;
     uint64_t token;
-    uint32_t node;     /* asked last */
-    uint64_t retry_us; /* when to ask again, unless answered */
+    uint32_t node;     /* last sent to */
+    uint64_t retry_us; /* when to retry if unanswered */
     uint32_t count;
-    uint32_t places[REQUEST_ACTIONS_MAX]; /* which action stood where in the last attempt */
+    uint32_t places[REQUEST_ACTIONS_MAX]; /* the order of the actions in the last attempt */
     struct action actions[REQUEST_ACTIONS_MAX];
     bool done[REQUEST_ACTIONS_MAX];
     uint32_t waiting;
     uint32_t unanswered; /* of the last attempt */
 };
 
-/* What a client was told. */
+/* A result that a client received. */
 struct acknowledgement {
     struct action action;
     struct result result;
@@ -154,12 +153,12 @@ struct played_hunt {
     bool succeeded;  /* a later hunt has its name */
     uint16_t number; /* once known */
     uint32_t version;
-    uint32_t next_id;              /* of treasures that later versions bring */
+    uint32_t next_id;              /* for treasures that later versions add */
     struct definition *definition; /* numbered, as the players know it */
     struct generate_players *players;
-    struct definition *wanted; /* to be put; NULL: nothing */
-    uint64_t put_us;           /* when */
-    bool put_waits;            /* an answer is awaited */
+    struct definition *wanted; /* the next upload; NULL: none */
+    uint64_t put_us;           /* when to upload it */
+    bool put_waits;            /* awaiting a reply */
     uint64_t put_token;
 };
 
@@ -181,7 +180,7 @@ struct world_rough {
 
 struct world_levels {
     struct rng rng;
-    bool upgrades;     /* founded by older programs */
+    bool upgrades;     /* founded at an older level */
     uint32_t wait_ms;  /* cluster_config */
     uint32_t founding; /* 0: the newest */
 };
@@ -189,15 +188,15 @@ struct world_levels {
 struct world_player_commands {
     struct rng rng;
     uint64_t every_us, next_us;
-    bool open; /* `deed` is not known to be done */
+    bool open; /* `command` is not acknowledged yet */
     struct player_command command;
     uint64_t token, retry_us;
-    uint32_t node;               /* asked last */
-    struct player_command *done; /* what he was told is */
+    uint32_t node;               /* last sent to */
+    struct player_command *done; /* acknowledged commands */
     uint32_t done_count;
 };
 
-/* Who has a token that was replaced. */
+/* A client that holds a revoked token. */
 struct world_thief {
     bool knows;
     struct action action;
@@ -207,10 +206,10 @@ struct world_thief {
 
 enum directories_phase {
     DIRECTORIES_COPYING,  /* a disk will be copied */
-    DIRECTORIES_AGEING,   /* it was; its node plays on */
-    DIRECTORIES_HOLDING,  /* no fault begins: soon it is put back */
-    DIRECTORIES_PUT_BACK, /* it is; the node asks the others */
-    DIRECTORIES_JUDGED,   /* and must stay out until the faults end */
+    DIRECTORIES_AGEING,   /* it was copied; the node keeps running */
+    DIRECTORIES_HOLDING,  /* faults are suspended before the rollback */
+    DIRECTORIES_PUT_BACK, /* rolled back; the node queries its peers */
+    DIRECTORIES_JUDGED,   /* the node must stay out until the faults end */
     DIRECTORIES_DONE,
 };
 
@@ -219,7 +218,7 @@ struct world_directories {
     enum directories_phase phase;
     uint32_t node;
     uint64_t next_us, still_us;
-    uint64_t written; /* by the node, when the world began to be still */
+    uint64_t written; /* the node's writes when the world became quiescent */
     struct disk copy, newest;
 };
 
@@ -231,27 +230,27 @@ struct world_hunt_commands {
 struct world_moves {
     struct rng rng;
     bool happen;
-    bool zones;        /* nodes name theirs */
+    bool zones;        /* nodes have zones */
     uint32_t founders; /* the others join */
     uint64_t every_us, next_us;
-    uint32_t machines;                      /* that have existed: each has its name and address */
+    uint32_t machines;                      /* ever created, each with a name and address */
     uint64_t departed[2 * WORLD_NODES_MAX]; /* members that the operator has yet to remove */
     uint32_t departed_count;
 };
 
 struct world_caps {
     struct caps core;
-    uint32_t read_bytes_max; /* of one read of a log */
+    uint32_t read_bytes_max; /* per log read */
     uint32_t remembered_max; /* addresses */
 };
 
 struct world_outages {
     struct rng rng;
-    uint64_t restart_us;           /* of all nodes; UINT64_MAX: none is to come */
-    uint64_t outage_us, length_us; /* the same; 0: there is none in this world */
+    uint64_t restart_us;           /* of all nodes; UINT64_MAX: none is planned */
+    uint64_t outage_us, length_us; /* likewise; 0: this world has no outage */
 };
 
-/* What an organiser asked for, and what he was told; or what the log says of it. */
+/* A correction and its result, as the organiser received it or as the log has it. */
 struct ordered_correction {
     struct correction correction;
     bool told;
@@ -266,46 +265,46 @@ struct world_corrections {
     uint32_t count, capacity;
 };
 
-/* Events of one hunt's range that were told, by rising stamp. */
+/* The events received from one range of a hunt, by ascending stamp. */
 struct told_events {
     struct told_event {
         uint64_t hlc, epoch, digest;
-        struct player_id first_player, player; /* as told first, and last */
+        struct player_id first_player, player; /* as first and last received */
         uint16_t hunt;
         enum hunt_event_type type;
         int32_t points;
     } * list;
     uint32_t count, capacity;
-    uint64_t through; /* nothing up to here may come that is not in the list */
+    uint64_t through; /* the list is complete up to this stamp */
 };
 
 struct world_events {
     struct rng rng;
     uint64_t every_us, next_us, asked_us;
-    uint64_t asked; /* how often */
+    uint64_t asked; /* number of polls */
     bool waits;
-    uint32_t hunt; /* asked last */
+    uint32_t hunt; /* last polled */
     struct reader_of_events {
         struct event_positions told;
         uint64_t complete;
-        bool done; /* he has come to `until` */
+        bool done; /* has reached `until` */
     } readers[WORLD_HUNTS_MAX];
     struct told_events told[WORLD_HUNTS_MAX * WORLD_RANGES_MAX];
-    bool last;           /* all is read once more from the beginning ... */
+    bool last;           /* the final reread from the beginning ... */
     uint64_t until;      /* ... up to this stamp, */
-    uint64_t epoch;      /* the end of this epoch; 0: nobody can ask */
-    uint64_t reread_hlc; /* no clock was earlier when that began */
+    uint64_t epoch;      /* the end of this epoch; 0: the feed is unsupported */
+    uint64_t reread_hlc; /* no clock was earlier when the reread began */
     bool lied;
 };
 
-/* What an organiser does with whole hunts. */
+/* The state of the organiser's operations on whole hunts. */
 struct world_hunts {
     struct rng rng;
     uint64_t next_us;
     bool deletes;
-    uint64_t delete_us;             /* not before */
-    uint32_t last;                  /* message */
-    uint32_t told[WORLD_HUNTS_MAX]; /* the last one that was acknowledged */
+    uint64_t delete_us;             /* earliest time of a deletion */
+    uint32_t last;                  /* the last message sent */
+    uint32_t told[WORLD_HUNTS_MAX]; /* the last message acknowledged */
     struct asked_hunt {
         uint32_t at, number;
         uint64_t token;
@@ -332,7 +331,7 @@ struct world {
     struct rng rng;
     uint64_t now_us;   /* true time, since the start */
     bool quiet;        /* faults are over */
-    uint64_t quiet_us; /* since */
+    uint64_t quiet_us; /* when they ended */
     struct settings settings;
     struct member members[WORLD_NODES_MAX];
     struct node nodes[WORLD_NODES_MAX];
@@ -340,41 +339,42 @@ struct world {
     struct envelope *mail;
     uint64_t arrives_us[WORLD_NODES_MAX][WORLD_NODES_MAX]; /* the last message: from, to */
     uint64_t sent_window;
-    uint32_t sent; /* messages, in that window of time */
+    uint32_t sent; /* messages in that window */
 
     struct played_hunt hunts[WORLD_HUNTS_MAX];
     uint32_t hunt_count;
     struct request *requests;
-    struct request *replied; /* the one that was answered last, in part; NULL: look for it */
-    bool request_answered;   /* one or more are, and still in the list */
-    uint64_t retry_us;       /* the first moment at which one of them is asked again */
+    struct request *replied; /* cache: the request last answered in part, or NULL */
+    bool request_answered;   /* the list contains an answered request */
+    uint64_t retry_us;       /* the earliest retry */
     uint32_t open_requests;
-    struct rng numbers; /* of misnumbered actions: a stream of its own */
+    struct rng numbers; /* separate stream for misnumbered actions */
     uint64_t next_token, next_request_us, next_crash_us, next_redefine_us, next_adopt_us;
     struct acknowledgement *acknowledgements;
     uint32_t acknowledged, acknowledged_capacity;
 
-    /* Each range's log, as the nodes apply it: some will start behind another one's snapshot. */
-    struct log_entry *archive[WORLD_RANGES_MAX]; /* index 1 is [0]; the data are its own */
+    /* Each range's applied log. It is kept here because a node that installs a snapshot lacks a
+     * prefix. */
+    struct log_entry *archive[WORLD_RANGES_MAX]; /* index 1 is [0]; owns the data */
     uint32_t archive_count[WORLD_RANGES_MAX], archive_capacity[WORLD_RANGES_MAX];
 
-    /* The digest of a range's state at each applied index, by whoever was first. */
+    /* The digest of a range's state at each applied index, from the first replica to reach it. */
     uint64_t *digests[WORLD_RANGES_MAX];
     uint64_t digest_count[WORLD_RANGES_MAX];
     struct seen_snapshot {
         uint32_t group;
         uint64_t index, digest;
-        uint64_t made_state, made_engine; /* digests of what it makes; 0: nobody has tried */
-    } * snapshots;                        /* of their bytes, by whoever was first */
+        uint64_t made_state, made_engine; /* of the restored state; 0: not restored yet */
+    } * snapshots;                        /* digests from the first node to take each */
     uint32_t snapshot_count, snapshot_capacity;
     uint64_t leader_term[WORLD_RANGES_MAX + 1]; /* the newest term with a known leader */
     uint64_t leader_node[WORLD_RANGES_MAX + 1];
 
-    const struct query_reply *answer; /* of the query under way */
+    const struct query_reply *answer; /* of the current query */
     struct query_reply answer_copy;
 };
 
-/* The world's year: simulated time 0 is this moment. */
+/* The wall-clock time of simulated time 0. */
 #define WORLD_START_US UINT64_C(1790000000000000)
 
 PRINTF_LIKE(2, 3) void world_fail(struct world *world, const char *format, ...);
@@ -387,12 +387,12 @@ void world_fold(struct world *world, uint64_t value);
 void node_boot(struct world *world, struct node *node);
 void node_crash(struct world *world, struct node *node);
 void node_event(struct world *world, struct node *node, const struct cluster_event *event);
-/* The same for a question, after which chance goes on as if nobody had asked. */
+/* Like node_event, for a query that must leave the random stream unchanged. */
 void node_look(struct world *world, struct node *node, const struct cluster_event *event);
 uint64_t node_next_us(const struct world *world, const struct node *node);
 void node_wake(struct world *world, struct node *node);
 struct now node_now(const struct world *world, const struct node *node);
-/* Asks a core at once; NULL: it did not answer within the step. */
+/* Queries a core synchronously. Returns NULL if it does not reply within the step. */
 const struct query_reply *node_ask(struct world *world, struct node *node, struct query query);
 
 /* world_net.c */
@@ -402,17 +402,17 @@ void net_deliver(struct world *world);
 void net_clear(struct world *world);
 
 /* world_links.c */
-/* The machine at an address; WORLD_NOBODY: there is none. */
+/* Returns the machine at an address, or WORLD_NOBODY. */
 uint32_t links_machine(const struct world *world, const char *address);
-/* NULL: the node has no link to this node id or contact. */
+/* Returns NULL if the node has no link to this node id or contact. */
 const struct link *links_find(const struct node *node, uint64_t peer);
 void links_dialled(struct world *world, struct node *node, uint64_t peer, const char *address);
 void links_hung_up(struct node *node, uint64_t peer);
-/* The node has started or crashed, or its machine was replaced. */
+/* Call when the node has started or crashed, or its machine was replaced. */
 void links_reset(struct world *world, struct node *node);
-/* EVENT_JOIN with the configured and the remembered addresses, if the core needs contacts. */
+/* Steps EVENT_JOIN with the configured and remembered addresses, if the core needs contacts. */
 void links_join(struct world *world, struct node *node);
-/* A turn has ended: contacts that are no longer needed are closed. */
+/* Closes contacts that are no longer needed. Call at the end of a turn. */
 void links_follow(struct node *node);
 uint64_t links_next_us(const struct world *world);
 void links_wake(struct world *world);
@@ -430,17 +430,17 @@ void faults_draw(struct world *world);
 void faults_wake(struct world *world);
 uint64_t faults_next_us(const struct world *world);
 void faults_end(struct world *world);
-/* How far the node's clock is from the true time. */
+/* Returns the offset of the node's clock from true time. */
 int64_t faults_clock_us(const struct world *world, const struct node *node);
 bool faults_cut(const struct world *world, uint32_t from, uint32_t to);
 bool faults_paused(const struct world *world, const struct node *node);
 
 /* world_levels.c */
 void levels_draw(struct world *world);
-/* Which program the node starts. */
+/* Chooses the highest level that a booting node supports. */
 void levels_boot(struct world *world, struct node *node);
 void levels_end(struct world *world);
-/* All nodes are at the newest level, if this world is to come to it. */
+/* Returns true if all nodes are at the newest level, or this world does not upgrade. */
 bool levels_risen(const struct world *world);
 void levels_check(struct world *world, struct node *node);
 
@@ -448,9 +448,9 @@ void levels_check(struct world *world, struct node *node);
 void directories_draw(struct world *world);
 void directories_wake(struct world *world);
 uint64_t directories_next_us(const struct world *world);
-/* No other fault may begin now. */
+/* Returns true while no other fault may begin. */
 bool directories_hold(const struct world *world);
-/* The node runs with a disk that was put back. */
+/* Returns true if the node runs on a rolled-back disk. */
 bool directories_old(const struct world *world, const struct node *node);
 void directories_end(struct world *world);
 void directories_free(struct world *world);
@@ -458,19 +458,19 @@ void directories_free(struct world *world);
 /* world_moves.c */
 void moves_draw(struct world *world);
 void moves_wake(struct world *world);
-/* Gives the node a machine that has not existed before. */
+/* Gives the node a new machine. */
 void moves_new_machine(struct world *world, uint32_t number);
 uint64_t moves_next_us(const struct world *world);
-/* The level has risen without this node. */
+/* Returns true if the level was raised without this node. */
 bool moves_left_out(const struct world *world, const struct node *node);
-/* Replicas and leaders are where they should be. */
+/* Returns true if replicas and leaders are where they should be. */
 bool moves_done(struct world *world);
 
 /* world_hunt_commands.c */
 void hunt_commands_draw(struct world *world);
 void hunt_commands_wake(struct world *world);
 uint64_t hunt_commands_next_us(const struct world *world);
-/* Whether a player sends this again, who was told that the hunt is paused. */
+/* Decides whether a player retries an action that was rejected because the hunt is paused. */
 bool hunt_commands_insist(struct world *world);
 
 /* world_clients.c */
@@ -481,7 +481,7 @@ void clients_wake(struct world *world);
 void clients_replied(struct world *world, struct node *node, const struct reply *reply);
 void clients_defined(struct world *world, const struct effect *effect);
 bool clients_quiet(const struct world *world);
-/* A hunt is to be created under this name. */
+/* Schedules the creation of a hunt with this name. */
 void clients_create(struct world *world, const char *name);
 
 /* world_player_commands.c */
@@ -491,24 +491,25 @@ void organiser_free(struct world *world);
 uint64_t organiser_next_us(const struct world *world);
 void organiser_wake(struct world *world);
 bool organiser_quiet(const struct world *world);
-/* False: it is no answer to him. */
+/* Returns false if the reply is not for the organiser. */
 bool organiser_answered(struct world *world, const struct node *node, uint64_t token,
                         const struct query_reply *reply);
 void organiser_check(struct world *world, const struct model *model);
 
-/* A player's token was replaced: one of this generation counts. 0: the thief knows nobody's. */
+/* Tells the thief that a player's token was replaced by one of this generation. With 0, the thief
+ * forgets its token. */
 void thief_learns(struct world *world, const struct player_command *renewed, uint16_t generation);
 void thief_strikes(struct world *world);
-/* True: the answer was his. */
+/* Returns true if the reply was for the thief. */
 bool thief_answered(struct world *world, const struct node *node, const struct reply *reply);
 
 /* world_corrections.c */
 void corrections_draw(struct world *world);
 void corrections_wake(struct world *world);
 uint64_t corrections_next_us(const struct world *world);
-/* False: the answer is to another question. */
+/* Returns false if the reply is to another request. */
 bool corrections_answered(struct world *world, const struct effect *effect);
-/* What was told is what the logs say. */
+/* Checks the results that the organiser received against the logs. */
 void corrections_check(struct world *world, const struct ordered_correction *played, size_t count);
 void corrections_free(struct world *world);
 
@@ -517,9 +518,10 @@ void follower_draw(struct world *world);
 void follower_free(struct world *world);
 uint64_t follower_next_us(const struct world *world);
 void follower_wake(struct world *world);
-/* False: the answer is to another question. */
+/* Returns false if the reply is to another request. */
 bool follower_answered(struct world *world, const struct effect *effect);
-/* All is read once more, up to the end of this epoch; or it never can be, for older programs. */
+/* Returns true once the feed has been reread up to the end of this epoch, or if the nodes are too
+ * old to serve it. */
 bool follower_told(struct world *world, uint64_t epoch);
 struct play;
 void follower_check(struct world *world, const struct play *play);
@@ -529,15 +531,15 @@ void hunts_draw(struct world *world);
 void hunts_wake(struct world *world);
 uint64_t hunts_next_us(const struct world *world);
 void hunts_defined(struct world *world, const struct effect *effect);
-/* Some versions freeze the boards. */
+/* Makes some versions freeze the boards. */
 void hunts_freeze(struct world *world, struct definition *definition);
 void hunts_check(struct world *world, const struct model *model);
-/* Whether the hunt of this number is being deleted, or was. */
+/* Returns true if the hunt with this number is deleted or being deleted. */
 bool hunts_ending(const struct world *world, uint16_t number);
 
 /* world_check.c */
 void check_step(struct world *world, struct node *node);
-/* The node starts: what it said before its crash binds it no more. */
+/* Resets the monotonicity checks for a booting node. */
 void check_boot(struct node *node);
 void check_end(struct world *world);
 
@@ -545,25 +547,25 @@ void check_end(struct world *world);
 void what_if_check(struct world *world, const struct play *played);
 
 /* world_snapshot.c */
-/* Added to a range's number where its state was written for comparison only. */
+/* Added to a range's number to identify a snapshot that was taken only for comparison. */
 #define WORLD_STATE_BYTES 10000
 
-/* A node has written all of a snapshot: its bytes are those of whoever took it at this index. */
+/* Checks that a fully written snapshot is identical to any other taken at this index. */
 void check_snapshot(struct world *world, struct node *node, uint32_t group, uint64_t index);
-/* A range's state, taken as a snapshot now, has the same bytes on every node, and what is made of
- * them is the same state. */
+/* Checks that a snapshot of the range's current state is identical on every node, and restores to
+ * the same state. */
 void check_state_bytes(struct world *world, struct node *node, uint32_t range);
 void snapshots_free_seen(struct world *world);
-/* Entries of the range that this node has on disk and has applied, as far as they are new. */
+/* Archives any new entries of the range that this node has both on disk and applied. */
 void archive_add(struct world *world, const struct node *node, uint32_t range);
 void archive_free(struct world *world);
 
 /* world_lies.c */
-/* Whether this lie is to be told now; notes that it was. */
+/* Returns true if this mutation is to be injected now, and records that it was. */
 bool world_lies(struct world *world, enum world_mutation mutation);
-/* Whether the entry shall be missing when the log is read. */
+/* Returns true if the entry is to be omitted when the log is read. */
 bool lies_drop(struct world *world, uint32_t range, uint64_t index);
-/* Changes what the clients remember. */
+/* Mutates the results that the clients recorded. */
 void lies_tell(struct world *world);
 
 #endif

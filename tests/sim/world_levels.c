@@ -1,8 +1,8 @@
-/* Rolling upgrades. Programs of an earlier level are upgraded one by one as nodes crash and start
- * again; some go back while they can. When the faults end, the last ones are upgraded, and the
- * level must rise. From level 3 on, replicas move meanwhile.
+/* Rolling upgrades. Nodes at an earlier level are upgraded one by one as they crash and restart,
+ * and some are downgraded while that is still possible. When the faults end, the rest are upgraded
+ * and the level must rise. From level 3 on, replicas move meanwhile.
  *
- * It is drawn from a random stream of its own, so that a seed keeps its other draws. */
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "cluster/ranges/range_state.h"
 #include "tests/sim/world_internal.h"
 
@@ -26,7 +26,7 @@ void levels_boot(struct world *world, struct node *node)
     struct world_levels *levels = &world->levels;
     if (!levels->upgrades)
         return;
-    /* Operators do not join a node with the program that they are about to leave. */
+    /* Operators do not add a node with the release that they are upgrading from. */
     const bool joins =
         !node->links.in_cluster && (node->joins || node->number >= world->moves.founders);
     const bool changes = rng_chance(&levels->rng, 2, 3), returns = rng_chance(&levels->rng, 1, 6);
@@ -35,7 +35,7 @@ void levels_boot(struct world *world, struct node *node)
         node->knows = RULES_NEWEST;
     else if (node->boot > 1 && node->knows == RULES_NEWEST && returns)
         node->knows = levels->founding;
-    world_trace(world, "n%u: its program knows level %u", node->number + 1, node->knows);
+    world_trace(world, "n%u: supports level %u", node->number + 1, node->knows);
 }
 
 void levels_end(struct world *world)
@@ -59,17 +59,17 @@ bool levels_risen(const struct world *world)
     return true;
 }
 
-/* An earlier program would skip what is newer, and have another state than the others. */
+/* An older release would skip newer records, and its state would diverge. */
 void levels_check(struct world *world, struct node *node)
 {
     if (node->knows == 0 || node->knows == RULES_NEWEST)
         return;
     if (cluster_level(node->core) > node->knows)
-        world_fail(world, "node %u: its program does not know the cluster's level", node->number);
+        world_fail(world, "node %u does not support the cluster's level", node->number);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         const struct range_state *state = cluster_range_state(node->core, range);
         if (state != NULL && range_state_rules(state) > node->knows)
-            world_fail(world, "node %u: range %u has records that its program does not know",
+            world_fail(world, "node %u: range %u has records that the node does not support",
                        node->number, range);
     }
 }

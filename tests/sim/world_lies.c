@@ -1,4 +1,4 @@
-/* Untruths on purpose: a check that has never failed shows nothing. */
+/* Mutations that test the checkers: a check that has never failed proves nothing. */
 #include "tests/sim/world_internal.h"
 
 bool world_lies(struct world *world, enum world_mutation mutation)
@@ -9,7 +9,7 @@ bool world_lies(struct world *world, enum world_mutation mutation)
     return true;
 }
 
-/* A find that was told as new. */
+/* Returns a find that was acknowledged as new. */
 static struct acknowledgement *first_find(const struct world *world)
 {
     for (uint32_t i = 0; i < world->acknowledged; i++) {
@@ -27,7 +27,7 @@ bool lies_drop(struct world *world, uint32_t range, uint64_t index)
            world_lies(world, WORLD_DROP_ACKNOWLEDGED);
 }
 
-/* Another find, in another entry. */
+/* Returns another find, from a different entry. */
 static struct acknowledgement *other_find(const struct world *world,
                                           const struct acknowledgement *first)
 {
@@ -39,7 +39,6 @@ static struct acknowledgement *other_find(const struct world *world,
     return NULL;
 }
 
-/* What the clients remember is made untrue. */
 void lies_tell(struct world *world)
 {
     struct acknowledgement *find = first_find(world);
@@ -54,7 +53,7 @@ void lies_tell(struct world *world)
     if (world_lies(world, WORLD_ALTER_SCORE))
         find->result.score += find->result.points;
     if (world_lies(world, WORLD_DOUBLE_CLAIM)) {
-        /* Some other answer becomes a second one to this find, judged anew. */
+        /* Turn another result into a second, separately judged result for this find. */
         const struct result *result = &find->result;
         *other = *find;
         other->result.hlc++;

@@ -1,8 +1,8 @@
-/* Links between simulated nodes, by the rules of node/peers/ and node/turn/node_peers.c.
+/* Links between simulated nodes, following the rules of node/peers/ and node/turn/node_peers.c.
  *
- * A node reaches only the node ids that its core has dialled, at the address that it dialled, and
- * while it needs them some contacts: addresses under placeholder ids. The contacts are
- * those of its configuration, which names the first machines only, and those that it remembers. */
+ * A node reaches only the node ids that its core has dialled, at the dialled address, and its
+ * contacts while it needs them. Contacts are addresses under placeholder ids. They come from the
+ * configuration, which names only the first machines, and from remembered addresses. */
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -41,7 +41,7 @@ static void notice_soon(struct world *world, struct node_links *links, struct li
         links->due_us = link->due_us;
 }
 
-/* Moves a link that leads elsewhere. */
+/* Redirects an existing link if its address differs. */
 static struct link *open_link(struct world *world, struct node_links *links, uint64_t peer,
                               const char *address)
 {
@@ -81,7 +81,7 @@ static void remember(const struct world *world, struct node_links *links, const 
     memcpy(links->remembered[0].address, link->address, sizeof link->address);
 }
 
-/* --- What the core asks for ------------------------------------------------------------------- */
+/* --- Effects of the core ---------------------------------------------------------------------- */
 
 void links_dialled(struct world *world, struct node *node, uint64_t peer, const char *address)
 {
@@ -151,7 +151,7 @@ void links_follow(struct node *node)
     }
 }
 
-/* --- What the transport notices --------------------------------------------------------------- */
+/* --- Transport events ------------------------------------------------------------------------- */
 
 void links_reset(struct world *world, struct node *node)
 {
@@ -190,8 +190,9 @@ static void tell(struct world *world, struct node *node, uint64_t peer, enum mem
         node_event(world, node, &event);
 }
 
-/* The transport dials for ever, and says when a connection is made, lost and refused. A new one
- * begins with a message that names the sender's start. The core may close the link meanwhile. */
+/* The transport redials forever, and reports when a connection is made, lost or refused. A new
+ * connection opens with a message that names the sender's boot. The core may close the link
+ * meanwhile. */
 static void look_at(struct world *world, struct node *node, struct link *link)
 {
     struct node *other = link->to != WORLD_NOBODY ? &world->nodes[link->to] : NULL;

@@ -1,12 +1,11 @@
-/* Replicas that move. In some worlds, and in all with an even or a large number of nodes, not every
- * node holds every range. Nodes join the founders, drain and are full members again, lose their
- * disks and come back empty under their old names, give way to a machine with another name and
- * address, or stay away for so long that others take their place. When the faults end, everything
- * must come to where it should be; the operator only removes the machines that are gone, and ends
- * drains that counted on them.
+/* Replica moves. In some worlds, and in all with an even or large number of nodes, not every node
+ * holds every range. Nodes join the founders, are drained and undrained, lose their disks and
+ * return empty under their old names, are replaced by a machine with another name and address, or
+ * stay down until their replicas are moved. When the faults end, placement must converge. The
+ * operator only removes the machines that are gone, and cancels drains that depended on them.
  *
- * A disk is lost only while all that it held is on others too: more is not promised. It is drawn
- * from a random stream of its own, so that a seed keeps its other draws. */
+ * A disk is lost only while all its data is also on other nodes, since nothing more is guaranteed.
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <stdio.h>
 
 #include "cluster/base/check.h"
@@ -71,9 +70,9 @@ void moves_draw(struct world *world)
     schedule(world);
 }
 
-/* --- What is there ---------------------------------------------------------------------------- */
+/* --- Cluster state ---------------------------------------------------------------------------- */
 
-/* Who leads the system group, by the newest term; NULL: nobody does. */
+/* Returns the system group's leader with the newest term, or NULL. */
 static struct node *system_leader(struct world *world)
 {
     struct node *leader = NULL;
@@ -88,7 +87,7 @@ static struct node *system_leader(struct world *world)
     return leader;
 }
 
-/* All nodes are there, and know the same of the cluster. */
+/* Returns true if all nodes are up and have the same system state. */
 static bool all_know(const struct world *world, const struct system_state *system)
 {
     for (uint32_t i = 0; i < world->options.nodes; i++) {
@@ -100,7 +99,7 @@ static bool all_know(const struct world *world, const struct system_state *syste
     return system_state_settings(system) != NULL;
 }
 
-/* Members that hold what they have. */
+/* Counts the members that keep their replicas. */
 static uint32_t count_full(const struct world *world, const struct system_state *system)
 {
     uint32_t full = 0;
@@ -116,8 +115,7 @@ static bool holds(const struct node *node, uint32_t group)
     return node->core != NULL && cluster_voters(node->core, group) > 0;
 }
 
-/* The group has the voters that it should have, where the plan has them, and nobody else holds it.
- */
+/* Returns true if the group has all its voters, on the planned nodes, and no other replica. */
 static bool is_whole(const struct world *world, const struct system_state *system, uint32_t place,
                      uint32_t copies)
 {
@@ -154,14 +152,14 @@ static bool all_whole(struct world *world)
     return true;
 }
 
-/* --- What operators and disks do -------------------------------------------------------------- */
+/* --- Operator actions and disk loss ----------------------------------------------------------- */
 
 static void command(struct world *world, uint64_t id, enum member_state member_state, bool forced)
 {
     struct node *leader = system_leader(world);
     if (leader == NULL || faults_paused(world, leader))
         return;
-    world_trace(world, "node %u: its standing shall be %d", (unsigned)id, (int)member_state);
+    world_trace(world, "node %u: set member state %d", (unsigned)id, (int)member_state);
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++world->next_token,
@@ -193,12 +191,12 @@ static bool can_lose(struct world *world, const struct node *node)
     return node->core != NULL && cluster_level(node->core) >= MOVES_LEVEL && all_whole(world);
 }
 
-/* It keeps its name and address. */
+/* The node keeps its name and address. */
 static void lose_disk(struct world *world, struct node *node)
 {
     if (!can_lose(world, node))
         return;
-    world_trace(world, "n%u: its disk is lost", node->number + 1);
+    world_trace(world, "n%u: disk lost", node->number + 1);
     empty_disk(world, node);
     world->report->disks_lost++;
 }
@@ -207,15 +205,15 @@ static void retire(struct world *world, struct node *node)
 {
     struct world_moves *moves = &world->moves;
     CHECK(moves->departed_count < sizeof moves->departed / sizeof moves->departed[0]);
-    world_trace(world, "n%u: another machine takes its place", node->number + 1);
+    world_trace(world, "n%u: replaced by a new machine", node->number + 1);
     moves->departed[moves->departed_count++] = node->id;
     moves_new_machine(world, node->number);
     empty_disk(world, node);
     world->report->retired++;
 }
 
-/* The operator does not wait for the nodes that are down. Where groups need them, the level must.
- */
+/* Raises the level without waiting for the nodes that are down. The level must still wait if groups
+ * need them. */
 static void raise_without_the_absent(struct world *world)
 {
     struct node *leader = system_leader(world);
@@ -246,7 +244,7 @@ bool moves_left_out(const struct world *world, const struct node *node)
     return false;
 }
 
-/* Their directories are of no use any more. */
+/* Replaces the nodes that were left out of an upgrade, whose directories are unusable. */
 static void retire_left_out(struct world *world)
 {
     for (uint32_t i = 0; i < world->options.nodes && world->levels.upgrades; i++) {
@@ -257,7 +255,7 @@ static void retire_left_out(struct world *world)
     }
 }
 
-/* Rejected while the member is thought to be alive, or is needed. */
+/* The removal is rejected while the member is considered alive or is needed. */
 static void remove_departed(struct world *world)
 {
     struct world_moves *moves = &world->moves;
@@ -271,7 +269,8 @@ static void remove_departed(struct world *world)
         command(world, id, MEMBER_STATE_REMOVED, false);
 }
 
-/* A drain that counted on a member which was removed later waits for another node, and says so. */
+/* A drain that depended on a member that was later removed waits for another node, and reports
+ * it. */
 static void undrain_where_needed(struct world *world)
 {
     const struct node *leader = system_leader(world);
@@ -288,7 +287,7 @@ static void undrain_where_needed(struct world *world)
     }
 }
 
-/* For so long that it may be replaced. */
+/* Keeps the node down long enough that it may be replaced. */
 static void stay_away(struct world *world, struct node *node)
 {
     if (node->core != NULL)
@@ -360,8 +359,8 @@ static uint32_t count_ranges(const struct world *world, const struct node *node,
     return count;
 }
 
-/* Between nodes that drain nothing. With zones replicas may be where there is no other in theirs.
- */
+/* Checks the balance among nodes that are not draining. With zones, a node may hold more replicas
+ * because its zone has no other node. */
 static bool is_even(const struct world *world, const struct system_state *system)
 {
     struct share replicas = {.least = UINT32_MAX}, leaders = replicas;

@@ -1,14 +1,15 @@
-/* The network between simulated nodes: it delays messages, and while the faults last it also
- * reorders, loses and repeats them. */
+/* The network between simulated nodes. It delays messages and, while faults last, also reorders,
+ * drops and duplicates them. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
 #include "tests/sim/world_internal.h"
 
-/* A node that does not act yet uses a temporary id. */
+/* A node that is not active yet uses a temporary id. */
 #define STRANGER_IDS (UINT64_C(1) << 40)
 
-/* More messages than this in one window are a storm: each one causes several others. */
+/* More messages than this in one window indicate a storm, in which each message causes several
+ * others. */
 #define SENT_PER_NODE_MAX 8000
 #define WINDOW_US         100000
 
@@ -47,7 +48,7 @@ static void post(struct world *world, const struct envelope *addressed,
 
 static void count_sent(struct world *world, enum message_kind kind)
 {
-    /* Split by a small cap, one batch of held claims is thousands of messages. */
+    /* With a small cap, one batch of held claims is split into thousands of messages. */
     if (world->caps.core.message_actions != 0 &&
         (kind == MESSAGE_FORWARD || kind == MESSAGE_RESULTS))
         return;
@@ -56,11 +57,11 @@ static void count_sent(struct world *world, enum message_kind kind)
         world->sent = 0;
     }
     if (++world->sent > SENT_PER_NODE_MAX * world->options.nodes)
-        world_fail(world, "a message storm: %u within %u ms", world->sent, WINDOW_US / 1000);
+        world_fail(world, "message storm: %u messages within %u ms", world->sent, WINDOW_US / 1000);
 }
 
-/* False: the node has no link for it. A message to a node id names the start of that node which the
- * sender has heard, unless the connection shows a later one. */
+/* Returns false if the node has no link for the message. A message to a node id names the boot that
+ * the sender last heard from, unless the connection shows a later one. */
 static bool address_to(const struct world *world, const struct node *from,
                        const struct effect *effect, struct envelope *envelope)
 {
@@ -106,8 +107,8 @@ void net_send(struct world *world, const struct node *from, const struct effect 
         post(world, &envelope, effect->send.message);
 }
 
-/* As node/peers/ does: a message for another node or start is refused, and one that does not name
- * this start counts only as a first contact. */
+/* As in node/peers/, a message for another node or boot is rejected, and one that does not name
+ * this boot counts only as a first contact. */
 static void receive(struct world *world, struct node *node, const struct envelope *envelope)
 {
     if (envelope->in_cluster && envelope->sender != node->number && cluster_listens(node->core)) {

@@ -1,4 +1,4 @@
-/* One simulated node: its core, its clock, its disk, and what becomes of them in a crash. */
+/* One simulated node: its core, clock and disk, and its crashes and restarts. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,13 +6,13 @@
 #include "tests/sim/disk_snapshot.h"
 #include "tests/sim/world_internal.h"
 
-/* Entries given in one RESTORE. */
+/* Entries per RESTORE event. */
 #define RESTORE_CHUNK 50
 
-/* Monotonic time at the start; it must not be taken for "never". */
+/* Monotonic time at the start. Not 0, which could be mistaken for "never". */
 #define MONOTONIC_START_US 1000000
 
-/* Between ticks at least this long, however eager the core is. */
+/* The minimum interval between ticks, whatever the core requests. */
 #define TICK_US_MIN 1000
 
 struct now node_now(const struct world *world, const struct node *node)
@@ -34,7 +34,7 @@ static void must_step(struct world *world, struct node *node, const struct clust
                    status_name(status));
 }
 
-/* Which entries the core asked for; answered when the effects of its step are carried out. */
+/* Log reads that the core requested. They are answered after the step's effects are performed. */
 struct reads {
     struct {
         uint32_t group;
@@ -54,7 +54,7 @@ static void note_read(struct reads *reads, const struct effect *effect)
     reads->count++;
 }
 
-/* Its file is written beside the log, and takes its own time. */
+/* A snapshot file is written independently of the log, with its own latency. */
 static void store_snapshot(struct world *world, struct node *node, const struct effect *effect)
 {
     const uint64_t done_us =
@@ -88,7 +88,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         break;
     case EFFECT_FOUND:
     case EFFECT_REFUSE:
-        world_fail(world, "node %u: founds or refuses, and was not told that it may", node->number);
+        world_fail(world, "node %u: decided on founding a cluster without being allowed to", node->number);
         break;
     case EFFECT_SNAPSHOT_BEGIN:
     case EFFECT_SNAPSHOT_CHUNK:
@@ -139,7 +139,7 @@ static void carry_out(struct world *world, struct node *node, struct reads *read
         carry_out_one(world, node, &world->effects.list[i], reads);
 }
 
-/* What was written this turn goes to the disk behind what is on its way already. */
+/* Queues this turn's writes behind those already pending. */
 static void end_turn(struct world *world, struct node *node)
 {
     const struct world_climate *climate = &world->climate;
@@ -153,7 +153,7 @@ static void end_turn(struct world *world, struct node *node)
     links_follow(node);
 }
 
-/* One event and everything that follows from it within the core. */
+/* Steps one event and its follow-up events within the core. */
 static void step_through(struct world *world, struct node *node, const struct cluster_event *event,
                          struct reads *reads)
 {
@@ -195,8 +195,8 @@ static void answer_read(struct world *world, struct node *node, struct reads *re
     step_through(world, node, &event, reads);
 }
 
-/* Actions gather while a sync runs, and go into the log when the disk is free; where there are
- * other nodes also earlier, at a pace. */
+/* Actions are batched while a sync runs, and are logged when the disk is free. With other nodes
+ * they are also logged earlier, at a limited rate. */
 static bool flushes(struct world *world, const struct node *node)
 {
     if (!cluster_gathered(node->core))
@@ -233,7 +233,7 @@ void node_look(struct world *world, struct node *node, const struct cluster_even
     world->rng = rng;
 }
 
-/* False: it was refused. */
+/* Returns false if the core rejects the snapshot. */
 static bool restore_snapshot(struct world *world, struct node *node, const struct disk_group *group)
 {
     if (group->snapshot_index == 0)
@@ -330,7 +330,7 @@ void node_boot(struct world *world, struct node *node)
     world_trace(world, "n%u: boot %llu", node->number + 1, (unsigned long long)node->boot);
     check_boot(node);
 
-    /* One that held replicas, and holds none any more, is a member. */
+    /* A node that has dropped all its replicas is still a member. */
     if (node->disk.group_count == 0 && config.directory.dropped_index == 0) {
         begin(world, node);
         return;

@@ -1,7 +1,7 @@
-/* Faults that hit many nodes at once: all restart, as after a power cut, in any order; or about
- * half stay away for many epochs, while the players keep trying and the other ranges go on.
+/* Faults that hit many nodes at once: all restart in any order, as after a power cut; or about half
+ * stay down for many epochs, while the players keep retrying and the other ranges continue.
  *
- * It is drawn from a random stream of its own, so that a seed keeps its other draws. */
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "tests/sim/world_internal.h"
 
 /* Nodes come back within this time of each other. */

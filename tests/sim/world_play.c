@@ -10,17 +10,17 @@
 #include "cluster/raft/group.h"
 #include "cluster/values/record.h"
 
-/* A claim that waits for its epoch, of any range. */
+/* A claim, from any range, that awaits the settlement of its epoch. */
 struct pending_claim {
     uint16_t hunt, treasure;
     uint64_t epoch, hlc;
     uint32_t range, seq;
     struct player_id player;
     uint32_t supply; /* in its epoch */
-    bool won;        /* counts once its epoch's winners are chosen */
+    bool won;        /* valid once its epoch's winners are chosen */
 };
 
-/* A reaction that travels until its epoch is settled. */
+/* A reaction that is undelivered until its epoch is settled. */
 struct travelling {
     uint16_t hunt;
     uint64_t epoch;
@@ -28,7 +28,7 @@ struct travelling {
     struct emoji emoji;
 };
 
-/* An award that was voided: so the treasure can be won once more, from the next epoch on. */
+/* A voided award, which can be won again from the next epoch on. */
 struct returned_place {
     uint16_t hunt, treasure;
     uint64_t epoch;
@@ -41,7 +41,7 @@ struct learned_version {
     struct definition *definition;
 };
 
-/* A version that some range resolved; all resolve it alike. */
+/* A version that some range has resolved. All ranges must resolve it in the same way. */
 struct resolved_version {
     uint16_t hunt;
     uint32_t version;
@@ -49,14 +49,15 @@ struct resolved_version {
     struct definition *definition;
 };
 
-/* An entry that settled something, or erased somebody. */
+/* An entry that settled epochs or erased a player. */
 struct effective {
     uint32_t range;
     uint64_t index;
-    uint64_t through; /* SETTLE: all epochs up to it; 0: more parts come */
+    uint64_t through; /* SETTLE: the last settled epoch; 0: more parts follow */
 };
 
-/* What is done by hand to a claim that was decided then, and is pending now. */
+/* A correction or erasure that is postponed: its claim was decided in the original run but is
+ * pending in this one. */
 struct postponed {
     uint32_t range;
     struct record record;
@@ -68,11 +69,11 @@ struct erasure {
     uint64_t hlc;
 };
 
-/* One range's log, and how far it is played. */
+/* One range's log and the replay position in it. */
 struct reading {
     uint32_t range;
     const struct disk_group *log;
-    uint64_t applied, index; /* the next to play */
+    uint64_t applied, index; /* `index` is the next to replay */
     uint64_t open_epoch, settle_next;
     uint32_t rules;
     struct learned_version learned[2 * WORLD_HUNTS_MAX];
@@ -103,11 +104,11 @@ struct play {
     uint32_t resolved_count;
     struct effective *effective;
     size_t effective_count, effective_capacity;
-    const struct play_change *change; /* NULL: as it was */
+    const struct play_change *change; /* NULL: the original definitions */
     struct postponed *postponed;
     size_t postponed_count, postponed_capacity;
     uint64_t chosen_next; /* the first epoch whose winners are not chosen */
-    uint32_t awarded[WORLD_HUNTS_MAX][TREASURE_NUMBERS_MAX]; /* through the epochs before */
+    uint32_t awarded[WORLD_HUNTS_MAX][TREASURE_NUMBERS_MAX]; /* in the epochs before `chosen_next` */
 };
 
 static void *grow(void *list, size_t count, size_t *capacity, size_t size)
@@ -120,7 +121,7 @@ static void *grow(void *list, size_t count, size_t *capacity, size_t size)
     return grown;
 }
 
-/* ---- What took effect. */
+/* ---- Entries that took effect. */
 
 static void note_effective(struct play *play, const struct reading *reading, uint64_t through)
 {
@@ -130,7 +131,7 @@ static void note_effective(struct play *play, const struct reading *reading, uin
         (struct effective){.range = reading->range, .index = reading->index, .through = through};
 }
 
-/* NULL: as it was played, the entry had none. */
+/* Returns NULL if the entry had no effect in the original run. */
 static const struct effective *find_effective(const struct play *play,
                                               const struct reading *reading)
 {
@@ -164,19 +165,19 @@ static uint64_t lowest_promise(const struct reading *reading)
     return promise;
 }
 
-/* As the design says: the open epoch, or the next where less than a quarter of it remains. */
+/* Returns the promised epoch: the open one, or the next if less than a quarter of it remains. */
 static uint64_t promise_of(const struct play *play, uint32_t range, uint64_t stamp)
 {
     const uint64_t length_us = UINT64_C(1000) * play->world->settings.epoch_ms;
     const uint64_t last = model_last_hlc(play->model, range);
     const uint64_t latest = stamp > last ? stamp : last;
     const uint64_t epoch = (latest >> 12) / length_us;
-    /* In stamps, not microseconds: the counter counts too. */
+    /* Compare stamps, not microseconds, because the counter matters. */
     const uint64_t left = ((epoch + 1) * length_us << 12) - latest;
     return epoch + (left < length_us / 4 << 12 ? 1 : 0);
 }
 
-/* The changed text as this version, with the times that pauses before have given it. */
+/* Returns the changed definition for this version, with its times shifted by earlier pauses. */
 static struct definition *change_version(const struct play *play, const struct record *record,
                                          struct definition *logged)
 {
@@ -218,7 +219,7 @@ static void play_learn(struct play *play, struct reading *reading, const struct 
     (void)model_entry(play->model, reading->range, record->stamp, 0);
 }
 
-/* The first range that resolves a version hands its definition over; the others must agree. */
+/* The first range to resolve a version hands over its definition. The others must agree with it. */
 static void note_resolved(struct play *play, struct learned_version *learned, uint64_t from)
 {
     for (uint32_t i = 0; i < play->resolved_count; i++) {
@@ -226,7 +227,7 @@ static void note_resolved(struct play *play, struct learned_version *learned, ui
         if (known->hunt != learned->hunt || known->version != learned->version)
             continue;
         if (known->from != from)
-            world_fail(play->world, "version %u of hunt %u is active from two epochs",
+            world_fail(play->world, "version %u of hunt %u has two different activation epochs",
                        learned->version, learned->hunt);
         definition_free(learned->definition);
         return;
@@ -254,7 +255,7 @@ static void play_resolve(struct play *play, struct reading *reading, const struc
                                                   .version = record->version,
                                                   .active_from_epoch = record->epoch};
             if (record->epoch <= learned->promise)
-                world_fail(play->world, "range %u: version %u is active within its promise",
+                world_fail(play->world, "range %u: version %u is activated earlier than the range's promise allows",
                            reading->range, record->version);
             model_resume(learned->definition, record->epoch, play->world->settings.epoch_ms);
             model_version(play->model, &version, learned->definition);
@@ -316,7 +317,7 @@ static void add_occurrence(struct play *play, const struct action *action,
     }
 }
 
-/* What is left to be settled of an action that was judged just now. */
+/* Records the part of a newly judged action that awaits settlement. */
 static void add_unsettled(struct play *play, const struct action *action,
                           const struct result *result)
 {
@@ -381,7 +382,7 @@ static void raise_open_epoch(struct play *play, struct reading *reading)
         reading->open_epoch = open;
 }
 
-/* ---- What is done by hand. */
+/* ---- Corrections. */
 
 static bool is_pending(const struct play *play, const struct correction *correction)
 {
@@ -424,7 +425,7 @@ static void play_correction(struct play *play, struct reading *reading, const st
     play->world->report->returned++;
 }
 
-/* In epochs from the first to before the end. */
+/* Counts the awards voided in epochs before `end`. */
 static uint32_t count_returned(const struct play *play, uint16_t hunt, uint16_t treasure,
                                uint64_t end)
 {
@@ -436,9 +437,9 @@ static uint32_t count_returned(const struct play *play, uint16_t hunt, uint16_t 
     return count;
 }
 
-/* ---- What is done by hand. */
+/* ---- Player commands. */
 
-/* Who was erased, or was not, is or is not where the hunt has another text, too. */
+/* With a changed definition, an erasure takes effect exactly if it did in the original run. */
 static void erase(struct play *play, const struct reading *reading, const struct record *record,
                   const struct model_player_command *command)
 {
@@ -490,7 +491,7 @@ static void play_player_command(struct play *play, const struct reading *reading
 
 /* ---- Settling. */
 
-/* The published order: epoch by epoch, of each treasure by hlc, then range. */
+/* The documented order: by epoch and treasure, then by hlc, then by range. */
 static int by_order(const void *left, const void *right)
 {
     const struct pending_claim *a = *(const struct pending_claim *const *)left;
@@ -589,7 +590,7 @@ static void settle(struct play *play, struct reading *reading, uint64_t through)
     reading->settle_next = through + 1;
 }
 
-/* Whether the part counts, by the rules of the design. */
+/* Returns true if the part of a settlement is valid at this point in the log. */
 static bool part_counts(const struct reading *reading, const struct settle_part *part,
                         uint64_t term)
 {
@@ -601,7 +602,7 @@ static bool part_counts(const struct reading *reading, const struct settle_part 
            reading->parts_through == part->through;
 }
 
-/* Claims of the range that are decided with an epoch. */
+/* Counts the range's claims that a settlement through this epoch decides. */
 static uint32_t count_undecided(const struct play *play, const struct reading *reading,
                                 uint64_t through)
 {
@@ -614,8 +615,8 @@ static uint32_t count_undecided(const struct play *play, const struct reading *r
     return count;
 }
 
-/* A settlement takes a stamp for each claim that it decides, from rules 3 on. False: they lie in an
- * epoch that may not open yet, and it is void. */
+/* From rules 3 on, a settlement takes one stamp for each claim that it decides. Returns false if
+ * they fall in an epoch that may not open yet, which voids the settlement. */
 static bool stamp_settlement(struct play *play, struct reading *reading,
                              const struct record *record, uint64_t through)
 {
@@ -652,8 +653,8 @@ static void do_postponed(struct play *play, struct reading *reading)
     free(list);
 }
 
-/* The same epochs in the same place; where more is decided than was, and its stamps lie in an epoch
- * that may not open yet, they follow the last one instead. */
+/* Settles the same epochs at the same entry as the original run. If more claims are decided and
+ * their stamps would fall in an epoch that may not open yet, they follow the last stamp instead. */
 static bool play_settle_again(struct play *play, struct reading *reading,
                               const struct record *record)
 {
@@ -680,7 +681,7 @@ static bool play_settle_again(struct play *play, struct reading *reading,
     return true;
 }
 
-/* False: other ranges must be played further first. */
+/* Returns false if other ranges must be replayed further first. */
 static bool play_settle(struct play *play, struct reading *reading, uint64_t term,
                         const struct record *record)
 {
@@ -712,7 +713,7 @@ static bool play_settle(struct play *play, struct reading *reading, uint64_t ter
 
 /* ---- The logs. */
 
-/* False: it must wait for other ranges. */
+/* Returns false if the record must wait for other ranges. */
 static bool play_record(struct play *play, struct reading *reading, uint64_t term,
                         const struct record *record)
 {
@@ -755,12 +756,12 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
         raise_open_epoch(play, reading);
         return true;
     default:
-        world_fail(play->world, "range %u: record of kind %d", reading->range, (int)record->kind);
+        world_fail(play->world, "range %u: unexpected record kind %d", reading->range, (int)record->kind);
         return true;
     }
 }
 
-/* What a node never had, because it began behind another one's snapshot, is in the archive. */
+/* Entries that a node skipped by installing a snapshot come from the archive. */
 static const struct log_entry *entry_at(const struct world *world, const struct reading *reading,
                                         uint64_t index)
 {
@@ -771,7 +772,8 @@ static const struct log_entry *entry_at(const struct world *world, const struct 
     return &world->archive[reading->range][index - 1];
 }
 
-/* Plays on until the end or a settlement that must wait; false: nothing could be played. */
+/* Replays up to the end, or to a settlement that must wait. Returns false if there was no
+ * progress. */
 static bool play_on(struct play *play, struct reading *reading)
 {
     bool any = false;
@@ -815,7 +817,7 @@ static uint64_t readable(const struct node *node, uint32_t range)
     return applied < stored ? applied : stored;
 }
 
-/* The node whose log of this range can be read furthest. */
+/* Returns the node with the longest readable log of this range. */
 static const struct node *best_reader(const struct world *world, uint32_t range)
 {
     const struct node *best = &world->nodes[0];

@@ -1,6 +1,5 @@
-/* The organiser of a simulated world: he names players and erases some, at any node, one after the
- * other, and asks again until he knows that it is done. What he was told is done stands in a log.
- */
+/* Random player commands. The organiser sends one at a time, to any node, and retries until it is
+ * acknowledged. Every acknowledged command must be in a log. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -39,7 +38,7 @@ bool organiser_quiet(const struct world *world)
     return !world->player_commands.open;
 }
 
-/* From one letter to the longest name. */
+/* Names range from one letter to the maximum length. */
 static void name_somebody(struct world_player_commands *commands)
 {
     struct player_command *command = &commands->command;
@@ -52,7 +51,7 @@ static void name_somebody(struct world_player_commands *commands)
         command->body[i] = (uint8_t)rng_between(&commands->rng, 'a', 'z');
 }
 
-/* Who takes his place lies in the same range. */
+/* The replacement id must hash to the same range. */
 static void erase_somebody(struct world *world)
 {
     struct world_player_commands *commands = &world->player_commands;
@@ -68,10 +67,10 @@ static void erase_somebody(struct world *world)
     command->bytes = 2 * sizeof other.bytes;
     memcpy(command->body, other.bytes, sizeof other.bytes);
     memcpy(command->body + sizeof other.bytes, command->player.bytes, sizeof command->player.bytes);
-    thief_learns(world, command, 0); /* whoever comes with his old id is new, and so is his token */
+    thief_learns(world, command, 0); /* the old id now means a new player, with a new token */
 }
 
-/* He comes back with his key, or has lost it; older programs know nothing of that. */
+/* The player joins again with their key, or has lost it. Older releases do not support this. */
 static void enter_somebody(struct world_player_commands *commands)
 {
     struct player_command *command = &commands->command;
@@ -96,7 +95,8 @@ static bool begin(struct world *world)
     const uint32_t at = (uint32_t)rng_below(&commands->rng, generate_players_count(hunt->players));
     commands->command = (struct player_command){.hunt = hunt->number,
                                                 .player = *generate_player(hunt->players, at)};
-    /* Whose numbers are near their end is refused by what is known of him, which is over then. */
+    /* A seq near the end of the range is rejected based on the player's record, which erasure
+     * removes. */
     if (!world->options.high && !world->options.misnumbered && rng_chance(&commands->rng, 1, 6))
         erase_somebody(world);
     else if (rng_chance(&commands->rng, 1, 4))
@@ -149,8 +149,8 @@ bool organiser_answered(struct world *world, const struct node *node, uint64_t t
     struct world_player_commands *commands = &world->player_commands;
     if (!commands->open || commands->token != token || commands->node != node->number)
         return false;
-    /* Older programs are there; or a claim of his is pending, or he has not played; or the hunt is
-     * gone. */
+    /* Valid rejections: the level is too low, the player has a pending claim or has not played, or
+     * the hunt is deleted. */
     const bool refused =
         reply->status == STATUS_UNSUPPORTED || hunts_ending(world, commands->command.hunt) ||
         (reply->status == STATUS_OK && commands->command.kind != RECORD_NAME &&
@@ -167,7 +167,7 @@ bool organiser_answered(struct world *world, const struct node *node, uint64_t t
     } else if (refused) {
         commands->open = false;
     } else if (reply->status == STATUS_OK) {
-        world_fail(world, "nothing can be done to a player: %s", status_name(reply->done.status));
+        world_fail(world, "a player command failed: %s", status_name(reply->done.status));
     } else {
         commands->retry_us = world->now_us + 100000;
     }
@@ -193,6 +193,6 @@ void organiser_check(struct world *world, const struct model *model)
     const struct world_player_commands *commands = &world->player_commands;
     for (uint32_t i = 0; i < commands->done_count; i++) {
         if (!hunts_ending(world, commands->done[i].hunt) && !was_done(model, &commands->done[i]))
-            world_fail(world, "P1: something was done to a player, and no log has it");
+            world_fail(world, "P1: an acknowledged player command is not in any log");
     }
 }

@@ -1,5 +1,5 @@
-/* What must be true of snapshots: their bytes follow from the log alone, and what is made of them
- * is the state that they were made of (P10). */
+/* The invariants of snapshots: their bytes depend only on the log, and restoring one reproduces the
+ * state that it was taken from (P10). */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,11 +11,11 @@
 #include "tests/sim/disk_snapshot.h"
 #include "tests/sim/world_internal.h"
 
-/* How often the states are compared, in entries of a range: each time costs a snapshot. */
+/* Intervals between comparisons, in entries of a range. Each comparison costs a snapshot. */
 #define COMPARE_EVERY 32
 #define RESTORE_EVERY 128
 
-/* What other nodes' snapshots of that place in the log were like. Valid until the next call. */
+/* Returns the digests of other nodes' snapshots at this index. Valid until the next call. */
 static struct seen_snapshot *find_seen(struct world *world, uint32_t group, uint64_t index)
 {
     for (uint32_t i = world->snapshot_count; i-- > 0;) {
@@ -45,7 +45,7 @@ static void compare(struct world *world, const struct node *node, struct seen_sn
     if (seen->digest == 0)
         seen->digest = digest;
     else if (seen->digest != digest)
-        world_fail(world, "P10: group %u at %" PRIu64 ": node %u has another snapshot", seen->group,
+        world_fail(world, "P10: group %u at %" PRIu64 ": the snapshot of node %u differs", seen->group,
                    seen->index, node->number);
 }
 
@@ -55,7 +55,7 @@ void archive_add(struct world *world, const struct node *node, uint32_t range)
     const uint64_t applied = cluster_applied(node->core, range);
     uint32_t *count = &world->archive_count[range];
     if (disk_truncates(&node->disk, range))
-        return; /* what is applied may have come in their place */
+        return; /* the applied entries may have replaced the stored ones */
     while (group != NULL && *count < applied && *count < group->count &&
            group->entries[*count].data != NULL) {
         if (*count == world->archive_capacity[range]) {
@@ -95,7 +95,7 @@ void check_snapshot(struct world *world, struct node *node, uint32_t group, uint
     compare(world, node, find_seen(world, group, index), digest | 1);
 }
 
-/* Takes what was made of the snapshot. */
+/* Records the digests of the restored state, and takes ownership of it. */
 static void note_made(struct seen_snapshot *seen, struct range_restore *restore)
 {
     struct settings settings;
@@ -112,11 +112,12 @@ static void check_made(struct world *world, const struct node *node, uint32_t ra
     struct range_state *state = cluster_range_state(node->core, range);
     if (seen->made_state != range_state_digest(state) ||
         seen->made_engine != engine_digest(range_state_engine(state)))
-        world_fail(world, "range %u at %" PRIu64 ": a snapshot of node %u makes another state",
+        world_fail(world, "range %u at %" PRIu64 ": a snapshot of node %u restores to a different state",
                    range, seen->index, node->number);
 }
 
-/* The state's bytes, chained; they are read into *restore where there is one. 0: not readable. */
+/* Returns the chained hash of the snapshot's bytes, and feeds them to `restore` if given. Returns 0
+ * if they cannot be read. */
 static uint64_t write_out(struct snapshot_writer *writer, struct range_restore *restore)
 {
     static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
@@ -142,7 +143,7 @@ void check_state_bytes(struct world *world, struct node *node, uint32_t range)
     struct range_state *state = cluster_range_state(node->core, range);
     const uint64_t index = cluster_applied(node->core, range);
     struct cluster_snapshot own;
-    /* A state is cut by one snapshot at a time. */
+    /* A state supports only one snapshot at a time. */
     if (state == NULL || index == 0 || index % COMPARE_EVERY != 0 ||
         index == node->compared[range] || !cluster_snapshot(node->core, range, &own) ||
         own.under_way)
@@ -156,8 +157,9 @@ void check_state_bytes(struct world *world, struct node *node, uint32_t range)
     };
     struct snapshot_writer *writer;
     CHECK(range_snapshot_begin(state, &world->settings, &base, &writer) == STATUS_OK);
-    /* Beside those that nodes take themselves, which name the replicas. The same bytes make the
-     * same state: one node's are read, and all nodes' states compared with it. */
+    /* Kept apart from the nodes' own snapshots, which also name the replicas. Equal bytes restore
+     * to equal states, so only one node's are restored, and every node's state is compared with the
+     * result. */
     struct seen_snapshot *seen = find_seen(world, WORLD_STATE_BYTES + range, index);
     const bool restores = index % RESTORE_EVERY == 0;
     struct range_restore *restore = restores && seen->made_state == 0 && seen->made_engine == 0

@@ -1,6 +1,5 @@
-/* Somebody who has a player's token that was replaced: from the moment on in which the organiser
- * was told so, nothing that he claims with it may be judged, whichever node he asks and whatever
- * fails meanwhile. */
+/* A client that uses a player's revoked token. Once the replacement is acknowledged to the
+ * organiser, no claim with the old token may be judged, on any node and under any fault. */
 #include "tests/sim/world_internal.h"
 
 void thief_learns(struct world *world, const struct player_command *renewed, uint16_t generation)
@@ -36,7 +35,7 @@ bool thief_answered(struct world *world, const struct node *node, const struct r
     if (thief->token == 0 || reply->token != thief->token || node->number != thief->node)
         return false;
     if (reply->result.outcome != OUTCOME_UNAVAILABLE && reply->result.why != WHY_TOKEN)
-        world_fail(world, "a claim with a token that was replaced is %s",
+        world_fail(world, "a claim with a revoked token was answered %s",
                    outcome_name(reply->result.outcome));
     world->report->thefts++;
     return true;

@@ -1,7 +1,8 @@
-/* The world's logs once more, by other rules: cluster/replay/what_if.h against the model.
+/* Checks cluster/replay/what_if.h against the model, using the world's logs.
  *
- * With the text that a hunt had, nothing may change. With another one each answer, and in the end
- * each receipt, score and rank, must be what the model says of the same logs and that text. */
+ * With the hunt's original definition, nothing may change. With a different one, each result and
+ * the final receipts, scores and ranks must match the model's for the same logs and that
+ * definition. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,9 +15,9 @@
 #include "tests/sim/world_internal.h"
 #include "tests/sim/world_play.h"
 
-#define RECEIPTS_CHECKED 60 /* of a player */
+#define RECEIPTS_CHECKED 60 /* per player */
 
-/* A range's log, as it was played. */
+/* An iterator over a range's replayed log. */
 struct log_of {
     const struct play *play;
     uint32_t range;
@@ -37,13 +38,14 @@ static enum status next_entry(void *context, uint64_t *ret_index, struct log_ent
 struct replay {
     struct world *world;
     uint16_t hunt;
-    bool ends; /* the hunt is deleted on the way */
-    bool late; /* it begins when the hunt is known, and nobody has claimed yet */
-    const struct occurrence *list; /* by the changed text; NULL: nothing may change */
+    bool ends; /* the hunt is deleted during the log */
+    bool late; /* starts after the hunt is known, before the first claim */
+    const struct occurrence *list; /* under the changed definition; NULL: nothing may change */
     size_t count;
 };
 
-/* Where the text was told once more, versions count from there, and stamps lie some counts on. */
+/* If the definition was injected again, versions count from there and stamps are a few counts
+ * later. */
 static bool same_result(const struct replay *replay, const struct result *expected,
                         const struct result *actual, char *why, size_t size)
 {
@@ -65,7 +67,7 @@ static void check_answer(void *context, const struct what_if_answer *answer)
         .seq = answer->action->seq,
         .content = action_content(answer->action),
     };
-    char why[200] = "it stands in no log";
+    char why[200] = "it is not in any log";
     if (replay->list == NULL) {
         if (!model_compare_result(answer->played, answer->changed, why, sizeof why))
             world_fail(replay->world, "what if: nothing was changed, but %s", why);
@@ -93,7 +95,7 @@ static void check_answer(void *context, const struct what_if_answer *answer)
                answer->index, why);
 }
 
-/* --- From where ------------------------------------------------------------------------------- */
+/* --- Starting point --------------------------------------------------------------------------- */
 
 static void range_new(const struct world *world, uint32_t range, struct what_if_range *ret_begin)
 {
@@ -128,7 +130,7 @@ static void apply(struct range_state *state, uint64_t index, const struct log_en
         summary_release(applied.summaries[i]);
 }
 
-/* The hunt's first version judges, and no other is on its way. */
+/* Returns true if the hunt's first version is active and no other is pending. */
 static bool is_known(const struct range_state *state, uint16_t hunt)
 {
     struct range_version version;
@@ -138,7 +140,8 @@ static bool is_known(const struct range_state *state, uint16_t hunt)
            !range_state_unresolved(state, 0, &learned);
 }
 
-/* As far as nobody has claimed anything; from the beginning where that is too early. */
+/* Skips the log up to the first claim, or starts from the beginning if the hunt is not known by
+ * then. */
 static void begin_late(const struct replay *replay, struct log_of *log, struct what_if_range *begin)
 {
     struct arena arena;
@@ -193,9 +196,9 @@ static struct what_if *run_replay(struct replay *replay, const struct play *play
     return what_if;
 }
 
-/* --- The same text ---------------------------------------------------------------------------- */
+/* --- Unchanged definition --------------------------------------------------------------------- */
 
-/* Boards, ledgers and what was settled, of the newest epochs. */
+/* Compares the boards, ledgers and settlements of the newest epochs. */
 static void check_summaries(struct world *world, const struct what_if *what_if, uint32_t range)
 {
     uint32_t counts[2], whole;
@@ -207,7 +210,7 @@ static void check_summaries(struct world *world, const struct what_if *what_if, 
     for (uint32_t i = 0; same && i < counts[0]; i++)
         same = played[i]->digest == changed[i]->digest;
     if (!same)
-        world_fail(world, "what if: nothing was changed, but range %u has other boards", range);
+        world_fail(world, "what if: nothing was changed, but the boards of range %u differ", range);
 }
 
 static void check_same_winners(struct world *world, const struct what_if *what_if)
@@ -222,7 +225,7 @@ static void check_same_winners(struct world *world, const struct what_if *what_i
                lists[0][i].place == lists[1][i].place && lists[0][i].seq == lists[1][i].seq &&
                player_id_equal(&lists[0][i].player, &lists[1][i].player);
     if (!same)
-        world_fail(world, "what if: nothing was changed, but others have won");
+        world_fail(world, "what if: nothing was changed, but the winners differ");
     free(lists[0]);
     free(lists[1]);
 }
@@ -241,16 +244,16 @@ static void check_same(struct world *world, const struct play *played, uint16_t 
         CHECK(what_if_players(what_if, &moved, &count) == STATUS_OK);
         const struct what_if_counts *counts = what_if_counts(what_if);
         if (count > 0 || counts->changed > 0 || counts->later > 0 || counts->others > 0)
-            world_fail(world, "what if: nothing was changed, but %" PRIu64 " answers are others",
+            world_fail(world, "what if: nothing was changed, but %" PRIu64 " results differ",
                        counts->changed);
     }
     free(moved);
     what_if_free(what_if);
 }
 
-/* --- Another text ----------------------------------------------------------------------------- */
+/* --- Changed definition ----------------------------------------------------------------------- */
 
-/* One more than the players before him, as boards tell it. */
+/* Returns 1 + the number of players ahead, as boards rank them. */
 static uint64_t rank_by(const struct model *model, uint16_t hunt, enum ties ties,
                         const struct player_id *player)
 {
@@ -282,7 +285,7 @@ static void check_players(struct replay *replay, const struct what_if *what_if,
         const struct what_if_place *changed = &list[i].changed;
         const uint64_t rank = rank_by(model, replay->hunt, ties, &list[i].player);
         if (changed->rank != rank)
-            world_fail(replay->world, "what if: rank %" PRIu64 " is told as %" PRIu64, rank,
+            world_fail(replay->world, "what if: rank %" PRIu64 " is reported as %" PRIu64, rank,
                        changed->rank);
     }
     free(list);
@@ -298,7 +301,7 @@ static void check_receipts(struct replay *replay, const struct what_if *what_if,
     CHECK(model_player(model, replay->hunt, player, &page));
     if (engine_place(engine, replay->hunt, player, &place) == page.banned ||
         (!page.banned && place.score != page.score))
-        world_fail(replay->world, "what if: score %" PRId64 " is told as %" PRId64, page.score,
+        world_fail(replay->world, "what if: score %" PRId64 " is reported as %" PRId64, page.score,
                    place.score);
     for (uint32_t seq = 1; seq <= RECEIPTS_CHECKED; seq++) {
         struct result expected, actual;
@@ -337,16 +340,16 @@ static void check_changed(struct world *world, const struct play *played, uint16
         check_players(&replay, what_if, model, text->ties);
     const struct what_if_counts *counts = what_if_counts(what_if);
     if (counts->others > 0)
-        world_fail(world, "what if: another hunt has other answers");
+        world_fail(world, "what if: the results of an unrelated hunt changed");
     world->report->changed_answers += counts->changed;
     what_if_free(what_if);
     play_free(play);
 }
 
-/* --- Which text ------------------------------------------------------------------------------- */
+/* --- Choosing the definition ------------------------------------------------------------------ */
 
-/* The hunt's first version in a log; NULL: there is none. *ret_single: all later ones say the same.
- */
+/* Returns the hunt's first logged version, or NULL. *ret_single is true if all later versions are
+ * identical. */
 static struct definition *first_version(const struct world *world, const struct play *played,
                                         uint16_t hunt, uint32_t *ret_rules, bool *ret_single)
 {
@@ -374,7 +377,7 @@ static struct definition *first_version(const struct world *world, const struct 
     return first;
 }
 
-/* Everything about the hunt is another; most of its treasures are still there. */
+/* Redraws every setting of the hunt, and keeps most of its treasures. */
 static struct definition *draw_text(const struct world *world, struct rng *rng,
                                     const struct definition *first, uint32_t rules)
 {
@@ -394,10 +397,10 @@ static struct definition *draw_text(const struct world *world, struct rng *rng,
         names->names[names->count++] = first->treasures[i].id;
     for (uint16_t i = 0; i < text->treasure_count; i++) {
         struct treasure *treasure = &text->treasures[i];
-        /* New ones are known from where a log begins. */
+        /* New treasures are known from the start of the log. */
         if (world->options.seed % 2 == 0)
             treasure->decay_per_ms = treasure->decay_points = treasure->decay_floor = 0;
-        /* What a version of a hunt may not do: limit a treasure, or not any more. */
+        /* Unlike a new version, a what-if definition may change whether a treasure is limited. */
         if (rng_chance(rng, 1, 4))
             treasure->supply = treasure->supply > 0 ? 0 : (uint32_t)rng_between(rng, 1, 4);
     }
