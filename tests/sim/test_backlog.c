@@ -1,5 +1,5 @@
-/* tests/sim/test_backlog.c -- Ledgers and summaries above the size of a message, and above the
- * budgets that hold them until they are settled. */
+/* tests/sim/test_backlog.c -- Ledgers and summaries that exceed the message size limit, or the
+ * memory budgets that hold them until settlement. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -15,7 +15,7 @@
 /* Budgets for a few epochs in which every player of a range reacts. */
 #define SMALL_BYTES 16384
 
-/* The range that loses its quorum, and the one that goes on. */
+/* The range that loses its quorum, and the one that stays available. */
 enum { DOWN, UP };
 
 static struct play play;
@@ -32,7 +32,8 @@ static void begin_small(uint32_t ledgers_bytes_max, uint32_t backlog_bytes_max)
     play_begin(&play, play_hunt(1));
 }
 
-/* Every player of range UP reacts to another one; returns the last, once the epoch is over. */
+/* Every player of range UP reacts to another. Returns the last reaction once the epoch has
+ * ended. */
 static const struct play_sent *react_for_an_epoch(void)
 {
     const struct play_sent *sent = NULL;
@@ -184,7 +185,7 @@ static void twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retrie
 #define RUSH_CLAIMS   (ENVELOPE_BODY_MAX / 40 + 10000)
 #define RUSH_EPOCH_MS 5000
 
-/* It holds no replica, so it has to be sent the summary. */
+/* This node holds no replica, so the summary must be sent to it. */
 #define OUTSIDER 3
 
 static uint32_t parts_sent;
@@ -275,7 +276,7 @@ static enum rig_fate lose_later_parts(const struct message *message)
     return later ? RIG_LOST : RIG_ARRIVES;
 }
 
-static void a_transfer_begins_again_when_its_sender_dies(void **state)
+static void a_transfer_restarts_when_its_sender_dies(void **state)
 {
     (void)state;
     const uint64_t epoch = rush(0, lose_later_parts);
@@ -317,7 +318,7 @@ static enum rig_fate count_parts(const struct message *message)
     return RIG_ARRIVES;
 }
 
-static void older_programs_get_no_parts_and_catch_up_once_upgraded(void **state)
+static void older_nodes_get_no_parts_and_catch_up_once_upgraded(void **state)
 {
     (void)state;
     const uint64_t epoch = rush(SUMMARY_PARTS_LEVEL - 1, count_parts);
@@ -347,9 +348,9 @@ int main(void)
         cmocka_unit_test(twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries),
         cmocka_unit_test(a_summary_above_the_size_of_a_message_arrives_at_once),
         cmocka_unit_test(parts_may_be_lost_and_repeated),
-        cmocka_unit_test(a_transfer_begins_again_when_its_sender_dies),
+        cmocka_unit_test(a_transfer_restarts_when_its_sender_dies),
         cmocka_unit_test(a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up),
-        cmocka_unit_test(older_programs_get_no_parts_and_catch_up_once_upgraded),
+        cmocka_unit_test(older_nodes_get_no_parts_and_catch_up_once_upgraded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/sim/test_backup.c -- A backup ends with an epoch: what nodes say of it, what stays on their
- * disks meanwhile, and what a cluster is that is made of it. */
+/* tests/sim/test_backup.c -- Backups at the end of an epoch: what nodes report, what they retain on
+ * disk during a backup, and the state of a restored cluster. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -24,7 +24,7 @@ static const struct cluster *core(uint32_t node)
     return play.rig.nodes[node].core;
 }
 
-/* What the ranges' boards were at the end of the epoch, which all replicas agree on. */
+/* Gets each range's boards at the end of the epoch, on which all replicas must agree. */
 static void note_boards(uint64_t epoch, uint64_t boards[RANGES])
 {
     for (uint32_t range = 0; range < RANGES; range++) {
@@ -38,7 +38,7 @@ static void note_boards(uint64_t epoch, uint64_t boards[RANGES])
     }
 }
 
-/* The first node goes on with what its disk had at the end of the epoch. */
+/* Restores the first node from its disk's state at the end of the epoch. */
 static void restore(uint64_t epoch, uint64_t boards[RANGES])
 {
     const struct recover_disk left = {
@@ -67,7 +67,7 @@ static void restore(uint64_t epoch, uint64_t boards[RANGES])
     assert_true(system_state_backed_up(cluster_system(core(0))) == epoch);
 }
 
-static void everything_of_the_epoch_is_there_and_nothing_later(void **state)
+static void a_restore_has_all_of_the_epoch_and_nothing_later(void **state)
 {
     (void)state;
     struct engine_award before[SUPPLY], after;
@@ -113,7 +113,7 @@ static const char *called(uint32_t number, struct player_name *ret_name)
     return ret_name->text;
 }
 
-static void names_are_there_and_erased_players_are_not(void **state)
+static void a_restore_keeps_names_and_erasures(void **state)
 {
     (void)state;
     struct player_name name;
@@ -147,8 +147,8 @@ static void names_are_there_and_erased_players_are_not(void **state)
     play_fini(&play);
 }
 
-/* Who let himself in before the backup plays on. */
-static void tokens_are_good_after_it(void **state)
+/* A player who joined before the backup can still play. */
+static void tokens_stay_valid_after_a_restore(void **state)
 {
     (void)state;
     uint8_t secret[SECRET_BYTES];
@@ -172,7 +172,7 @@ static void tokens_are_good_after_it(void **state)
     play_fini(&play);
 }
 
-static void a_range_is_told_of_when_its_epoch_is_over(void **state)
+static void a_range_is_reported_once_its_epoch_has_ended(void **state)
 {
     (void)state;
     struct cluster_backup backup;
@@ -189,7 +189,7 @@ static void a_range_is_told_of_when_its_epoch_is_over(void **state)
     play_fini(&play);
 }
 
-/* Claims that make a snapshot due; the last one's index afterwards. */
+/* Sends enough claims to make a snapshot due, and returns the latest snapshot's index. */
 static uint64_t snapshot_after_claims(uint32_t first)
 {
     struct cluster_snapshot snapshot;
@@ -201,7 +201,7 @@ static uint64_t snapshot_after_claims(uint32_t first)
     return snapshot.index;
 }
 
-static void what_is_stored_stays_while_a_backup_reads(void **state)
+static void stored_data_is_retained_while_a_backup_reads(void **state)
 {
     (void)state;
     const struct cluster_event reads = {.kind = EVENT_BACKUP};
@@ -214,13 +214,13 @@ static void what_is_stored_stays_while_a_backup_reads(void **state)
     rig_run(&play.rig, 100);
     const uint64_t held = snapshot_after_claims(4);
     assert_int_equal(held, snapshot_after_claims(8));
-    /* Whoever made the backup is gone. */
+    /* The backup client has disappeared. */
     rig_run(&play.rig, 61000);
     assert_true(snapshot_after_claims(12) > held);
     play_fini(&play);
 }
 
-/* What the system group's leader says of it. */
+/* Notes a backup at the system group's leader, and returns the status. */
 static enum status note(uint64_t epoch)
 {
     const uint32_t before = play.rig.defined_count;
@@ -239,7 +239,7 @@ static void all_nodes_know_of_the_newest_backup_after_a_restart_too(void **state
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint64_t epoch = rig_epoch(&play.rig);
-    assert_int_equal(STATUS_INVALID, note(epoch + 1)); /* it would hide all until then */
+    assert_int_equal(STATUS_INVALID, note(epoch + 1)); /* would mask all backups until then */
     play_run_to_epoch(&play, epoch + 1);
     assert_int_equal(STATUS_OK, note(epoch));
     assert_int_equal(STATUS_OK, note(epoch - 1));
@@ -254,12 +254,12 @@ static void all_nodes_know_of_the_newest_backup_after_a_restart_too(void **state
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(everything_of_the_epoch_is_there_and_nothing_later),
-        cmocka_unit_test(names_are_there_and_erased_players_are_not),
-        cmocka_unit_test(tokens_are_good_after_it),
-        cmocka_unit_test(a_range_is_told_of_when_its_epoch_is_over),
+        cmocka_unit_test(a_restore_has_all_of_the_epoch_and_nothing_later),
+        cmocka_unit_test(a_restore_keeps_names_and_erasures),
+        cmocka_unit_test(tokens_stay_valid_after_a_restore),
+        cmocka_unit_test(a_range_is_reported_once_its_epoch_has_ended),
         cmocka_unit_test(all_nodes_know_of_the_newest_backup_after_a_restart_too),
-        cmocka_unit_test(what_is_stored_stays_while_a_backup_reads),
+        cmocka_unit_test(stored_data_is_retained_while_a_backup_reads),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -102,7 +102,7 @@ static void claim_all(uint32_t node, uint32_t count)
 
 /* --- Actions ---------------------------------------------------------------------------------- */
 
-/* The most actions in one entry of range 0. */
+/* Returns the largest number of actions in one entry of range 0. */
 static uint32_t largest_entry(uint32_t node)
 {
     const struct disk_group *group = disk_find(&play.rig.nodes[node].disk, 0);
@@ -280,7 +280,7 @@ static void await_board(void)
 }
 
 /* The sparse hunt has one player in each block of records, so that no block is skipped. A node
- * divides its looks between its ranges. */
+ * divides its scan budget between its ranges. */
 #define SPARSE_HUNT   1
 #define SPARSE_STEP   64
 #define SPARSE_RANGES 2
@@ -321,28 +321,28 @@ static void assert_sparse_listing(uint32_t count)
                             sizeof listing.players[i]);
 }
 
-static void players_beyond_the_looks_of_a_query_come_on_later_pages(void **state)
+static void players_beyond_the_scan_budget_come_on_later_pages(void **state)
 {
     (void)state;
     list_all((struct query){.kind = QUERY_PLAYERS, .hunt = SPARSE_HUNT});
     assert_sparse_listing(SPARSE_COUNT);
 }
 
-static void finders_beyond_the_looks_of_a_query_come_on_later_pages(void **state)
+static void finders_beyond_the_scan_budget_come_on_later_pages(void **state)
 {
     (void)state;
     list_all((struct query){.kind = QUERY_FINDERS, .hunt = SPARSE_HUNT, .treasure = PLAY_OWN});
     assert_sparse_listing(SPARSE_COUNT);
 }
 
-static void events_beyond_the_looks_of_a_query_come_on_later_pages(void **state)
+static void events_beyond_the_scan_budget_come_on_later_pages(void **state)
 {
     (void)state;
     list_all((struct query){.kind = QUERY_EVENTS, .hunt = SPARSE_HUNT, .types = HUNT_EVENTS_ALL});
     assert_sparse_listing(SPARSE_COUNT);
 }
 
-static void the_newest_events_reach_back_only_as_far_as_the_looks_of_a_query(void **state)
+static void the_newest_events_reach_back_only_as_far_as_the_scan_budget(void **state)
 {
     (void)state;
     list_all((struct query){
@@ -352,7 +352,8 @@ static void the_newest_events_reach_back_only_as_far_as_the_looks_of_a_query(voi
                 range_state_last_hlc(cluster_range_state(play.rig.nodes[0].core, 0)));
 }
 
-/* A full page of players who have each found all treasures. Lines must rise, so none is twice. */
+/* A full page of players who have each found all treasures. Rows must ascend, which rules out
+ * duplicates. */
 static void list_players_with_many_treasures(void)
 {
     make_claims(QUERY_LIMIT_MAX, play.rig.settings.ranges);
@@ -429,7 +430,7 @@ static void summaries_beyond_one_round_of_pulls_come_in_the_next(void **state)
 
 /* --- Snapshots -------------------------------------------------------------------------------- */
 
-/* Of range 0 on node 0; NULL: none has begun. */
+/* Returns the snapshot of range 0 on node 0, or NULL if none has begun. */
 static const struct disk_snapshot *find_snapshot(void)
 {
     const struct disk_snapshot *snapshot = play.rig.nodes[0].disk.snapshots;
@@ -484,10 +485,10 @@ int main(void)
         cmocka_unit_test(a_busy_turn_writes_only_its_share_of_a_snapshot),
     };
     const struct CMUnitTest sparse[] = {
-        cmocka_unit_test(players_beyond_the_looks_of_a_query_come_on_later_pages),
-        cmocka_unit_test(finders_beyond_the_looks_of_a_query_come_on_later_pages),
-        cmocka_unit_test(events_beyond_the_looks_of_a_query_come_on_later_pages),
-        cmocka_unit_test(the_newest_events_reach_back_only_as_far_as_the_looks_of_a_query),
+        cmocka_unit_test(players_beyond_the_scan_budget_come_on_later_pages),
+        cmocka_unit_test(finders_beyond_the_scan_budget_come_on_later_pages),
+        cmocka_unit_test(events_beyond_the_scan_budget_come_on_later_pages),
+        cmocka_unit_test(the_newest_events_reach_back_only_as_far_as_the_scan_budget),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) +
            cmocka_run_group_tests(sparse, begin_sparse, end_sparse);

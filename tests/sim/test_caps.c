@@ -1,5 +1,5 @@
-/* tests/sim/test_caps.c -- Orders, versions, corrections and removed members beyond the caps that
- * the core has for them. */
+/* tests/sim/test_caps.c -- Commands, versions, corrections and removed members beyond the core's
+ * caps. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -22,7 +22,7 @@ static void tell_players(uint32_t node)
     rig_event(&play.rig, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = order});
 }
 
-static void an_order_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
+static void a_command_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
 {
     (void)state;
     play_init(&play, 3, 1, EPOCH_MS, 2);
@@ -134,7 +134,7 @@ static void a_removed_member_that_is_forgotten_does_no_harm_when_it_returns(void
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_order_beyond_the_cap_is_rejected_and_can_be_retried),
+        cmocka_unit_test(a_command_beyond_the_cap_is_rejected_and_can_be_retried),
         cmocka_unit_test(a_correction_beyond_the_cap_is_rejected_and_can_be_retried),
         cmocka_unit_test(a_version_beyond_the_cap_of_one_epoch_is_cancelled),
         cmocka_unit_test(a_removed_member_that_is_forgotten_does_no_harm_when_it_returns),

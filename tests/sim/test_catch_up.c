@@ -1,4 +1,4 @@
-/* tests/sim/test_catch_up.c -- A node that was away catches up over a slow link: flow control,
+/* tests/sim/test_catch_up.c -- A node that was down catches up over a slow link: flow control,
  * readiness, and what the other nodes report. */
 #include <stdarg.h>
 #include <stddef.h>
@@ -26,7 +26,7 @@ static struct play play;
 /* The link to SLOW: Raft messages and snapshots wait in one queue, and none is lost. */
 static struct {
     uint32_t bytes_per_ms;
-    uint64_t free_us; /* when all that is queued has passed */
+    uint64_t free_us; /* when the queue will be empty */
     uint64_t delay_us_max;
     uint64_t entry_bytes, chunk_bytes; /* sent */
     struct queued {
@@ -176,7 +176,7 @@ static bool is_ready(uint32_t node)
     return cluster_ready(core(node), &reason);
 }
 
-/* How long it takes until no more than one round is missing. */
+/* Returns the time until at most one round is missing. */
 static uint32_t catch_up_ms(void)
 {
     uint32_t ms = 0;
@@ -187,7 +187,7 @@ static uint32_t catch_up_ms(void)
     return ms;
 }
 
-/* Ranges in which the other nodes report SLOW, and nobody else, as lagging. */
+/* Counts the ranges in which the other nodes report exactly SLOW as lagging. */
 static uint32_t reported_lagging(void)
 {
     uint32_t ranges = 0;
@@ -280,7 +280,7 @@ static void a_node_catches_up_under_load_and_then_stays_ready(void **state)
         assert_true(ms < CAUGHT_UP_MS);
         if (ms % 40 == 0)
             claim_once();
-        /* A disk that stalls for a second is no reason. */
+        /* A disk stall of one second does not affect readiness. */
         play.rig.nodes[SLOW].stuck = ready_ms >= 1000 && ready_ms < 2000;
         run(1);
         assert_true(is_ready(0) && is_ready(1));

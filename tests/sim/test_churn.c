@@ -114,8 +114,8 @@ static void links_and_the_old_copy_guard_outlast_any_number_of_members(void **st
     play_fini(&play);
 }
 
-/* As a program before level 6 leaves it, which never forgot a member. */
-static void a_stored_table_full_of_removed_members_makes_room(void **state)
+/* The table as left by a release before level 6, which never dropped a member. */
+static void a_stored_table_full_of_removed_members_is_pruned(void **state)
 {
     (void)state;
     begin();
@@ -183,7 +183,7 @@ static void rejected_joiners_do_not_displace_links_to_members(void **state)
     play_fini(&play);
 }
 
-static void a_removed_node_is_told_so_after_its_links_were_closed(void **state)
+static void a_removed_node_is_notified_after_its_links_were_closed(void **state)
 {
     (void)state;
     begin();
@@ -241,10 +241,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_cluster_restarts_when_its_log_names_more_members_than_fit),
         cmocka_unit_test(links_and_the_old_copy_guard_outlast_any_number_of_members),
-        cmocka_unit_test(a_stored_table_full_of_removed_members_makes_room),
+        cmocka_unit_test(a_stored_table_full_of_removed_members_is_pruned),
         cmocka_unit_test(updates_of_members_are_proposed_many_at_a_time_up_to_a_limit),
         cmocka_unit_test(rejected_joiners_do_not_displace_links_to_members),
-        cmocka_unit_test(a_removed_node_is_told_so_after_its_links_were_closed),
+        cmocka_unit_test(a_removed_node_is_notified_after_its_links_were_closed),
         cmocka_unit_test(a_node_restarts_with_a_system_replica_that_is_still_empty),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

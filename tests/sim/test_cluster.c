@@ -1,5 +1,5 @@
-/* tests/sim/test_cluster.c -- Stories of one core and of three: when a claim is acknowledged, what
- * becomes of it when leadership or power is lost, and how a hunt changes for all ranges at once. */
+/* tests/sim/test_cluster.c -- Scenarios for one and three cores: when a claim is acknowledged, what
+ * happens to it when leadership or power is lost, and how a hunt changes in all ranges at once. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,11 +18,11 @@
 
 #define HUNT      0 /* the first hunt that is defined */
 #define TREASURES 40
-#define SOON_MS   50 /* an answer that nothing holds up comes within this time */
+#define SOON_MS   50 /* bound for an undelayed reply */
 
 static struct rig rig;
 
-/* Players are numbered; number n is the n-th of those whose hash lies in the range. */
+/* Returns the n-th player whose id hashes to the range. */
 static struct player_id player_in(uint32_t range, uint32_t number)
 {
     struct player_id player = {{0xc1, 0x57}};
@@ -36,7 +36,7 @@ static struct player_id player_in(uint32_t range, uint32_t number)
     }
 }
 
-/* A click on treasure `treasure`, which lies there for everyone. */
+/* A claim on an unlimited treasure. */
 static struct action click(uint32_t range, uint32_t number, uint32_t seq, uint32_t treasure)
 {
     return (struct action){
@@ -81,7 +81,7 @@ static void define(uint64_t token, uint32_t points)
     put(token, hunt_worth(points));
 }
 
-/* A cluster that plays version 1 of the hunt. */
+/* Starts a cluster with version 1 of the hunt active. */
 static void play(uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
 {
     rig_init(&rig, nodes, ranges, epoch_ms);
@@ -105,7 +105,7 @@ static void send_to_leader(uint64_t token, const struct action *action)
     rig_send(&rig, leader, token, action, 1);
 }
 
-/* The answer to one action, asked of its leader now. */
+/* Sends one action to its leader and returns the result. */
 static struct result answer_to(uint64_t token, const struct action *action)
 {
     send_to_leader(token, action);
@@ -145,7 +145,7 @@ static void three_nodes_acknowledge_what_two_disks_hold(void **state)
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     const uint32_t leader = rig_leader(&rig, 1);
-    /* The two followers' disks stand still: the leader's alone is no quorum. */
+    /* Both followers' disks are stalled, and the leader's alone is not a quorum. */
     rig.nodes[(leader + 1) % 3].stuck = true;
     rig.nodes[(leader + 2) % 3].stuck = true;
     send_to_leader(100, &action);
@@ -200,7 +200,7 @@ static void a_node_that_says_it_is_ready_takes_claims_and_changes(void **state)
     rig_fini(&rig);
 }
 
-/* ---- Losing leadership, power, and what then is true. */
+/* ---- Loss of leadership or power. */
 
 static void a_claim_that_never_left_its_leader_is_unavailable_and_then_new(void **state)
 {
@@ -242,7 +242,7 @@ static void a_claim_that_was_committed_unseen_counts_once(void **state)
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     const uint32_t old = rig_leader(&rig, 1);
-    /* The others have the entry, but the leader never hears so. */
+    /* The followers have the entry, but their acknowledgements never reach the leader. */
     rig.nodes[old].deaf = true;
     rig_send(&rig, old, 100, &action, 1);
     rig_run(&rig, 20);
@@ -350,7 +350,7 @@ static const struct player_answer *answered_page(const struct effects *effects)
     return &effects->list[at].queried.reply->player;
 }
 
-/* The step that answers a page may not go on to what frees the definition that the page names. */
+/* The step that returns a page must not go on to free the definition that the page refers to. */
 static void a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write(void **state)
 {
     (void)state;
@@ -369,7 +369,7 @@ static void a_page_keeps_its_definition_though_the_next_version_is_in_the_same_w
     const struct query consistent = page_query(7, &player, true);
     rig.nodes[0].stuck = true;
     rig_ask(&rig, 0, &consistent);
-    rig_run(&rig, 1000); /* the epoch is over, and the disk still stands */
+    rig_run(&rig, 1000); /* the epoch ends while the disk is stalled */
     assert_int_equal(rig.answer_count, 0);
 
     const uint64_t ticket = disk_sync(&rig.nodes[0].disk, UINT64_MAX);
@@ -430,7 +430,7 @@ static void a_receipt_can_be_read_and_one_that_never_was_cannot(void **state)
 
 /* ---- Hunts. */
 
-static void before_the_first_version_nothing_is_open(void **state)
+static void a_hunt_is_not_open_before_its_first_version(void **state)
 {
     (void)state;
     rig_init(&rig, 1, 4, 10000);
@@ -440,7 +440,7 @@ static void before_the_first_version_nothing_is_open(void **state)
     rig_fini(&rig);
 }
 
-/* Everybody clicks on and on while version 2 comes; each answer shows which version judged. */
+/* Players keep claiming while version 2 is activated. Each result shows which version judged it. */
 static void a_version_becomes_active_at_the_same_epoch_in_every_range(void **state)
 {
     (void)state;
@@ -487,7 +487,7 @@ static void a_version_becomes_active_at_the_same_epoch_in_every_range(void **sta
     rig_fini(&rig);
 }
 
-/* Runs until the DEFINE is answered; returns after how many ms. */
+/* Runs until the DEFINE is answered, and returns the time taken in ms. */
 static uint32_t run_until_defined(uint32_t count)
 {
     uint32_t ms = 0;
@@ -498,7 +498,7 @@ static uint32_t run_until_defined(uint32_t count)
     return ms;
 }
 
-static void a_range_without_quorum_cancels_a_change_by_name(void **state)
+static void a_range_without_quorum_cancels_a_change_and_is_named(void **state)
 {
     (void)state;
     enum { RANGES = 4, SILENT = 2 };
@@ -510,7 +510,7 @@ static void a_range_without_quorum_cancels_a_change_by_name(void **state)
     define(2, 20);
     rig_run(&rig, 2500);
     assert_int_equal(rig.defined_count, 1);
-    /* By now the promised epochs are over: claims wait, and are not refused. */
+    /* The promised epochs have ended, so claims are held, not rejected. */
     for (uint32_t range = 0; range < RANGES; range++) {
         const struct action action = click(range, 0, 1, 5);
         if (range != SILENT)
@@ -552,8 +552,8 @@ static void a_range_without_quorum_cancels_a_change_by_name(void **state)
     rig_fini(&rig);
 }
 
-/* The range had taken the change into its log before it fell silent; more changes are cancelled
- * meanwhile than are remembered. It must not wait for the forgotten one for ever. */
+/* The range logged the change before it was cut off, and more changes are then cancelled than are
+ * remembered. It must not wait forever for the forgotten one. */
 static void a_range_that_missed_many_cancelled_changes_goes_on(void **state)
 {
     (void)state;
@@ -584,7 +584,7 @@ static void a_range_that_missed_many_cancelled_changes_goes_on(void **state)
     rig_fini(&rig);
 }
 
-/* The same places for everybody with the same score, from now on. */
+/* Uploads a version in which equal scores share a rank. */
 static void share_ties(uint64_t token)
 {
     struct definition *definition = hunt_worth(10);
@@ -641,7 +641,7 @@ static enum rig_fate without_system_pulls(const struct message *message)
     return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
 }
 
-/* Its ranges' logs tell a node how ties are broken, whatever it has heard of the system group's. */
+/* A node takes the tie rule from its ranges' logs, however stale its system state is. */
 static void a_node_that_has_not_heard_of_a_version_makes_the_same_boards(void **state)
 {
     (void)state;
@@ -653,7 +653,7 @@ static void a_node_that_has_not_heard_of_a_version_makes_the_same_boards(void **
     const uint32_t behind = node_that_leads_nothing();
     assert_true(behind != RIG_NOBODY);
     rig.nodes[behind].deaf_to = GROUP_SYSTEM;
-    rig.fate = without_system_pulls; /* it would ask others after a while */
+    rig.fate = without_system_pulls; /* or it would pull the state from others */
     share_ties(2);
     (void)run_until_defined(2);
     assert_int_equal(rig.defined.status, STATUS_OK);
@@ -671,9 +671,9 @@ static void a_node_that_has_not_heard_of_a_version_makes_the_same_boards(void **
     rig_fini(&rig);
 }
 
-/* One range closes epoch by epoch, the other, without a quorum, nothing, and then all of them at
- * once, those before the new version and those under it. */
-static void a_range_that_slept_through_a_change_makes_the_same_boards(void **state)
+/* One range closes its epochs one by one. The other has no quorum, and later closes them all at
+ * once, both before and after the new version's activation. */
+static void a_range_that_was_down_during_a_change_makes_the_same_boards(void **state)
 {
     (void)state;
     play(3, 2, 4000);
@@ -707,7 +707,7 @@ static void a_range_that_slept_through_a_change_makes_the_same_boards(void **sta
     rig_fini(&rig);
 }
 
-static void a_second_change_meanwhile_is_a_conflict(void **state)
+static void a_concurrent_second_change_is_a_conflict(void **state)
 {
     (void)state;
     play(1, 4, 10000);
@@ -717,7 +717,7 @@ static void a_second_change_meanwhile_is_a_conflict(void **state)
     assert_int_equal(rig.defined_count, 1);
     rig.nodes[0].stuck = false;
     rig_run(&rig, 5);
-    /* Both stand in the log; the second was void. */
+    /* Both are in the log, but the second had no effect. */
     assert_int_equal(rig.defined_count, 2);
     assert_true(rig.defined.token == 3);
     assert_int_equal(rig.defined.status, STATUS_CONFLICT);
@@ -744,7 +744,7 @@ static void a_change_at_a_leader_that_is_cut_off_is_answered(void **state)
 
 /* ---- Many ranges. */
 
-/* A thousand LEARNs of a long text are more than one turn may hold. */
+/* A thousand LEARNs of a long definition exceed the size limit of one turn. */
 static void a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn(void **state)
 {
     (void)state;
@@ -765,7 +765,7 @@ static void a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn(void **sta
     struct action actions[200];
     for (uint32_t i = 0; i < 200; i++) {
         actions[i] = click(0, 0, 1, i % TREASURES);
-        actions[i].player.bytes[15] = (uint8_t)(i + 1); /* wherever that lies */
+        actions[i].player.bytes[15] = (uint8_t)(i + 1); /* in any range */
     }
     rig_send(&rig, 0, 100, actions, 200);
     rig_run(&rig, SOON_MS);
@@ -824,7 +824,7 @@ static void stop_finishes_what_was_accepted_and_takes_nothing_new(void **state)
     rig_run(&rig, 10);
     assert_int_equal(rig_result(&rig, 100, 0)->outcome, OUTCOME_FOUND);
     assert_int_equal(rig_result(&rig, 101, 0)->outcome, OUTCOME_FOUND);
-    rig_run(&rig, 150); /* while it tells the others that it goes */
+    rig_run(&rig, 150); /* while it announces its departure */
     assert_false(cluster_busy(rig.nodes[0].core));
     rig_fini(&rig);
 }
@@ -886,14 +886,14 @@ static void a_message_from_too_far_ahead_is_dropped_and_moves_no_clock(void **st
     const uint64_t now = hlc_from_us(RIG_START_US + rig.now_us);
     assert_true(rig.effects.stamp < now + hlc_from_us(1000));
 
-    /* At the bound it is taken: the clock follows, and Raft hears of the later term. */
+    /* At the bound it is accepted: the clock advances, and Raft sees the later term. */
     ask_for_vote(leader, term + 10, HLC_MAX_OFFSET_US);
     assert_false(cluster_leads(rig.nodes[leader].core, 1, &after));
     assert_true(rig.effects.stamp > now + hlc_from_us(HLC_MAX_OFFSET_US) - 1);
     rig_fini(&rig);
 }
 
-static void a_node_with_a_fast_clock_stamps_nobody_elses_claims(void **state)
+static void a_fast_clock_does_not_affect_the_stamps_of_other_nodes(void **state)
 {
     (void)state;
     play(3, 4, 10000);
@@ -912,8 +912,8 @@ static void a_node_with_a_fast_clock_stamps_nobody_elses_claims(void **state)
 
 int main(void)
 {
-    /* Otherwise glibc, after the first large block is freed, zeroes what engines take and never
-     * touch: gigabytes, for three nodes with a thousand ranges. */
+    /* Otherwise, once a large block has been freed, glibc zeroes memory that engines allocate and
+     * never touch: gigabytes for three nodes with a thousand ranges. */
     (void)mallopt(M_MMAP_THRESHOLD, 128 << 10);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(nothing_is_acknowledged_before_its_entry_is_on_disk),
@@ -928,20 +928,20 @@ int main(void)
         cmocka_unit_test(a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write),
         cmocka_unit_test(a_leader_that_is_cut_off_answers_no_consistent_read),
         cmocka_unit_test(a_receipt_can_be_read_and_one_that_never_was_cannot),
-        cmocka_unit_test(before_the_first_version_nothing_is_open),
+        cmocka_unit_test(a_hunt_is_not_open_before_its_first_version),
         cmocka_unit_test(a_version_becomes_active_at_the_same_epoch_in_every_range),
-        cmocka_unit_test(a_range_without_quorum_cancels_a_change_by_name),
+        cmocka_unit_test(a_range_without_quorum_cancels_a_change_and_is_named),
         cmocka_unit_test(a_range_that_missed_many_cancelled_changes_goes_on),
         cmocka_unit_test(a_node_that_has_not_heard_of_a_version_makes_the_same_boards),
-        cmocka_unit_test(a_range_that_slept_through_a_change_makes_the_same_boards),
-        cmocka_unit_test(a_second_change_meanwhile_is_a_conflict),
+        cmocka_unit_test(a_range_that_was_down_during_a_change_makes_the_same_boards),
+        cmocka_unit_test(a_concurrent_second_change_is_a_conflict),
         cmocka_unit_test(a_change_at_a_leader_that_is_cut_off_is_answered),
         cmocka_unit_test(a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn),
         cmocka_unit_test(three_nodes_find_leaders_for_a_thousand_ranges),
         cmocka_unit_test(stop_finishes_what_was_accepted_and_takes_nothing_new),
         cmocka_unit_test(stop_answers_a_change_that_is_under_way_and_takes_no_other),
         cmocka_unit_test(a_message_from_too_far_ahead_is_dropped_and_moves_no_clock),
-        cmocka_unit_test(a_node_with_a_fast_clock_stamps_nobody_elses_claims),
+        cmocka_unit_test(a_fast_clock_does_not_affect_the_stamps_of_other_nodes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,4 @@
-/* tests/sim/test_deleting.c -- A hunt is deleted after a rehearsal, and nothing of it is left. */
+/* tests/sim/test_deleting.c -- Deleting a hunt, as after a rehearsal, leaves nothing behind. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -23,7 +23,7 @@ static const struct system_state *system_of(uint32_t node)
     return cluster_system(play.rig.nodes[node].core);
 }
 
-/* The hunt's own, on a node that has power. */
+/* The hunt's own state, on a running node. */
 static uint32_t players_left(void)
 {
     uint32_t players = 0;
@@ -69,8 +69,8 @@ static void nothing_is_left_in_any_range(void **state)
     play_fini(&play);
 }
 
-/* Claims of the rehearsal, sent again with the same numbers, are new ones there. */
-static void its_id_is_free_at_once_and_answers_nothing_of_it(void **state)
+/* Claims from the rehearsal, resent with the same seqs, count as new in the new hunt. */
+static void a_deleted_id_is_reusable_at_once_and_inherits_nothing(void **state)
 {
     (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
@@ -92,7 +92,7 @@ static void its_id_is_free_at_once_and_answers_nothing_of_it(void **state)
     assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_FOUND);
     assert_false(play_answer(&play, sent)->replayed);
     assert_int_equal(play_answer(&play, sent)->score, PLAY_OWN_POINTS);
-    /* The old one goes, and the new one stays as it is. */
+    /* The old hunt is purged, and the new one is unaffected. */
     rig_run(&play.rig, 4000);
     for (uint32_t node = 0; node < 3; node++) {
         assert_int_equal(engine_players(play_engine(&play, node, 1)), 1);
@@ -105,8 +105,8 @@ static void its_id_is_free_at_once_and_answers_nothing_of_it(void **state)
     play_fini(&play);
 }
 
-/* Snapshots are taken meanwhile, and nodes start again from them. */
-static void it_goes_whoever_fails_meanwhile(void **state)
+/* Snapshots are taken meanwhile, and nodes restart from them. */
+static void deletion_completes_despite_node_failures(void **state)
 {
     (void)state;
     rig_init_taking(&play.rig, 3, RANGES, EPOCH_MS, 4096);
@@ -124,7 +124,7 @@ static void it_goes_whoever_fails_meanwhile(void **state)
     play_fini(&play);
 }
 
-static void its_place_is_for_another_hunt(void **state)
+static void deletion_frees_capacity_for_another_hunt(void **state)
 {
     (void)state;
     play_init(&play, 1, RANGES, EPOCH_MS, 2);
@@ -304,7 +304,7 @@ static void assert_lease_expires_before_reuse(uint32_t node)
         rig_run(&play.rig, 10);
     }
     assert_false(cluster_system_current(play.rig.nodes[node].core));
-    /* Reads are still answered from what it has, and say since when it is behind. */
+    /* It still serves stale reads, with the time since which it is behind. */
     assert_false(is_outdated(node));
     cut_off(node, false);
     for (uint32_t ms = 0; system_state_find_hunt(system_of(node), "harbour") != NULL; ms++) {
@@ -322,7 +322,7 @@ static void a_partitioned_node_stops_using_a_number_before_it_can_be_reused(void
     play_fini(&play);
 }
 
-static void so_does_a_node_without_replicas(void **state)
+static void a_partitioned_node_without_replicas_stops_using_a_number_too(void **state)
 {
     (void)state;
     rig_init_beside(&play.rig, 3, 1, EPOCH_MS);
@@ -353,14 +353,14 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(nothing_is_left_in_any_range),
-        cmocka_unit_test(its_id_is_free_at_once_and_answers_nothing_of_it),
-        cmocka_unit_test(it_goes_whoever_fails_meanwhile),
-        cmocka_unit_test(its_place_is_for_another_hunt),
+        cmocka_unit_test(a_deleted_id_is_reusable_at_once_and_inherits_nothing),
+        cmocka_unit_test(deletion_completes_despite_node_failures),
+        cmocka_unit_test(deletion_frees_capacity_for_another_hunt),
         cmocka_unit_test(a_hunt_whose_first_upload_was_cancelled_can_be_deleted),
         cmocka_unit_test(ranges_reject_the_number_of_a_deleted_hunt),
         cmocka_unit_test(a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id),
         cmocka_unit_test(a_partitioned_node_stops_using_a_number_before_it_can_be_reused),
-        cmocka_unit_test(so_does_a_node_without_replicas),
+        cmocka_unit_test(a_partitioned_node_without_replicas_stops_using_a_number_too),
         cmocka_unit_test(numbers_stay_usable_while_only_the_system_group_is_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,8 +1,9 @@
-/* tests/sim/test_differential.c -- The engine against the model: random hunts, random players,
- * every answer, receipt, page, board and rank compared. A failure prints its seed=.
+/* tests/sim/test_differential.c -- Differential test of the engine against the model, with random
+ * hunts and players. Every result, receipt, page, board and rank is compared. A failure prints
+ * seed=.
  *
- * CAIRN_DIFFERENTIAL_ACTIONS says how many actions are played (1000000), CAIRN_DIFFERENTIAL_SEED
- * which seed is the first (1). */
+ * CAIRN_DIFFERENTIAL_ACTIONS sets the number of actions (default 1000000), and
+ * CAIRN_DIFFERENTIAL_SEED the first seed (default 1). */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -32,13 +33,13 @@
 /* Nothing settles here: pending stays pending, and no reaction is delivered. */
 #define FEATURES (GENERATE_ALL | GENERATE_TIMING | GENERATE_CODES)
 
-/* One hunt on one range, played to both. */
+/* One hunt on one range, run through both the engine and the model. */
 /* Longer than the engine looks ahead. */
 #define ENTRY_ACTIONS 90
 
 struct game {
     uint64_t seed;
-    bool high;      /* players number up to the end, and on from there */
+    bool high;      /* players' seqs reach the end and wrap around */
     uint32_t rules; /* of the log so far */
     struct rng rng;
     uint32_t epoch_ms, players_max;
@@ -101,7 +102,7 @@ static void game_init(struct game *game, uint64_t seed, bool high)
     assert_non_null(game->engine);
     game->model = model_new(1, game->epoch_ms);
     model_limit_players(game->model, game->players_max);
-    /* Some hunts have everything, most a few things that then matter more often. */
+    /* Some hunts have every feature. Most have a few, which are then exercised more often. */
     const uint32_t some = (uint32_t)rng_next(rng) & (uint32_t)rng_next(rng);
     game->wish = (struct generate_hunt){
         .name = "harbour",
@@ -140,7 +141,8 @@ static void compare_one(struct game *game, const struct action *action,
     game->played++;
 }
 
-/* All at once as a range does, or one after the other, which must be the same. */
+/* Judges the actions as a batch, as a range does, or one by one. Both must give the same
+ * results. */
 static void judge(struct game *game, const struct action *actions, uint32_t count, uint64_t base,
                   struct result *results)
 {
@@ -189,7 +191,7 @@ static void play_entry(struct game *game, uint64_t gap_us)
     }
 }
 
-/* An organiser's hand, in an entry of its own. */
+/* Applies a correction, in its own entry. */
 static void play_correction(struct game *game)
 {
     struct correction correction;
@@ -216,7 +218,7 @@ static void play_correction(struct game *game)
     game->corrected += status == STATUS_OK;
 }
 
-/* ---- Afterwards: what can be read. */
+/* ---- Reads after the run. */
 
 static void compare_receipt(const struct game *game, const struct player_id *player, uint32_t seq)
 {
@@ -326,7 +328,7 @@ static void compare_board(const struct game *game)
     global_board_release(board);
 }
 
-/* What boards of earlier epochs counted can still be told. */
+/* The scores of earlier epochs must still be readable. */
 static void compare_past(const struct game *game)
 {
     static struct model_board past;
@@ -395,7 +397,7 @@ static uint64_t play_game(uint64_t seed, bool high, uint32_t outcomes[OUTCOME_CO
     return game.played;
 }
 
-static void the_engine_answers_as_the_model_does(void **state)
+static void the_engine_matches_the_model(void **state)
 {
     (void)state;
     const uint64_t wanted = number_from("CAIRN_DIFFERENTIAL_ACTIONS", ACTIONS_DEFAULT);
@@ -411,7 +413,7 @@ static void the_engine_answers_as_the_model_does(void **state)
     print_message("\n");
     if (wanted < ACTIONS_DEFAULT)
         return;
-    /* A comparison of answers that never come up would show nothing. */
+    /* Guard against a vacuous run: the outcomes must actually occur. */
     static const enum outcome must_occur[] = {
         OUTCOME_FOUND,    OUTCOME_TAP,      OUTCOME_NOTHING,      OUTCOME_ALREADY,
         OUTCOME_CLOSED,   OUTCOME_NOT_OPEN, OUTCOME_ENDED,        OUTCOME_TOO_FAST,
@@ -422,8 +424,8 @@ static void the_engine_answers_as_the_model_does(void **state)
         assert_true(outcomes[must_occur[i]] > 1000);
 }
 
-/* With the first rules their players are out once they come to the end. */
-static void it_does_where_numbers_end_too(void **state)
+/* Under the first rules, a player who reaches the last seq is locked out. */
+static void the_engine_matches_the_model_when_seqs_wrap_around(void **state)
 {
     (void)state;
     const uint64_t first = number_from("CAIRN_DIFFERENTIAL_SEED", 1);
@@ -434,7 +436,7 @@ static void it_does_where_numbers_end_too(void **state)
     assert_true(outcomes[OUTCOME_CONFLICT] > 1000);
 }
 
-static void it_does_where_players_are_corrected(void **state)
+static void the_engine_matches_the_model_with_corrections(void **state)
 {
     (void)state;
     const uint64_t first = number_from("CAIRN_DIFFERENTIAL_SEED", 1);
@@ -447,9 +449,9 @@ static void it_does_where_players_are_corrected(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_engine_answers_as_the_model_does),
-        cmocka_unit_test(it_does_where_numbers_end_too),
-        cmocka_unit_test(it_does_where_players_are_corrected),
+        cmocka_unit_test(the_engine_matches_the_model),
+        cmocka_unit_test(the_engine_matches_the_model_when_seqs_wrap_around),
+        cmocka_unit_test(the_engine_matches_the_model_with_corrections),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/sim/test_directories.c -- Directories that are put back, copied or lost, and what the nodes
- * do that start from them. */
+/* tests/sim/test_directories.c -- Nodes that start from data directories that were rolled back,
+ * copied or lost. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -12,7 +12,7 @@
 #define RANGES   4
 #define EPOCH_MS 10000
 
-#define TOLD_MS 1200 /* by now everybody has heard how far everybody is */
+#define TOLD_MS 1200 /* time for all nodes to exchange watermarks */
 
 static struct play play;
 
@@ -60,9 +60,9 @@ static uint32_t led_by(uint32_t node)
     return led;
 }
 
-/* --- Put back --------------------------------------------------------------------------------- */
+/* --- Rollback --------------------------------------------------------------------------------- */
 
-/* The copy of a disk, and claims since that the node acknowledged to the leaders. */
+/* Copies a disk, and then sends claims that its node acknowledges to the leaders. */
 static void go_back_in_time(uint32_t node)
 {
     struct disk backup;
@@ -76,7 +76,7 @@ static void go_back_in_time(uint32_t node)
     rig_restart(&play.rig, node);
 }
 
-static void a_directory_that_was_put_back_takes_no_part(void **state)
+static void a_rolled_back_directory_does_not_participate(void **state)
 {
     (void)state;
     begin();
@@ -116,8 +116,8 @@ static void an_old_copy_is_detected_although_all_others_have_restarted(void **st
     }
 }
 
-/* Each asks the other before that one knows that it is old. */
-static void of_two_that_are_put_back_together_neither_begins_anew(void **state)
+/* Each queries the other before that one has learned that it was rolled back. */
+static void of_two_nodes_rolled_back_together_neither_rejoins_empty(void **state)
 {
     (void)state;
     begin();
@@ -144,7 +144,8 @@ static void of_two_that_are_put_back_together_neither_begins_anew(void **state)
     play_fini(&play);
 }
 
-/* Of three, two hold old directories: what is in them is all that is left of some claims. */
+/* Two of three nodes have rolled-back directories, which hold the only remaining copies of some
+ * claims. */
 static void an_old_directory_is_kept_while_it_may_be_needed(void **state)
 {
     (void)state;
@@ -166,7 +167,7 @@ static void an_old_directory_is_kept_while_it_may_be_needed(void **state)
 }
 
 /* With its vote, a node that lacks acknowledged claims could lead. */
-static void nothing_is_lost_when_the_others_are_not_enough(void **state)
+static void nothing_is_lost_when_the_others_lack_a_quorum(void **state)
 {
     (void)state;
     begin();
@@ -185,7 +186,7 @@ static void nothing_is_lost_when_the_others_are_not_enough(void **state)
     play_fini(&play);
 }
 
-static void an_old_directory_stays_old_when_nobody_is_there_to_say_so(void **state)
+static void a_detected_rollback_is_remembered_without_peers(void **state)
 {
     (void)state;
     begin();
@@ -210,9 +211,9 @@ static enum rig_fate without_its_answers(const struct message *message)
                : RIG_ARRIVES;
 }
 
-/* The first node was away meanwhile, has heard nothing of the last writes, and says so at once. The
- * third one's word comes later, when the second has begun to write. Returns whether that was found
- * to be old. */
+/* The first node was down, knows nothing of the latest writes, and replies at once. The third
+ * node's reply arrives later, after the second has begun to write. Returns whether the second was
+ * detected as rolled back. */
 static bool lacks_writes(uint64_t count)
 {
     begin();
@@ -251,7 +252,7 @@ static void an_old_directory_does_not_become_new_by_writing(void **state)
     assert_int_not_equal(0, old);
 }
 
-/* Starts that nobody has checked write too: that does not make the directory newer. */
+/* Unverified starts also write, which must not make the directory look newer. */
 static void starts_do_not_make_a_directory_newer(void **state)
 {
     (void)state;
@@ -278,7 +279,7 @@ static void starts_do_not_make_a_directory_newer(void **state)
 
 /* --- Ordinary starts -------------------------------------------------------------------------- */
 
-static void a_node_that_comes_back_is_asked_for_nothing_but_an_answer(void **state)
+static void a_restarted_node_needs_only_a_reply_to_start(void **state)
 {
     (void)state;
     begin();
@@ -294,7 +295,7 @@ static void a_node_that_comes_back_is_asked_for_nothing_but_an_answer(void **sta
     play_fini(&play);
 }
 
-static void all_come_back_at_once(void **state)
+static void all_nodes_can_restart_at_once(void **state)
 {
     (void)state;
     begin();
@@ -310,7 +311,7 @@ static void all_come_back_at_once(void **state)
     play_fini(&play);
 }
 
-static void alone_it_waits_and_says_for_what(void **state)
+static void a_lone_restarted_node_waits_and_reports_why(void **state)
 {
     (void)state;
     begin();
@@ -331,7 +332,7 @@ static enum rig_fate without_watermark(const struct message *message)
     return message->kind == MESSAGE_WATERMARK ? RIG_LOST : RIG_ARRIVES;
 }
 
-/* Members that do not answer speak to the last start that they heard. */
+/* Members that do not reply are addressing the last boot that they heard from. */
 static void restart_unanswered(void)
 {
     play.rig.fate = without_watermark;
@@ -359,7 +360,7 @@ static void older_versions_count_as_having_heard_nothing(void **state)
     rig_fini(&play.rig);
 }
 
-/* The question may go to a node that has taken over the member's address. */
+/* The request may reach a node that has taken over the member's address. */
 static void silence_is_no_answer_once_the_level_has_risen(void **state)
 {
     (void)state;
@@ -399,7 +400,7 @@ static void of_two_processes_with_one_directory_the_running_one_stays(void **sta
     play_fini(&play);
 }
 
-static void a_copy_that_is_as_new_takes_over_when_its_original_has_ended(void **state)
+static void an_up_to_date_copy_takes_over_when_the_original_stops(void **state)
 {
     (void)state;
     begin();
@@ -450,21 +451,21 @@ static void a_founder_that_lost_its_disk_founds_no_second_cluster(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_directory_that_was_put_back_takes_no_part),
+        cmocka_unit_test(a_rolled_back_directory_does_not_participate),
         cmocka_unit_test(an_old_copy_is_detected_although_all_others_have_restarted),
-        cmocka_unit_test(of_two_that_are_put_back_together_neither_begins_anew),
+        cmocka_unit_test(of_two_nodes_rolled_back_together_neither_rejoins_empty),
         cmocka_unit_test(an_old_directory_is_kept_while_it_may_be_needed),
-        cmocka_unit_test(nothing_is_lost_when_the_others_are_not_enough),
-        cmocka_unit_test(an_old_directory_stays_old_when_nobody_is_there_to_say_so),
+        cmocka_unit_test(nothing_is_lost_when_the_others_lack_a_quorum),
+        cmocka_unit_test(a_detected_rollback_is_remembered_without_peers),
         cmocka_unit_test(an_old_directory_does_not_become_new_by_writing),
         cmocka_unit_test(starts_do_not_make_a_directory_newer),
-        cmocka_unit_test(a_node_that_comes_back_is_asked_for_nothing_but_an_answer),
-        cmocka_unit_test(all_come_back_at_once),
-        cmocka_unit_test(alone_it_waits_and_says_for_what),
+        cmocka_unit_test(a_restarted_node_needs_only_a_reply_to_start),
+        cmocka_unit_test(all_nodes_can_restart_at_once),
+        cmocka_unit_test(a_lone_restarted_node_waits_and_reports_why),
         cmocka_unit_test(older_versions_count_as_having_heard_nothing),
         cmocka_unit_test(silence_is_no_answer_once_the_level_has_risen),
         cmocka_unit_test(of_two_processes_with_one_directory_the_running_one_stays),
-        cmocka_unit_test(a_copy_that_is_as_new_takes_over_when_its_original_has_ended),
+        cmocka_unit_test(an_up_to_date_copy_takes_over_when_the_original_stops),
         cmocka_unit_test(three_empty_nodes_with_one_configuration_make_one_cluster),
         cmocka_unit_test(a_founder_that_lost_its_disk_founds_no_second_cluster),
     };

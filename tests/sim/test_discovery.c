@@ -1,4 +1,5 @@
-/* tests/sim/test_discovery.c -- Founding through one host name, and coming back by cluster.join. */
+/* tests/sim/test_discovery.c -- Founding a cluster through one host name, and reconnecting through
+ * cluster.join. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -103,7 +104,7 @@ static void more_nodes_than_expected_do_not_found(void **state)
     assert_says(0, "the number of empty nodes is 4");
 }
 
-static void a_silent_address_is_waited_for_until_the_name_loses_it(void **state)
+static void a_silent_address_is_awaited_until_dns_drops_it(void **state)
 {
     (void)state;
     for (uint32_t node = 0; node < 3; node++)
@@ -141,7 +142,7 @@ static void a_node_that_is_about_to_join_does_not_count_as_empty(void **state)
     assert_int_equal(0, rig->founded);
 }
 
-static void a_rival_that_is_gone_is_not_waited_for_for_ever(void **state)
+static void waiting_for_a_vanished_candidate_times_out(void **state)
 {
     (void)state;
     rig_resolve(rig, 0, N0 | N1 | N2 | N3, 0);
@@ -173,7 +174,7 @@ static bool answers_competitor(uint32_t node, uint64_t competitor)
            rig->effects.list[0].send.message->watermark.kind == WATERMARK_RESPONSE;
 }
 
-static void a_rival_for_which_there_is_no_room_is_not_answered(void **state)
+static void a_candidate_beyond_the_cap_is_not_answered(void **state)
 {
     (void)state;
     rig->members[0].id = 1000;
@@ -183,7 +184,7 @@ static void a_rival_for_which_there_is_no_room_is_not_answered(void **state)
     assert_true(answers_competitor(0, 500));
 }
 
-/* --- Coming back ------------------------------------------------------------------------------ */
+/* --- Reconnecting ----------------------------------------------------------------------------- */
 
 static void begin(uint32_t ranges, uint32_t snapshot_bytes, uint32_t replace_after_ms)
 {
@@ -290,7 +291,7 @@ static uint32_t put_back_without_system_replica(bool moved)
     return node;
 }
 
-static void an_old_directory_without_a_system_replica_begins_anew(void **state)
+static void an_old_directory_without_a_system_replica_rejoins_empty(void **state)
 {
     (void)state;
     const uint32_t node = put_back_without_system_replica(false);
@@ -298,7 +299,7 @@ static void an_old_directory_without_a_system_replica_begins_anew(void **state)
     play_fini(&play);
 }
 
-static void at_another_address_it_may_be_a_copy_and_is_kept(void **state)
+static void an_old_directory_at_another_address_is_kept_as_a_possible_copy(void **state)
 {
     (void)state;
     const uint32_t node = put_back_without_system_replica(true);
@@ -315,16 +316,16 @@ int main(void)
         EMPTY_TEST(a_node_that_expects_one_founds_alone),
         EMPTY_TEST(founding_waits_for_the_expected_number),
         EMPTY_TEST(more_nodes_than_expected_do_not_found),
-        EMPTY_TEST(a_silent_address_is_waited_for_until_the_name_loses_it),
+        EMPTY_TEST(a_silent_address_is_awaited_until_dns_drops_it),
         EMPTY_TEST(a_stale_answer_of_the_name_server_makes_no_second_founder),
         EMPTY_TEST(a_node_that_is_about_to_join_does_not_count_as_empty),
-        EMPTY_TEST(a_rival_that_is_gone_is_not_waited_for_for_ever),
-        EMPTY_TEST(a_rival_for_which_there_is_no_room_is_not_answered),
+        EMPTY_TEST(waiting_for_a_vanished_candidate_times_out),
+        EMPTY_TEST(a_candidate_beyond_the_cap_is_not_answered),
         cmocka_unit_test(nodes_with_snapshots_find_each_other_when_all_have_moved),
         cmocka_unit_test(the_old_member_list_does_not_undo_what_moved_nodes_have_said),
         cmocka_unit_test(a_node_whose_snapshot_names_only_former_members_goes_by_its_contacts),
-        cmocka_unit_test(an_old_directory_without_a_system_replica_begins_anew),
-        cmocka_unit_test(at_another_address_it_may_be_a_copy_and_is_kept),
+        cmocka_unit_test(an_old_directory_without_a_system_replica_rejoins_empty),
+        cmocka_unit_test(an_old_directory_at_another_address_is_kept_as_a_possible_copy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,6 @@
-/* tests/sim/test_exchange.c -- Epochs where no node holds all ranges: five nodes with three
- * replicas of each range make the same boards of summaries that they were given, and settle the
- * same winners, whatever is lost, late, away or wrong. */
+/* tests/sim/test_exchange.c -- Summary exchange when no node holds all ranges. Five nodes with
+ * three replicas per range must build the same boards and settle the same winners despite lost,
+ * late or wrong summaries and node failures. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -16,9 +16,9 @@
 #define SUPPLY   3
 
 #define GROWN_MS  20000
-#define REST_MS   6000 /* longer than until a leader is moved again */
+#define REST_MS   6000 /* longer than the leader rebalancing delay */
 #define PUSHED_MS 100  /* after the boundary: closed, pushed, merged */
-#define PULLED_MS 900  /* the same where all that is pushed is lost */
+#define PULLED_MS 900  /* likewise if all pushes are lost */
 #define QUIET_MS  8000 /* after a disturbance: elections, catching up, settling */
 
 static struct play play;
@@ -62,7 +62,7 @@ static bool grown(void)
     return true;
 }
 
-/* Until leaders stay where they are. */
+/* Runs until leadership is stable. */
 static void wait_for_rest(void)
 {
     uint32_t leaders[PLAY_RANGES_MAX] = {0};
@@ -126,7 +126,7 @@ static void begin(void)
     begin_with(RANGES, EPOCH_MS);
 }
 
-/* Nobody was called wrong. */
+/* Asserts that no divergence was reported. */
 static void end(void)
 {
     if (play.rig.error_count > 0)
@@ -136,7 +136,7 @@ static void end(void)
 
 /* ---- Boards. */
 
-/* The digest of the node's board of the epoch; 0: it has none, or it is partial. */
+/* Returns the digest of the node's board for the epoch, or 0 if it is missing or partial. */
 static uint64_t board_digest(uint32_t node, uint64_t epoch)
 {
     struct global_board *board = cluster_board(core(node), epoch);
@@ -200,7 +200,7 @@ static uint64_t players_of(uint32_t node, uint64_t epoch)
 
 /* ---- Settling. */
 
-/* Every replica that has power has settled the epoch. */
+/* Checks that every running replica has settled the epoch. */
 static bool settled(uint64_t epoch)
 {
     for (uint32_t node = 0; node < NODES; node++) {
@@ -223,7 +223,7 @@ static void run_until_settled(uint64_t epoch, uint32_t ms_max)
     }
 }
 
-/* Exactly the earliest have won, as the receipts at the leaders say. */
+/* Asserts, from the leaders' receipts, that exactly the earliest claims won. */
 static void assert_earliest_won(uint16_t treasure, uint32_t supply)
 {
     struct play_pending *list;
@@ -236,13 +236,13 @@ static void assert_earliest_won(uint16_t treasure, uint32_t supply)
     free(list);
 }
 
-/* ---- Stories. */
+/* ---- Scenarios. */
 
-static void who_does_not_hold_all_ranges_makes_the_same_boards(void **state)
+static void a_node_without_all_ranges_builds_the_same_boards(void **state)
 {
     (void)state;
     begin();
-    /* The founder keeps all of his. */
+    /* The founder keeps all its replicas. */
     for (uint32_t node = 1; node < NODES; node++) {
         uint32_t held = 0;
         for (uint32_t range = 0; range < RANGES; range++)
@@ -258,7 +258,7 @@ static void who_does_not_hold_all_ranges_makes_the_same_boards(void **state)
     end();
 }
 
-static void what_is_pushed_and_lost_is_pulled(void **state)
+static void lost_pushes_are_pulled(void **state)
 {
     (void)state;
     begin();
@@ -272,8 +272,8 @@ static void what_is_pushed_and_lost_is_pulled(void **state)
     end();
 }
 
-/* Whoever led when a node last had to do with a range may be gone: others have the summary too. */
-static void what_is_lost_is_pulled_from_others_than_a_dead_leader(void **state)
+/* The last known leader of a range may be dead, but other replicas also have the summary. */
+static void summaries_are_pulled_from_others_when_the_leader_is_dead(void **state)
 {
     (void)state;
     begin();
@@ -297,7 +297,8 @@ static void what_is_lost_is_pulled_from_others_than_a_dead_leader(void **state)
     end();
 }
 
-/* A node that was deaf makes up for all epochs whose boards are kept, not for the newest only. */
+/* A node that received nothing fetches every epoch whose boards are retained, not only the
+ * newest. */
 static void a_node_that_was_deaf_completes_what_it_missed(void **state)
 {
     (void)state;
@@ -318,8 +319,8 @@ static void a_node_that_was_deaf_completes_what_it_missed(void **state)
     end();
 }
 
-/* Two nodes such that without them some ranges have no quorum, and the others and the system group
- * have one. */
+/* Chooses two nodes without which some ranges lose their quorum, while the others and the system
+ * group keep theirs. */
 static bool splits(uint32_t a, uint32_t b, bool *ret_dead)
 {
     uint32_t dead = 0;
@@ -356,7 +357,7 @@ static void wait_for_other_leaders(const bool *dead)
     fail_msg("a range with a quorum has no leader");
 }
 
-/* Each living node's board names just these ranges. */
+/* Asserts that each running node's board lists exactly these ranges as missing. */
 static void assert_names_missing(uint64_t epoch, const bool *dead)
 {
     for (uint32_t node = 0; node < NODES; node++) {
@@ -386,8 +387,9 @@ static void claim_where_it_lives(const bool *dead, uint32_t number, uint16_t tre
     rig_run(&play.rig, 50);
 }
 
-/* Two nodes go: some ranges are without a quorum for `epochs`. Boards say so, limited claims stay
- * pending, reactions travel, everything else goes on. They come back, and all is settled. */
+/* Two nodes fail, leaving some ranges without a quorum for `epochs`. Boards report that, limited
+ * claims stay pending, reactions stay undelivered, and everything else continues. When the nodes
+ * return, everything is settled. */
 static void go_without_a_quorum(uint32_t epochs)
 {
     begin();
@@ -463,7 +465,7 @@ static void a_node_that_was_away_for_360_epochs_comes_back(void **state)
     for (uint64_t epoch = left; epoch < left + 360; epoch += 40) {
         play_claim_everywhere(&play, 10 + (uint32_t)(epoch - left) / 40, 1, PLAY_OWN);
         play_run_to_epoch(&play, epoch + 40);
-        /* The others do not wait for him. */
+        /* The others do not wait for it. */
         assert_true(settled(epoch + 37));
     }
     rig_restart(&play.rig, away);
@@ -498,7 +500,7 @@ static void a_new_leader_closes_what_the_one_before_left_open(void **state)
     end();
 }
 
-/* Whatever a node knows already: what it says of a leader and of a term belongs together. */
+/* Whatever a node knows, the leader and the term that it reports must belong together. */
 static void a_term_has_one_leader_in_all_that_nodes_say(void **state)
 {
     (void)state;
@@ -541,7 +543,7 @@ static void a_new_version_begins_in_the_same_epoch_everywhere(void **state)
     second->treasures[PLAY_OWN].points = 99;
     play_define(&play, second);
     const uint64_t from = play.rig.defined.active_from_epoch;
-    rig_run(&play.rig, 500); /* those without the system group ask for news */
+    rig_run(&play.rig, 500); /* nodes outside the system group poll it */
     uint32_t without = 0;
     for (uint32_t node = 0; node < NODES; node++) {
         without += cluster_voters(core(node), GROUP_SYSTEM) == 0;
@@ -566,8 +568,8 @@ static void a_new_version_begins_in_the_same_epoch_everywhere(void **state)
     end();
 }
 
-/* A node without any replica hears of all ledgers, and forgets them when they are settled. */
-static void a_node_that_only_routes_keeps_no_more_than_what_is_not_settled(void **state)
+/* A node without replicas receives all ledgers, and drops them once they are settled. */
+static void a_node_without_replicas_keeps_only_unsettled_ledgers(void **state)
 {
     (void)state;
     begin_with(1, EPOCH_MS);
@@ -587,8 +589,8 @@ static void a_node_that_only_routes_keeps_no_more_than_what_is_not_settled(void 
     end();
 }
 
-/* The range's newest summary at a node with a replica, in which its only player has one point more;
- * the caller's to free. */
+/* Returns a forgery of the range's newest summary, in which its only player has one point more. The
+ * caller frees it. */
 static uint8_t *altered_summary(uint32_t node, uint32_t range, uint32_t *ret_bytes)
 {
     uint32_t count, whole;
@@ -636,7 +638,7 @@ static void a_summary_with_another_score_is_noticed_and_settling_stops(void **st
     assert_int_equal(0, play.rig.error_count);
     uint32_t bytes;
     uint8_t *data = altered_summary(leader, range, &bytes);
-    /* By nodes that have a replica, and by those that were told before. */
+    /* Detected by nodes with a replica, and by those that already received the real summary. */
     for (uint32_t node = 0; node < NODES; node++) {
         const uint32_t before = play.rig.error_count;
         tell_summary(node, (node + 1) % NODES, data, bytes);
@@ -648,7 +650,7 @@ static void a_summary_with_another_score_is_noticed_and_settling_stops(void **st
     const uint64_t epoch = rig_epoch(&play.rig);
     play_claim_everywhere(&play, 1, 1, PLAY_RARE);
     play_run_to_epoch(&play, epoch + 3);
-    /* It is said once, nothing is settled on such grounds, and the rest goes on. */
+    /* It is logged once and settlement stops, while everything else continues. */
     assert_int_equal(errors, play.rig.error_count);
     assert_same_board(epoch + 1);
     for (uint32_t node = 0; node < NODES; node++) {
@@ -664,9 +666,9 @@ static void a_summary_with_another_score_is_noticed_and_settling_stops(void **st
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(who_does_not_hold_all_ranges_makes_the_same_boards),
-        cmocka_unit_test(what_is_pushed_and_lost_is_pulled),
-        cmocka_unit_test(what_is_lost_is_pulled_from_others_than_a_dead_leader),
+        cmocka_unit_test(a_node_without_all_ranges_builds_the_same_boards),
+        cmocka_unit_test(lost_pushes_are_pulled),
+        cmocka_unit_test(summaries_are_pulled_from_others_when_the_leader_is_dead),
         cmocka_unit_test(a_node_that_was_deaf_completes_what_it_missed),
         cmocka_unit_test(a_range_without_a_quorum_delays_settling_and_nothing_else),
         cmocka_unit_test(settling_goes_on_after_360_epochs_without_a_quorum),
@@ -674,7 +676,7 @@ int main(void)
         cmocka_unit_test(a_new_leader_closes_what_the_one_before_left_open),
         cmocka_unit_test(a_term_has_one_leader_in_all_that_nodes_say),
         cmocka_unit_test(a_new_version_begins_in_the_same_epoch_everywhere),
-        cmocka_unit_test(a_node_that_only_routes_keeps_no_more_than_what_is_not_settled),
+        cmocka_unit_test(a_node_without_replicas_keeps_only_unsettled_ledgers),
         cmocka_unit_test(a_summary_with_another_score_is_noticed_and_settling_stops),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

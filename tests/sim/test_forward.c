@@ -1,5 +1,5 @@
-/* tests/sim/test_forward.c -- Any node takes any claim: it goes to whoever leads its range, and the
- * answer comes back, whatever becomes of leaders and messages meanwhile. */
+/* tests/sim/test_forward.c -- Forwarding of claims: any node accepts a claim, forwards it to its
+ * range's leader and returns the result, despite leader changes and lost messages. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -15,8 +15,8 @@
 #define EPOCH_MS 10000
 #define SUPPLY   3
 
-#define SOON_MS 50   /* there and back, with two disks on the way */
-#define HELD_MS 3000 /* a claim waits so long for a leader */
+#define SOON_MS 50   /* a round trip and two disk writes */
+#define HELD_MS 3000 /* how long a claim waits for a leader */
 
 static struct play play;
 
@@ -43,7 +43,7 @@ static const struct result *answer(const struct play_sent *sent)
     return rig_result(&play.rig, sent->token, 0);
 }
 
-/* Runs until the answer is there; returns how long that took. */
+/* Runs until the result arrives, and returns the time taken. */
 static uint32_t run_until_answered(const struct play_sent *sent, uint32_t ms_max)
 {
     for (uint32_t ms = 0; ms <= ms_max; ms++) {
@@ -119,7 +119,7 @@ static void the_actions_of_a_player_are_judged_in_their_order(void **state)
     play_fini(&play);
 }
 
-/* Its disk has a write that does not end. */
+/* Its disk has a stalled write. */
 static void stick(uint32_t node)
 {
     play.rig.nodes[node].stuck = true;
@@ -129,21 +129,21 @@ static void stick(uint32_t node)
     }
 }
 
-static void a_claim_for_another_node_does_not_wait_for_the_own_disk(void **state)
+static void forwarding_does_not_wait_for_the_local_disk(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
     stick(node);
     const struct play_sent *sent = claim_at(node, 1, 0, PLAY_OWN);
-    assert_false(cluster_must_forward(play.rig.nodes[node].core)); /* it has left */
+    assert_false(cluster_must_forward(play.rig.nodes[node].core)); /* it was forwarded */
     (void)run_until_answered(sent, SOON_MS);
     assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
     play_fini(&play);
 }
 
 /* Two of three disks are enough, and the leader's need not be one of them. */
-static void claims_go_into_the_log_while_the_own_disk_is_busy(void **state)
+static void claims_are_proposed_while_the_local_disk_is_busy(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -173,8 +173,8 @@ static void claims_of_a_dead_leader_wait_for_the_next_one(void **state)
     play_fini(&play);
 }
 
-/* The leader has it in its log, and dies before the answer: the next one is asked, and whether the
- * entry was committed or not, the claim counts once. */
+/* The leader logs the claim and dies before replying. The claim is resent to the next leader, and
+ * counts once whether or not the entry was committed. */
 static void a_claim_whose_answer_was_lost_with_the_leader_counts_once(void **state)
 {
     (void)state;
@@ -257,12 +257,12 @@ static void a_node_that_stops_answers_what_it_forwarded(void **state)
     assert_int_equal(OUTCOME_UNAVAILABLE, answer(after)->outcome);
     (void)run_until_answered(before, SOON_MS);
     assert_int_equal(OUTCOME_FOUND, answer(before)->outcome);
-    rig_run(&play.rig, 500); /* what it led is handed over */
+    rig_run(&play.rig, 500); /* its leaderships are transferred */
     assert_false(cluster_busy(play.rig.nodes[node].core));
     play_fini(&play);
 }
 
-/* Whichever node the client asks: one that leads the range, or another. */
+/* The client may use any node, whether or not it leads the range. */
 static uint32_t asked(uint32_t turn)
 {
     return turn == 0 ? rig_leader(&play.rig, 1) : another(1);
@@ -283,7 +283,7 @@ static void assert_stale(const struct result *result, uint32_t last_seq)
     assert_int_equal(last_seq, result->remark.last_seq);
 }
 
-static void whatever_a_client_numbered_its_player_can_go_on(void **state)
+static void no_seq_from_a_client_locks_its_player_out(void **state)
 {
     (void)state;
     for (uint32_t turn = 0; turn < 2; turn++) {
@@ -294,7 +294,7 @@ static void whatever_a_client_numbered_its_player_can_go_on(void **state)
         }
         assert_int_equal(OUTCOME_FOUND, told(asked(turn), 0, 1, PLAY_OWN).outcome);
 
-        /* As high as one can get at once: there are a million left. */
+        /* The highest seq that can be reached in one step. A million remain. */
         const uint32_t high = SEQ_MAX - SEQS_GUARDED;
         const struct result refused = told(asked(turn), 0, high + 1, PLAY_OWN + 1);
         assert_stale(&refused, 1);
@@ -307,7 +307,7 @@ static void whatever_a_client_numbered_its_player_can_go_on(void **state)
     }
 }
 
-static void a_conflict_tells_the_first_result_at_every_node(void **state)
+static void a_conflict_returns_the_first_result_at_every_node(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -338,7 +338,8 @@ static struct result reaction(uint32_t node, uint32_t seq, const struct emoji *e
     return *answer(sent);
 }
 
-/* An anchor, a red heart: one is in the hunt as it is mostly written, and one as phones send it. */
+/* An anchor and a red heart. The hunt has one in its usual spelling, and the other as phones send
+ * it. */
 static void an_emoji_is_taken_with_and_without_its_variation_selector(void **state)
 {
     (void)state;
@@ -364,19 +365,19 @@ static void an_emoji_is_taken_with_and_without_its_variation_selector(void **sta
     play_fini(&play);
 }
 
-/* Answers that nobody asked for, or that name another action, change nothing. */
-static void an_answer_out_of_nowhere_is_dropped(void **state)
+/* Unsolicited results, and results for a different action, are ignored. */
+static void an_unsolicited_result_is_dropped(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t leader = rig_leader(&play.rig, 1);
     const uint32_t node = another(1);
-    play.rig.nodes[leader].mute = true; /* the true answer does not come */
+    play.rig.nodes[leader].mute = true; /* suppress the real result */
     const struct play_sent *sent = claim_at(node, 1, 0, PLAY_OWN);
     rig_run(&play.rig, 2);
     struct forwarded_result lies[3] = {
         {.number = UINT64_C(1) << 40 | 1 << 16, .judged = true},   /* names another action */
-        {.number = 12345, .judged = true},                         /* no such place */
+        {.number = 12345, .judged = true},                         /* no such slot */
         {.number = UINT64_C(1) << 40 | 77 << 16, .judged = false}, /* of another generation */
     };
     const struct message message = {.kind = MESSAGE_RESULTS, .results = {.list = lies, .count = 3}};
@@ -396,14 +397,14 @@ static void an_answer_out_of_nowhere_is_dropped(void **state)
     play_fini(&play);
 }
 
-/* As many as a message may carry, and as there is room for on their way. */
-static void what_is_on_its_way_is_bounded(void **state)
+/* Bounded both by the message size and by the cap on actions in flight. */
+static void forwards_in_flight_are_bounded(void **state)
 {
     (void)state;
     enum { CAPACITY = 65536, REQUEST = ACTIONS_PER_REQUEST_MAX };
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
-    play.rig.nodes[node].mute = true; /* nothing gets away */
+    play.rig.nodes[node].mute = true; /* drop everything it sends */
     play.rig.nodes[node].deaf = true;
     static struct action actions[REQUEST];
     for (uint32_t i = 0; i < REQUEST; i++) {
@@ -474,7 +475,7 @@ static void a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead(void **
     play_fini(&play);
 }
 
-static void a_claim_that_is_redirected_again_and_again_pauses(void **state)
+static void a_repeatedly_redirected_claim_backs_off(void **state)
 {
     (void)state;
     begin_with_outsider();
@@ -508,21 +509,21 @@ int main(void)
         cmocka_unit_test(a_claim_at_any_node_is_judged_by_the_leader),
         cmocka_unit_test(a_request_over_all_ranges_is_answered_whole_and_once),
         cmocka_unit_test(the_actions_of_a_player_are_judged_in_their_order),
-        cmocka_unit_test(a_claim_for_another_node_does_not_wait_for_the_own_disk),
-        cmocka_unit_test(claims_go_into_the_log_while_the_own_disk_is_busy),
+        cmocka_unit_test(forwarding_does_not_wait_for_the_local_disk),
+        cmocka_unit_test(claims_are_proposed_while_the_local_disk_is_busy),
         cmocka_unit_test(claims_of_a_dead_leader_wait_for_the_next_one),
         cmocka_unit_test(a_claim_whose_answer_was_lost_with_the_leader_counts_once),
         cmocka_unit_test(a_message_that_is_lost_is_sent_again),
         cmocka_unit_test(without_any_leader_a_claim_is_unavailable_after_a_while),
         cmocka_unit_test(other_ranges_do_not_notice_a_range_without_a_leader),
         cmocka_unit_test(a_node_that_stops_answers_what_it_forwarded),
-        cmocka_unit_test(whatever_a_client_numbered_its_player_can_go_on),
-        cmocka_unit_test(a_conflict_tells_the_first_result_at_every_node),
+        cmocka_unit_test(no_seq_from_a_client_locks_its_player_out),
+        cmocka_unit_test(a_conflict_returns_the_first_result_at_every_node),
         cmocka_unit_test(an_emoji_is_taken_with_and_without_its_variation_selector),
-        cmocka_unit_test(an_answer_out_of_nowhere_is_dropped),
-        cmocka_unit_test(what_is_on_its_way_is_bounded),
+        cmocka_unit_test(an_unsolicited_result_is_dropped),
+        cmocka_unit_test(forwards_in_flight_are_bounded),
         cmocka_unit_test(a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead),
-        cmocka_unit_test(a_claim_that_is_redirected_again_and_again_pauses),
+        cmocka_unit_test(a_repeatedly_redirected_claim_backs_off),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

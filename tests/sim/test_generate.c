@@ -1,4 +1,4 @@
-/* Facts about generate.h: what a seed means. */
+/* Tests that generate.h is deterministic across compilers. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -60,8 +60,8 @@ static uint64_t fold_play(uint64_t digest, uint64_t seed)
     return digest;
 }
 
-/* A seed that failed must fail on every machine. The number is what every compiler should get; it
- * changes with the generator only, and then every kept seed means something else. */
+/* A seed that fails must fail on every machine, so every compiler must produce this digest. It
+ * changes only with the generator, which also changes the meaning of every regression seed. */
 static void a_seed_means_the_same_to_every_compiler(void **state)
 {
     (void)state;

@@ -1,4 +1,4 @@
-/* tests/sim/test_group.c -- One Raft group, its stories in simulated time. */
+/* tests/sim/test_group.c -- Scenarios for one Raft group, in simulated time. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -83,7 +83,7 @@ static void a_sole_voter_replays_its_log_after_a_restart(void **state)
     group_world_crash_losing(&world, 1);
     group_world_restart(&world, 1);
     assert_int_equal(group_world_view(&world, 1).applied_index, 0);
-    settle(); /* the witness compares the entries with those of the first life */
+    settle(); /* the checker compares the entries with those before the restart */
     assert_int_equal(world.nodes[1].last_value, 50);
     assert_true(world.log_reads > 0);
     assert_int_equal(group_world_view(&world, 1).term, 3);
@@ -104,7 +104,7 @@ static void a_founding_that_was_lost_leaves_nothing_behind(void **state)
     assert_int_not_equal(group_world_await_leader(&world), 0);
 }
 
-static void submits_are_refused_while_too_much_waits_for_the_disk(void **state)
+static void proposals_are_rejected_while_too_much_waits_for_the_disk(void **state)
 {
     (void)state;
     world.nodes[1].tail_bytes_max = 1024;
@@ -159,7 +159,7 @@ static void a_learner_gets_no_entry_that_the_sole_voter_may_lose(void **state)
     assert_int_equal(world.nodes[2].last_value, 100);
 }
 
-/* With it the learner would count as a voter of a group whose voter may forget that. */
+/* With that entry the learner would become a voter, although the sole voter could still lose it. */
 static void the_change_that_ends_a_sole_voter_waits_for_its_disk(void **state)
 {
     (void)state;
@@ -178,9 +178,9 @@ static void the_change_that_ends_a_sole_voter_waits_for_its_disk(void **state)
     assert_int_equal(group_world_view(&world, 2).replicas[1].role, REPLICA_VOTER);
 }
 
-/* Whatever the millisecond of the kill: the witness knows every entry that was ever written or
- * sent, and none may come back as another one with its index and term. */
-static void a_sole_voter_killed_between_send_and_sync_makes_no_two_entries_of_one(void **state)
+/* Kills the voter at every millisecond. The checker knows every entry that was written or sent, and
+ * no index and term may be reused for a different one. */
+static void a_sole_voter_killed_between_send_and_sync_reuses_no_index_and_term(void **state)
 {
     (void)state;
     world.telling = false;
@@ -243,7 +243,7 @@ static void submit_large(uint64_t node, uint64_t count)
     settle();
 }
 
-/* What it lets go is read back for those who come later. */
+/* Entries that it evicts are read back from disk for replicas that join later. */
 static void a_replica_without_others_keeps_hardly_a_tail(void **state)
 {
     (void)state;
@@ -269,7 +269,8 @@ static void a_group_never_shrinks_to_one_voter(void **state)
     struct replica list[] = {{1, 1, REPLICA_VOTER}, {2, 2, REPLICA_VOTER}, {3, 3, REPLICA_VOTER}};
     submit(leader, 1);
     settle();
-    /* Two differences, the first CHANGE's replicas, another node, nobody. */
+    /* Invalid changes: two differences, the first CHANGE's replicas, another node, and no
+     * replicas. */
     assert_int_equal(group_world_change(&world, leader, list, 1), STATUS_INVALID);
     assert_int_equal(group_world_change(&world, leader, list, 3), STATUS_INVALID);
     assert_int_equal(group_world_change(&world, leader, list, 0), STATUS_INVALID);
@@ -365,7 +366,8 @@ static void another_leads_within_a_second_and_a_half_after_the_leader_dies(void 
     assert_int_equal(world.nodes[first].last_value, 2);
 }
 
-/* Tells the replicas of both other nodes that a node is dead; they run in the same millisecond. */
+/* Notifies the replicas on both other nodes that a node is dead. They run in the same
+ * millisecond. */
 static void tell_gone(uint64_t gone)
 {
     for (uint64_t node = 1; node <= 3; node++) {
@@ -382,8 +384,8 @@ static uint64_t ms_until_led_after(uint64_t dead)
     return world.now_ms - begun_ms;
 }
 
-/* An election time-out is 300 ms at least. */
-static void nobody_waits_for_a_leader_that_is_said_to_be_dead(void **state)
+/* The election timeout is at least 300 ms. */
+static void a_leader_reported_dead_is_replaced_without_a_timeout(void **state)
 {
     (void)state;
     group_world_found(&world, 3);
@@ -392,7 +394,7 @@ static void nobody_waits_for_a_leader_that_is_said_to_be_dead(void **state)
         submit(leader, i + 1);
         group_world_run(&world, 100);
         group_world_crash_losing(&world, leader);
-        group_world_run(&world, 20); /* its last words arrive */
+        group_world_run(&world, 20); /* its last messages arrive */
         tell_gone(leader);
         assert_true(ms_until_led_after(leader) <= GROUP_HEARTBEAT_MS);
         group_world_restart(&world, leader);
@@ -400,7 +402,7 @@ static void nobody_waits_for_a_leader_that_is_said_to_be_dead(void **state)
     }
 }
 
-/* Whoever asks first lacks an entry: the other one follows at once, and wins. */
+/* The first candidate lacks an entry. The other campaigns immediately afterwards, and wins. */
 static void the_longer_log_leads_when_the_leader_is_said_to_be_dead(void **state)
 {
     (void)state;
@@ -421,8 +423,9 @@ static void the_longer_log_leads_when_the_leader_is_said_to_be_dead(void **state
     assert_int_equal(world.nodes[2].last_value, 77);
 }
 
-/* One follower was told wrongly: it gets no vote from the one that hears of the leader. */
-static void a_leader_that_lives_stays_whatever_one_follower_is_told(void **state)
+/* One follower gets a false report. The follower that still hears from the leader denies it a
+ * vote. */
+static void a_live_leader_survives_a_false_report_to_one_follower(void **state)
 {
     (void)state;
     group_world_found(&world, 3);
@@ -510,8 +513,8 @@ static void an_entry_of_an_old_term_is_not_committed_by_counting(void **state)
     group_world_run(&world, 100);
     assert_int_equal(group_world_view(&world, 2).last_index, 2);
     assert_int_equal(group_world_view(&world, 1).commit_index, 1);
-    /* (b) 1 dies; 5 is elected by 3 and 4, and takes another entry at index 2, which nobody gets.
-     */
+    /* (b) 1 dies; 5 is elected by 3 and 4, and appends another entry at index 2, which is not
+     * replicated. */
     group_world_crash_losing(&world, 1);
     group_world_cut(&world, 2, 5, true);
     group_world_elect(&world, 5);
@@ -637,7 +640,7 @@ static void a_message_dropped_at_the_outbox_is_a_loss_like_any_other(void **stat
     group_world_found(&world, 3);
     const uint64_t leader = group_world_await_leader(&world);
     const uint64_t slow = leader % 3 + 1;
-    /* Answers to heartbeats wait behind a write that does not end. */
+    /* Heartbeat responses queue behind a stalled write. */
     world.nodes[slow].disk.held = true;
     submit(leader, 1);
     group_world_run(&world, 5000);
@@ -650,8 +653,8 @@ static void a_message_dropped_at_the_outbox_is_a_loss_like_any_other(void **stat
     assert_int_equal(group_match(world.nodes[leader].group, slow), 2);
 }
 
-/* Six learners' heartbeats pile up behind the sole voter's disk, more than leave in one call. */
-static void what_finds_no_room_in_one_call_leaves_with_the_next(void **state)
+/* Six learners' heartbeats queue behind the sole voter's disk, more than one call can emit. */
+static void effects_beyond_one_call_are_emitted_by_the_next(void **state)
 {
     (void)state;
     group_world_found(&world, 1);
@@ -676,8 +679,9 @@ static void what_finds_no_room_in_one_call_leaves_with_the_next(void **state)
 /* --- What libraft would get wrong ----------------------------------------------------------------
  */
 
-/* The candidate with the longer log has the older term, the other one is out of date: each refuses
- * the other's pre-vote, and unless the refusal tells the newer term, nobody ever leads. */
+/* The candidate with the longer log has the older term, and the other's log is out of date. Each
+ * rejects the other's pre-vote, so no leader is ever elected unless the rejection carries the newer
+ * term. */
 static void a_longer_log_with_an_older_term_wins_in_the_end(void **state)
 {
     (void)state;
@@ -843,7 +847,7 @@ static void a_leader_that_removes_itself_steps_down_when_that_is_committed(void 
     assert_int_equal(world.nodes[rest[0].number].last_value, 1);
 }
 
-static void followers_change_to_what_a_restarted_leader_tells_of_two_changes(void **state)
+static void followers_apply_two_changes_from_a_restarted_leader(void **state)
 {
     (void)state;
     group_world_found(&world, 3);
@@ -877,10 +881,10 @@ int main(void)
         STORY(nothing_is_applied_before_it_is_on_disk),
         STORY(a_sole_voter_replays_its_log_after_a_restart),
         STORY(a_founding_that_was_lost_leaves_nothing_behind),
-        STORY(submits_are_refused_while_too_much_waits_for_the_disk),
+        STORY(proposals_are_rejected_while_too_much_waits_for_the_disk),
         STORY(a_learner_gets_no_entry_that_the_sole_voter_may_lose),
         STORY(the_change_that_ends_a_sole_voter_waits_for_its_disk),
-        STORY(a_sole_voter_killed_between_send_and_sync_makes_no_two_entries_of_one),
+        STORY(a_sole_voter_killed_between_send_and_sync_reuses_no_index_and_term),
         STORY(one_voter_grows_to_three_back_to_back),
         STORY(a_replica_without_others_keeps_hardly_a_tail),
         STORY(a_group_never_shrinks_to_one_voter),
@@ -888,9 +892,9 @@ int main(void)
         STORY(a_replica_becomes_a_voter_only_when_it_has_what_is_committed),
         STORY(three_voters_elect_replicate_and_commit),
         STORY(another_leads_within_a_second_and_a_half_after_the_leader_dies),
-        STORY(nobody_waits_for_a_leader_that_is_said_to_be_dead),
+        STORY(a_leader_reported_dead_is_replaced_without_a_timeout),
         STORY(the_longer_log_leads_when_the_leader_is_said_to_be_dead),
-        STORY(a_leader_that_lives_stays_whatever_one_follower_is_told),
+        STORY(a_live_leader_survives_a_false_report_to_one_follower),
         STORY(a_leader_without_a_quorum_steps_down_and_what_it_took_is_replaced),
         STORY(leadership_is_handed_over_within_fifty_ms),
         STORY(leadership_handed_to_a_dead_replica_stays),
@@ -900,14 +904,14 @@ int main(void)
         STORY(a_replica_that_does_not_answer_gets_heartbeats_only),
         STORY(an_overlong_append_is_split_into_messages_of_a_mebibyte),
         STORY(a_message_dropped_at_the_outbox_is_a_loss_like_any_other),
-        STORY(what_finds_no_room_in_one_call_leaves_with_the_next),
+        STORY(effects_beyond_one_call_are_emitted_by_the_next),
         STORY(a_longer_log_with_an_older_term_wins_in_the_end),
         STORY(a_late_rejection_does_not_starve_a_follower),
         STORY(a_change_inside_an_append_is_noted_at_its_index),
         STORY(a_truncated_change_is_rolled_back),
         STORY(a_new_leader_changes_nothing_before_an_entry_of_its_term_is_committed),
         STORY(a_leader_that_removes_itself_steps_down_when_that_is_committed),
-        STORY(followers_change_to_what_a_restarted_leader_tells_of_two_changes),
+        STORY(followers_apply_two_changes_from_a_restarted_leader),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/sim/test_group_caps.c -- A Raft group with more entries than it lets wait or keeps in
- * memory. The entries are tiny, so that the bounds in bytes are not reached. */
+/* tests/sim/test_group_caps.c -- A Raft group with more entries than its caps on pending and cached
+ * entries allow. The entries are tiny, so that the byte limits are not reached. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
-/* tests/sim/test_group_compact.c -- A group whose log begins behind a snapshot: how it starts
- * again, how far the log goes, and who cannot catch up from it. */
+/* tests/sim/test_group_compact.c -- Log compaction in a Raft group: restarting from a snapshot, how
+ * far the log is compacted, and which replicas cannot catch up from it. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -33,7 +33,7 @@ static void found(uint32_t voters)
     group_world_run(&world, 200);
 }
 
-/* The last entry that is gone from a log that has some. */
+/* Returns the index of the last compacted entry of a non-empty log. */
 static uint64_t compacted(const struct group *group)
 {
     uint64_t index = 0;
@@ -42,7 +42,7 @@ static uint64_t compacted(const struct group *group)
     return index;
 }
 
-static void a_log_goes_as_far_as_everybody_has_it(void **state)
+static void a_log_is_compacted_as_far_as_all_replicas_have_it(void **state)
 {
     (void)state;
     found(3);
@@ -56,14 +56,14 @@ static void a_log_goes_as_far_as_everybody_has_it(void **state)
         assert_int_equal(base.replicas.count, 3);
         group_world_compact(&world, node);
         assert_int_equal(group_base_index(world.nodes[node].group), base.index);
-        /* The last one stays: whoever asks for what follows it names it. */
+        /* The last entry is kept, because an append of the next one refers to it. */
         assert_int_equal(compacted(world.nodes[node].group), base.index - 1);
         assert_int_equal(group_term_of(world.nodes[node].group, base.index - 1), 0);
         assert_int_equal(group_term_of(world.nodes[node].group, base.index), base.term);
     }
     submit(1, 20);
     assert_true(group_world_run_until(&world, group_world_all_applied, 5000));
-    /* Others lead with what they have. */
+    /* Other replicas can lead with their compacted logs. */
     world.only_candidate = 2;
     assert_int_equal(group_world_transfer(&world, 1, 2), STATUS_OK);
     group_world_run(&world, 500);
@@ -73,7 +73,7 @@ static void a_log_goes_as_far_as_everybody_has_it(void **state)
     group_world_fini(&world);
 }
 
-static void nothing_goes_that_a_cut_off_replica_lacks(void **state)
+static void entries_that_a_cut_off_replica_lacks_are_kept(void **state)
 {
     (void)state;
     found(3);
@@ -88,14 +88,14 @@ static void nothing_goes_that_a_cut_off_replica_lacks(void **state)
     group_world_elect(&world, 1);
     assert_true(group_world_run_until(&world, group_world_all_applied, 5000));
     assert_false(group_stranded(world.nodes[1].group, 3));
-    /* And then it does, without another snapshot. */
+    /* Once it has caught up, the log is compacted without another snapshot. */
     group_world_run(&world, 500);
     assert_true(compacted(world.nodes[1].group) >= has);
     group_world_fini(&world);
 }
 
-/* What one replica lacks stays for one snapshot; the next one is not held up by it. */
-static void nobody_is_waited_for_longer_than_a_snapshot(void **state)
+/* Entries that one replica lacks are kept across one snapshot, but not across the next. */
+static void compaction_waits_for_a_replica_for_one_snapshot_at_most(void **state)
 {
     (void)state;
     found(3);
@@ -131,7 +131,8 @@ static void join_as_learner(uint64_t node)
     assert_int_equal(group_world_change(&world, 1, with, 4), STATUS_OK);
 }
 
-/* All of it is there still, and would only have to be judged again. Returns the log's bytes. */
+/* The whole log is still available, but would all have to be applied again. Returns its size in
+ * bytes. */
 static uint64_t bytes_when_one_joins(uint32_t whole_log_max, bool stranded)
 {
     group_world_init(&world, 11);
@@ -159,7 +160,7 @@ static void a_newcomer_is_not_sent_a_long_log(void **state)
     (void)bytes_when_one_joins(bytes / 2, true);
 }
 
-static void all_who_need_what_is_gone_are_named(void **state)
+static void all_replicas_that_need_a_snapshot_are_reported(void **state)
 {
     (void)state;
     found(5);
@@ -180,7 +181,7 @@ static void all_who_need_what_is_gone_are_named(void **state)
     group_world_fini(&world);
 }
 
-static void a_newcomer_that_needs_what_is_gone_is_named_and_harms_nobody(void **state)
+static void a_newcomer_that_needs_a_snapshot_is_reported_and_blocks_no_commit(void **state)
 {
     (void)state;
     found(3);
@@ -202,7 +203,7 @@ static void a_newcomer_that_needs_what_is_gone_is_named_and_harms_nobody(void **
     const struct group_view newcomer = group_world_view(&world, 4);
     assert_false(newcomer.broken);
     assert_int_equal(newcomer.last_index, 0);
-    /* It keeps the others' logs from going further, and they go on. */
+    /* It holds back further compaction, but the others make progress. */
     submit(1, 10);
     const struct replica without[] = {
         {1, 1, REPLICA_VOTER}, {2, 2, REPLICA_VOTER}, {3, 3, REPLICA_VOTER}};
@@ -265,11 +266,11 @@ static enum status start(uint64_t index, uint64_t first, uint32_t count,
     return status;
 }
 
-static void a_start_goes_on_behind_its_base(void **state)
+static void a_restarted_log_continues_after_its_base(void **state)
 {
     (void)state;
     struct group_view view;
-    /* No entries; those right behind; some that are in the snapshot as well. */
+    /* Cases: no entries; entries right after the base; entries that overlap the snapshot. */
     assert_int_equal(start(100, 0, 0, &view), STATUS_OK);
     assert_int_equal(view.last_index, 100);
     assert_int_equal(view.applied_index, 100);
@@ -290,7 +291,7 @@ static void a_log_that_does_not_meet_its_base_is_refused(void **state)
 {
     (void)state;
     struct group_view view;
-    /* A gap behind it; an end before it; no beginning and no base. */
+    /* Cases: a gap after the base; a log that ends before it; a compacted log without a base. */
     assert_int_equal(start(100, 102, 5, &view), STATUS_CORRUPT);
     assert_int_equal(start(100, 90, 5, &view), STATUS_CORRUPT);
     assert_int_equal(start(100, 90, 10, &view), STATUS_CORRUPT);
@@ -301,13 +302,13 @@ static void a_log_that_does_not_meet_its_base_is_refused(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_log_goes_as_far_as_everybody_has_it),
-        cmocka_unit_test(nothing_goes_that_a_cut_off_replica_lacks),
-        cmocka_unit_test(nobody_is_waited_for_longer_than_a_snapshot),
+        cmocka_unit_test(a_log_is_compacted_as_far_as_all_replicas_have_it),
+        cmocka_unit_test(entries_that_a_cut_off_replica_lacks_are_kept),
+        cmocka_unit_test(compaction_waits_for_a_replica_for_one_snapshot_at_most),
         cmocka_unit_test(a_newcomer_is_not_sent_a_long_log),
-        cmocka_unit_test(all_who_need_what_is_gone_are_named),
-        cmocka_unit_test(a_newcomer_that_needs_what_is_gone_is_named_and_harms_nobody),
-        cmocka_unit_test(a_start_goes_on_behind_its_base),
+        cmocka_unit_test(all_replicas_that_need_a_snapshot_are_reported),
+        cmocka_unit_test(a_newcomer_that_needs_a_snapshot_is_reported_and_blocks_no_commit),
+        cmocka_unit_test(a_restarted_log_continues_after_its_base),
         cmocka_unit_test(a_log_that_does_not_meet_its_base_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,6 +1,7 @@
-/* tests/sim/test_group_random.c -- Groups under loss, duplication, reordering, cuts and crashes
- * that forget what was not synced. The witness checks Raft's promises at every step; when the
- * faults stop, everything that was committed is applied everywhere and new entries commit.
+/* tests/sim/test_group_random.c -- Raft groups under message loss, duplication, reordering,
+ * partitions, and crashes that lose unsynced writes. The checker verifies Raft's safety properties
+ * at every step. When the faults stop, every committed entry must be applied everywhere, and new
+ * entries must commit.
  *
  *   test_sim_group_random [FIRST_SEED [SEEDS]] */
 #include <stdarg.h>
@@ -19,8 +20,8 @@ static uint64_t first_seed = 1, seeds = 300;
 static struct group_world world;
 static uint64_t next_value, crashes, changes, transfers, applied, leaders;
 
-/* Nodes 1 to `nodes` have run a replica so far; `voters` of them founded. A number is not used
- * again: a removed replica runs on, and nobody may mind. */
+/* Nodes 1 to `nodes` have run a replica so far, and `voters` of them were founders. Numbers are not
+ * reused: a removed replica keeps running, and must not disturb the group. */
 struct troop {
     uint32_t voters, nodes;
 };
@@ -52,7 +53,7 @@ static void cut_or_repair(const struct troop *troop)
         group_world_cut(&world, a, b, rng_chance(&world.rng, 1, 2));
 }
 
-/* A learner becomes a voter; without one, somebody joins or goes. */
+/* Promotes a learner or, if there is none, adds or removes a replica. */
 static void change_members(struct troop *troop, uint64_t leader)
 {
     struct group_view view = group_world_view(&world, leader);
@@ -73,7 +74,7 @@ static void change_members(struct troop *troop, uint64_t leader)
         changes++;
 }
 
-/* `rate`: how often something bad happens, in ten thousandths of a millisecond's actions. */
+/* `rate` is the frequency of faults, in ten-thousandths per millisecond. */
 static void do_something(struct troop *troop, uint64_t rate)
 {
     const uint64_t leader = group_world_leader(&world);
@@ -126,7 +127,7 @@ static void run_seed(uint64_t seed)
         world.nodes[node].tail_bytes_max = (uint32_t)rng_between(&world.rng, 256, 8192);
     }
     group_world_found(&world, troop.voters);
-    group_world_run(&world, 50); /* a founding that got lost is founded again, by somebody else */
+    group_world_run(&world, 50); /* a lost bootstrap is repeated by another node */
     const uint64_t rate = rng_between(&world.rng, 1, 100);
     for (int i = 1; i <= 6000; i++) {
         do_something(&troop, rate);
@@ -151,7 +152,7 @@ static void run_seed(uint64_t seed)
     group_world_fini(&world);
 }
 
-static void promises_hold_under_faults_and_progress_returns_when_they_stop(void **state)
+static void safety_holds_under_faults_and_progress_returns_when_they_stop(void **state)
 {
     (void)state;
     for (uint64_t seed = first_seed; seed < first_seed + seeds; seed++)
@@ -169,7 +170,7 @@ int main(int argc, char **argv)
     if (argc > 2)
         seeds = strtoull(argv[2], NULL, 10);
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(promises_hold_under_faults_and_progress_returns_when_they_stop),
+        cmocka_unit_test(safety_holds_under_faults_and_progress_returns_when_they_stop),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/sim/test_group_receive.c -- One replica, fed by hand: what it takes, what it drops, what it
- * answers. It is replica 1 of the voters 1, 2 and 3, with the log [1: CHANGE, term 1]. */
+/* tests/sim/test_group_receive.c -- One Raft replica, fed hand-made messages: what it accepts,
+ * drops and replies. It is replica 1 of the voters 1, 2 and 3, with the log [1: CHANGE, term 1]. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -24,8 +24,7 @@ static const struct replica founders[] = {{1, 11, REPLICA_VOTER},
                                           {3, 13, REPLICA_VOTER},
                                           {4, 14, REPLICA_LEARNER}};
 
-/* --- The replica's surroundings ------------------------------------------------------------------
- */
+/* --- Fixture ---------------------------------------------------------------------------------- */
 
 static void end_turn(void)
 {
@@ -97,7 +96,7 @@ static struct group_view view(void)
     return now;
 }
 
-/* The newest effect of a kind in this turn; NULL: none. */
+/* Returns the latest effect of a kind in this turn, or NULL. */
 static const struct effect *find(enum effect_kind kind)
 {
     const struct effect *found_one = NULL;
@@ -127,7 +126,7 @@ static struct log_entry command(uint64_t term)
     return (struct log_entry){.term = term, .type = ENTRY_COMMAND, .data = word, .bytes = 8};
 }
 
-/* The payload stays until the next call but three. */
+/* The payload is valid during the next three calls. */
 static struct log_entry change_to(uint64_t term, const struct replica *replicas, uint32_t count)
 {
     static uint8_t payloads[4][REPLICA_SET_BYTES_MAX];
@@ -190,7 +189,7 @@ static void entries_are_acknowledged_when_they_are_on_disk(void **state)
     assert_int_equal(answer()->append_result.last_index, 3);
 }
 
-static void a_vote_leaves_when_it_is_on_disk(void **state)
+static void a_vote_is_sent_once_it_is_on_disk(void **state)
 {
     (void)state;
     struct group_message vote = message_of(GROUP_VOTE, 3, 5);
@@ -204,7 +203,7 @@ static void a_vote_leaves_when_it_is_on_disk(void **state)
     assert_int_equal(answer()->term, 5);
 }
 
-static void what_a_truncation_overtook_is_not_reported_as_persisted(void **state)
+static void truncated_entries_are_not_reported_as_persisted(void **state)
 {
     (void)state;
     const struct log_entry old[] = {command(2), command(2), command(2)};
@@ -226,7 +225,7 @@ static void what_a_truncation_overtook_is_not_reported_as_persisted(void **state
     assert_int_equal(answer()->append_result.last_index, 3);
 }
 
-static void a_truncation_takes_durable_entries_along(void **state)
+static void a_truncation_also_removes_durable_entries(void **state)
 {
     (void)state;
     const struct log_entry old[] = {command(2), command(2), command(2)};
@@ -292,7 +291,7 @@ static void the_second_of_two_changes_is_rolled_back_alone(void **state)
                                         change_to(2, founders, 4), command(2),
                                         change_to(2, four, 4),     command(2)};
     struct group_message message = append_of(2, 2, 0, entries, 6);
-    message.append.commit = 0; /* a leader that has just begun knows of no more */
+    message.append.commit = 0; /* a new leader knows no higher commit index */
     receive(&message);
     assert_int_equal(view().last_index, 6);
     assert_int_equal(view().replicas[3].role, REPLICA_VOTER);
@@ -316,7 +315,7 @@ static void a_change_that_was_truncated_from_the_middle_of_an_append_is_rolled_b
     assert_int_equal(view().replica_count, 3);
 }
 
-static void a_refused_pre_vote_tells_a_newer_term(void **state)
+static void a_rejected_pre_vote_carries_the_newer_term(void **state)
 {
     (void)state;
     struct group_message vote = message_of(GROUP_VOTE, 2, 9);
@@ -357,7 +356,7 @@ static void at_most_eight_changes_are_taken_from_one_append(void **state)
     assert_true(effects->count <= GROUP_EFFECTS_MAX);
 }
 
-static void too_much_that_waits_for_the_disk_is_taken_as_a_heartbeat(void **state)
+static void an_append_beyond_the_disk_backlog_counts_as_a_heartbeat(void **state)
 {
     (void)state;
     static uint8_t large[4096];
@@ -395,8 +394,7 @@ static void replicas_that_we_do_not_know_may_ask_for_votes_and_lead(void **state
     assert_int_equal(view().leader, 7);
 }
 
-/* --- What cannot be true -------------------------------------------------------------------------
- */
+/* --- Impossible states ------------------------------------------------------------------------ */
 
 static void entries_that_contradict_committed_ones_break_the_group(void **state)
 {
@@ -428,7 +426,7 @@ static void entries_that_contradict_committed_ones_break_the_group(void **state)
     assert_false(group_next_committed(group, &turn, &index, &entry));
 }
 
-static void two_leaders_of_one_term_are_one_too_many(void **state)
+static void a_second_leader_in_one_term_is_detected(void **state)
 {
     (void)state;
     const struct log_entry entries[] = {command(2)};
@@ -459,7 +457,7 @@ static void a_log_that_cannot_be_read_breaks_the_group(void **state)
     assert_true(view().broken);
 }
 
-static void a_log_that_is_no_log_is_not_restored(void **state)
+static void an_invalid_log_is_not_restored(void **state)
 {
     (void)state;
     new_group();
@@ -468,7 +466,7 @@ static void a_log_that_is_no_log_is_not_restored(void **state)
     entry = change_to(2, founders, 3);
     assert_int_equal(group_restore(group, &entry), STATUS_OK);
     entry = command(1);
-    assert_int_equal(group_restore(group, &entry), STATUS_CORRUPT); /* terms fall */
+    assert_int_equal(group_restore(group, &entry), STATUS_CORRUPT); /* the term decreases */
     entry = command(2);
     entry.type = (enum entry_type)9;
     assert_int_equal(group_restore(group, &entry), STATUS_CORRUPT);
@@ -479,8 +477,7 @@ static void a_log_that_is_no_log_is_not_restored(void **state)
     assert_int_equal(group_start(group, &turn, &too_old), STATUS_CORRUPT);
 }
 
-/* --- Messages that nobody sends ------------------------------------------------------------------
- */
+/* --- Invalid messages ------------------------------------------------------------------------- */
 
 #define LIMIT RAFT_NUMBER_LIMIT
 
@@ -580,7 +577,7 @@ static void damaged_appends_are_dropped_and_change_nothing(void **state)
         assert_int_equal(view().term, 1);
         assert_int_equal(view().last_index, 1);
     }
-    /* Undamaged it is taken. */
+    /* The undamaged message is accepted. */
     struct log_entry entries[] = {command(2), command(2)};
     take_entries(2, 2, 1, entries, 2);
 }
@@ -637,14 +634,14 @@ static void impossible_acknowledgements_are_dropped(void **state)
     result.append_result.last_index = 2; /* has what it rejects */
     receive(&result);
     result.append_result.rejected = 0;
-    result.from = 9; /* nobody of ours */
+    result.from = 9; /* not in the configuration */
     receive(&result);
     assert_int_equal(view().dropped, 4);
     assert_int_equal(view().commit_index, 1);
     result.from = 2;
     receive(&result);
     assert_int_equal(group_match(group, 2), 2);
-    /* Our own disk has not said anything yet, so it is one of three. */
+    /* Our own disk has not confirmed the write yet, so only one of three has it. */
     assert_int_equal(view().commit_index, 1);
     persist(turn.ticket - 1);
     assert_int_equal(view().commit_index, 2);
@@ -734,8 +731,8 @@ static void entries_read_back_go_out_with_those_of_the_tail_behind_them(void **s
     assert_memory_equal(answer()->append.entries[0].data, word, 8);
 }
 
-/* The entries would be those of another log than the message speaks of. */
-static void what_waited_for_the_log_is_dropped_with_the_leadership(void **state)
+/* The entries would belong to a different log than the one that the message describes. */
+static void appends_awaiting_a_log_read_are_dropped_on_step_down(void **state)
 {
     (void)state;
     lead_a_restored_log();
@@ -772,8 +769,7 @@ static void a_heartbeat_does_not_overtake_entries_that_wait_for_the_log(void **s
         assert_int_equal(effects->list[i].send.message->group.to, 3);
 }
 
-/* --- Anything at all -----------------------------------------------------------------------------
- */
+/* --- Random messages -------------------------------------------------------------------------- */
 
 static uint64_t some_number(struct rng *rng)
 {
@@ -881,29 +877,29 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         CASE(entries_are_acknowledged_when_they_are_on_disk),
-        CASE(a_vote_leaves_when_it_is_on_disk),
-        CASE(what_a_truncation_overtook_is_not_reported_as_persisted),
-        CASE(a_truncation_takes_durable_entries_along),
+        CASE(a_vote_is_sent_once_it_is_on_disk),
+        CASE(truncated_entries_are_not_reported_as_persisted),
+        CASE(a_truncation_also_removes_durable_entries),
         CASE(an_old_leaders_first_entries_are_not_acknowledged_in_the_new_term),
         CASE(the_commit_index_never_steps_back),
         CASE(the_second_of_two_changes_is_rolled_back_alone),
         CASE(a_change_that_was_truncated_from_the_middle_of_an_append_is_rolled_back),
-        CASE(a_refused_pre_vote_tells_a_newer_term),
+        CASE(a_rejected_pre_vote_carries_the_newer_term),
         CASE(a_late_vote_result_changes_no_term),
         CASE(at_most_eight_changes_are_taken_from_one_append),
-        CASE(too_much_that_waits_for_the_disk_is_taken_as_a_heartbeat),
+        CASE(an_append_beyond_the_disk_backlog_counts_as_a_heartbeat),
         CASE(replicas_that_we_do_not_know_may_ask_for_votes_and_lead),
         CASE(entries_that_contradict_committed_ones_break_the_group),
-        CASE(two_leaders_of_one_term_are_one_too_many),
+        CASE(a_second_leader_in_one_term_is_detected),
         CASE(a_log_that_cannot_be_read_breaks_the_group),
-        CASE(a_log_that_is_no_log_is_not_restored),
+        CASE(an_invalid_log_is_not_restored),
         CASE(damaged_appends_are_dropped_and_change_nothing),
         CASE(a_large_append_of_several_entries_is_dropped),
         CASE(impossible_acknowledgements_are_dropped),
         CASE(another_leader_of_our_own_term_is_not_believed),
         CASE(early_ticks_do_nothing),
         CASE(entries_read_back_go_out_with_those_of_the_tail_behind_them),
-        CASE(what_waited_for_the_log_is_dropped_with_the_leadership),
+        CASE(appends_awaiting_a_log_read_are_dropped_on_step_down),
         CASE(a_heartbeat_does_not_overtake_entries_that_wait_for_the_log),
         CASE(no_message_whatsoever_aborts),
     };

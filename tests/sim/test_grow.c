@@ -1,5 +1,5 @@
-/* tests/sim/test_grow.c -- A cluster of one takes others in: they join, get replicas, vote, lead
- * their share, and what was acknowledged before is there after the founder is gone. */
+/* tests/sim/test_grow.c -- Growing a cluster from one node: new nodes join, get replicas, vote and
+ * lead their share, and acknowledged claims survive the loss of the founder. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,7 +26,7 @@ static uint32_t members_of(uint32_t node)
     return system_state_members(cluster_system(core(node)));
 }
 
-/* Every replica of the group knows of so many voters. */
+/* Checks that every replica of the group has this number of voters. */
 static bool have_voters(uint32_t group, uint32_t voters)
 {
     uint32_t holders = 0;
@@ -110,7 +110,7 @@ static void a_node_that_joins_knows_the_cluster_soon(void **state)
     assert_non_null(system_state_find_hunt(cluster_system(core(1)), "harbour"));
     const char *reason = "";
     assert_true(cluster_ready(core(1), &reason));
-    /* Two cannot hold more than one: it takes claims and passes them on. */
+    /* Two nodes cannot have more than one voter. The second accepts claims and forwards them. */
     assert_true(all_have_voters(1));
     struct play_sent *sent = play_next_claim(&play, 2, 7, PLAY_OWN);
     sent->token = ++play.token;
@@ -120,7 +120,7 @@ static void a_node_that_joins_knows_the_cluster_soon(void **state)
     play_fini(&play);
 }
 
-/* What the cluster is does not fit the answer to one question then. */
+/* The system state then does not fit into one response. */
 static void a_cluster_with_many_hunts_takes_a_node_in(void **state)
 {
     (void)state;
@@ -137,7 +137,7 @@ static void a_cluster_with_many_hunts_takes_a_node_in(void **state)
     const char *reason = "";
     assert_true(cluster_ready(core(1), &reason));
     assert_non_null(system_state_find_hunt(cluster_system(core(1)), name));
-    /* The next one is told of by him, while the founder may be restarting. */
+    /* The next node learns the state from this one, while the founder may be restarting. */
     rig_join(&play.rig, 2, 1);
     rig_run(&play.rig, 100);
     rig_restart(&play.rig, 0);
@@ -147,8 +147,8 @@ static void a_cluster_with_many_hunts_takes_a_node_in(void **state)
     play_fini(&play);
 }
 
-/* Two voters could do nothing without each other; but what the second holds is there when the
- * first one's disk is not. */
+/* With two voters, neither could make progress alone. A non-voting copy still survives the loss of
+ * the first node's disk. */
 static void of_two_nodes_the_second_keeps_a_copy_without_a_vote(void **state)
 {
     (void)state;
@@ -178,9 +178,8 @@ static bool all_copies_there(void)
     return health.ranges_short == 0 && health.copies_least == 3;
 }
 
-/* The second node is gone for good when others come: it holds replicas, and they count for nothing.
- */
-static void who_comes_after_a_loss_takes_the_lost_ones_place(void **state)
+/* The second node is permanently gone when others join. Its replicas must not count. */
+static void a_node_that_joins_after_a_loss_replaces_the_lost_one(void **state)
 {
     (void)state;
     begin(4, 3);
@@ -239,7 +238,7 @@ static void a_founder_that_gains_two_others_has_three_voters_everywhere(void **s
     play_fini(&play);
 }
 
-static void what_was_acknowledged_by_one_survives_him_among_three(void **state)
+static void claims_acknowledged_by_the_founder_survive_its_loss(void **state)
 {
     (void)state;
     begin(3, 3);
@@ -281,7 +280,7 @@ static void no_claim_is_refused_while_the_cluster_grows(void **state)
     for (uint32_t i = RANGES * 5; i < play.sent_count; i++) {
         const struct result *result = rig_result(&play.rig, play.sent[i].token, 0);
         assert_non_null(result);
-        /* One that came to a node before he was a member. */
+        /* A claim that reached a node before it was a member. */
         if (result->outcome == OUTCOME_UNAVAILABLE && i < RANGES * 12)
             continue;
         assert_int_equal(OUTCOME_FOUND, result->outcome);
@@ -298,7 +297,7 @@ static void five_nodes_hold_three_replicas_of_each_range(void **state)
         rig_run(&play.rig, 500);
     }
     run_until(three_voters, "three voters in every group");
-    /* Those beyond three route. */
+    /* Nodes beyond the first three only forward. */
     for (uint32_t node = 0; node < 5; node++) {
         struct play_sent *sent = play_next_claim(&play, node, 20, PLAY_OWN);
         sent->token = ++play.token;
@@ -309,7 +308,7 @@ static void five_nodes_hold_three_replicas_of_each_range(void **state)
     play_fini(&play);
 }
 
-/* It knows of the leader by what it was told, and nobody tells it that the leader hangs. */
+/* It knows the leader only from other nodes, and none reports that the leader hangs. */
 static void a_node_without_replicas_does_not_wait_for_a_leader_that_hangs(void **state)
 {
     (void)state;
@@ -351,7 +350,7 @@ static void five_replicas_are_reached_by_way_of_three(void **state)
     play_fini(&play);
 }
 
-static void a_name_that_is_taken_is_refused_and_said(void **state)
+static void a_duplicate_name_is_rejected_and_logged(void **state)
 {
     (void)state;
     begin(2, 3);
@@ -363,7 +362,7 @@ static void a_name_that_is_taken_is_refused_and_said(void **state)
     play_fini(&play);
 }
 
-static void a_member_that_starts_again_is_one_and_the_same(void **state)
+static void a_restarted_member_keeps_its_identity(void **state)
 {
     (void)state;
     begin(3, 3);
@@ -407,7 +406,7 @@ static void a_node_that_is_left_alone_knows_whom_its_ranges_wait_for(void **stat
     play_fini(&play);
 }
 
-/* Power is lost everywhere while the cluster grows, at any moment: it goes on growing. */
+/* All nodes lose power at any moment while the cluster grows. Growth must then resume. */
 static void growing_survives_power_loss(void **state)
 {
     (void)state;
@@ -453,9 +452,9 @@ static void a_node_that_stops_hands_over_what_it_leads(void **state)
     play_fini(&play);
 }
 
-/* One whose clock was off a moment ago answers, and would ignore the offer: the ranges would wait
- * for an election. */
-static void what_a_stopping_node_leads_goes_to_one_that_may_lead(void **state)
+/* A node whose clock was recently off still responds, but would ignore the transfer, leaving the
+ * ranges to wait for an election. */
+static void a_stopping_node_transfers_leadership_to_an_eligible_node(void **state)
 {
     (void)state;
     begin(3, 3);
@@ -489,7 +488,7 @@ static void a_sole_node_stops_without_waiting(void **state)
     play_fini(&play);
 }
 
-/* What says where they are stands in the log, and is committed only when they have met. */
+/* Their addresses are in the log, and can be committed only after they have connected. */
 static void nodes_that_lost_power_at_once_find_each_other(void **state)
 {
     (void)state;
@@ -505,7 +504,7 @@ static void nodes_that_lost_power_at_once_find_each_other(void **state)
     play_fini(&play);
 }
 
-/* Nobody can log where they are before they are heard. */
+/* Their new addresses cannot be logged until they are reachable. */
 static void two_of_three_that_come_back_elsewhere_are_found(void **state)
 {
     (void)state;
@@ -542,7 +541,8 @@ static void move_others(uint32_t away, uint32_t moved)
     }
 }
 
-/* Whatever it knows of those who moved is old, and what they send is for its life before. */
+/* Its addresses of the moved nodes are stale, and their messages are addressed to its previous
+ * boot. */
 static void one_that_was_away_while_others_moved_is_found(void **state)
 {
     (void)state;
@@ -567,20 +567,20 @@ int main(void)
         cmocka_unit_test(a_node_that_joins_knows_the_cluster_soon),
         cmocka_unit_test(a_cluster_with_many_hunts_takes_a_node_in),
         cmocka_unit_test(of_two_nodes_the_second_keeps_a_copy_without_a_vote),
-        cmocka_unit_test(who_comes_after_a_loss_takes_the_lost_ones_place),
+        cmocka_unit_test(a_node_that_joins_after_a_loss_replaces_the_lost_one),
         cmocka_unit_test(one_voter_stays_alone_while_one_of_two_new_replicas_is_away),
         cmocka_unit_test(a_founder_that_gains_two_others_has_three_voters_everywhere),
-        cmocka_unit_test(what_was_acknowledged_by_one_survives_him_among_three),
+        cmocka_unit_test(claims_acknowledged_by_the_founder_survive_its_loss),
         cmocka_unit_test(no_claim_is_refused_while_the_cluster_grows),
         cmocka_unit_test(five_nodes_hold_three_replicas_of_each_range),
         cmocka_unit_test(a_node_without_replicas_does_not_wait_for_a_leader_that_hangs),
         cmocka_unit_test(five_replicas_are_reached_by_way_of_three),
-        cmocka_unit_test(a_name_that_is_taken_is_refused_and_said),
-        cmocka_unit_test(a_member_that_starts_again_is_one_and_the_same),
+        cmocka_unit_test(a_duplicate_name_is_rejected_and_logged),
+        cmocka_unit_test(a_restarted_member_keeps_its_identity),
         cmocka_unit_test(a_node_that_is_left_alone_knows_whom_its_ranges_wait_for),
         cmocka_unit_test(growing_survives_power_loss),
         cmocka_unit_test(a_node_that_stops_hands_over_what_it_leads),
-        cmocka_unit_test(what_a_stopping_node_leads_goes_to_one_that_may_lead),
+        cmocka_unit_test(a_stopping_node_transfers_leadership_to_an_eligible_node),
         cmocka_unit_test(a_sole_node_stops_without_waiting),
         cmocka_unit_test(nodes_that_lost_power_at_once_find_each_other),
         cmocka_unit_test(two_of_three_that_come_back_elsewhere_are_found),

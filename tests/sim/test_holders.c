@@ -1,5 +1,5 @@
-/* tests/sim/test_holders.c -- Whom a node asks that holds nothing itself: of four nodes with three
- * replicas of each range, the last one. */
+/* tests/sim/test_holders.c -- Request routing on a node without replicas: the last of four nodes,
+ * with three replicas per range. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -14,8 +14,8 @@
 #define STRANGER (NODES - 1)
 
 #define GROWN_MS 30000
-#define HEARD_MS 3000 /* a node that is gone is known to be, and who leads in its place */
-#define AWAY_MS  1000 /* another one leads in its place */
+#define HEARD_MS 3000 /* time to learn of a dead node and the new leader */
+#define AWAY_MS  1000 /* time to elect another leader */
 
 static struct play play;
 
@@ -35,7 +35,7 @@ static bool grown(void)
     return true;
 }
 
-/* From level 3 on each node gets its share, unless an operator wants it to hold nothing. */
+/* From level 3 on, each node gets its share of replicas unless an operator drains it. */
 static void drain_stranger(void)
 {
     const struct cluster_event event = {
@@ -85,9 +85,9 @@ static uint64_t id_of(uint32_t node)
     return play.rig.members[node].id;
 }
 
-/* A claim of this node tells it who leads. Then that one hands over to another, and there is no
- * further claim. */
-static void a_new_leader_is_asked_though_no_claim_told_of_him(void **state)
+/* A claim through this node reveals the leader. Leadership is then transferred, and no further
+ * claim is sent. */
+static void a_new_leader_is_found_without_a_claim(void **state)
 {
     (void)state;
     begin(rig_init_alone);
@@ -114,8 +114,8 @@ static void a_new_leader_is_asked_though_no_claim_told_of_him(void **state)
     play_fini(&play);
 }
 
-/* As long as the cluster's level allows programs that do not know questions to single ranges. */
-static void of_those_that_hold_everything_a_living_one_is_asked(void **state)
+/* Applies while the cluster's level allows nodes that do not support queries to single ranges. */
+static void queries_go_to_a_live_node_that_holds_every_range(void **state)
 {
     (void)state;
     begin(rig_init_alone_old);
@@ -125,7 +125,7 @@ static void of_those_that_hold_everything_a_living_one_is_asked(void **state)
         while (node < STRANGER && id_of(node) != asked)
             node++;
         assert_true(node < STRANGER);
-        /* One that has just let a question fall is asked last. */
+        /* A node that has just failed to answer a query is tried last. */
         const uint64_t another = cluster_whole_node(stranger(), asked);
         assert_int_not_equal(another, 0);
         assert_int_not_equal(another, asked);
@@ -142,7 +142,7 @@ static void of_those_that_hold_everything_a_living_one_is_asked(void **state)
     play_fini(&play);
 }
 
-static void who_holds_nothing_hears_that_all_is_led(void **state)
+static void a_node_without_replicas_learns_that_all_ranges_have_leaders(void **state)
 {
     (void)state;
     begin(rig_init_alone);
@@ -154,9 +154,9 @@ static void who_holds_nothing_hears_that_all_is_led(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(who_holds_nothing_hears_that_all_is_led),
-        cmocka_unit_test(a_new_leader_is_asked_though_no_claim_told_of_him),
-        cmocka_unit_test(of_those_that_hold_everything_a_living_one_is_asked),
+        cmocka_unit_test(a_node_without_replicas_learns_that_all_ranges_have_leaders),
+        cmocka_unit_test(a_new_leader_is_found_without_a_claim),
+        cmocka_unit_test(queries_go_to_a_live_node_that_holds_every_range),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/sim/test_level.c -- A cluster of older programs is upgraded node by node, and its level
- * rises when nobody is left who would pass over newer records. */
+/* tests/sim/test_level.c -- Rolling upgrades: the cluster's level rises only when no node is left
+ * that would skip newer records. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,7 +18,7 @@
 /* A few entries. */
 #define SNAPSHOT_BYTES 2000
 
-/* Long enough for a node to begin that nobody answers. */
+/* Long enough for a node to start without any reply from its peers. */
 #define START_MS 4000
 
 static uint32_t level_of(const struct play *play, uint32_t node)
@@ -33,7 +33,7 @@ static struct cluster_level_view view_of(const struct play *play, uint32_t node)
     return view;
 }
 
-/* Nodes with nothing but the first program; a hunt is played. */
+/* Starts a hunt on nodes of the first release. */
 static void begin(struct play *play)
 {
     rig_init_old(&play->rig, NODES, RANGES, EPOCH_MS);
@@ -48,11 +48,11 @@ static void run_program(struct play *play, uint32_t node, uint32_t knows)
     rig_settle(&play->rig);
 }
 
-/* Somebody new finds something in each range. */
+/* A new player makes a find in each range. */
 static void play_on(struct play *play)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
-        const uint32_t number = play->seqs[range][0]; /* of claims so far: each is somebody's */
+        const uint32_t number = play->seqs[range][0]; /* claims so far, each by a new player */
         const struct play_sent *sent = play_claim(play, range, 0, (uint16_t)(PLAY_OWN + number));
         for (uint32_t ms = 0; rig_result(&play->rig, sent->token, 0) == NULL; ms++) {
             assert_true(ms < 1000);
@@ -143,7 +143,8 @@ static struct result ask_again(struct play *play, const struct play_sent *sent)
     return *rig_result(&play->rig, token, 0);
 }
 
-/* The first release's players came to the last number at once, later ones may by steps. */
+/* Under the first release a player could jump to the last seq. Later releases allow it only in
+ * steps. */
 static void use_all_seqs(struct play *play, uint32_t player)
 {
     play->seqs[0][player] = SEQ_FREE_MAX - 1;
@@ -156,7 +157,7 @@ static void use_all_seqs(struct play *play, uint32_t player)
     assert_int_equal(play_now(play, 0, player, PLAY_OWN + 1).outcome, OUTCOME_STALE);
 }
 
-/* Each node takes a snapshot of the range as it is now, or later, and starts again from it. */
+/* Each node takes a snapshot of the range at or after its current state, and restarts from it. */
 static void restart_from_snapshots(struct play *play)
 {
     const uint64_t now = cluster_applied(play->rig.nodes[0].core, 0);
@@ -167,7 +168,7 @@ static void restart_from_snapshots(struct play *play)
     }
 }
 
-static void whoever_has_no_seqs_left_plays_on_once_the_level_has_risen(void **state)
+static void a_player_without_seqs_can_continue_once_the_level_has_risen(void **state)
 {
     (void)state;
     struct play play;
@@ -202,7 +203,7 @@ static void whoever_has_no_seqs_left_plays_on_once_the_level_has_risen(void **st
     play_fini(&play);
 }
 
-static void a_node_can_go_back_until_its_directory_is_marked(void **state)
+static void a_node_can_be_downgraded_until_its_directory_is_marked(void **state)
 {
     (void)state;
     struct play play;
@@ -225,7 +226,7 @@ static void a_node_can_go_back_until_its_directory_is_marked(void **state)
     play_fini(&play);
 }
 
-static void an_operator_holds_it_back_whoever_leads(void **state)
+static void a_level_hold_survives_leader_changes(void **state)
 {
     (void)state;
     struct play play;
@@ -243,14 +244,14 @@ static void an_operator_holds_it_back_whoever_leads(void **state)
     }
     rig_run(&play.rig, WAIT_MS);
     assert_int_equal(level_of(&play, 0), 1);
-    /* It ends by itself. */
+    /* The hold expires by itself. */
     while (RIG_START_US + play.rig.now_us < until_us)
         rig_run(&play.rig, 1);
     run_until_level(&play, 2);
     play_fini(&play);
 }
 
-static void an_operator_raises_it_at_once(void **state)
+static void an_operator_can_raise_the_level_at_once(void **state)
 {
     (void)state;
     struct play play;
@@ -274,7 +275,7 @@ static uint64_t applied(const struct play *play, uint32_t node)
     return sum;
 }
 
-static void a_dead_member_is_left_out_by_hand_and_is_not_listened_to(void **state)
+static void a_dead_member_can_be_excluded_and_is_then_ignored(void **state)
 {
     (void)state;
     struct play play;
@@ -289,7 +290,7 @@ static void a_dead_member_is_left_out_by_hand_and_is_not_listened_to(void **stat
     run_until_level(&play, 2);
     play_on(&play);
 
-    /* The old program on its old data would pass over what is new, and tell of another state. */
+    /* The old release on its old data would skip new records, and report a different state. */
     rig_restart(&play.rig, 2);
     rig_run(&play.rig, START_MS);
     const uint64_t before = applied(&play, 2);
@@ -301,7 +302,7 @@ static void a_dead_member_is_left_out_by_hand_and_is_not_listened_to(void **stat
     assert_true(applied(&play, 2) == before);
     assert_non_null(strstr(play.rig.error, "does not take this node in"));
 
-    /* A newer program on the same data learns that it is out. */
+    /* A newer release on the same data learns that the node is excluded. */
     play.rig.nodes[2].knows = 0;
     rig_restart(&play.rig, 2);
     rig_run(&play.rig, START_MS);
@@ -312,7 +313,7 @@ static void a_dead_member_is_left_out_by_hand_and_is_not_listened_to(void **stat
     play_fini(&play);
 }
 
-/* One that an operator wanted to leave out, and that came back in time with a newer program. */
+/* The operator wanted to exclude this member, but it returned in time with a newer release. */
 static void a_member_that_is_back_in_time_counts(void **state)
 {
     (void)state;
@@ -334,8 +335,8 @@ static void a_member_that_is_back_in_time_counts(void **state)
     play_fini(&play);
 }
 
-/* The mark was there, but a copy of the directory from before took its place. */
-static void an_older_program_on_an_older_copy_is_not_listened_to(void **state)
+/* The directory was marked, but was then replaced by an earlier copy. */
+static void an_older_release_on_an_older_copy_is_ignored(void **state)
 {
     (void)state;
     struct play play;
@@ -398,7 +399,7 @@ static void a_new_node_must_know_the_level(void **state)
     rig_fini(&rig);
 }
 
-/* The order was acceptable when it was given, or came from a program that did not check it. */
+/* The command was valid when it was issued, or came from a release that did not validate it. */
 static void a_node_that_a_quorum_needs_is_not_excluded(void **state)
 {
     (void)state;
@@ -462,7 +463,7 @@ static void begin_upgraded(struct play *play)
     rig_run(&play->rig, 1100);
 }
 
-static void one_order_raises_the_level_as_far_as_all_nodes_know(void **state)
+static void one_command_raises_the_level_as_far_as_all_nodes_support(void **state)
 {
     (void)state;
     struct play play;
@@ -473,7 +474,7 @@ static void one_order_raises_the_level_as_far_as_all_nodes_know(void **state)
     play_fini(&play);
 }
 
-static void an_order_does_not_raise_the_level_after_a_later_upgrade(void **state)
+static void a_command_does_not_raise_the_level_after_a_later_upgrade(void **state)
 {
     (void)state;
     struct play play;
@@ -536,7 +537,7 @@ static void a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program(
     rig_run(&rig, 700);
     rig.nodes[1].mute = true;
     rig_run(&rig, 3000);
-    /* Its first JOIN after the pause arrives before it has said what it knows. */
+    /* Its first JOIN after the pause arrives before it has announced its level. */
     rig.nodes[1].mute = false;
     rig_run(&rig, 300);
     rig.fate = NULL;
@@ -547,7 +548,7 @@ static void a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program(
     rig_fini(&rig);
 }
 
-/* A node that is no member says what it knows, as one does that asks to join. */
+/* A non-member announces its level, as a joining node does. */
 static void hear_stranger(struct rig *rig, uint64_t id)
 {
     const struct level_command none = {0};
@@ -583,19 +584,19 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while),
-        cmocka_unit_test(whoever_has_no_seqs_left_plays_on_once_the_level_has_risen),
-        cmocka_unit_test(a_node_can_go_back_until_its_directory_is_marked),
-        cmocka_unit_test(an_operator_holds_it_back_whoever_leads),
-        cmocka_unit_test(an_operator_raises_it_at_once),
-        cmocka_unit_test(a_dead_member_is_left_out_by_hand_and_is_not_listened_to),
+        cmocka_unit_test(a_player_without_seqs_can_continue_once_the_level_has_risen),
+        cmocka_unit_test(a_node_can_be_downgraded_until_its_directory_is_marked),
+        cmocka_unit_test(a_level_hold_survives_leader_changes),
+        cmocka_unit_test(an_operator_can_raise_the_level_at_once),
+        cmocka_unit_test(a_dead_member_can_be_excluded_and_is_then_ignored),
         cmocka_unit_test(a_member_that_is_back_in_time_counts),
-        cmocka_unit_test(an_older_program_on_an_older_copy_is_not_listened_to),
+        cmocka_unit_test(an_older_release_on_an_older_copy_is_ignored),
         cmocka_unit_test(the_leader_may_die_while_directories_are_marked),
         cmocka_unit_test(a_new_node_must_know_the_level),
         cmocka_unit_test(a_node_that_a_quorum_needs_is_not_excluded),
         cmocka_unit_test(an_excluded_node_is_no_reason_to_refuse_a_recovery),
-        cmocka_unit_test(one_order_raises_the_level_as_far_as_all_nodes_know),
-        cmocka_unit_test(an_order_does_not_raise_the_level_after_a_later_upgrade),
+        cmocka_unit_test(one_command_raises_the_level_as_far_as_all_nodes_support),
+        cmocka_unit_test(a_command_does_not_raise_the_level_after_a_later_upgrade),
         cmocka_unit_test(a_member_that_died_after_its_upgrade_is_excluded_on_request),
         cmocka_unit_test(an_upgraded_member_that_a_quorum_needs_is_not_excluded),
         cmocka_unit_test(a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program),

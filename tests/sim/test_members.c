@@ -1,4 +1,5 @@
-/* tests/sim/test_members.c -- What membership promises, in simulated time, over many seeds. */
+/* tests/sim/test_members.c -- The guarantees of the membership protocol, in simulated time, over
+ * many seeds. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -14,7 +15,7 @@
 #define PERIOD  MEMBERS_PERIOD_US
 #define FOREVER (UINT64_C(3600) * SECOND)
 
-/* A quiet network in one building. */
+/* A fault-free local network. */
 static struct members_world_options quiet(uint64_t seed, uint32_t nodes)
 {
     return (struct members_world_options){.seed = seed,
@@ -61,15 +62,15 @@ static void a_killed_process_is_known_to_all_within_half_a_second(void **state)
         members_world_kill(world, node, true);
         const uint64_t us = members_world_until(world, node, LIVENESS_FAILED, SECOND);
         assert_within(world, us, 500 * MS);
-        /* And so is his new boot. */
+        /* Its restart is detected just as quickly. */
         members_world_start(world, node);
         assert_within(world, members_world_until(world, node, LIVENESS_ALIVE, SECOND), 3 * PERIOD);
         members_world_free(world);
     }
 }
 
-/* Links or none, and a message in ten lost. */
-static void so_it_is_where_messages_are_lost_and_links_come_and_go(void **state)
+/* With and without links, and with 10 % message loss. */
+static void a_kill_is_detected_despite_loss_and_without_links(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
@@ -80,7 +81,7 @@ static void so_it_is_where_messages_are_lost_and_links_come_and_go(void **state)
         const uint32_t node = any_node(world);
         members_world_kill(world, node, true);
         const uint64_t us = members_world_until(world, node, LIVENESS_FAILED, 2 * SECOND);
-        /* Without links somebody has to have something to say first: his turn comes. */
+        /* Without links, detection has to wait until a node probes the dead one. */
         assert_within(world, us, options.links ? 500 * MS : SECOND);
         members_world_free(world);
     }
@@ -130,8 +131,7 @@ static void a_node_that_leaves_is_not_taken_for_failed(void **state)
     }
 }
 
-/* --- No false verdicts ---------------------------------------------------------------------------
- */
+/* --- No false positives ----------------------------------------------------------------------- */
 
 static void nobody_called_failed(const struct members_world *world, uint32_t about)
 {
@@ -143,7 +143,8 @@ static void nobody_called_failed(const struct members_world *world, uint32_t abo
     assert_true(at_us == UINT64_MAX);
 }
 
-/* However many others cannot reach him, in one direction or both, silently or with refusals. */
+/* However many other nodes cannot reach it, in one direction or both, silently or with refused
+ * connections. */
 static void a_node_that_answers_two_observers_is_never_called_failed(void **state)
 {
     (void)state;
@@ -169,7 +170,7 @@ static void a_node_that_answers_two_observers_is_never_called_failed(void **stat
     }
 }
 
-static void loss_and_delay_alone_make_nobody_fail(void **state)
+static void loss_and_delay_alone_cause_no_false_failure(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 60; seed++) {
@@ -186,7 +187,7 @@ static void loss_and_delay_alone_make_nobody_fail(void **state)
     }
 }
 
-static void a_paused_process_convicts_nobody(void **state)
+static void a_paused_process_declares_no_other_node_failed(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 200; seed++) {
@@ -206,9 +207,9 @@ static void a_paused_process_convicts_nobody(void **state)
     }
 }
 
-/* It hears nothing and suspects another when it is stopped, and everything is well again when it
- * goes on: whatever it did not hear meanwhile, it hears him out. */
-static void a_suspicion_from_before_a_pause_is_heard_out_after_it(void **state)
+/* A node that receives nothing suspects another and is then paused. When it resumes, the network is
+ * healthy again, and it must give the suspect time to refute. */
+static void a_suspicion_from_before_a_pause_can_be_refuted_after_it(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
@@ -229,8 +230,8 @@ static void a_suspicion_from_before_a_pause_is_heard_out_after_it(void **state)
     }
 }
 
-/* A host that was suspended, with everybody on it. */
-static void when_all_were_paused_nobody_fails(void **state)
+/* As when a host that runs all nodes is suspended. */
+static void pausing_all_nodes_causes_no_false_failure(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
@@ -291,9 +292,9 @@ static void a_partition_of_an_hour_heals_too(void **state)
     }
 }
 
-/* Larger clusters compare views when they have been at rest for half a second, and the news of one
- * half take a few rounds through the other: ten periods more. */
-static void halves_of_a_larger_cluster_find_together(void **state)
+/* Larger clusters compare views after half a second without changes, and one half's updates take a
+ * few rounds to spread through the other: ten periods more. */
+static void halves_of_a_larger_cluster_converge(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 6; seed++) {
@@ -307,7 +308,7 @@ static void halves_of_a_larger_cluster_find_together(void **state)
     }
 }
 
-/* Everything that can happen, for a while. */
+/* Injects every kind of fault for a while. */
 
 static void some_fault(struct members_world *world)
 {
@@ -371,7 +372,7 @@ static struct members_world *rough(uint64_t seed, uint64_t us)
     return world;
 }
 
-/* What holds at every step is checked by the world itself. */
+/* The world itself checks the invariants at every step. */
 static void views_converge_within_three_periods_after_the_faults(void **state)
 {
     (void)state;
@@ -399,7 +400,7 @@ static enum skew_verdict judge(const struct members_world *world, uint32_t node)
     return skew_step(&skew, now.monotonic_us, &view);
 }
 
-static void the_one_whose_clock_is_off_finds_out_and_the_others_do_not_follow(void **state)
+static void a_node_detects_its_own_skew_and_the_others_do_not_follow(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
@@ -449,7 +450,8 @@ static void traffic_of_an_idle_node_does_not_grow_with_the_cluster(void **state)
 /* --- Seeds ---------------------------------------------------------------------------------------
  */
 
-/* With every compiler: the number changes with the protocol, its bytes and its timing. */
+/* The digest is the same under every compiler. It changes with the protocol, its encoding and its
+ * timing. */
 static void a_seed_means_the_same_to_every_compiler(void **state)
 {
     (void)state;
@@ -466,20 +468,20 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_killed_process_is_known_to_all_within_half_a_second),
-        cmocka_unit_test(so_it_is_where_messages_are_lost_and_links_come_and_go),
+        cmocka_unit_test(a_kill_is_detected_despite_loss_and_without_links),
         cmocka_unit_test(a_silent_node_is_called_failed_by_all_in_bounded_time),
         cmocka_unit_test(a_node_that_joins_is_known_to_all_within_three_tenths_of_a_second),
         cmocka_unit_test(a_node_that_leaves_is_not_taken_for_failed),
         cmocka_unit_test(a_node_that_answers_two_observers_is_never_called_failed),
-        cmocka_unit_test(loss_and_delay_alone_make_nobody_fail),
-        cmocka_unit_test(a_paused_process_convicts_nobody),
-        cmocka_unit_test(a_suspicion_from_before_a_pause_is_heard_out_after_it),
-        cmocka_unit_test(when_all_were_paused_nobody_fails),
+        cmocka_unit_test(loss_and_delay_alone_cause_no_false_failure),
+        cmocka_unit_test(a_paused_process_declares_no_other_node_failed),
+        cmocka_unit_test(a_suspicion_from_before_a_pause_can_be_refuted_after_it),
+        cmocka_unit_test(pausing_all_nodes_causes_no_false_failure),
         cmocka_unit_test(a_partition_of_any_length_heals_without_an_operator),
         cmocka_unit_test(a_partition_of_an_hour_heals_too),
-        cmocka_unit_test(halves_of_a_larger_cluster_find_together),
+        cmocka_unit_test(halves_of_a_larger_cluster_converge),
         cmocka_unit_test(views_converge_within_three_periods_after_the_faults),
-        cmocka_unit_test(the_one_whose_clock_is_off_finds_out_and_the_others_do_not_follow),
+        cmocka_unit_test(a_node_detects_its_own_skew_and_the_others_do_not_follow),
         cmocka_unit_test(traffic_of_an_idle_node_does_not_grow_with_the_cluster),
         cmocka_unit_test(a_seed_means_the_same_to_every_compiler),
     };

@@ -1,5 +1,5 @@
-/* tests/sim/test_membership.c -- What the core makes of membership: who is gone is known soon and
- * asked nothing, who is back is found, and a node with a bad clock stands aside. */
+/* tests/sim/test_membership.c -- Membership in the core: dead nodes are detected quickly and get no
+ * requests, returning nodes are found, and a node with a bad clock does not lead. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -13,10 +13,10 @@
 #define RANGES   6
 #define EPOCH_MS 10000
 
-#define KNOWN_MS   1000  /* of each other, from the founding */
-#define KILLED_MS  500   /* until everybody knows of a kill -9 */
-#define SILENT_MS  8000  /* ... of silence: a suspicion that nobody else confirms */
-#define MISSING_MS 12000 /* ... of one that died before they started */
+#define KNOWN_MS   1000  /* from founding until nodes know each other */
+#define KILLED_MS  500   /* until all detect a kill -9 */
+#define SILENT_MS  8000  /* ... silence, with an unconfirmed suspicion */
+#define MISSING_MS 12000 /* ... a node that died before they started */
 #define SKEWED_MS  2000  /* until a node knows that its clock is off */
 
 static struct play play;
@@ -38,7 +38,7 @@ static struct cluster_member member_of(uint32_t at, uint32_t whom)
     return list[0];
 }
 
-/* All who run say this of the node; it itself aside. */
+/* Checks that all other running nodes report this state for the node. */
 static bool all_say(uint32_t whom, enum liveness liveness)
 {
     for (uint32_t at = 0; at < play.rig.count; at++) {
@@ -48,7 +48,7 @@ static bool all_say(uint32_t whom, enum liveness liveness)
     return true;
 }
 
-/* How long that takes. */
+/* Returns the time until they do. */
 static uint32_t run_until_all_say(uint32_t whom, enum liveness liveness, uint32_t ms_max)
 {
     uint32_t ms = 0;
@@ -83,7 +83,7 @@ static uint32_t led_by(uint32_t node)
     return led + cluster_leads(core(node), GROUP_SYSTEM, &term);
 }
 
-static void members_are_told_of_with_what_they_say(void **state)
+static void members_are_reported_with_their_announced_details(void **state)
 {
     (void)state;
     begin(NODES);
@@ -116,7 +116,7 @@ static void a_kill_is_known_to_all_in_half_a_second(void **state)
     }
 }
 
-static void silence_is_known_to_all_in_bounded_time_and_forgiven(void **state)
+static void silence_is_detected_in_bounded_time_and_can_be_refuted(void **state)
 {
     (void)state;
     begin(NODES);
@@ -128,8 +128,8 @@ static void silence_is_known_to_all_in_bounded_time_and_forgiven(void **state)
     play_fini(&play);
 }
 
-/* Nobody has seen it die, and nobody will hear of it. */
-static void who_died_before_the_others_started_is_gone_all_the_same(void **state)
+/* No running node saw it die, and none will hear from it. */
+static void a_node_that_died_before_the_others_started_is_detected(void **state)
 {
     (void)state;
     begin(NODES);
@@ -167,8 +167,8 @@ static void a_node_that_starts_again_is_known_at_its_new_address(void **state)
     play_fini(&play);
 }
 
-/* Another member has passed it on, and it was long on its way. */
-static void what_a_node_said_before_it_moved_changes_nothing(void **state)
+/* Another member relayed the message, and it was delayed. */
+static void an_announcement_from_before_a_move_is_ignored(void **state)
 {
     (void)state;
     begin(NODES);
@@ -248,8 +248,8 @@ static void a_node_that_stops_is_not_taken_for_dead(void **state)
     play_fini(&play);
 }
 
-/* Its clock is off by so much; the others lead and take claims, and it comes back when the clock
- * is right again. */
+/* Skews one node's clock. The others lead and accept claims, and the node leads again once its
+ * clock is correct. */
 static void stand_aside(int64_t offset_us, enum skew_verdict verdict)
 {
     begin(NODES);
@@ -279,7 +279,7 @@ static void stand_aside(int64_t offset_us, enum skew_verdict verdict)
     rig_run(&play.rig, 100);
     for (uint32_t i = play.sent_count - RANGES; i < play.sent_count; i++) {
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
-        /* Nobody has taken over its time. */
+        /* No other node has adopted its time. */
         const uint64_t now_us = RIG_START_US + play.rig.now_us;
         assert_in_range(play_answer(&play, &play.sent[i])->hlc >> 12, now_us - 200000, now_us + 1);
     }
@@ -292,19 +292,19 @@ static void stand_aside(int64_t offset_us, enum skew_verdict verdict)
     play_fini(&play);
 }
 
-static void a_node_with_a_fast_clock_stands_aside(void **state)
+static void a_node_with_a_fast_clock_steps_down(void **state)
 {
     (void)state;
     stand_aside(2000000, SKEW_AHEAD);
 }
 
-static void a_node_with_a_slow_clock_stands_aside(void **state)
+static void a_node_with_a_slow_clock_steps_down(void **state)
 {
     (void)state;
     stand_aside(-2000000, SKEW_BEHIND);
 }
 
-static void a_clock_within_the_bound_is_no_reason(void **state)
+static void skew_within_the_bound_is_tolerated(void **state)
 {
     (void)state;
     begin(NODES);
@@ -316,7 +316,7 @@ static void a_clock_within_the_bound_is_no_reason(void **state)
     play_fini(&play);
 }
 
-/* While its clock has been right for too short a time it could win, and does not ask. */
+/* Until its clock has been correct for long enough, it does not campaign although it could win. */
 static void a_node_with_a_bad_clock_starts_no_elections(void **state)
 {
     (void)state;
@@ -333,7 +333,7 @@ static void a_node_with_a_bad_clock_starts_no_elections(void **state)
     assert_int_equal(SKEW_BEHIND, verdict_of(bad));
     assert_int_equal(0, led_by(bad));
     assert_int_equal(RANGES + 1, led_by(third));
-    /* Then it does, when it has to. */
+    /* Afterwards it campaigns when necessary. */
     rig_run(&play.rig, 10000);
     assert_int_equal(SKEW_NONE, verdict_of(bad));
     rig_restart(&play.rig, leader);
@@ -369,8 +369,8 @@ static void two_nodes_whose_clocks_differ_both_report(void **state)
     play_fini(&play);
 }
 
-/* Of two that are left nobody can tell whose clock is wrong, and neither leads. */
-static void what_a_clock_stops_is_named_at_both_nodes(void **state)
+/* With two nodes left it is impossible to tell whose clock is wrong, so neither leads. */
+static void a_stall_caused_by_skew_is_reported_at_both_nodes(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
@@ -398,21 +398,21 @@ static void what_a_clock_stops_is_named_at_both_nodes(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(members_are_told_of_with_what_they_say),
+        cmocka_unit_test(members_are_reported_with_their_announced_details),
         cmocka_unit_test(a_kill_is_known_to_all_in_half_a_second),
-        cmocka_unit_test(silence_is_known_to_all_in_bounded_time_and_forgiven),
-        cmocka_unit_test(who_died_before_the_others_started_is_gone_all_the_same),
+        cmocka_unit_test(silence_is_detected_in_bounded_time_and_can_be_refuted),
+        cmocka_unit_test(a_node_that_died_before_the_others_started_is_detected),
         cmocka_unit_test(a_node_that_starts_again_is_known_at_its_new_address),
-        cmocka_unit_test(what_a_node_said_before_it_moved_changes_nothing),
+        cmocka_unit_test(an_announcement_from_before_a_move_is_ignored),
         cmocka_unit_test(
             claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer),
         cmocka_unit_test(a_node_that_stops_is_not_taken_for_dead),
-        cmocka_unit_test(a_node_with_a_fast_clock_stands_aside),
-        cmocka_unit_test(a_node_with_a_slow_clock_stands_aside),
-        cmocka_unit_test(a_clock_within_the_bound_is_no_reason),
+        cmocka_unit_test(a_node_with_a_fast_clock_steps_down),
+        cmocka_unit_test(a_node_with_a_slow_clock_steps_down),
+        cmocka_unit_test(skew_within_the_bound_is_tolerated),
         cmocka_unit_test(a_node_with_a_bad_clock_starts_no_elections),
         cmocka_unit_test(two_nodes_whose_clocks_differ_both_report),
-        cmocka_unit_test(what_a_clock_stops_is_named_at_both_nodes),
+        cmocka_unit_test(a_stall_caused_by_skew_is_reported_at_both_nodes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,4 @@
-/* tests/sim/test_pausing.c -- An organiser interrupts a hunt, and lets it go on. */
+/* tests/sim/test_pausing.c -- Pausing and resuming a hunt. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -25,7 +25,7 @@ static void pause_hunt(void)
     assert_int_equal(defined->missing_count, 0);
 }
 
-/* Returns when it goes on. */
+/* Resumes the hunt, and returns once it is running. */
 static void resume_hunt(bool extends)
 {
     const struct rig_defined *defined = order(HUNT_RESUME, extends);
@@ -51,7 +51,7 @@ static void assert_paused(const struct result *result)
 
 /* --- Rules 7 and 9 ---------------------------------------------------------------------------- */
 
-static void a_claim_of_a_pause_may_come_again_with_its_number(void **state)
+static void a_claim_rejected_in_a_pause_can_be_retried_with_its_seq(void **state)
 {
     (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
@@ -76,7 +76,7 @@ static void a_claim_of_a_pause_may_come_again_with_its_number(void **state)
     play_fini(&play);
 }
 
-static void a_pause_tells_what_was_judged_before_it(void **state)
+static void a_retry_in_a_pause_returns_the_earlier_result(void **state)
 {
     (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
@@ -124,7 +124,7 @@ static void a_range_without_a_leader_is_named_and_takes_the_pause_later(void **s
     play_fini(&play);
 }
 
-static void it_lasts_whoever_leads_and_whatever_starts_again(void **state)
+static void a_pause_survives_leader_changes_and_restarts(void **state)
 {
     (void)state;
     rig_init_taking(&play.rig, 3, RANGES, EPOCH_MS, 4096);
@@ -137,7 +137,8 @@ static void it_lasts_whoever_leads_and_whatever_starts_again(void **state)
         const struct result result = play_now(&play, range, 1, PLAY_OWN);
         assert_paused(&result);
     }
-    /* Whoever asks again hears since when; a leader that is new names nobody who has it. */
+    /* A repeated request returns the start of the pause. A new leader lists no range as having
+     * it. */
     const uint64_t since_us = known_hunt((leader + 1) % 3)->pause.since_us;
     rig_run(&play.rig, 11000);
     pause_hunt();
@@ -195,7 +196,8 @@ static void every_time_of_the_hunt_moves_by_the_pause(void **state)
     assert_int_equal(definition->treasures[PLAY_OWN].window_from_ms, start_ms + by_ms);
     assert_int_equal(definition->treasures[PLAY_OWN].window_to_ms, start_ms + 8000 + by_ms);
     assert_int_equal(definition->treasures[PLAY_OWN + 1].decay_delay_ms, by_ms);
-    /* So it is as it was: open, in its window, and worth what it was, or a second less. */
+    /* The treasure is as before the pause: open, in its window, and worth the same, or one second's
+     * decay less. */
     assert_int_equal(play_now(&play, 0, 1, PLAY_OWN).outcome, OUTCOME_FOUND);
     const struct result decayed = play_now(&play, 0, 2, PLAY_OWN + 1);
     assert_int_equal(decayed.outcome, OUTCOME_FOUND);
@@ -204,7 +206,7 @@ static void every_time_of_the_hunt_moves_by_the_pause(void **state)
     play_fini(&play);
 }
 
-static void without_that_no_time_moves(void **state)
+static void no_time_moves_unless_a_shift_is_requested(void **state)
 {
     (void)state;
     play_init_with(&play, 1, RANGES, EPOCH_MS, timed_hunt());
@@ -215,7 +217,7 @@ static void without_that_no_time_moves(void **state)
     play_fini(&play);
 }
 
-static void a_pause_before_it_goes_on_begins_with_that(void **state)
+static void a_pause_during_a_pending_resume_starts_at_the_resume(void **state)
 {
     (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
@@ -233,8 +235,8 @@ static void a_pause_before_it_goes_on_begins_with_that(void **state)
     play_fini(&play);
 }
 
-/* His first answer may have been lost: what he asked for is on its way. */
-static void who_asks_again_to_resume_waits_for_the_same_version(void **state)
+/* The first reply may have been lost while the resume is in progress. */
+static void a_retried_resume_waits_for_the_same_version(void **state)
 {
     (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
@@ -248,7 +250,7 @@ static void who_asks_again_to_resume_waits_for_the_same_version(void **state)
     rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
     rig_run(&play.rig, 1000);
     assert_int_equal(play.rig.defined_count, answers);
-    /* Its times are to move, which is not what this one asks for. */
+    /* The pending resume shifts the times, and this request does not ask for that. */
     assert_int_equal(order(HUNT_RESUME, false)->status, STATUS_CONFLICT);
     play.rig.silent_group = RIG_NO_GROUP;
     const struct rig_defined *again = order(HUNT_RESUME, true);
@@ -259,7 +261,7 @@ static void who_asks_again_to_resume_waits_for_the_same_version(void **state)
     play_fini(&play);
 }
 
-static void a_version_put_meanwhile_does_not_end_it(void **state)
+static void an_upload_does_not_end_a_pause(void **state)
 {
     (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
@@ -276,7 +278,7 @@ static void a_version_put_meanwhile_does_not_end_it(void **state)
 
 /* --- Rule 11 ---------------------------------------------------------------------------------- */
 
-static void older_nodes_would_not_understand_it(void **state)
+static void a_pause_is_rejected_at_an_older_level(void **state)
 {
     (void)state;
     rig_init_old(&play.rig, 3, RANGES, EPOCH_MS);
@@ -290,17 +292,17 @@ static void older_nodes_would_not_understand_it(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_claim_of_a_pause_may_come_again_with_its_number),
-        cmocka_unit_test(a_pause_tells_what_was_judged_before_it),
+        cmocka_unit_test(a_claim_rejected_in_a_pause_can_be_retried_with_its_seq),
+        cmocka_unit_test(a_retry_in_a_pause_returns_the_earlier_result),
         cmocka_unit_test(what_was_pending_is_settled_in_a_pause),
         cmocka_unit_test(a_range_without_a_leader_is_named_and_takes_the_pause_later),
-        cmocka_unit_test(it_lasts_whoever_leads_and_whatever_starts_again),
+        cmocka_unit_test(a_pause_survives_leader_changes_and_restarts),
         cmocka_unit_test(every_time_of_the_hunt_moves_by_the_pause),
-        cmocka_unit_test(without_that_no_time_moves),
-        cmocka_unit_test(a_pause_before_it_goes_on_begins_with_that),
-        cmocka_unit_test(who_asks_again_to_resume_waits_for_the_same_version),
-        cmocka_unit_test(a_version_put_meanwhile_does_not_end_it),
-        cmocka_unit_test(older_nodes_would_not_understand_it),
+        cmocka_unit_test(no_time_moves_unless_a_shift_is_requested),
+        cmocka_unit_test(a_pause_during_a_pending_resume_starts_at_the_resume),
+        cmocka_unit_test(a_retried_resume_waits_for_the_same_version),
+        cmocka_unit_test(an_upload_does_not_end_a_pause),
+        cmocka_unit_test(a_pause_is_rejected_at_an_older_level),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,5 @@
-/* tests/sim/test_player_commands.c -- What is done to players by hand comes from any node to their
- * range, whatever becomes of leaders and messages meanwhile, and counts from the board of its epoch
- * on. */
+/* tests/sim/test_player_commands.c -- Player commands: they reach the player's range from any node,
+ * despite leader changes and lost messages, and show on boards from their epoch on. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -14,8 +13,8 @@
 #define EPOCH_MS 2000
 #define SUPPLY   3
 
-#define SOON_MS 50   /* there and back, with two disks on the way */
-#define HELD_MS 3100 /* it waits so long for a leader */
+#define SOON_MS 50   /* a round trip and two disk writes */
+#define HELD_MS 3100 /* how long a command waits for a leader */
 
 static struct play play;
 
@@ -31,7 +30,7 @@ static void send_name(uint32_t node, uint32_t range, uint32_t number, const char
     play_ask_player_command(&play, node, &command);
 }
 
-/* Somebody whose hash lies in the same range. */
+/* Returns another player id that hashes to the same range. */
 static struct player_id other_of(const struct player_id *player, uint8_t first)
 {
     const uint32_t range = hash_range(hash_player(player), RANGES);
@@ -41,7 +40,7 @@ static struct player_id other_of(const struct player_id *player, uint8_t first)
     return other;
 }
 
-/* Runs until it is answered; returns how long that took. */
+/* Runs until the command is answered, and returns the time taken. */
 static uint32_t answered(uint32_t ms_max)
 {
     uint32_t ms = 0;
@@ -101,7 +100,7 @@ static void any_node_names_a_player_of_any_range(void **state)
     play_fini(&play);
 }
 
-static void a_name_stands_on_boards_as_it_was_when_their_epochs_closed(void **state)
+static void boards_show_a_name_as_of_the_end_of_their_epoch(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -123,7 +122,7 @@ static void a_name_stands_on_boards_as_it_was_when_their_epochs_closed(void **st
     play_fini(&play);
 }
 
-static void who_has_not_played_is_a_player_by_his_name(void **state)
+static void setting_a_name_creates_the_player(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -163,7 +162,7 @@ static void winners_and_receipts_have_names(void **state)
     play_fini(&play);
 }
 
-static void it_waits_while_nobody_leads_the_range(void **state)
+static void a_command_waits_while_the_range_has_no_leader(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -177,13 +176,13 @@ static void it_waits_while_nobody_leads_the_range(void **state)
     play_fini(&play);
 }
 
-static void what_a_leader_takes_with_it_is_done_by_the_next(void **state)
+static void a_command_lost_with_its_leader_is_applied_by_the_next(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t leader = rig_leader(&play.rig, 1), node = another(1);
     send_name(node, 1, 0, "Anna");
-    rig_run(&play.rig, 1); /* it is there, and in no log but his */
+    rig_run(&play.rig, 1); /* it is only in the leader's log */
     rig_off(&play.rig, leader);
     (void)answered(HELD_MS);
     assert_int_equal(play.rig.answer.status, STATUS_OK);
@@ -201,7 +200,7 @@ static enum rig_fate lose_an_answer(const struct message *message)
     return RIG_LOST;
 }
 
-static void a_lost_answer_is_asked_for_again(void **state)
+static void a_command_is_retried_when_its_reply_is_lost(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -216,7 +215,7 @@ static void a_lost_answer_is_asked_for_again(void **state)
     play_fini(&play);
 }
 
-static void without_a_majority_nothing_is_known_of_it(void **state)
+static void without_a_quorum_the_result_of_a_command_is_unknown(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -237,7 +236,7 @@ static enum status erase(const struct player_id *player, const struct player_id 
     return play.rig.answer.done.status;
 }
 
-/* The place and the stamps of the winner, whoever he is. */
+/* Returns the winner's award, under any player id. */
 static struct engine_award award_of(uint32_t place)
 {
     struct engine_award award = {0};
@@ -245,7 +244,7 @@ static struct engine_award award_of(uint32_t place)
     return award;
 }
 
-static void what_an_erased_player_did_stays_with_somebody_else(void **state)
+static void an_erased_players_results_stay_under_the_new_id(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -257,7 +256,7 @@ static void what_an_erased_player_did_stays_with_somebody_else(void **state)
     const uint64_t epoch = rig_epoch(&play.rig);
     rig_run(&play.rig, SOON_MS);
     name(0, 2, 0, "Anna");
-    assert_int_equal(erase(player, &other), STATUS_CONFLICT); /* a claim of his is pending */
+    assert_int_equal(erase(player, &other), STATUS_CONFLICT); /* the player has a pending claim */
     assert_called(2, 0, "Anna");
     play_settle(&play, epoch);
 
@@ -281,7 +280,7 @@ static void what_an_erased_player_did_stays_with_somebody_else(void **state)
     assert_int_equal(receipt.outcome, OUTCOME_FOUND);
     assert_called(2, 0, "");
 
-    /* With his old id he begins anew. */
+    /* The old id now belongs to a new player. */
     assert_false(play_page(&play, 2, 0)->known);
     play.seqs[2][0] = 0;
     assert_int_equal(play_now(&play, 2, 0, PLAY_OWN).score, PLAY_OWN_POINTS);
@@ -293,7 +292,7 @@ static void what_an_erased_player_did_stays_with_somebody_else(void **state)
     play_fini(&play);
 }
 
-static void an_erasure_that_comes_again_spares_who_has_come_since(void **state)
+static void a_retried_erasure_spares_a_new_player_with_the_same_id(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -311,7 +310,7 @@ static void an_erasure_that_comes_again_spares_who_has_come_since(void **state)
     play_fini(&play);
 }
 
-static void older_programs_do_not_take_it(void **state)
+static void player_commands_are_rejected_at_an_older_level(void **state)
 {
     (void)state;
     rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
@@ -327,7 +326,7 @@ static void older_programs_do_not_take_it(void **state)
     play_fini(&play);
 }
 
-static void too_many_at_once_are_refused(void **state)
+static void commands_beyond_the_cap_are_rejected(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -346,17 +345,17 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(any_node_names_a_player_of_any_range),
-        cmocka_unit_test(a_name_stands_on_boards_as_it_was_when_their_epochs_closed),
-        cmocka_unit_test(who_has_not_played_is_a_player_by_his_name),
+        cmocka_unit_test(boards_show_a_name_as_of_the_end_of_their_epoch),
+        cmocka_unit_test(setting_a_name_creates_the_player),
         cmocka_unit_test(winners_and_receipts_have_names),
-        cmocka_unit_test(it_waits_while_nobody_leads_the_range),
-        cmocka_unit_test(what_a_leader_takes_with_it_is_done_by_the_next),
-        cmocka_unit_test(a_lost_answer_is_asked_for_again),
-        cmocka_unit_test(without_a_majority_nothing_is_known_of_it),
-        cmocka_unit_test(what_an_erased_player_did_stays_with_somebody_else),
-        cmocka_unit_test(an_erasure_that_comes_again_spares_who_has_come_since),
-        cmocka_unit_test(older_programs_do_not_take_it),
-        cmocka_unit_test(too_many_at_once_are_refused),
+        cmocka_unit_test(a_command_waits_while_the_range_has_no_leader),
+        cmocka_unit_test(a_command_lost_with_its_leader_is_applied_by_the_next),
+        cmocka_unit_test(a_command_is_retried_when_its_reply_is_lost),
+        cmocka_unit_test(without_a_quorum_the_result_of_a_command_is_unknown),
+        cmocka_unit_test(an_erased_players_results_stay_under_the_new_id),
+        cmocka_unit_test(a_retried_erasure_spares_a_new_player_with_the_same_id),
+        cmocka_unit_test(player_commands_are_rejected_at_an_older_level),
+        cmocka_unit_test(commands_beyond_the_cap_are_rejected),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,5 @@
-/* tests/sim/test_queries.c -- Questions to all ranges, where no node needs to hold them all: six
- * nodes with three replicas of each range. What is answered is compared with what the ranges'
- * leaders hold. */
+/* tests/sim/test_queries.c -- Scatter queries when no node holds all ranges: six nodes with three
+ * replicas per range. Replies are compared with the state of the ranges' leaders. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -16,7 +15,7 @@
 #define EPOCH_MS 1000
 
 #define GROWN_MS 30000
-#define QUIET_MS 5000 /* replicas and leaders are where they belong */
+#define QUIET_MS 5000 /* time for replicas and leaders to rebalance */
 
 static struct play play;
 
@@ -70,7 +69,7 @@ static void settle(uint64_t epoch)
     }
 }
 
-/* ---- Asking. */
+/* ---- Queries. */
 
 /* Returns how long it took. */
 static uint32_t ask(uint32_t node, const struct query *query)
@@ -91,7 +90,7 @@ static struct query around_query(uint32_t range, uint32_t number, uint32_t limit
                           .limit = limit};
 }
 
-/* ---- What the leaders hold. */
+/* ---- The leaders' state. */
 
 static int by_place(const void *left, const void *right)
 {
@@ -131,7 +130,7 @@ static void assert_same_winner(const struct award_winner *a, const struct award_
     assert_true(player_id_equal(&a->award.player, &b->award.player));
 }
 
-/* The answer has all that were settled by the epoch that it names, and nobody else. */
+/* Asserts that the reply lists exactly the winners settled by the epoch that it names. */
 static void assert_awards_are_right(void)
 {
     const struct awards_answer *awards = &heard.reply.awards;
@@ -155,7 +154,7 @@ static int by_board(const void *left, const void *right)
     return board_entry_compare(left, right);
 }
 
-/* All who have played, in the order of their present scores. */
+/* Lists all players by their current scores. */
 static uint32_t list_players(struct board_entry list[RANGES * PLAY_EACH])
 {
     uint32_t count = 0;
@@ -169,7 +168,7 @@ static uint32_t list_players(struct board_entry list[RANGES * PLAY_EACH])
     return count;
 }
 
-/* He stands among those who stand next to him on the list of all, with the ranks of the board. */
+/* Asserts that the player's neighbours are those in the full list, with the board's ranks. */
 static void assert_around_is_right(const struct global_board *board, const struct query *query)
 {
     static struct board_entry all[RANGES * PLAY_EACH];
@@ -224,7 +223,7 @@ static void every_node_names_all_winners(void **state)
         for (uint32_t range = 0; range < RANGES; range++)
             lacks |= cluster_range_state(play.rig.nodes[node].core, range) == NULL;
     }
-    assert_true(lacks); /* somebody had to ask */
+    assert_true(lacks); /* some node had to query others */
     play_fini(&play);
 }
 
@@ -247,7 +246,7 @@ static void awards_of_an_earlier_epoch_leave_out_what_came_later(void **state)
         query.epoch = second;
         ask(node, &query);
         assert_int_equal(heard.reply.awards.winner_count, 7);
-        /* Nobody waits for what is not settled yet. */
+        /* The query does not wait for unsettled epochs. */
         query.epoch = UINT64_MAX;
         assert_true(ask(node, &query) < 100);
         assert_int_equal(heard.reply.status, STATUS_NOT_FOUND);
@@ -325,7 +324,8 @@ static void every_node_shows_the_same_neighbours(void **state)
 
 /* ---- Faults. */
 
-/* Until its replicas speak for themselves, and then all of it is there: never a part. */
+/* The range is reported as missing until its replicas serve stale reads. The reply is then
+ * complete, never partial. */
 static void a_range_without_a_leader_is_named_or_answers_late(void **state)
 {
     (void)state;
@@ -361,9 +361,9 @@ static enum rig_fate note_since(const struct message *message)
     return RIG_ARRIVES;
 }
 
-/* Whoever asks holds nothing of the range, and an answer to a claim told him long ago who led it.
- */
-static void replicas_without_a_leader_say_since_when(void **state)
+/* The querying node has no replica of the range, and learned its leader long ago from a claim's
+ * result. */
+static void replicas_without_a_leader_report_their_staleness(void **state)
 {
     (void)state;
     begin();
@@ -396,7 +396,7 @@ static bool is_held(uint32_t range)
     return false;
 }
 
-static void ranges_that_nobody_holds_are_named(void **state)
+static void ranges_without_a_live_replica_are_named(void **state)
 {
     (void)state;
     begin();
@@ -431,8 +431,8 @@ static void ranges_that_nobody_holds_are_named(void **state)
     play_fini(&play);
 }
 
-/* The question waits for whoever leads next. */
-static void a_leader_that_dies_costs_no_answer(void **state)
+/* The query waits for the next leader. */
+static void a_query_survives_the_death_of_a_leader(void **state)
 {
     (void)state;
     begin();
@@ -465,7 +465,7 @@ static enum rig_fate lose_some(const struct message *message)
     return left_to_lose % 2 == 0 ? RIG_LOST : RIG_TWICE;
 }
 
-static void what_is_lost_is_asked_for_again(void **state)
+static void lost_query_messages_are_retried(void **state)
 {
     (void)state;
     begin();
@@ -488,10 +488,10 @@ int main(void)
         cmocka_unit_test(pages_put_together_are_the_whole_list),
         cmocka_unit_test(every_node_shows_the_same_neighbours),
         cmocka_unit_test(a_range_without_a_leader_is_named_or_answers_late),
-        cmocka_unit_test(replicas_without_a_leader_say_since_when),
-        cmocka_unit_test(ranges_that_nobody_holds_are_named),
-        cmocka_unit_test(a_leader_that_dies_costs_no_answer),
-        cmocka_unit_test(what_is_lost_is_asked_for_again),
+        cmocka_unit_test(replicas_without_a_leader_report_their_staleness),
+        cmocka_unit_test(ranges_without_a_live_replica_are_named),
+        cmocka_unit_test(a_query_survives_the_death_of_a_leader),
+        cmocka_unit_test(lost_query_messages_are_retried),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

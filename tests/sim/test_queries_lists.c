@@ -1,5 +1,5 @@
-/* tests/sim/test_queries_lists.c -- Who plays, and who claimed a treasure, on a cluster of which
- * no node holds all ranges. What is listed is compared with what players were answered. */
+/* tests/sim/test_queries_lists.c -- Lists of a hunt's players and of a treasure's claimants, when
+ * no node holds all ranges. The lists are compared with the results that the players received. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -28,7 +28,7 @@ static bool grown(void)
     return true;
 }
 
-/* One cluster for all tests, which go on from each other. */
+/* All tests share one cluster, and each builds on the previous one. */
 static int begin(void **state)
 {
     (void)state;
@@ -56,7 +56,7 @@ static int end(void **state)
     return 0;
 }
 
-/* ---- What was answered. */
+/* ---- Expected values, from the results. */
 
 static int by_place(const void *left, const void *right)
 {
@@ -100,7 +100,7 @@ static void assert_same_finder(const struct list_line *said, const struct list_l
     assert_true(said->log_index == expected->log_index);
 }
 
-/* What a player has on the board of an epoch, by the receipts of all that he sent. */
+/* Computes a player's entry on an epoch's board from the receipts of all their actions. */
 static void assert_player_is_right(uint32_t at, uint64_t epoch)
 {
     const struct list_line *line = &heard.lines[at];
@@ -129,7 +129,7 @@ static void assert_player_is_right(uint32_t at, uint64_t epoch)
     assert_true(line->score == score);
 }
 
-/* ---- Everybody says the same, and it is right. */
+/* ---- All nodes return the same, correct lists. */
 
 /* Two of each range claim the rare treasure, others find their own. */
 static void play_some(void)
@@ -184,7 +184,7 @@ static void every_node_lists_what_was_answered(void **state)
 
 /* ---- Pages. */
 
-/* All pages, each asked of another node. Between them `meanwhile` may go on playing. */
+/* Reads all pages, each from a different node. `meanwhile` may send more actions between pages. */
 static uint32_t read_pages(struct query query, void (*meanwhile)(void),
                            struct list_line list[LISTS_MAX])
 {
@@ -229,7 +229,7 @@ static void pages_put_together_are_the_whole_list(void **state)
 
 static uint32_t newcomer;
 
-/* Somebody new in each range, and leaders that change. */
+/* Adds a new player to each range, and changes leaders. */
 static void play_on(void)
 {
     if (newcomer < PLAY_EACH)
@@ -253,9 +253,9 @@ static bool is_listed(const struct list_line *list, uint32_t count, const struct
     return times == 1;
 }
 
-/* Whoever was there before the first page was asked for is listed, once, whoever comes meanwhile.
- */
-static void nobody_is_missing_or_twice_while_others_come(void **state)
+/* Every player who existed before the first page is listed exactly once, even if others join
+ * meanwhile. */
+static void paging_skips_and_repeats_no_player_while_others_join(void **state)
 {
     (void)state;
     static struct list_line before[LISTS_MAX], list[LISTS_MAX];
@@ -275,9 +275,9 @@ static void nobody_is_missing_or_twice_while_others_come(void **state)
     }
 }
 
-/* ---- What has happened. */
+/* ---- Events. */
 
-/* Returns how many events were told; they are behind `told`. */
+/* Reads the events after the given positions, and returns their number. */
 static uint32_t ask_events(uint32_t node, const struct event_positions *told)
 {
     const struct query query = {.kind = QUERY_EVENTS,
@@ -327,7 +327,7 @@ static void events_wait_for_no_range(void **state)
     assert_true(heard.reply.events.complete > 0);
 }
 
-/* ---- The end. */
+/* ---- Final lists. */
 
 static void a_list_is_final_when_all_is_counted(void **state)
 {
@@ -366,7 +366,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_node_lists_what_was_answered),
         cmocka_unit_test(pages_put_together_are_the_whole_list),
-        cmocka_unit_test(nobody_is_missing_or_twice_while_others_come),
+        cmocka_unit_test(paging_skips_and_repeats_no_player_while_others_join),
         cmocka_unit_test(events_wait_for_no_range),
         cmocka_unit_test(a_list_is_final_when_all_is_counted),
     };

@@ -1,6 +1,6 @@
-/* tests/sim/test_queries_moves.c -- Questions to all ranges while these move: nodes join, die,
- * are replaced and come back, and whoever is asked meanwhile says the same as before. Nobody plays
- * during the moves, so it must. */
+/* tests/sim/test_queries_moves.c -- Scatter queries while replicas move. Nodes join, die, are
+ * replaced and return. No actions are sent meanwhile, so every node must keep returning the same
+ * replies. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -13,20 +13,20 @@
 #include "tests/sim/play.h"
 
 #define NODES    6
-#define FIRST    3 /* nodes that are there when players play */
+#define FIRST    3 /* nodes present while players play */
 #define RANGES   8
 #define EPOCH_MS 1000
 
 #define GROWN_MS    30000
 #define JOINED_MS   4000
-#define REPLACED_MS 8000 /* dead for long, and its replicas are elsewhere */
+#define REPLACED_MS 8000 /* until a dead node's replicas have moved */
 #define PAUSE_MS    60
 
 #define ASKED_FOR 3 /* players */
 
 static struct play play;
 
-/* What was said before anything moved. */
+/* The replies from before any move. */
 static struct asking awards, arounds[ASKED_FOR], lists[2];
 
 static struct cluster *core(uint32_t node)
@@ -62,7 +62,7 @@ static struct query around_query(uint32_t number)
                           .limit = 9};
 }
 
-/* Players have won and found, and all boards count that. */
+/* Plays until there are wins and finds, and all boards include them. */
 static void begin(void)
 {
     memset(&play, 0, sizeof play);
@@ -93,7 +93,7 @@ static void begin(void)
         (void)asking_ask(&play.rig, 0, &list_queries[i]);
         lists[i] = heard;
         assert_int_equal(lists[i].reply.status, STATUS_OK);
-        /* Of each range seven have found something, two of them claimed the rare one. */
+        /* In each range seven players have a find, and two of them claimed the rare treasure. */
         assert_int_equal(lists[i].reply.list.count, RANGES * (i == 0 ? 7 : 2));
     }
     for (uint32_t i = 0; i < ASKED_FOR; i++) {
@@ -106,7 +106,7 @@ static void begin(void)
     }
 }
 
-/* ---- Asking. */
+/* ---- Queries. */
 
 static void assert_same_awards(void)
 {
@@ -154,7 +154,7 @@ static void assert_same_list(const struct asking *before)
     }
 }
 
-/* Who has just come has no board yet. */
+/* A node that has just joined has no board yet. */
 static bool has_board(uint32_t node)
 {
     struct global_board *board = cluster_newest_board(core(node));
@@ -170,7 +170,7 @@ static bool is_ready(uint32_t node)
     return !play.rig.nodes[node].off && cluster_ready(core(node), &reason) && has_board(node);
 }
 
-/* Everybody who is ready, again and again. */
+/* Repeatedly queries every ready node. */
 static void keep_asking(uint32_t ms)
 {
     const uint64_t until_us = play.rig.now_us + UINT64_C(1000) * ms;
@@ -200,7 +200,7 @@ static void ask_until_all_are_ready(void)
     }
 }
 
-static void all_say_the_same_while_nodes_join(void **state)
+static void replies_are_stable_while_nodes_join(void **state)
 {
     (void)state;
     begin();
@@ -212,7 +212,7 @@ static void all_say_the_same_while_nodes_join(void **state)
     play_fini(&play);
 }
 
-static void all_say_the_same_while_the_dead_are_replaced(void **state)
+static void replies_are_stable_while_dead_nodes_are_replaced(void **state)
 {
     (void)state;
     begin();
@@ -228,7 +228,7 @@ static void all_say_the_same_while_the_dead_are_replaced(void **state)
     play_fini(&play);
 }
 
-/* ---- One part of a question. */
+/* ---- One range's part of a query. */
 
 static struct range_set told;
 static uint32_t told_count;
@@ -242,7 +242,7 @@ static enum rig_fate note_told(const struct message *message)
     return RIG_ARRIVES;
 }
 
-/* Whether the range's leader speaks for it, when another node asks him this. */
+/* Returns true if the range's leader answers this query from another node. */
 static bool speaks(uint32_t range, struct query_message ask)
 {
     const uint32_t leader = rig_leader(&play.rig, range);
@@ -263,8 +263,8 @@ static bool speaks(uint32_t range, struct query_message ask)
     return range_set_has(&told, range);
 }
 
-/* As an old leader does who is cut off from his group and not from who asks. */
-static void a_range_that_lags_says_nothing(void **state)
+/* Like a deposed leader that is cut off from its group but not from the querying node. */
+static void a_lagging_range_does_not_answer(void **state)
 {
     (void)state;
     begin();
@@ -287,9 +287,9 @@ static void a_range_that_lags_says_nothing(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(all_say_the_same_while_nodes_join),
-        cmocka_unit_test(all_say_the_same_while_the_dead_are_replaced),
-        cmocka_unit_test(a_range_that_lags_says_nothing),
+        cmocka_unit_test(replies_are_stable_while_nodes_join),
+        cmocka_unit_test(replies_are_stable_while_dead_nodes_are_replaced),
+        cmocka_unit_test(a_lagging_range_does_not_answer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

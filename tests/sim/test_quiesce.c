@@ -1,5 +1,5 @@
-/* tests/sim/test_quiesce.c -- A cluster in which nothing happens does little, and is awake for
- * whatever does. */
+/* tests/sim/test_quiesce.c -- Quiescence: an idle cluster ticks rarely, but reacts at once to any
+ * activity. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,14 +26,14 @@
 
 static struct play play;
 
-/* In the middle of an epoch, when all before it is settled. */
+/* Runs to the middle of an epoch, with all earlier ones settled. */
 static void begin(void)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, 3);
     play_run_before_end(&play, EPOCH_MS / 2);
 }
 
-/* Ticks of each node in so many milliseconds. */
+/* Counts each node's ticks over a period. */
 static void count_ticks(uint32_t ms, uint64_t ticks[NODES])
 {
     for (uint32_t node = 0; node < NODES; node++)
@@ -43,7 +43,7 @@ static void count_ticks(uint32_t ms, uint64_t ticks[NODES])
         ticks[node] = play.rig.nodes[node].ticks - ticks[node];
 }
 
-static void a_calm_node_ticks_for_heartbeats_and_probes_alone(void **state)
+static void an_idle_node_ticks_only_for_heartbeats_and_probes(void **state)
 {
     (void)state;
     uint64_t ticks[NODES];
@@ -54,7 +54,7 @@ static void a_calm_node_ticks_for_heartbeats_and_probes_alone(void **state)
     play_fini(&play);
 }
 
-static void a_claim_stirs_every_node_that_has_to_do_with_it(void **state)
+static void a_claim_wakes_every_node_involved(void **state)
 {
     (void)state;
     uint64_t ticks[NODES];
@@ -66,7 +66,7 @@ static void a_claim_stirs_every_node_that_has_to_do_with_it(void **state)
     play_fini(&play);
 }
 
-static void a_calm_cluster_closes_its_epoch_when_it_ends(void **state)
+static void an_idle_cluster_closes_its_epoch_on_time(void **state)
 {
     (void)state;
     begin();
@@ -83,9 +83,9 @@ static void a_calm_cluster_closes_its_epoch_when_it_ends(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_calm_node_ticks_for_heartbeats_and_probes_alone),
-        cmocka_unit_test(a_claim_stirs_every_node_that_has_to_do_with_it),
-        cmocka_unit_test(a_calm_cluster_closes_its_epoch_when_it_ends),
+        cmocka_unit_test(an_idle_node_ticks_only_for_heartbeats_and_probes),
+        cmocka_unit_test(a_claim_wakes_every_node_involved),
+        cmocka_unit_test(an_idle_cluster_closes_its_epoch_on_time),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,6 @@
-/* tests/sim/test_range_snapshot.c -- A range's state as a snapshot, and back: the same bytes
- * however much changes meanwhile, the same state however it came to be, and no bytes but those that
- * were written. A failure prints its seed=. */
+/* tests/sim/test_range_snapshot.c -- Snapshots of a range's state: the bytes are unaffected by
+ * concurrent changes, a restored state equals the original, and damaged snapshots are rejected. A
+ * failure prints seed=. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -19,11 +19,11 @@
 
 #define SEEDS 12
 
-/* Of the snapshot and the state that the first released program made of the same log. */
+/* Digests of the snapshot and the state that the first release produced from the same log. */
 #define FIRST_RULES_DIGEST UINT64_C(0xdefb3146e2790d7c)
 #define FIRST_STATE_DIGEST UINT64_C(0xd7d2eb7c7d347974)
 
-/* A snapshot as it lies in a file. */
+/* A snapshot as stored in a file. */
 struct file {
     struct {
         uint8_t *data;
@@ -39,7 +39,7 @@ static void file_clear(struct file *file)
     *file = (struct file){0};
 }
 
-/* False: that was all. */
+/* Returns false when the snapshot is complete. */
 static bool write_chunk(struct snapshot_writer *writer, struct file *file)
 {
     static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
@@ -73,7 +73,7 @@ static void write_now(struct range_play *play, struct file *file)
     write_file(play->state, &play->settings, &base, file);
 }
 
-/* What is made of the file; NULL: it is refused. */
+/* Returns the state restored from the file, or NULL if it is rejected. */
 static struct range_state *read_file(const struct file *file, struct group_base *ret_base)
 {
     struct range_restore *restore = range_restore_new(0, 99);
@@ -122,7 +122,7 @@ static void assert_same_state(struct range_state *a, struct range_state *b, uint
 
 /* ---- The same state. */
 
-/* By these rules; returns how often something was settled, and corrected. */
+/* Runs under these rules. Returns the numbers of settlements and corrections. */
 static uint64_t restore_again_and_again(uint32_t rules, uint64_t *ret_corrected)
 {
     uint64_t settled = 0;
@@ -160,14 +160,14 @@ static uint64_t restore_again_and_again(uint32_t rules, uint64_t *ret_corrected)
     return settled;
 }
 
-static void a_restored_range_is_the_same_and_goes_on_the_same(void **state)
+static void a_restored_range_is_identical_and_stays_so(void **state)
 {
     (void)state;
     uint64_t corrected = 0;
     assert_true(restore_again_and_again(0, &corrected) > SEEDS);
 }
 
-static void so_does_one_whose_players_were_corrected(void **state)
+static void a_restored_range_with_corrections_is_identical_and_stays_so(void **state)
 {
     (void)state;
     uint64_t corrected = 0;
@@ -175,8 +175,8 @@ static void so_does_one_whose_players_were_corrected(void **state)
     assert_true(corrected > 15 * SEEDS);
 }
 
-/* What was settled by older rules is entered as decisions on every replica alike, whether it has
- * applied the log or begun with a snapshot. */
+/* Claims settled under older rules become the same decisions on every replica, whether it applied
+ * the log or started from a snapshot. */
 static void decisions_are_the_same_wherever_the_rules_are_raised(void **state)
 {
     (void)state;
@@ -198,7 +198,7 @@ static void decisions_are_the_same_wherever_the_rules_are_raised(void **state)
     }
 }
 
-/* The snapshots of nodes that know nothing newer must stay readable to them, to the byte. */
+/* Snapshots must stay byte-identical for nodes that support only the first rules. */
 static void with_the_first_rules_the_bytes_are_those_of_version_1(void **state)
 {
     (void)state;
@@ -235,7 +235,7 @@ static void rules_are_raised_by_a_record_and_restored_with_the_state(void **stat
 
     play.rules = 2;
     play_records(&play, 1);
-    play.rules = 1; /* a leader that has not heard yet: judged by the raised rules all the same */
+    play.rules = 1; /* from a lagging leader; the raised rules still apply */
     play_records(&play, 200);
     assert_false(play.differed);
     assert_int_equal(range_state_rules(play.state), 2);
@@ -254,7 +254,7 @@ static void rules_are_raised_by_a_record_and_restored_with_the_state(void **stat
     range_play_fini(&play);
 }
 
-/* The highest seq of a player's window, whatever he is told. */
+/* Returns the highest seq in a player's window, regardless of the seq reported to them. */
 static uint32_t highest_seq(const struct range_play *play, uint16_t hunt, uint32_t player)
 {
     static struct player_page page;
@@ -280,9 +280,9 @@ static void renew_twin(struct range_play *play)
     file_clear(&again);
 }
 
-/* With the first rules they have no seq left: that state too is read as the first programs wrote
- * it. */
-static void players_whose_seqs_begin_again_are_restored_as_they_are(void **state)
+/* Under the first rules these players have no seq left. That state too must be read as the first
+ * release wrote it. */
+static void players_whose_seqs_wrapped_around_are_restored(void **state)
 {
     (void)state;
     enum { PLAYERS = 30 };
@@ -321,7 +321,7 @@ static void a_board_that_is_built_again_is_the_same_board(void **state)
     (void)state;
     static struct board_entry before[BOARD_TOP], after[BOARD_TOP];
     struct range_play play;
-    /* More players than the top list has room for. */
+    /* More players than fit in the top list. */
     range_play_init(&play, 3, 3 * BOARD_TOP);
     play_records(&play, 1500);
     struct file file = {0};
@@ -355,7 +355,7 @@ static void a_board_that_is_built_again_is_the_same_board(void **state)
     range_play_fini(&play);
 }
 
-static void what_is_half_settled_stays_half_settled(void **state)
+static void a_partial_settlement_is_restored(void **state)
 {
     (void)state;
     struct range_play play;
@@ -377,9 +377,9 @@ static void what_is_half_settled_stays_half_settled(void **state)
     range_play_fini(&play);
 }
 
-/* ---- While it changes. */
+/* ---- Concurrent changes. */
 
-static void changes_meanwhile_change_no_byte(void **state)
+static void concurrent_changes_do_not_affect_a_snapshot(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
@@ -405,7 +405,7 @@ static void changes_meanwhile_change_no_byte(void **state)
     }
 }
 
-static void a_snapshot_that_is_given_up_leaves_nothing_behind(void **state)
+static void an_aborted_snapshot_leaves_nothing_behind(void **state)
 {
     (void)state;
     struct range_play play;
@@ -428,7 +428,7 @@ static void a_snapshot_that_is_given_up_leaves_nothing_behind(void **state)
 
 /* ---- Damage. */
 
-/* A small one with something of everything. */
+/* A small snapshot that has every kind of content. */
 static void small_file(struct range_play *play, struct file *file)
 {
     range_play_init(play, 2, 6);
@@ -462,7 +462,7 @@ static void a_flipped_bit_is_refused_wherever_it_is(void **state)
     range_play_fini(&play);
 }
 
-/* Makes the digests right again, as only a liar would. */
+/* Recomputes the digests, as a forger would. */
 static void seal_again(struct file *file)
 {
     uint64_t digest = 0;
@@ -490,7 +490,7 @@ static void apply(struct range_play *play, struct range_state *made, struct reco
         summary_release(applied.summaries[i]);
 }
 
-/* It judges, closes and settles on. */
+/* The restored state must still judge, close and settle. */
 static void exercise(struct range_play *play, struct range_state *made)
 {
     arena_reset(&play->arena, (size_t)4 << 20);
@@ -520,7 +520,7 @@ static void exercise(struct range_play *play, struct range_state *made)
     apply(play, made, &settles);
 }
 
-static void a_liars_snapshot_is_refused_or_makes_a_state_that_works(void **state)
+static void a_forged_snapshot_is_rejected_or_restores_a_working_state(void **state)
 {
     (void)state;
     struct range_play play;
@@ -554,7 +554,7 @@ static void a_liars_snapshot_is_refused_or_makes_a_state_that_works(void **state
     range_play_fini(&play);
 }
 
-static void chunks_of_two_versions_are_no_snapshot(void **state)
+static void chunks_of_two_versions_are_rejected(void **state)
 {
     (void)state;
     struct range_play play;
@@ -625,19 +625,19 @@ static void a_chunk_of_another_snapshot_is_refused(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_restored_range_is_the_same_and_goes_on_the_same),
-        cmocka_unit_test(so_does_one_whose_players_were_corrected),
+        cmocka_unit_test(a_restored_range_is_identical_and_stays_so),
+        cmocka_unit_test(a_restored_range_with_corrections_is_identical_and_stays_so),
         cmocka_unit_test(decisions_are_the_same_wherever_the_rules_are_raised),
         cmocka_unit_test(with_the_first_rules_the_bytes_are_those_of_version_1),
         cmocka_unit_test(rules_are_raised_by_a_record_and_restored_with_the_state),
-        cmocka_unit_test(chunks_of_two_versions_are_no_snapshot),
-        cmocka_unit_test(players_whose_seqs_begin_again_are_restored_as_they_are),
+        cmocka_unit_test(chunks_of_two_versions_are_rejected),
+        cmocka_unit_test(players_whose_seqs_wrapped_around_are_restored),
         cmocka_unit_test(a_board_that_is_built_again_is_the_same_board),
-        cmocka_unit_test(what_is_half_settled_stays_half_settled),
-        cmocka_unit_test(changes_meanwhile_change_no_byte),
-        cmocka_unit_test(a_snapshot_that_is_given_up_leaves_nothing_behind),
+        cmocka_unit_test(a_partial_settlement_is_restored),
+        cmocka_unit_test(concurrent_changes_do_not_affect_a_snapshot),
+        cmocka_unit_test(an_aborted_snapshot_leaves_nothing_behind),
         cmocka_unit_test(a_flipped_bit_is_refused_wherever_it_is),
-        cmocka_unit_test(a_liars_snapshot_is_refused_or_makes_a_state_that_works),
+        cmocka_unit_test(a_forged_snapshot_is_rejected_or_restores_a_working_state),
         cmocka_unit_test(a_missing_moved_or_repeated_chunk_is_refused),
         cmocka_unit_test(a_chunk_of_another_snapshot_is_refused),
     };

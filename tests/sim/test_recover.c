@@ -1,5 +1,5 @@
-/* tests/sim/test_recover.c -- Most nodes are lost for good, and what is left becomes a new cluster.
- */
+/* tests/sim/test_recover.c -- Recovery: a quorum is permanently lost, and a new cluster is built
+ * from the surviving disks. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -17,7 +17,7 @@
 #define OLD_CLUSTER UINT64_C(1)
 #define NEW_CLUSTER UINT64_C(77)
 
-/* Those that survive; the new cluster begins on the first. */
+/* The surviving nodes. The new cluster starts on the first. */
 #define FIRST  3
 #define SECOND 4
 
@@ -34,13 +34,13 @@ static void lose(uint32_t nodes)
         rig_off(&play.rig, node);
 }
 
-/* A group is gone from a disk, as if it had never been placed there. */
+/* Removes a group from a disk, as if it had never been placed there. */
 static void drop(uint32_t node, uint32_t group)
 {
     play_forge(&play, node, &(struct effect){.kind = EFFECT_DROP, .group = group});
 }
 
-/* Both stop, and the first starts with what the new cluster is made of. */
+/* Stops both survivors, and starts the first on the recovered disk. */
 static enum recovery_verdict recover(void)
 {
     const struct recover_disk left[] = {
@@ -103,7 +103,7 @@ static const struct query_reply *ask(uint32_t node, enum query_kind kind)
     return ask_about(node, kind, 1);
 }
 
-static void those_that_are_left_answer_and_say_since_when(void **state)
+static void survivors_serve_stale_reads(void **state)
 {
     (void)state;
     static const enum query_kind kinds[] = {QUERY_PLAYER, QUERY_RECEIPT, QUERY_AWARDS};
@@ -126,7 +126,7 @@ static void those_that_are_left_answer_and_say_since_when(void **state)
             assert_true(reply->behind_since_ms + 1500 > lost_ms);
         }
     }
-    /* It may have been judged, and be unknown here. */
+    /* The action may have been judged without this node knowing. */
     assert_int_equal(STATUS_NOT_LEADER, ask_about(SECOND, QUERY_RECEIPT, 2)->status);
     rig_restart(&play.rig, 0);
     rig_run(&play.rig, 3000);
@@ -136,13 +136,13 @@ static void those_that_are_left_answer_and_say_since_when(void **state)
 
 /* --- A new cluster ---------------------------------------------------------------------------- */
 
-static void everything_that_was_left_is_there(void **state)
+static void recovery_keeps_everything_that_the_survivors_had(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 20, PLAY_OWN);
     rig_run(&play.rig, 100);
-    /* The last claims are on their way when the nodes die. */
+    /* The last claims are in flight when the nodes die. */
     play_claim_everywhere(&play, 20, 10, PLAY_OWN);
     rig_run(&play.rig, 2);
     lose(3);
@@ -181,7 +181,7 @@ static void settle_here(void)
     }
 }
 
-/* Places are given once, and no more of them than there are. */
+/* Asserts that no place is awarded twice and that the supply is not exceeded. */
 static uint32_t assert_awards_are_sound(uint16_t treasure, uint32_t supply)
 {
     const uint32_t awards = play_awards(&play, FIRST, treasure);
@@ -195,7 +195,7 @@ static uint32_t assert_awards_are_sound(uint16_t treasure, uint32_t supply)
 
 /* The nodes die at one moment after another around the end of an epoch, so that some ranges have
  * settled it, or closed it, and others have not. */
-static void limited_treasures_go_to_the_earliest_still(void **state)
+static void limited_treasures_still_go_to_the_earliest(void **state)
 {
     (void)state;
     for (uint32_t after = 0; after < 60; after += 3) {
@@ -221,7 +221,7 @@ static void limited_treasures_go_to_the_earliest_still(void **state)
     }
 }
 
-/* A range's log loses its end with the nodes that had it, and others know what it had won. */
+/* The tail of a range's log is lost with its nodes, but other ranges know of its awards. */
 static void what_a_lost_claim_has_won_is_not_given_away_again(void **state)
 {
     (void)state;
@@ -252,8 +252,8 @@ static void what_a_lost_claim_has_won_is_not_given_away_again(void **state)
     play_fini(&play);
 }
 
-/* Awards that everybody was told are the same afterwards, by place, player and claim. */
-static void what_was_final_stays(void **state)
+/* Awards that were published are unchanged afterwards, in place, player and claim. */
+static void final_awards_survive_recovery(void **state)
 {
     (void)state;
     struct engine_award before[SUPPLY], after;
@@ -281,7 +281,7 @@ static void what_was_final_stays(void **state)
     play_fini(&play);
 }
 
-static void reactions_that_were_on_their_way_arrive_once(void **state)
+static void undelivered_reactions_arrive_once(void **state)
 {
     (void)state;
     for (uint32_t after = 0; after < 60; after += 6) {
@@ -302,7 +302,7 @@ static void reactions_that_were_on_their_way_arrive_once(void **state)
     }
 }
 
-static void a_range_of_which_nothing_is_left_begins_anew(void **state)
+static void a_completely_lost_range_starts_empty(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -334,7 +334,7 @@ static void without_the_system_group_hunts_are_as_ranges_know_them(void **state)
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     rig_run(&play.rig, 100);
     lose(3);
-    /* Only a snapshot tells the settings then. */
+    /* The settings are then available only from a snapshot. */
     for (uint32_t node = FIRST; node <= SECOND; node++)
         rig_off(&play.rig, node);
     recover_and_start();
@@ -361,8 +361,8 @@ static void without_the_system_group_hunts_are_as_ranges_know_them(void **state)
     play_fini(&play);
 }
 
-/* Nothing is written that such a program does not know, and it can go on with it, too. */
-/* Whoever is left knows it: the system group, or the ranges. */
+/* Nothing is written that a level 1 node does not support, so such a node can run the result. */
+/* The pause is recovered from whichever survives: the system group or the ranges. */
 static void a_paused_hunt_is_paused_in_the_new_cluster(void **state)
 {
     (void)state;
@@ -382,7 +382,7 @@ static void a_paused_hunt_is_paused_in_the_new_cluster(void **state)
     play_fini(&play);
 }
 
-static void what_programs_of_level_1_left_is_of_level_1(void **state)
+static void a_level_1_cluster_is_recovered_at_level_1(void **state)
 {
     (void)state;
     rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
@@ -410,8 +410,8 @@ static void what_programs_of_level_1_left_is_of_level_1(void **state)
     play_fini(&play);
 }
 
-/* Old ones that are a majority among themselves would go on beside the new cluster. */
-static void old_nodes_are_told_and_stay_out(void **state)
+/* Old nodes that form a quorum among themselves would keep running beside the new cluster. */
+static void old_nodes_are_notified_and_stay_out(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -429,10 +429,10 @@ static void old_nodes_are_told_and_stay_out(void **state)
     rig_run(&play.rig, 3000);
     assert_true(cluster_acts(core(0)));
     play.rig.nodes[FIRST].off = false;
-    play.rig.nodes[FIRST].deaf = true; /* what they say is of another cluster */
+    play.rig.nodes[FIRST].deaf = true; /* their messages belong to another cluster */
     struct cluster_event again = speaks;
     again.former.boot = play.rig.nodes[0].boot;
-    /* Without the others there is no leader, and a question waits for one. */
+    /* Without the others there is no leader, so a query waits for one. */
     rig_off(&play.rig, 1);
     rig_off(&play.rig, 2);
     rig_run(&play.rig, 1500);
@@ -448,7 +448,7 @@ static void old_nodes_are_told_and_stay_out(void **state)
     assert_false(cluster_acts(core(0)));
     assert_false(cluster_ready(core(0), &reason));
     assert_non_null(strstr(reason, "was recovered from it without this node"));
-    /* What it knows is out of date for good. */
+    /* Its state is permanently out of date. */
     rig_run(&play.rig, 4000);
     assert_int_equal(STATUS_NOT_LEADER, ask(0, QUERY_PLAYER)->status);
     assert_int_equal(STATUS_NOT_LEADER, ask(0, QUERY_AWARDS)->status);
@@ -461,17 +461,17 @@ static void old_nodes_are_told_and_stay_out(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(those_that_are_left_answer_and_say_since_when),
-        cmocka_unit_test(everything_that_was_left_is_there),
-        cmocka_unit_test(limited_treasures_go_to_the_earliest_still),
+        cmocka_unit_test(survivors_serve_stale_reads),
+        cmocka_unit_test(recovery_keeps_everything_that_the_survivors_had),
+        cmocka_unit_test(limited_treasures_still_go_to_the_earliest),
         cmocka_unit_test(what_a_lost_claim_has_won_is_not_given_away_again),
-        cmocka_unit_test(what_was_final_stays),
-        cmocka_unit_test(reactions_that_were_on_their_way_arrive_once),
-        cmocka_unit_test(a_range_of_which_nothing_is_left_begins_anew),
+        cmocka_unit_test(final_awards_survive_recovery),
+        cmocka_unit_test(undelivered_reactions_arrive_once),
+        cmocka_unit_test(a_completely_lost_range_starts_empty),
         cmocka_unit_test(without_the_system_group_hunts_are_as_ranges_know_them),
         cmocka_unit_test(a_paused_hunt_is_paused_in_the_new_cluster),
-        cmocka_unit_test(what_programs_of_level_1_left_is_of_level_1),
-        cmocka_unit_test(old_nodes_are_told_and_stay_out),
+        cmocka_unit_test(a_level_1_cluster_is_recovered_at_level_1),
+        cmocka_unit_test(old_nodes_are_notified_and_stay_out),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,5 @@
-/* tests/sim/test_recover_hunts.c -- Hunts that were deleted or frozen, in a new cluster that is
- * made of what is left of one: none comes back whose end anybody knows, and a frozen board is
- * the same as before. */
+/* tests/sim/test_recover_hunts.c -- Deleted and frozen hunts in a recovery. A hunt stays deleted if
+ * any survivor knows of its deletion, and a frozen board is unchanged. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -12,7 +11,7 @@
 
 #define RANGES   3
 #define EPOCH_MS 1000
-#define PLAYERS  4 /* of each range */
+#define PLAYERS  4 /* per range */
 #define LEFT     2 /* the node that survives */
 
 static struct play play;
@@ -30,7 +29,7 @@ static uint64_t delete_hunt(void)
     return deleted->active_from_epoch;
 }
 
-/* The end of the group's log, from an entry on, was with those that are lost. */
+/* Drops the tail of the group's log, as if only the lost nodes had it. */
 static void cut_log(uint32_t group, uint64_t from)
 {
     play_forge(
@@ -76,7 +75,7 @@ static uint32_t players_left(void)
 }
 
 /* Only ranges have heard of it. */
-static void a_hunt_that_is_to_end_ends(void **state)
+static void a_pending_deletion_completes(void **state)
 {
     (void)state;
     begin();
@@ -96,8 +95,8 @@ static void a_hunt_that_is_to_end_ends(void **state)
     play_fini(&play);
 }
 
-/* A range that has not heard of the end still judges it, and nobody else knows its versions. */
-static void one_that_nobody_has_any_more_stays_away(void **state)
+/* A range that missed the deletion still runs the hunt, and no other group knows its versions. */
+static void a_purged_hunt_does_not_reappear(void **state)
 {
     (void)state;
     begin();
@@ -112,7 +111,7 @@ static void one_that_nobody_has_any_more_stays_away(void **state)
     recover();
     assert_null(system_state_find_hunt(system_left(), "harbour"));
     assert_true(system_state_hunt(system_left(), PLAY_HUNT)->freed);
-    /* Another one of its name is a new one. */
+    /* A hunt created under its name is a new hunt. */
     play_define(&play, play_hunt(2));
     assert_int_equal(system_state_find_hunt(system_left(), "harbour")->number, PLAY_HUNT + 1);
     rig_restart(&play.rig, LEFT);
@@ -131,8 +130,8 @@ static bool all_have_ended(void)
     return true;
 }
 
-/* The system group has lost the order, and the ranges have not forgotten the hunt yet. */
-static void one_that_only_ranges_have_deleted_stays_deleted(void **state)
+/* The system group has lost the delete command, and the ranges have not purged the hunt yet. */
+static void a_hunt_deleted_only_in_the_ranges_stays_deleted(void **state)
 {
     (void)state;
     begin();
@@ -151,7 +150,7 @@ static void one_that_only_ranges_have_deleted_stays_deleted(void **state)
     play_fini(&play);
 }
 
-/* Of the epoch before the hunt was frozen; NULL: the node has none. */
+/* Returns the board of the epoch before the freeze, or NULL if the node has none. */
 static struct global_board *frozen_board(void)
 {
     const struct hunt *hunt = system_state_find_hunt(system_left(), "harbour");
@@ -170,7 +169,7 @@ static uint64_t players_seen(void)
     return players;
 }
 
-static void everybody_sees_a_frozen_board_as_it_was(void **state)
+static void a_frozen_board_is_unchanged_by_recovery(void **state)
 {
     (void)state;
     struct definition *definition = play_hunt(2);
@@ -194,10 +193,10 @@ static void everybody_sees_a_frozen_board_as_it_was(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_hunt_that_is_to_end_ends),
-        cmocka_unit_test(one_that_nobody_has_any_more_stays_away),
-        cmocka_unit_test(one_that_only_ranges_have_deleted_stays_deleted),
-        cmocka_unit_test(everybody_sees_a_frozen_board_as_it_was),
+        cmocka_unit_test(a_pending_deletion_completes),
+        cmocka_unit_test(a_purged_hunt_does_not_reappear),
+        cmocka_unit_test(a_hunt_deleted_only_in_the_ranges_stays_deleted),
+        cmocka_unit_test(a_frozen_board_is_unchanged_by_recovery),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

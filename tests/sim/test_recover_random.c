@@ -191,7 +191,7 @@ static void start(const struct disaster *disaster, struct recovery *recovery)
     history_run(history, 2 * rig->settings.epoch_ms);
     rig_restart(rig, disaster->survivors[0].node);
     rig_settle(rig);
-    /* Versions that were on their way become active, and deleted hunts are dropped. */
+    /* Pending versions become active, and deleted hunts are dropped. */
     history_run(history, 2 * rig->settings.epoch_ms);
     history_settle(history);
 }

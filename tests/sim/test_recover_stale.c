@@ -68,7 +68,7 @@ static void lose_system_group(void)
     play_forge(&play, LEFT, &(struct effect){.kind = EFFECT_DROP, .group = GROUP_SYSTEM});
 }
 
-/* From the disks of the first nodes. The recovery is the caller's. */
+/* Builds a recovery from the disks of the first nodes. The caller owns it. */
 static struct recovery *recover_from(uint32_t count)
 {
     struct recover_disk left[RIG_NODES_MAX];
@@ -97,7 +97,7 @@ static void recover(void)
     recovery_free(recover_from(1));
 }
 
-/* Somebody new claims in every range. */
+/* A new player claims in every range. */
 static void assert_everywhere(enum outcome outcome)
 {
     static uint32_t number;
@@ -165,7 +165,7 @@ static void a_stale_system_group_gives_way_to_a_recreated_hunt(void **state)
     assert_everywhere(OUTCOME_FOUND);
 }
 
-/* It never became active as far as the system group knows, so no range can tell of its end. */
+/* As far as the system group knows it never became active, so no range can report its deletion. */
 static void a_hunt_without_a_version_gives_way_to_its_namesake(void **state)
 {
     (void)state;
@@ -206,7 +206,7 @@ static void win(uint32_t range)
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_WON);
 }
 
-/* Nobody has won the freed place yet, and now nobody can until the void is repeated. */
+/* The freed place has not been won yet, and cannot be until the void is repeated. */
 static void a_lost_void_does_not_free_a_place(void **state)
 {
     (void)state;
@@ -357,7 +357,7 @@ static void raise_level(void)
     }
 }
 
-/* Snapshots of the earlier level have no room for a pause. */
+/* Snapshots of the earlier level cannot represent a pause. */
 static void a_stale_system_group_takes_the_level_of_the_ranges(void **state)
 {
     (void)state;
@@ -373,7 +373,7 @@ static void a_stale_system_group_takes_the_level_of_the_ranges(void **state)
     assert_everywhere(OUTCOME_FOUND);
 }
 
-/* A member without a name is something that a snapshot can hold and a node does not read. */
+/* A snapshot can hold a member without a name, but a node would reject it. */
 static void a_state_that_a_node_could_not_read_is_rejected(void **state)
 {
     (void)state;
@@ -388,7 +388,8 @@ static void a_state_that_a_node_could_not_read_is_rejected(void **state)
     recovery_free(recovery);
 }
 
-/* What `level raise --without` of earlier releases logged without asking who needs those nodes. */
+/* Earlier releases logged `level raise --without` without checking whether a quorum needed those
+ * nodes. */
 static void exclude(uint32_t node, const struct left_out *left_out)
 {
     uint8_t body[LEFT_OUT_BYTES_MAX];
@@ -437,7 +438,7 @@ static void a_cluster_that_has_excluded_a_quorum_is_recovered(void **state)
     }
     rig_run(rig, 5000);
     assert_true(ranges_without_leader() > 0);
-    rig->error_count = 0; /* the excluded nodes have complained */
+    rig->error_count = 0; /* the excluded nodes have logged errors */
 
     play_power_off(&play);
     recovery_free(recover_from(4));

@@ -1,5 +1,5 @@
-/* tests/sim/test_rejoin.c -- Nodes that come back to a cluster which is larger than a group, and
- * which may have changed meanwhile. */
+/* tests/sim/test_rejoin.c -- Nodes that return to a cluster that has more nodes than a group has
+ * replicas, and that may have changed meanwhile. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,7 +26,7 @@ static void define_hunts(uint32_t count)
     }
 }
 
-/* Three nodes found; the others are off. */
+/* Three nodes found the cluster; the others are off. */
 static void begin(uint32_t ranges, uint32_t replace_after_ms)
 {
     memset(&play, 0, sizeof play);

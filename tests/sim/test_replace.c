@@ -1,6 +1,6 @@
-/* tests/sim/test_replace.c -- A node that is dead for long is replaced by one that lives: its
- * replicas leave their groups, others come, and what it held is deleted when it is back. One that
- * an operator drains or removes goes the same way. */
+/* tests/sim/test_replace.c -- Node replacement. The replicas of a long-dead node move to live
+ * nodes, and it deletes its own when it returns. The same happens to a node that an operator drains
+ * or removes. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -34,7 +34,7 @@ static bool holds(uint32_t node, uint32_t group)
     return disk_find(&play.rig.nodes[node].disk, group) != NULL;
 }
 
-/* The group has three voters, all of them on nodes that are there, and all of these say so. */
+/* Checks that the group has three voters, all on running nodes that agree on them. */
 static bool is_whole(uint32_t place)
 {
     uint32_t holders = 0;
@@ -49,7 +49,7 @@ static bool is_whole(uint32_t place)
     return holders == 3 && rig_leader(&play.rig, group_at(place)) != RIG_NOBODY;
 }
 
-/* What is planned is what there is: nothing is on its way. */
+/* Checks that placement matches the plan, with no move in progress. */
 static bool is_planned(uint32_t place)
 {
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
@@ -95,7 +95,7 @@ static void nothing_is_lost(void)
     }
 }
 
-/* The highest number that a replica has. */
+/* Returns the highest replica number. */
 static uint64_t numbers(void)
 {
     uint64_t number = 0;
@@ -131,7 +131,7 @@ static void run_until_replaced(void)
     }
 }
 
-/* The one of the first three that leads no range 0 and not the system group. */
+/* Returns the one of the first three nodes that leads neither range 0 nor the system group. */
 static uint32_t follower(void)
 {
     uint32_t node = 0;
@@ -140,7 +140,7 @@ static uint32_t follower(void)
     return node;
 }
 
-static void a_lost_disk_is_made_good(void **state)
+static void the_replicas_of_a_lost_disk_are_recreated(void **state)
 {
     (void)state;
     for (uint32_t lost = 0; lost < 3; lost++) {
@@ -207,7 +207,7 @@ static void a_node_that_comes_back_late_deletes_what_it_held(void **state)
     assert_true(cluster_ready(core(away), &reason));
     assert_int_equal(0, count_old(away, before));
     assert_true(play.rig.nodes[away].disk.group_count > 0);
-    /* It can take another one's place. */
+    /* It can replace another node. */
     rig_off(&play.rig, (away + 1) % 3);
     run_until_whole();
     for (uint32_t place = 0; place <= RANGES; place++)
@@ -217,8 +217,8 @@ static void a_node_that_comes_back_late_deletes_what_it_held(void **state)
     play_fini(&play);
 }
 
-/* What it held may have been deleted since, and a replica that has voted must not come back empty.
- */
+/* Its replicas may have been deleted since that state, and a replica that has voted must not come
+ * back empty. */
 static void a_node_makes_no_replica_by_a_state_older_than_its_last_deletion(void **state)
 {
     (void)state;
@@ -273,7 +273,8 @@ static void the_new_node_may_die_half_way(void **state)
     }
 }
 
-/* Each of them dies for long, one after the other: numbers rise, and nothing is left over. */
+/* Each node in turn stays dead until it is replaced. Replica numbers rise, and no replica is left
+ * over. */
 static void every_node_may_be_replaced_in_turn(void **state)
 {
     (void)state;
@@ -291,8 +292,8 @@ static void every_node_may_be_replaced_in_turn(void **state)
     play_fini(&play);
 }
 
-/* The leader logs a plan that reaches nobody, and others cut it off: it plans again all the same
- * when it leads the next time. */
+/* The leader logs a plan that is never replicated and is later truncated. It must plan again when
+ * it next leads. */
 static enum rig_fate without_system_entries(const struct message *message)
 {
     return message->kind == MESSAGE_GROUP && message->group.group == GROUP_SYSTEM &&
@@ -312,7 +313,7 @@ static void run_until_leads(uint32_t node, bool leads)
     }
 }
 
-static void a_plan_that_was_cut_off_is_made_again(void **state)
+static void a_truncated_plan_is_made_again(void **state)
 {
     (void)state;
     begin();
@@ -343,8 +344,7 @@ static void a_plan_that_was_cut_off_is_made_again(void **state)
     play_fini(&play);
 }
 
-/* --- What operators want -----------------------------------------------------------------------
- */
+/* --- Operator commands ------------------------------------------------------------------------ */
 
 static uint32_t count_held(uint32_t node)
 {
@@ -389,7 +389,7 @@ static void a_node_that_drains_can_stop_and_be_removed(void **state)
     play_fini(&play);
 }
 
-/* A player's next claim comes to this node, whoever leads his range. */
+/* Sends a player's next claim to this node, whichever node leads their range. */
 static const struct play_sent *claim_at(uint32_t node, uint32_t range, uint32_t number)
 {
     struct play_sent *sent = play_next_claim(&play, range, number, PLAY_OWN);
@@ -398,7 +398,7 @@ static const struct play_sent *claim_at(uint32_t node, uint32_t range, uint32_t 
     return sent;
 }
 
-/* Some group is to have a replica there, or still has one. */
+/* Checks whether any group has, or is planned to have, a replica there. */
 static bool is_listed(uint32_t node)
 {
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
@@ -419,9 +419,9 @@ static enum rig_fate without_system_pulls(const struct message *message)
     return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
 }
 
-/* Nobody speaks to replicas that are out, so the node may take them for its own for a while, and
- * hears of no leader there. */
-static void who_gave_its_ranges_away_finds_their_new_leaders(void **state)
+/* Removed replicas get no messages, so for a while the node may still consider them its own, and
+ * sees no leader for them. */
+static void a_node_that_lost_its_replicas_finds_their_new_leaders(void **state)
 {
     (void)state;
     begin();
@@ -448,7 +448,7 @@ static void who_gave_its_ranges_away_finds_their_new_leaders(void **state)
     play_fini(&play);
 }
 
-static void where_too_few_others_are_only_leaders_leave(void **state)
+static void with_too_few_other_nodes_a_drain_moves_only_leaders(void **state)
 {
     (void)state;
     begin();
@@ -472,12 +472,12 @@ static void where_too_few_others_are_only_leaders_leave(void **state)
     play_fini(&play);
 }
 
-/* --- By chance -------------------------------------------------------------------------------- */
+/* --- Random failures -------------------------------------------------------------------------- */
 
 #define MANY 5
 
-/* Each group has three living voters, on nodes that know of the same ones, and nothing is on its
- * way; no node holds what is not placed there. */
+/* Checks that each group has three live voters that agree on its configuration, that no move is in
+ * progress, and that no node holds an unplanned replica. */
 static bool many_whole(void)
 {
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
@@ -518,7 +518,7 @@ static void problem(struct rng *rng)
     rig_run(&play.rig, (uint32_t)rng_below(rng, 3000));
 }
 
-static void what_dies_when_does_not_matter_in_the_end(void **state)
+static void placement_converges_after_random_failures(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 12; seed++) {
@@ -546,7 +546,7 @@ static void what_dies_when_does_not_matter_in_the_end(void **state)
     }
 }
 
-/* --- What ranges wait for --------------------------------------------------------------------- */
+/* --- Nodes that ranges depend on -------------------------------------------------------------- */
 
 static bool is_placed(uint32_t place, uint32_t node)
 {
@@ -572,7 +572,7 @@ static uint32_t find_pair(uint32_t pair[2])
     return 0;
 }
 
-static void nobody_is_removed_for_whom_a_range_waits(void **state)
+static void a_node_that_a_range_needs_is_not_removed(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
@@ -590,7 +590,7 @@ static void nobody_is_removed_for_whom_a_range_waits(void **state)
     rig_off(&play.rig, pair[0]);
     rig_off(&play.rig, pair[1]);
     rig_run(&play.rig, play.rig.settings.replace_after_ms + 5000);
-    /* Whoever lives says so, also without a replica of the range. */
+    /* Every live node reports this, even one without a replica of the range. */
     uint32_t contact = 0;
     for (uint32_t node = 0; node < MANY; node++) {
         struct cluster_health health;
@@ -643,19 +643,19 @@ static void of_two_simultaneous_drains_only_the_possible_one_is_accepted(void **
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_lost_disk_is_made_good),
+        cmocka_unit_test(the_replicas_of_a_lost_disk_are_recreated),
         cmocka_unit_test(a_node_that_comes_back_in_time_is_not_replaced),
         cmocka_unit_test(a_node_that_comes_back_late_deletes_what_it_held),
         cmocka_unit_test(a_node_makes_no_replica_by_a_state_older_than_its_last_deletion),
         cmocka_unit_test(the_leader_may_die_half_way),
         cmocka_unit_test(the_new_node_may_die_half_way),
         cmocka_unit_test(every_node_may_be_replaced_in_turn),
-        cmocka_unit_test(a_plan_that_was_cut_off_is_made_again),
+        cmocka_unit_test(a_truncated_plan_is_made_again),
         cmocka_unit_test(a_node_that_drains_can_stop_and_be_removed),
-        cmocka_unit_test(who_gave_its_ranges_away_finds_their_new_leaders),
-        cmocka_unit_test(where_too_few_others_are_only_leaders_leave),
-        cmocka_unit_test(what_dies_when_does_not_matter_in_the_end),
-        cmocka_unit_test(nobody_is_removed_for_whom_a_range_waits),
+        cmocka_unit_test(a_node_that_lost_its_replicas_finds_their_new_leaders),
+        cmocka_unit_test(with_too_few_other_nodes_a_drain_moves_only_leaders),
+        cmocka_unit_test(placement_converges_after_random_failures),
+        cmocka_unit_test(a_node_that_a_range_needs_is_not_removed),
         cmocka_unit_test(of_two_simultaneous_drains_only_the_possible_one_is_accepted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

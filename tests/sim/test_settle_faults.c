@@ -1,5 +1,5 @@
-/* tests/sim/test_settle_faults.c -- Settling when something goes wrong: power is lost, a node
- * sleeps for hours, a settlement stands in the log twice or in pieces, ranges disagree. */
+/* tests/sim/test_settle_faults.c -- Settlement under faults: power loss, a node that is down for
+ * hours, a settlement that is logged twice or in parts, and ranges that disagree. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -30,8 +30,8 @@ static void play_an_epoch(void)
     rig_run(&play.rig, 40);
 }
 
-/* What play_an_epoch must come to with three of PLAY_RARE, whatever happened, and that it does on
- * every node. */
+/* Asserts on every node the expected results of play_an_epoch with a PLAY_RARE supply of three,
+ * regardless of faults. */
 static void assert_outcome(void)
 {
     play_assert_replicas_agree(&play);
@@ -43,7 +43,7 @@ static void assert_outcome(void)
         assert_int_equal(play_page(&play, range, 0)->reactions, 2);
 }
 
-/* Another epoch is played, and settled as any. */
+/* Plays another epoch, which must settle normally. */
 static void assert_goes_on(void)
 {
     const int64_t before = play_points(&play, 0);
@@ -59,7 +59,7 @@ static void assert_goes_on(void)
     play_assert_replicas_agree(&play);
 }
 
-/* Until nothing is on its way any more, neither to a disk nor to another node. */
+/* Runs until no write or message is in flight. */
 static void come_to_rest(void)
 {
     const uint64_t epoch = rig_epoch(&play.rig);
@@ -72,7 +72,7 @@ static void come_to_rest(void)
     }
 }
 
-/* ---- Twice, and in pieces. */
+/* ---- Duplicate and multi-part settlements. */
 
 /* The index of the first SETTLE of an epoch's settlement in a log; 0: there is none. */
 static uint64_t find_settle(uint32_t range, uint64_t epoch, uint32_t *ret_parts)
@@ -96,7 +96,7 @@ static uint64_t find_settle(uint32_t range, uint64_t epoch, uint32_t *ret_parts)
     return 0;
 }
 
-static void a_settlement_that_stands_in_the_log_twice_counts_once(void **state)
+static void a_settlement_that_is_logged_twice_counts_once(void **state)
 {
     (void)state;
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
@@ -131,8 +131,7 @@ static void a_settlement_that_stands_in_the_log_twice_counts_once(void **state)
     }
 }
 
-/* Reactions are long, and for players nobody knows; together they are far more than one record
- * holds. */
+/* Sends long reactions to unknown players. Together they far exceed the size of one record. */
 struct flood {
     uint32_t receivers;
     bool everywhere; /* in all ranges; else in range 0 */
@@ -198,8 +197,8 @@ static void flood_ranges(struct flood *flood)
     rig_run(&play.rig, 20);
 }
 
-/* The power went when no more than the first part was on the disk. What is left of that run means
- * nothing to the next leader's. */
+/* Power fails when only the first part is on disk. That leftover part must not affect the next
+ * leader's settlement. */
 static void a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whole(void **state)
 {
     (void)state;
@@ -233,7 +232,7 @@ static void a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whol
     play_fini(&play);
 }
 
-/* More than may wait for the disk at a time: it goes into the log piece by piece. */
+/* The share exceeds the limit on pending writes, so it is logged part by part. */
 static void a_share_larger_than_what_may_wait_for_the_disk_is_settled(void **state)
 {
     (void)state;
@@ -257,8 +256,8 @@ static void a_share_larger_than_what_may_wait_for_the_disk_is_settled(void **sta
     play_fini(&play);
 }
 
-/* All ranges log their shares in the same tick. The store takes so much in one write, and ends the
- * node that wants more: it would want it again after every start. */
+/* All ranges log their shares in the same tick. The store limits the size of one write and stops a
+ * node that exceeds it, which would then happen again after every restart. */
 static void shares_of_all_ranges_together_go_to_the_disk_in_more_than_one_write(void **state)
 {
     (void)state;
@@ -278,7 +277,7 @@ static void shares_of_all_ranges_together_go_to_the_disk_in_more_than_one_write(
     play_fini(&play);
 }
 
-/* ---- Sleep. */
+/* ---- Long downtime. */
 
 static void assert_slept(uint64_t epochs)
 {
@@ -346,7 +345,7 @@ static void three_nodes_off_for_60_hours_go_on_as_one_does(void **state)
 }
 
 /* One of three is off, the others play and settle 360 epochs meanwhile. */
-static void a_node_that_missed_360_epochs_of_the_others_comes_to_the_same(void **state)
+static void a_node_that_missed_360_epochs_reaches_the_same_state(void **state)
 {
     (void)state;
     play_init(&play, 3, RANGES, 200, 3);
@@ -378,7 +377,7 @@ static void a_node_that_missed_360_epochs_of_the_others_comes_to_the_same(void *
 
 /* ---- Loss of power. */
 
-/* What the disks hold when the power goes, from an index of each range's log on. */
+/* The disks' contents at the power loss, from a given index of each range's log. */
 struct disks {
     uint32_t closes, settles;
 };
@@ -396,7 +395,7 @@ static struct disks look_at_disks(const uint64_t *end)
     return disks;
 }
 
-/* The power goes `ms` after the end of an epoch in which much happened, and comes back. */
+/* Cuts the power `ms` after the end of a busy epoch, and restores it. */
 static struct disks lose_power_after(uint32_t nodes, uint32_t ms)
 {
     play_init(&play, nodes, RANGES, 1000, 3);
@@ -451,7 +450,7 @@ static bool all_closed(const uint64_t *end)
     return true;
 }
 
-/* The disks stand still from the CLOSE on, so the SETTLEs are made and reach none of them. */
+/* The disks stall from the CLOSE on, so the SETTLEs are proposed but reach none of them. */
 static void a_settlement_that_reached_no_disk_is_made_again(void **state)
 {
     (void)state;
@@ -490,7 +489,7 @@ static void a_settlement_that_reached_no_disk_is_made_again(void **state)
 
 /* ---- Disagreement. */
 
-/* Range 2 has a settlement of a quiet epoch in its log that is not what the others made of it. */
+/* Range 2 logs a settlement of an idle epoch that differs from the other ranges'. */
 static void forge_settlement(void)
 {
     const struct range_state *range_state = cluster_range_state(play.rig.nodes[0].core, 2);
@@ -544,7 +543,7 @@ static void ranges_that_settled_differently_stop_settling_with_an_alarm(void **s
         assert_true(range_state_settle_next(cluster_range_state(play.rig.nodes[0].core, range)) ==
                     next[range]);
     play_assert_points(&play, points);
-    assert_int_equal(play.rig.error_count, 1); /* said once */
+    assert_int_equal(play.rig.error_count, 1); /* logged once */
     play_fini(&play);
 }
 
@@ -600,14 +599,14 @@ static void a_range_that_judged_by_another_version_lets_nothing_be_awarded(void 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_settlement_that_stands_in_the_log_twice_counts_once),
+        cmocka_unit_test(a_settlement_that_is_logged_twice_counts_once),
         cmocka_unit_test(a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whole),
         cmocka_unit_test(a_share_larger_than_what_may_wait_for_the_disk_is_settled),
         cmocka_unit_test(shares_of_all_ranges_together_go_to_the_disk_in_more_than_one_write),
         cmocka_unit_test(a_node_off_for_360_epochs_settles_them_with_one_close),
         cmocka_unit_test(a_node_off_for_60_hours_settles_them_with_one_close),
         cmocka_unit_test(three_nodes_off_for_60_hours_go_on_as_one_does),
-        cmocka_unit_test(a_node_that_missed_360_epochs_of_the_others_comes_to_the_same),
+        cmocka_unit_test(a_node_that_missed_360_epochs_reaches_the_same_state),
         cmocka_unit_test(points_are_the_same_everywhere_whenever_the_power_went),
         cmocka_unit_test(a_settlement_that_reached_no_disk_is_made_again),
         cmocka_unit_test(ranges_that_settled_differently_stop_settling_with_an_alarm),

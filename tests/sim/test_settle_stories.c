@@ -1,5 +1,6 @@
-/* tests/sim/test_settle_stories.c -- What players see of settling: who wins a limited treasure, how
- * reactions arrive, and what a change of the hunt or a silent range does to it. */
+/* tests/sim/test_settle_stories.c -- Settlement as players see it: the winners of limited
+ * treasures, the delivery of reactions, and the effects of a new hunt version or an unavailable
+ * range. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -89,7 +90,7 @@ static void until_its_epoch_is_settled_a_claim_is_pending_and_brings_nothing(voi
     play_fini(&play);
 }
 
-static void pages_and_retries_tell_who_won_and_who_lost(void **state)
+static void pages_and_retries_show_who_won_and_who_lost(void **state)
 {
     (void)state;
     play_init(&play, 3, 4, EPOCH_MS, 1);
@@ -120,7 +121,7 @@ static void pages_and_retries_tell_who_won_and_who_lost(void **state)
     play_fini(&play);
 }
 
-static void what_is_used_up_is_sold_out_for_all_but_the_winners(void **state)
+static void an_exhausted_treasure_is_sold_out_for_all_but_its_winners(void **state)
 {
     (void)state;
     play_init(&play, 3, 4, EPOCH_MS, 1);
@@ -137,11 +138,11 @@ static void what_is_used_up_is_sold_out_for_all_but_the_winners(void **state)
     play_fini(&play);
 }
 
-static void who_has_lost_may_win_what_is_left_in_a_later_epoch(void **state)
+static void a_loser_may_win_remaining_supply_in_a_later_epoch(void **state)
 {
     (void)state;
     play_init(&play, 1, 4, EPOCH_MS, 4);
-    /* Three places are given; whoever comes later has the fourth. */
+    /* Three places are awarded, so a later claim gets the fourth. */
     for (uint32_t i = 0; i < 3; i++)
         play_claim(&play, i, 0, PLAY_RARE);
     play_settle(&play, rig_epoch(&play.rig));
@@ -249,7 +250,7 @@ static void a_supply_counts_as_it_was_in_the_epoch_of_the_claim(void **state)
     play_define(&play, play_hunt(5));
     play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
     assert_int_equal(play_now(&play, 0, 5, PLAY_RARE).outcome, OUTCOME_PENDING);
-    /* Fewer than are awarded; but this epoch still has five. */
+    /* The new supply is below the number awarded, but this epoch still has five. */
     play_define(&play, play_hunt(1));
     const uint64_t second = rig_epoch(&play.rig);
     assert_true(play.rig.defined.active_from_epoch == second + 1);
@@ -307,7 +308,7 @@ static void claims_on_a_treasure_that_is_removed_meanwhile_are_settled(void **st
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 3), 3);
     assert_int_equal(play_now(&play, 0, 20, PLAY_RARE).outcome, OUTCOME_NOTHING);
 
-    /* It never comes back, and nobody loses what he won. */
+    /* The treasure never returns, and its winners keep their points. */
     play_settle(&play, rig_epoch(&play.rig));
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 3), 3);
     play_assert_points(&play, 3 * PLAY_RARE_POINTS);
@@ -412,7 +413,7 @@ static void reactions_arrive_when_their_epoch_is_settled(void **state)
     play_fini(&play);
 }
 
-static void reactions_to_nobody_are_dropped(void **state)
+static void reactions_to_unknown_players_are_dropped(void **state)
 {
     (void)state;
     play_init(&play, 1, 4, EPOCH_MS, 3);
@@ -423,14 +424,14 @@ static void reactions_to_nobody_are_dropped(void **state)
     assert_true(engine_tally(play_leading(&play, 3))->reactions_dropped == 2);
     assert_int_equal(engine_players(play_leading(&play, 3)), 0);
 
-    /* He comes later, and there is nothing for him. */
+    /* The player appears later, and has no reactions. */
     assert_int_equal(play_now(&play, 3, 9, PLAY_OWN).outcome, OUTCOME_FOUND);
     play_settle(&play, rig_epoch(&play.rig));
     assert_int_equal(received(3, 9), 0);
     play_fini(&play);
 }
 
-static void what_reactions_unlock_opens_in_all_ranges_when_they_are_settled(void **state)
+static void reactions_unlock_treasures_in_all_ranges_once_settled(void **state)
 {
     (void)state;
     enum { RANGES = 4 };
@@ -438,8 +439,8 @@ static void what_reactions_unlock_opens_in_all_ranges_when_they_are_settled(void
     const uint64_t epoch = rig_epoch(&play.rig);
     play_claim_everywhere(&play, 0, 2, PLAY_OWN);
     rig_run(&play.rig, 20);
-    /* Player 0 of each range gets a reaction from his own range and one from the next; player 1
-     * gets one, which is not enough. */
+    /* Player 0 of each range gets one reaction from the same range and one from the next. Player 1
+     * gets only one, which is not enough. */
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint32_t next = (range + 1) % RANGES;
         play_react(&play, range, 1, &play.players[range][0], &PLAY_FIRE);
@@ -464,8 +465,8 @@ static void what_reactions_unlock_opens_in_all_ranges_when_they_are_settled(void
 
 #define SILENT 2
 
-/* Two of the silent range claim before all others, then it falls silent; the others claim in three
- * epochs. Returns the epoch of the silent ones' claims. */
+/* Two players of one range claim before all others, and then that range goes silent. The others
+ * claim in three epochs. Returns the epoch of the first two claims. */
 static uint64_t play_with_a_silent_range(void)
 {
     play_init(&play, 3, 4, EPOCH_MS, 5);
@@ -495,7 +496,7 @@ static void a_silent_range_keeps_the_claims_of_all_pending(void **state)
         if (play.sent[i].range != SILENT)
             assert_int_equal(play_receipt(&play, &play.sent[i]).outcome, OUTCOME_PENDING);
     }
-    /* Nobody has settled this epoch; all but the silent have settled the one before. */
+    /* No range has settled this epoch. All but the silent one have settled the previous epoch. */
     for (uint32_t range = 0; range < 4; range++) {
         for (uint32_t node = 0; node < 3; node++) {
             const uint64_t next =
@@ -507,7 +508,7 @@ static void a_silent_range_keeps_the_claims_of_all_pending(void **state)
     play_fini(&play);
 }
 
-static void beside_a_silent_range_everybody_finds_his_own_and_boards_name_it(void **state)
+static void unlimited_finds_continue_beside_a_silent_range_and_boards_name_it(void **state)
 {
     (void)state;
     const uint64_t epoch = play_with_a_silent_range();
@@ -548,9 +549,9 @@ int main(void)
         cmocka_unit_test(the_earliest_three_of_four_hundred_win),
         cmocka_unit_test(of_equal_stamps_the_lower_range_wins),
         cmocka_unit_test(until_its_epoch_is_settled_a_claim_is_pending_and_brings_nothing),
-        cmocka_unit_test(pages_and_retries_tell_who_won_and_who_lost),
-        cmocka_unit_test(what_is_used_up_is_sold_out_for_all_but_the_winners),
-        cmocka_unit_test(who_has_lost_may_win_what_is_left_in_a_later_epoch),
+        cmocka_unit_test(pages_and_retries_show_who_won_and_who_lost),
+        cmocka_unit_test(an_exhausted_treasure_is_sold_out_for_all_but_its_winners),
+        cmocka_unit_test(a_loser_may_win_remaining_supply_in_a_later_epoch),
         cmocka_unit_test(over_many_epochs_no_more_is_awarded_than_there_is),
         cmocka_unit_test(the_last_and_the_first_microsecond_are_settled_apart),
         cmocka_unit_test(a_supply_counts_as_it_was_in_the_epoch_of_the_claim),
@@ -558,10 +559,10 @@ int main(void)
         cmocka_unit_test(claims_on_a_treasure_that_is_removed_meanwhile_are_settled),
         cmocka_unit_test(a_version_that_comes_under_load_judges_every_range_from_one_epoch_on),
         cmocka_unit_test(reactions_arrive_when_their_epoch_is_settled),
-        cmocka_unit_test(reactions_to_nobody_are_dropped),
-        cmocka_unit_test(what_reactions_unlock_opens_in_all_ranges_when_they_are_settled),
+        cmocka_unit_test(reactions_to_unknown_players_are_dropped),
+        cmocka_unit_test(reactions_unlock_treasures_in_all_ranges_once_settled),
         cmocka_unit_test(a_silent_range_keeps_the_claims_of_all_pending),
-        cmocka_unit_test(beside_a_silent_range_everybody_finds_his_own_and_boards_name_it),
+        cmocka_unit_test(unlimited_finds_continue_beside_a_silent_range_and_boards_name_it),
         cmocka_unit_test(when_a_silent_range_is_back_the_earliest_have_won_all_the_same),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

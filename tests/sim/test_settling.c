@@ -1,7 +1,8 @@
-/* tests/sim/test_settling.c -- Engines of several ranges against the model while epochs are
- * settled: random hunts, players and versions; who wins is decided here, from a plain list of all
- * pending claims, and told to each range when chance says so, in runs of epochs. Every answer, and
- * in the end every receipt, page, board, award and count, must be the model's. */
+/* tests/sim/test_settling.c -- Differential test of settlement: engines of several ranges against
+ * the model, with random hunts, players and versions. The test chooses the winners from a plain
+ * list of all pending claims, and passes them to each range at random times, several epochs at
+ * once. Every result, and finally every receipt, page, board, award and count, must match the
+ * model. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -20,7 +21,7 @@
 #include "tests/sim/model.h"
 
 #define RANGES     3
-#define REPLICAS   2 /* the second is only written to, the first is read as well */
+#define REPLICAS   2 /* the second is never read, only written */
 #define HUNT       7
 #define EPOCH_MS   1000
 #define EPOCHS     40
@@ -36,12 +37,12 @@ struct claim {
     uint64_t epoch;
     uint32_t supply;
     struct engine_claim what;
-    uint32_t place; /* from 1; 0: it has lost */
+    uint32_t place; /* from 1; 0: lost */
 };
 
-/* A reaction that was taken. */
+/* An accepted reaction. */
 struct gift {
-    uint32_t range; /* of the giver */
+    uint32_t range; /* of the sender */
     uint64_t epoch;
     struct engine_reaction what; /* of count 1 */
 };
@@ -59,14 +60,14 @@ struct world {
     uint64_t log_index[RANGES];
     uint64_t settled_next[RANGES];
     uint32_t awarded[EPOCHS][TREASURES]; /* once that epoch is settled */
-    uint32_t known[RANGES][TREASURES];   /* of it, in the range */
+    uint32_t known[RANGES][TREASURES];   /* as known to each range */
     struct claim claims[CLAIMS_MAX];
     uint32_t claim_count;
     struct gift gifts[CLAIMS_MAX];
     uint32_t gift_count;
 };
 
-/* What the games of a test brought altogether. */
+/* Totals over all games of a test. */
 struct seen {
     uint32_t won, lost, won_after_lost, sold_out, delivered, dropped, runs;
 };
@@ -199,7 +200,7 @@ static void play_one(struct world *world, struct seen *seen)
     struct action action;
     generate_action(world->players, &world->rng, (int64_t)(world->now_us / 1000), &action);
     if (action.kind == ACTION_REACTION && rng_chance(&world->rng, 1, 20))
-        action.to.bytes[0] ^= 1; /* nobody */
+        action.to.bytes[0] ^= 1; /* an unknown player */
     const uint32_t range = range_of(&action.player);
     const uint64_t now = hlc_from_us(world->now_us);
     const uint64_t hlc = now > world->last_hlc[range] ? now : world->last_hlc[range] + 1;
@@ -233,7 +234,7 @@ static void play_epoch(struct world *world, struct seen *seen)
     world->now_us = end_us;
 }
 
-/* Closing: what each range leaves must be what the plain lists say. */
+/* Closing: each range's ledger must match the plain lists. */
 
 /* Whether the claim is among the first of its range that could win, as far as the range knows. */
 static bool may_win(const struct world *world, const struct claim *claim)
@@ -302,13 +303,13 @@ static void check_given(const struct world *world, uint32_t range)
             at++;
         assert_true(at < count);
         assert_true(list[at].count > 0);
-        list[at].count--; /* none is listed too often, and at last none is left */
+        list[at].count--; /* none is listed too often, and finally none is left */
         given++;
     }
     assert_int_equal(given, listed);
 }
 
-/* Claims stand in the published order: hlc, range, log index. */
+/* Claims are in the documented order: hlc, range, log index. */
 static bool is_earlier(const struct claim *a, const struct claim *b)
 {
     if (a->what.hlc != b->what.hlc)
@@ -316,8 +317,8 @@ static bool is_earlier(const struct claim *a, const struct claim *b)
     return a->range < b->range;
 }
 
-/* Decides the open epoch for the whole cluster: each claim's place is one more than the earlier
- * ones, and what epochs before have awarded. */
+/* Decides the open epoch for the whole cluster. A claim's place is 1 + the number of earlier claims
+ * + the awards of earlier epochs. */
 static void decide(struct world *world)
 {
     const uint64_t at = world->epoch - FIRST;
@@ -357,7 +358,7 @@ static void close_epoch(struct world *world)
 
 /* Settling. */
 
-/* What one range is told of a run of epochs. */
+/* One range's share of the settlement of several epochs. */
 struct told {
     struct engine_settlement what;
     struct engine_awarded awarded[TREASURES];
@@ -454,7 +455,7 @@ static void model_take(struct world *world, uint32_t range, const struct told *t
     model_settle_through(world->model, range, told->what.through);
 }
 
-/* Players hear of it, so that losers try again. */
+/* Players learn the results, so that losers try again. */
 static void spread(struct world *world, uint32_t range, uint64_t through)
 {
     for (uint32_t i = 0; i < world->claim_count; i++) {
@@ -583,7 +584,7 @@ static int64_t model_score(const struct model_board *board, const struct player_
     return 0;
 }
 
-/* The scores of every epoch, looked back upon. */
+/* Checks the historical scores of every epoch. */
 static void check_past(const struct world *world)
 {
     static struct model_board board;

@@ -1,5 +1,5 @@
-/* tests/sim/test_snapshot_send.c -- Stories of snapshots that are sent: who is behind what the
- * others' logs still hold catches up, whatever dies, fills up or gets lost meanwhile. */
+/* tests/sim/test_snapshot_send.c -- Snapshot transfer: a replica that needs compacted entries
+ * catches up despite crashes, full disks and lost messages. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,7 +18,7 @@
 #define CAUGHT_UP_MS   20000
 
 static struct play play;
-static uint32_t faults; /* what the wire did so far */
+static uint32_t faults; /* network faults injected so far */
 
 static const struct cluster *core(uint32_t node)
 {
@@ -55,7 +55,7 @@ static void begin(void)
     begin_with(3);
 }
 
-/* A node is off until the others' logs have gone past what it has. */
+/* Keeps a node off until the others have compacted past the end of its log. */
 static uint32_t leave_one_behind(void)
 {
     begin();
@@ -125,7 +125,7 @@ static void run_until_receiving(uint32_t node)
     }
 }
 
-/* All that was answered is answered so by whoever leads, also where the one that was away does. */
+/* Asserts that every earlier result is repeated by any leader, including the node that was down. */
 static void assert_nothing_lost(uint32_t node)
 {
     for (uint32_t i = 0; i < play.sent_count; i++)
@@ -140,29 +140,29 @@ static void assert_nothing_lost(uint32_t node)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
 }
 
-/* A backup that ends with an epoch cannot begin with a snapshot of a later one. */
+/* A backup of an epoch cannot start from a snapshot of a later one. */
 static void assert_too_late_for(uint32_t node, uint64_t epoch)
 {
     struct cluster_backup backup;
     for (uint32_t ms = 0; !cluster_backup(core(node), 0, 0, &backup); ms++) {
-        assert_true(ms < CAUGHT_UP_MS); /* the next one is on its way to the disk */
+        assert_true(ms < CAUGHT_UP_MS); /* the next one is being written */
         rig_run(&play.rig, 1);
     }
     assert_false(cluster_backup(core(node), 0, epoch, &backup));
 }
 
-static void who_was_away_for_long_catches_up(void **state)
+static void a_node_that_was_down_for_long_catches_up(void **state)
 {
     (void)state;
     const uint32_t away = leave_one_behind();
     const uint64_t then = play.rig.defined.active_from_epoch;
     rig_restart(&play.rig, away);
     catch_up(away);
-    assert_too_late_for(away, then);           /* what it was sent */
-    assert_too_late_for((away + 1) % 3, then); /* what it has taken itself */
+    assert_too_late_for(away, then);           /* the snapshot it received */
+    assert_too_late_for((away + 1) % 3, then); /* its own snapshot */
     assert_true(adopted(away) >= 1);
     assert_true(play.rig.chunks > 0);
-    /* What it has begins behind the snapshot, and a start from there is no different. */
+    /* Its log starts after the snapshot, and a restart from there changes nothing. */
     assert_true(stored(away, 0)->compacted > 0);
     rig_restart(&play.rig, away);
     rig_settle(&play.rig);
@@ -190,9 +190,9 @@ static void logs_are_bounded_while_one_is_away(void **state)
     play_fini(&play);
 }
 
-/* Where logs are archived: what the receiver begins behind lies in somebody's archive soon, though
- * nothing else makes a snapshot due. */
-static void who_has_sent_a_state_takes_a_snapshot(void **state)
+/* With archiving, the entries that the receiver skips must soon be in some node's archive, even if
+ * no snapshot is otherwise due. */
+static void a_sender_takes_its_own_snapshot_after_a_transfer(void **state)
 {
     (void)state;
     const uint32_t away = leave_one_behind();
@@ -219,7 +219,7 @@ static void who_has_sent_a_state_takes_a_snapshot(void **state)
     play_fini(&play);
 }
 
-static void no_claim_is_refused_meanwhile(void **state)
+static void no_claim_is_rejected_during_a_transfer(void **state)
 {
     (void)state;
     const uint32_t away = leave_one_behind();
@@ -254,7 +254,7 @@ static void the_receiver_dies_in_the_middle(void **state)
     play_fini(&play);
 }
 
-/* Who is gone is sent nothing for ever, and the others' snapshots go on. */
+/* The transfer to a dead node is abandoned, and the others keep taking snapshots. */
 static void a_receiver_that_stays_away_is_left_alone(void **state)
 {
     (void)state;
@@ -280,7 +280,7 @@ static void the_leader_dies_in_the_middle(void **state)
     const uint32_t leader = rig_leader(&play.rig, 0);
     assert_true(leader != away);
     rig_off(&play.rig, leader);
-    rig_settle(&play.rig); /* by the vote of the one that is behind */
+    rig_settle(&play.rig); /* with the lagging node's vote */
     catch_up(away);
     rig_restart(&play.rig, leader);
     rig_settle(&play.rig);
@@ -289,7 +289,7 @@ static void the_leader_dies_in_the_middle(void **state)
     play_fini(&play);
 }
 
-static void a_full_disk_at_either_end_only_delays_it(void **state)
+static void a_full_disk_at_either_end_only_delays_a_transfer(void **state)
 {
     (void)state;
     const uint32_t away = leave_one_behind();
@@ -299,7 +299,7 @@ static void a_full_disk_at_either_end_only_delays_it(void **state)
     rig_run(&play.rig, 3000);
     assert_int_equal(0, adopted(away));
     assert_false(is_level(away));
-    play.rig.nodes[away].full = false; /* the senders need no room for it */
+    play.rig.nodes[away].full = false; /* the senders need no disk space */
     catch_up(away);
     assert_true(adopted(away) >= 1);
     play_fini(&play);
@@ -365,8 +365,8 @@ static void a_damaged_chunk_is_refused(void **state)
     play_fini(&play);
 }
 
-/* All who were away are served one after the other, none after a time-out only. */
-static void two_who_were_away_catch_up_together(void **state)
+/* Lagging nodes are served one after another, without waiting for a timeout. */
+static void two_lagging_nodes_catch_up_together(void **state)
 {
     (void)state;
     begin_with(5);
@@ -393,7 +393,7 @@ static void two_who_were_away_catch_up_together(void **state)
 
 /* The first node leads all groups, and the last one has no snapshot of the system group: when it
  * starts it cannot read any range's before it knows the settings. */
-static void who_lacks_the_settings_is_sent_them_first(void **state)
+static void a_node_without_the_settings_is_sent_them_first(void **state)
 {
     (void)state;
     play_init(&play, 3, RANGES, EPOCH_MS, 3);
@@ -433,8 +433,8 @@ static bool votes_everywhere(uint32_t voters)
     return true;
 }
 
-/* A founder whose logs have lost their beginning, the system group's too, takes two others in. */
-static void who_joins_a_cluster_without_its_beginning_becomes_a_voter(void **state)
+/* Two nodes join a founder whose logs, including the system group's, are compacted. */
+static void a_node_that_joins_a_compacted_cluster_becomes_a_voter(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
@@ -467,7 +467,7 @@ static void who_joins_a_cluster_without_its_beginning_becomes_a_voter(void **sta
     play_fini(&play);
 }
 
-/* A replica that is placed on a node writes nothing before its group has said something. */
+/* A newly placed replica writes nothing until it hears from its group. */
 static void a_replica_that_heard_nothing_is_there_after_a_restart(void **state)
 {
     (void)state;
@@ -497,19 +497,19 @@ static void a_replica_that_heard_nothing_is_there_after_a_restart(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(who_was_away_for_long_catches_up),
+        cmocka_unit_test(a_node_that_was_down_for_long_catches_up),
         cmocka_unit_test(logs_are_bounded_while_one_is_away),
-        cmocka_unit_test(who_has_sent_a_state_takes_a_snapshot),
-        cmocka_unit_test(no_claim_is_refused_meanwhile),
+        cmocka_unit_test(a_sender_takes_its_own_snapshot_after_a_transfer),
+        cmocka_unit_test(no_claim_is_rejected_during_a_transfer),
         cmocka_unit_test(the_receiver_dies_in_the_middle),
         cmocka_unit_test(a_receiver_that_stays_away_is_left_alone),
         cmocka_unit_test(the_leader_dies_in_the_middle),
-        cmocka_unit_test(a_full_disk_at_either_end_only_delays_it),
+        cmocka_unit_test(a_full_disk_at_either_end_only_delays_a_transfer),
         cmocka_unit_test(chunks_may_be_lost_repeated_and_reordered),
         cmocka_unit_test(a_damaged_chunk_is_refused),
-        cmocka_unit_test(two_who_were_away_catch_up_together),
-        cmocka_unit_test(who_lacks_the_settings_is_sent_them_first),
-        cmocka_unit_test(who_joins_a_cluster_without_its_beginning_becomes_a_voter),
+        cmocka_unit_test(two_lagging_nodes_catch_up_together),
+        cmocka_unit_test(a_node_without_the_settings_is_sent_them_first),
+        cmocka_unit_test(a_node_that_joins_a_compacted_cluster_becomes_a_voter),
         cmocka_unit_test(a_replica_that_heard_nothing_is_there_after_a_restart),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* tests/sim/test_snapshots.c -- Stories of snapshots: what a start finds, what stays in the log,
- * and what becomes of one that cannot be stored. */
+/* tests/sim/test_snapshots.c -- Local snapshots: restarting from one, log compaction, and snapshots
+ * that cannot be stored. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,7 +21,7 @@
 
 static struct rig rig;
 
-/* The n-th of those players whose hash lies in the range. */
+/* Returns the n-th player whose id hashes to the range. */
 static struct player_id player_in(uint32_t range, uint32_t number)
 {
     struct player_id player = {{0x5a, 0x11}};
@@ -109,7 +109,7 @@ static uint64_t state_digest(uint32_t node, uint32_t range)
     return range_state_digest(state) ^ engine_digest(range_state_engine(state));
 }
 
-static void a_start_needs_only_the_log_behind_the_snapshot(void **state)
+static void a_restart_needs_only_the_log_after_the_snapshot(void **state)
 {
     (void)state;
     play(1, 2);
@@ -120,7 +120,7 @@ static void a_start_needs_only_the_log_behind_the_snapshot(void **state)
     assert_true(snapshot.bytes > 0);
     assert_true(snapshot.stored_us > RIG_START_US);
     assert_int_equal(stored(0, 0)->snapshot_index, snapshot.index);
-    /* A sole voter needs nothing of what is in the snapshot. */
+    /* A sole voter keeps no entry that the snapshot covers. */
     assert_int_equal(stored(0, 0)->compacted, snapshot.index);
     const uint64_t digest = state_digest(0, 0);
     const uint64_t applied = cluster_applied(rig.nodes[0].core, 0);
@@ -134,7 +134,7 @@ static void a_start_needs_only_the_log_behind_the_snapshot(void **state)
     if (cluster_applied(rig.nodes[0].core, 0) == applied)
         assert_true(state_digest(0, 0) == digest);
 
-    /* What was answered is answered the same. */
+    /* Retries get the same results. */
     const struct action again = click(0, 2, 7);
     rig_send(&rig, 0, 77, &again, 1);
     rig_run(&rig, 50);
@@ -201,7 +201,7 @@ static bool is_writing(void)
     return snapshot != NULL && !snapshot->committed;
 }
 
-static void a_node_that_stops_gives_up_what_it_is_writing(void **state)
+static void a_stopping_node_aborts_its_snapshot(void **state)
 {
     (void)state;
     play(1, 1);
@@ -220,7 +220,7 @@ static void a_node_that_stops_gives_up_what_it_is_writing(void **state)
     rig_fini(&rig);
 }
 
-static void a_power_cut_while_it_is_written_leaves_the_old_one(void **state)
+static void a_power_cut_during_a_snapshot_keeps_the_old_one(void **state)
 {
     (void)state;
     play(1, 1);
@@ -246,7 +246,7 @@ static void a_power_cut_while_it_is_written_leaves_the_old_one(void **state)
     rig_fini(&rig);
 }
 
-/* The log stays for a replica that is away, on all of them; when it is back, it goes. */
+/* All replicas keep the log for one that is down, and compact it once it returns. */
 static void the_log_stays_for_a_replica_that_is_away(void **state)
 {
     (void)state;
@@ -281,7 +281,7 @@ static void the_log_stays_for_a_replica_that_is_away(void **state)
     rig_fini(&rig);
 }
 
-/* So much log that the range is due again as soon as its snapshot is stored. */
+/* Writes enough log that the range is due again as soon as its snapshot is stored. */
 static void flood(uint32_t range, uint32_t seq)
 {
     enum { PLAYERS = 40 };
@@ -291,13 +291,13 @@ static void flood(uint32_t range, uint32_t seq)
     rig_send(&rig, 0, UINT64_C(1000000) + seq, actions, PLAYERS);
 }
 
-/* Or one busy range would take every turn, and the logs of the others grow. */
+/* Otherwise one busy range would starve the others, whose logs would grow. */
 static void a_range_that_is_always_due_waits_for_the_others(void **state)
 {
     (void)state;
     play(1, 2);
     rig.nodes[0].full = true;
-    claim(0, 4, 1, 40); /* this one's turn was last */
+    claim(0, 4, 1, 40); /* it took the last snapshot */
     claim(1, 4, 1, 40);
     const uint64_t before = stored(0, 1)->snapshot_index;
     rig.nodes[0].full = false;
@@ -310,7 +310,7 @@ static void a_range_that_is_always_due_waits_for_the_others(void **state)
         for (uint32_t i = 0; i < 12 && (snapshot.under_way || taken > 0); i++)
             flood(0, 12 * seq + i);
         rig_run(&rig, 1);
-        rig.reply_count = 0; /* nobody looks at them */
+        rig.reply_count = 0; /* the replies are not needed */
         taken += stored(0, 0)->snapshot_index != newest;
         newest = stored(0, 0)->snapshot_index;
     }
@@ -318,7 +318,7 @@ static void a_range_that_is_always_due_waits_for_the_others(void **state)
     rig_fini(&rig);
 }
 
-/* How many the first node takes of a group in so many seconds. */
+/* Counts the first node's snapshots of a group over some seconds. */
 static uint32_t taken_in(uint32_t group, uint32_t seconds)
 {
     uint32_t taken = 0;
@@ -331,9 +331,9 @@ static uint32_t taken_in(uint32_t group, uint32_t seconds)
     return taken;
 }
 
-/* A quiet range logs the ends of its epochs; the system group is silent, and needs no second one.
- */
-static void an_old_one_is_replaced_however_short_the_log_is(void **state)
+/* An idle range still logs the ends of its epochs. The system group logs nothing, and needs no
+ * second snapshot. */
+static void an_old_snapshot_is_replaced_however_short_the_log_is(void **state)
 {
     (void)state;
     rig_init_taking(&rig, 1, 1, 1000, UINT32_MAX);
@@ -345,13 +345,13 @@ static void an_old_one_is_replaced_however_short_the_log_is(void **state)
     assert_in_range(taken_in(0, 40), 7, 11);
     assert_true(stored(0, GROUP_SYSTEM)->snapshot_index > 0);
     assert_int_equal(taken_in(GROUP_SYSTEM, 20), 0);
-    rig_restart(&rig, 0); /* the range knows how old its own is */
+    rig_restart(&rig, 0); /* the snapshot's age survives a restart */
     rig_settle(&rig);
     assert_in_range(taken_in(0, 20), 3, 6);
     rig_fini(&rig);
 }
 
-/* The log of a node that catches up, too, is older than its clock says. */
+/* The log of a node that is catching up also lags behind its clock. */
 static void a_fast_clock_makes_no_snapshot_due(void **state)
 {
     (void)state;
@@ -364,11 +364,11 @@ static void a_fast_clock_makes_no_snapshot_due(void **state)
     rig_restart(&rig, 0);
     rig_settle(&rig);
     assert_int_not_equal(rig_leader(&rig, 0), 0);
-    assert_in_range(taken_in(0, 10), 30, 55); /* one of 200 ms, not of each epoch */
+    assert_in_range(taken_in(0, 10), 30, 55); /* one per 200 ms, not per epoch */
     rig_fini(&rig);
 }
 
-static void none_is_taken_when_none_is_wanted(void **state)
+static void no_snapshot_is_taken_when_disabled(void **state)
 {
     (void)state;
     rig_init(&rig, 1, 1, 1000);
@@ -381,19 +381,20 @@ static void none_is_taken_when_none_is_wanted(void **state)
 
 int main(void)
 {
-    /* Engines take room that they hardly touch here; glibc must not zero it from its heap. */
+    /* Engines allocate memory that they hardly touch here. Keep glibc from zeroing it on its
+     * heap. */
     (void)mallopt(M_MMAP_THRESHOLD, 128 << 10);
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_start_needs_only_the_log_behind_the_snapshot),
+        cmocka_unit_test(a_restart_needs_only_the_log_after_the_snapshot),
         cmocka_unit_test(the_system_group_starts_from_a_snapshot_too),
         cmocka_unit_test(a_full_disk_stops_no_claim_and_is_tried_again),
-        cmocka_unit_test(a_node_that_stops_gives_up_what_it_is_writing),
-        cmocka_unit_test(a_power_cut_while_it_is_written_leaves_the_old_one),
+        cmocka_unit_test(a_stopping_node_aborts_its_snapshot),
+        cmocka_unit_test(a_power_cut_during_a_snapshot_keeps_the_old_one),
         cmocka_unit_test(the_log_stays_for_a_replica_that_is_away),
         cmocka_unit_test(a_range_that_is_always_due_waits_for_the_others),
-        cmocka_unit_test(an_old_one_is_replaced_however_short_the_log_is),
+        cmocka_unit_test(an_old_snapshot_is_replaced_however_short_the_log_is),
         cmocka_unit_test(a_fast_clock_makes_no_snapshot_due),
-        cmocka_unit_test(none_is_taken_when_none_is_wanted),
+        cmocka_unit_test(no_snapshot_is_taken_when_disabled),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -56,7 +56,7 @@ static void await_warning(uint32_t node, enum alarm_kind kind, const char *part)
     }
 }
 
-/* NULL: no running node warns of anything. */
+/* Returns NULL if no running node has a warning. */
 static const char *any_warning(void)
 {
     for (uint32_t node = 0; node < play.rig.count; node++) {
@@ -80,7 +80,7 @@ static void await_no_warning(void)
     }
 }
 
-/* Three replicas on so many of the rig's nodes. */
+/* Starts a cluster with three replicas per range on some of the rig's nodes. */
 static void grow(uint32_t running, uint32_t nodes)
 {
     rig_init_alone(&play.rig, nodes, 3, RANGES, EPOCH_MS);
@@ -106,7 +106,7 @@ static void an_idle_cluster_warns_of_nothing_and_every_node_knows_the_leaders(vo
     }
 }
 
-static void a_range_that_elects_nobody_is_named_and_so_is_its_effect_on_settling(void **state)
+static void a_leaderless_range_is_named_and_so_is_its_effect_on_settling(void **state)
 {
     (void)state;
     grow(5, 5);
@@ -261,7 +261,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(an_idle_cluster_warns_of_nothing_and_every_node_knows_the_leaders),
-        TEST(a_range_that_elects_nobody_is_named_and_so_is_its_effect_on_settling),
+        TEST(a_leaderless_range_is_named_and_so_is_its_effect_on_settling),
         TEST(a_leader_that_lacks_a_ledger_names_its_range),
         TEST(groups_without_a_quorum_name_the_nodes_to_start),
         TEST(replicas_that_do_not_start_name_their_groups_and_voters),

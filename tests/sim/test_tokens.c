@@ -1,5 +1,5 @@
-/* tests/sim/test_tokens.c -- Players let themselves in at any node, never more of them than may be,
- * and who has been given another token plays with that one only, whoever leads. */
+/* tests/sim/test_tokens.c -- Player tokens: players join at any node, never beyond the limit, and a
+ * replaced token is rejected under any leader. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -12,8 +12,8 @@
 #define RANGES   4
 #define EPOCH_MS 2000
 
-#define SOON_MS 50   /* there and back, with two disks on the way */
-#define HELD_MS 3100 /* it waits so long for a leader */
+#define SOON_MS 50   /* a round trip and two disk writes */
+#define HELD_MS 3100 /* how long a command waits for a leader */
 
 static struct play play;
 
@@ -30,7 +30,7 @@ static void begin(uint32_t max)
     play_init_with(&play, NODES, RANGES, EPOCH_MS, definition);
 }
 
-/* Runs until the newest question is answered. */
+/* Runs until the latest request is answered. */
 static const struct query_reply *answered(uint32_t ms_max)
 {
     for (uint32_t ms = 0; play.rig.answer_token != play.token; ms++) {
@@ -73,7 +73,7 @@ static uint16_t renew(uint32_t node, uint32_t range, uint32_t number)
     return play.rig.answer.done.generation;
 }
 
-/* A claim that comes to this node with a token of this generation. */
+/* Sends a claim to this node with a token of this generation. */
 static struct result claim(uint32_t node, uint32_t range, uint32_t number, uint16_t generation)
 {
     struct play_sent *sent =
@@ -108,7 +108,7 @@ static void any_node_lets_a_player_into_any_range_once(void **state)
         assert_int_equal(engine_players(play_leading(&play, range)), 1);
         assert_int_equal(engine_entered(play_leading(&play, range), PLAY_HUNT), 1);
     }
-    /* He may have been given another name since, and goes on where he was. */
+    /* The player may have been renamed since, and resumes where they left off. */
     (void)claim(0, 1, 0, 1);
     const struct player_command_result again = enter(another(1), 1, 0, "Berta");
     assert_string_equal(again.name.text, "Anna");
@@ -134,12 +134,12 @@ static void claims_need_the_present_token(void **state)
         assert_refused(&old);
         assert_int_equal(claim(node, 2, 1, 2).outcome, OUTCOME_FOUND);
     }
-    /* A back end may act for everybody. */
+    /* A back end may act for any player. */
     assert_int_equal(claim(0, 2, 1, 0).outcome, OUTCOME_FOUND);
     play_fini(&play);
 }
 
-static void another_token_ends_the_key_and_each_is_a_new_one(void **state)
+static void replacing_a_token_revokes_the_key_and_always_gives_a_new_token(void **state)
 {
     (void)state;
     begin(0);
@@ -149,7 +149,7 @@ static void another_token_ends_the_key_and_each_is_a_new_one(void **state)
     assert_int_equal(renew(0, 3, 0), 2);
     assert_int_equal(renew(1, 3, 0), 3);
     assert_int_equal(enter(2, 3, 0, "").status, STATUS_CONFLICT);
-    /* One whom a back end has named gets one that no key has. */
+    /* A player created by a back end gets a token that no key yields. */
     const struct player_command named = play_naming(&play.players[3][1], "Bo");
     play_ask_player_command(&play, 0, &named);
     assert_int_equal(answered(SOON_MS)->done.status, STATUS_OK);
@@ -157,7 +157,7 @@ static void another_token_ends_the_key_and_each_is_a_new_one(void **state)
     play_fini(&play);
 }
 
-static void another_token_holds_when_its_leader_dies(void **state)
+static void a_token_replacement_survives_the_death_of_its_leader(void **state)
 {
     (void)state;
     begin(0);
@@ -207,7 +207,7 @@ static uint32_t count_entered(void)
     return entered;
 }
 
-static void as_many_come_in_as_may(void **state)
+static void players_can_join_up_to_the_limit(void **state)
 {
     (void)state;
     enum { MAX = 50 };
@@ -223,12 +223,12 @@ static void as_many_come_in_as_may(void **state)
     assert_int_equal(in, count_entered());
     assert_true(in <= MAX);
     assert_true(in > MAX - RANGES);
-    /* Who is in comes back in. */
+    /* A player who has already joined can join again. */
     assert_int_equal(enter(1, 0, 0, "").status, STATUS_OK);
     play_fini(&play);
 }
 
-static void a_crowd_at_once_is_no_more_than_may_be(void **state)
+static void concurrent_joins_do_not_exceed_the_limit(void **state)
 {
     (void)state;
     enum { MAX = 20 };
@@ -249,7 +249,7 @@ static void a_crowd_at_once_is_no_more_than_may_be(void **state)
     play_fini(&play);
 }
 
-static void the_clusters_secret_is_one_and_stays(void **state)
+static void the_cluster_secret_is_shared_and_stable(void **state)
 {
     (void)state;
     uint8_t secret[SECRET_BYTES];
@@ -271,7 +271,7 @@ static void the_clusters_secret_is_one_and_stays(void **state)
     play_fini(&play);
 }
 
-static void older_programs_let_nobody_in(void **state)
+static void joins_are_rejected_at_an_older_level(void **state)
 {
     (void)state;
     rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
@@ -287,13 +287,13 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(any_node_lets_a_player_into_any_range_once),
         cmocka_unit_test(claims_need_the_present_token),
-        cmocka_unit_test(another_token_ends_the_key_and_each_is_a_new_one),
-        cmocka_unit_test(another_token_holds_when_its_leader_dies),
+        cmocka_unit_test(replacing_a_token_revokes_the_key_and_always_gives_a_new_token),
+        cmocka_unit_test(a_token_replacement_survives_the_death_of_its_leader),
         cmocka_unit_test(a_token_that_was_given_is_not_replaced_by_its_own_request),
-        cmocka_unit_test(as_many_come_in_as_may),
-        cmocka_unit_test(a_crowd_at_once_is_no_more_than_may_be),
-        cmocka_unit_test(the_clusters_secret_is_one_and_stays),
-        cmocka_unit_test(older_programs_let_nobody_in),
+        cmocka_unit_test(players_can_join_up_to_the_limit),
+        cmocka_unit_test(concurrent_joins_do_not_exceed_the_limit),
+        cmocka_unit_test(the_cluster_secret_is_shared_and_stable),
+        cmocka_unit_test(joins_are_rejected_at_an_older_level),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/sim/test_unled.c -- Ranges that have lost their majority while they moved: the others move
- * all the same, and the log says what waits. */
+/* tests/sim/test_unled.c -- Ranges that lose their quorum during a move: other ranges still move,
+ * and the log names the blocked ones. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,7 +18,7 @@
 
 static struct play play;
 
-/* Ranges whose replicas do not hear each other: as if most of their nodes were gone. */
+/* Ranges whose replicas cannot reach each other, as if most of their nodes were down. */
 static bool silent[RANGES];
 
 static enum rig_fate fate(const struct message *message)
@@ -29,7 +29,7 @@ static enum rig_fate fate(const struct message *message)
                : RIG_ARRIVES;
 }
 
-/* What is planned, as the system group's leader knows it; waits for one. */
+/* Returns the plan according to the system group's leader, waiting for one if necessary. */
 static const struct placement *placed(void)
 {
     uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
@@ -41,7 +41,7 @@ static const struct placement *placed(void)
     return system_state_placement(cluster_system(play.rig.nodes[leader].core));
 }
 
-/* Every group has three replicas, and none of them is on its way. */
+/* Checks that every group has three replicas and that none is moving. */
 static bool is_settled(void)
 {
     const struct placement *placement = placed();
@@ -52,7 +52,7 @@ static bool is_settled(void)
     return true;
 }
 
-/* Of ranges that hear each other, or do not. */
+/* Counts either the connected ranges or the partitioned ones. */
 static uint32_t held_by(uint32_t node, bool unheard)
 {
     uint32_t count = 0;
@@ -74,8 +74,7 @@ static void drain(uint32_t node)
     rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
 }
 
-/* As many ranges as may move at a time have begun to leave the node, and hear nothing from now on.
- */
+/* Starts the maximum number of concurrent moves off the node, and then partitions those ranges. */
 static void silence_those_that_move(void)
 {
     for (uint32_t ms = 0, moving = 0; moving < PLAN_MOVES_MAX; ms++) {
@@ -89,7 +88,7 @@ static void silence_those_that_move(void)
     }
 }
 
-static void a_drain_goes_on_beside_ranges_that_cannot(void **state)
+static void a_drain_continues_beside_blocked_ranges(void **state)
 {
     (void)state;
     rig_init_alone(&play.rig, NODES, 3, RANGES, EPOCH_MS);
@@ -101,7 +100,7 @@ static void a_drain_goes_on_beside_ranges_that_cannot(void **state)
         assert_true(ms < MOVED_MS);
         rig_run(&play.rig, 10);
     }
-    /* Whoever holds most has more than may move at a time. */
+    /* The fullest node holds more ranges than may move at a time. */
     uint32_t node = 0;
     for (uint32_t i = 1; i < NODES; i++)
         node = held_by(i, false) > held_by(node, false) ? i : node;
@@ -115,7 +114,7 @@ static void a_drain_goes_on_beside_ranges_that_cannot(void **state)
         rig_run(&play.rig, 10);
     }
     assert_int_equal(PLAN_MOVES_MAX, held_by(node, true));
-    /* When they hear each other again, they follow. */
+    /* Once reconnected, they move too. */
     play.rig.fate = NULL;
     memset(silent, 0, sizeof silent);
     for (uint32_t ms = 0; held_by(node, false) > 0 || !is_settled(); ms += 10) {
@@ -128,7 +127,7 @@ static void a_drain_goes_on_beside_ranges_that_cannot(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_drain_goes_on_beside_ranges_that_cannot),
+        cmocka_unit_test(a_drain_continues_beside_blocked_ranges),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

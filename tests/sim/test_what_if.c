@@ -1,4 +1,4 @@
-/* tests/sim/test_what_if.c -- Whole worlds are played, and then judged by other rules
+/* tests/sim/test_what_if.c -- Runs whole worlds, and replays their logs with changed definitions
  * (world_what_if.c). */
 #include <stdarg.h>
 #include <stddef.h>
@@ -18,8 +18,8 @@ static uint64_t number_from(const char *variable, uint64_t otherwise)
     return text != NULL ? strtoull(text, NULL, 10) : otherwise;
 }
 
-/* Returns how many answers changed. CAIRN_WHAT_IF_SEED says which seed is the first (1),
- * CAIRN_WHAT_IF_SEEDS how many follow. */
+/* Returns the number of changed results. CAIRN_WHAT_IF_SEED sets the first seed (default 1), and
+ * CAIRN_WHAT_IF_SEEDS the number of seeds. */
 static uint64_t run(bool single, bool codes)
 {
     const uint64_t first = number_from("CAIRN_WHAT_IF_SEED", 1);
@@ -46,10 +46,10 @@ static uint64_t run(bool single, bool codes)
 static void the_rules_that_were_in_force_change_nothing(void **state)
 {
     (void)state;
-    assert_in_range(run(true, false), 100, UINT64_MAX); /* with others it is compared, too */
+    assert_in_range(run(true, false), 100, UINT64_MAX); /* changed definitions are checked too */
 }
 
-static void others_judge_as_the_model_does_whatever_the_hunt_had_been(void **state)
+static void changed_rules_match_the_model_for_any_hunt(void **state)
 {
     (void)state;
     assert_in_range(run(false, true), 100, UINT64_MAX);
@@ -59,7 +59,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_rules_that_were_in_force_change_nothing),
-        cmocka_unit_test(others_judge_as_the_model_does_whatever_the_hunt_had_been),
+        cmocka_unit_test(changed_rules_match_the_model_for_any_hunt),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

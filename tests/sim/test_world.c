@@ -1,4 +1,5 @@
-/* tests/sim/test_world.c -- The simulator itself: it repeats, and it notices what is wrong. */
+/* tests/sim/test_world.c -- Tests of the simulator itself: it is deterministic, and its checks
+ * detect injected errors. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -14,8 +15,8 @@
 
 static struct world_report run(uint64_t seed, uint32_t nodes, enum world_mutation mutation)
 {
-    /* What a start reads can only be untrue after a crash, winners take some epochs, and in a world
-     * that is rough from its beginning nobody may play for long. */
+    /* Runs must be long enough: startup data can be mutated only after a crash, winners take some
+     * epochs, and early faults can delay all play for a long time. */
     const bool long_run = mutation == WORLD_TRUE || mutation == WORLD_AWARD_TOO_MANY ||
                           mutation == WORLD_FORGET_SYNC || mutation == WORLD_DROP_CHUNK ||
                           mutation == WORLD_ALTER_CHUNK || mutation == WORLD_COMPACT_TOO_FAR;
@@ -26,7 +27,7 @@ static struct world_report run(uint64_t seed, uint32_t nodes, enum world_mutatio
     return report;
 }
 
-static void an_honest_world_passes(void **state)
+static void a_world_without_mutations_passes(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
@@ -40,7 +41,7 @@ static void an_honest_world_passes(void **state)
     }
 }
 
-static void clients_that_misnumber_shut_nobody_out(void **state)
+static void misnumbered_actions_lock_no_player_out(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
@@ -54,12 +55,13 @@ static void clients_that_misnumber_shut_nobody_out(void **state)
     }
 }
 
-/* Some of these clusters begin with older programs, whose players are out until the level rises. */
-static void whoever_comes_to_the_last_number_goes_on(void **state)
+/* Some of these clusters start at an older level, where such players are locked out until the level
+ * rises. */
+static void a_player_who_reaches_the_last_seq_can_continue(void **state)
 {
     (void)state;
     uint64_t begun_anew = 0;
-    /* In most worlds nobody gets there, and which ones those are changes with the core. */
+    /* In most worlds no player gets that far, and which worlds do changes with the core. */
     for (uint64_t seed = 1; seed <= SEEDS || begun_anew <= 5 * SEEDS; seed++) {
         assert_true(seed <= 40);
         const struct world_options options = {
@@ -74,7 +76,7 @@ static void whoever_comes_to_the_last_number_goes_on(void **state)
 
 /* In these worlds a range learns of a hunt's first version before it has closed the epochs of an
  * outage, and is sent a guarded seq in between. */
-static void a_guarded_seq_is_not_told_that_an_open_hunt_is_not_open(void **state)
+static void a_guarded_seq_does_not_get_not_open_from_an_open_hunt(void **state)
 {
     (void)state;
     static const uint64_t seeds[] = {11, 36, 43, 45};
@@ -88,12 +90,12 @@ static void a_guarded_seq_is_not_told_that_an_open_hunt_is_not_open(void **state
     }
 }
 
-/* Here and there an organiser corrects them, while all else goes wrong. */
-static void what_is_done_by_hand_is_done_once_and_stays(void **state)
+/* An organiser issues occasional corrections while faults are injected. */
+static void corrections_apply_once_and_are_durable(void **state)
 {
     (void)state;
     uint64_t corrected = 0, returned = 0, events = 0, frozen = 0, forgotten = 0;
-    /* Some of it is rare. */
+    /* Some of these events are rare. */
     for (uint64_t seed = 1; seed <= (returned > 0 && frozen > 0 && forgotten > 0 ? 4 : 40) * SEEDS;
          seed++) {
         const struct world_options options = {
@@ -115,7 +117,7 @@ static void what_is_done_by_hand_is_done_once_and_stays(void **state)
     assert_in_range(forgotten, 1, UINT64_MAX);
 }
 
-/* Some of these clusters begin with older programs, which know no codes. */
+/* Some of these clusters start at an older level, which does not support codes. */
 static void codes_are_judged_alike_everywhere(void **state)
 {
     (void)state;
@@ -130,7 +132,7 @@ static void codes_are_judged_alike_everywhere(void **state)
     }
 }
 
-/* The faults of a used cluster all occur in some worlds, and the promises hold there. */
+/* Every fault of a long-lived cluster occurs in some world, and the invariants hold there. */
 static void worlds_age_their_clusters(void **state)
 {
     (void)state;
@@ -156,7 +158,7 @@ static void worlds_age_their_clusters(void **state)
     }
 }
 
-static void a_seed_repeats_itself(void **state)
+static void a_seed_is_reproducible(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 3; seed++) {
@@ -181,7 +183,8 @@ static void different_seeds_are_different_worlds(void **state)
     }
 }
 
-/* With this lie every seed fails in which it could be told; returns how many those were. */
+/* Asserts that every seed fails in which the mutation was injected, and returns the number of such
+ * seeds. */
 static uint32_t count_noticed(uint32_t nodes, enum world_mutation mutation)
 {
     uint32_t told = 0;
@@ -197,14 +200,14 @@ static uint32_t count_noticed(uint32_t nodes, enum world_mutation mutation)
     return told;
 }
 
-/* It can be told in most. */
+/* The mutation must be injected in at least half of the seeds. */
 static void assert_noticed(uint32_t nodes, enum world_mutation mutation)
 {
     assert_true(count_noticed(nodes, mutation) >= SEEDS / 2);
 }
 
-/* Likewise for what a start reads: it ends there, and says that the store is corrupt. Only seeds
- * with crashes and small snapshots have it. */
+/* Likewise for data read at startup: the node must stop and report a corrupt store. This occurs
+ * only in seeds with crashes and small snapshots. */
 static void assert_refused(enum world_mutation mutation)
 {
     uint32_t told = 0;
@@ -251,7 +254,7 @@ static void one_winner_too_many_is_noticed(void **state)
     assert_true(count_noticed(3, WORLD_AWARD_TOO_MANY) > 0);
 }
 
-static void a_clock_that_turns_back_or_is_led_astray_is_noticed(void **state)
+static void a_clock_that_goes_back_or_runs_ahead_is_noticed(void **state)
 {
     (void)state;
     assert_noticed(1, WORLD_TURN_BACK);
@@ -259,7 +262,7 @@ static void a_clock_that_turns_back_or_is_led_astray_is_noticed(void **state)
     assert_true(count_noticed(3, WORLD_RUN_AHEAD) > 0);
 }
 
-static void a_replica_that_went_astray_is_noticed(void **state)
+static void a_diverged_replica_is_noticed(void **state)
 {
     (void)state;
     assert_noticed(3, WORLD_ALTER_STATE);
@@ -298,7 +301,7 @@ static void a_snapshot_that_differs_is_noticed(void **state)
     assert_noticed(3, WORLD_ALTER_SNAPSHOT);
 }
 
-static void an_event_that_is_not_told_is_noticed(void **state)
+static void an_undelivered_event_is_noticed(void **state)
 {
     (void)state;
     assert_noticed(3, WORLD_FORGET_EVENT);
@@ -309,28 +312,28 @@ static void an_event_that_is_not_told_is_noticed(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_honest_world_passes),
-        cmocka_unit_test(clients_that_misnumber_shut_nobody_out),
-        cmocka_unit_test(whoever_comes_to_the_last_number_goes_on),
-        cmocka_unit_test(a_guarded_seq_is_not_told_that_an_open_hunt_is_not_open),
-        cmocka_unit_test(what_is_done_by_hand_is_done_once_and_stays),
+        cmocka_unit_test(a_world_without_mutations_passes),
+        cmocka_unit_test(misnumbered_actions_lock_no_player_out),
+        cmocka_unit_test(a_player_who_reaches_the_last_seq_can_continue),
+        cmocka_unit_test(a_guarded_seq_does_not_get_not_open_from_an_open_hunt),
+        cmocka_unit_test(corrections_apply_once_and_are_durable),
         cmocka_unit_test(codes_are_judged_alike_everywhere),
         cmocka_unit_test(worlds_age_their_clusters),
-        cmocka_unit_test(a_seed_repeats_itself),
+        cmocka_unit_test(a_seed_is_reproducible),
         cmocka_unit_test(different_seeds_are_different_worlds),
         cmocka_unit_test(a_lost_acknowledged_claim_is_noticed),
         cmocka_unit_test(a_claim_that_counts_twice_is_noticed),
         cmocka_unit_test(a_receipt_with_another_ones_index_is_noticed),
         cmocka_unit_test(a_wrong_score_is_noticed),
         cmocka_unit_test(one_winner_too_many_is_noticed),
-        cmocka_unit_test(a_clock_that_turns_back_or_is_led_astray_is_noticed),
-        cmocka_unit_test(a_replica_that_went_astray_is_noticed),
+        cmocka_unit_test(a_clock_that_goes_back_or_runs_ahead_is_noticed),
+        cmocka_unit_test(a_diverged_replica_is_noticed),
         cmocka_unit_test(a_board_that_differs_is_noticed),
         cmocka_unit_test(a_disk_that_forgets_is_noticed),
         cmocka_unit_test(a_damaged_snapshot_is_noticed),
         cmocka_unit_test(a_log_that_does_not_reach_its_snapshot_is_noticed),
         cmocka_unit_test(a_snapshot_that_differs_is_noticed),
-        cmocka_unit_test(an_event_that_is_not_told_is_noticed),
+        cmocka_unit_test(an_undelivered_event_is_noticed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
