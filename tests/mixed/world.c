@@ -52,7 +52,7 @@ struct sight {
     uint64_t key, digest;
 };
 
-struct told_action {
+struct sent_action {
     struct action action;
     struct actor_result result; /* token 0: no answer yet */
 };
@@ -67,7 +67,7 @@ struct world {
     struct generate_players *players;
     uint64_t active_epoch; /* 0: the hunt is not accepted yet */
     uint64_t put_ms;       /* time of the last upload */
-    struct told_action actions[ACTIONS_MAX];
+    struct sent_action actions[ACTIONS_MAX];
     uint32_t action_count;
     uint32_t upgrades, downgrades, compared, answers;
 };
@@ -118,8 +118,8 @@ static void look_at(struct world *world, const struct node *node)
         compare(world, "range states differ at the same index (range, index)",
                 (uint64_t[3]){1, range, state.applied[range]}, state.digest[range]);
     if (state.complete)
-        compare(world, "boards differ for the same epoch (epoch)", (uint64_t[3]){2, state.board_epoch, 0},
-                state.board_digest);
+        compare(world, "boards differ for the same epoch (epoch)",
+                (uint64_t[3]){2, state.board_epoch, 0}, state.board_digest);
 }
 
 static void compare_snapshot(struct world *world, const struct node *node,
@@ -159,24 +159,24 @@ static void post(struct world *world, const struct node *from, const struct acto
 
 static void answered(struct world *world, const struct actor_result *result)
 {
-    struct told_action *told = &world->actions[result->token % ACTIONS_MAX];
-    const bool known = told->result.token != 0;
+    struct sent_action *tracked = &world->actions[result->token % ACTIONS_MAX];
+    const bool known = tracked->result.token != 0;
     if (result->outcome == OUTCOME_UNAVAILABLE)
         return;
     world->answers++;
     if (!known) {
-        told->result = *result;
+        tracked->result = *result;
         return;
     }
     /* A pending claim may have been settled since; any other result must be unchanged. */
-    const bool settled = told->result.outcome == OUTCOME_PENDING;
-    if (!outcome_accepted((enum outcome)told->result.outcome))
+    const bool settled = tracked->result.outcome == OUTCOME_PENDING;
+    if (!outcome_accepted((enum outcome)tracked->result.outcome))
         return;
-    if (result->hlc != told->result.hlc || result->log_index != told->result.log_index ||
+    if (result->hlc != tracked->result.hlc || result->log_index != tracked->result.log_index ||
         (!settled &&
-         (result->outcome != told->result.outcome || result->points != told->result.points)))
+         (result->outcome != tracked->result.outcome || result->points != tracked->result.points)))
         fail(world, "a retry of an acknowledged action got a different result (outcomes)",
-             told->result.outcome, result->outcome);
+             tracked->result.outcome, result->outcome);
 }
 
 /* Writes go to the simulated disk of tests/sim. */

@@ -185,7 +185,8 @@ static void look_at_leaders(struct world *world)
         const uint64_t us = passed(world, later(since_us, delays->led_us[range]));
         world->report->leaderless_us = later(world->report->leaderless_us, us);
         if (us > LEADERLESS_US_MAX)
-            world_fail(world, "delays: range %u has had no leader for %llu ms despite a healthy quorum",
+            world_fail(world,
+                       "delays: range %u has had no leader for %llu ms despite a healthy quorum",
                        range, (unsigned long long)(us / 1000));
     }
 }
@@ -209,8 +210,8 @@ static void note_wait(struct world *world, const struct timed_query *timed)
     const uint64_t us = passed(world, later(since_us, timed->asked_us));
     world->report->waited_us = later(world->report->waited_us, us);
     if (us > WAIT_US_MAX)
-        world_fail(world, "delays: n%u has not answered an action for %llu ms",
-                   timed->node + 1, (unsigned long long)(us / 1000));
+        world_fail(world, "delays: n%u has not answered an action for %llu ms", timed->node + 1,
+                   (unsigned long long)(us / 1000));
 }
 
 void delays_asked(struct world *world, const struct node *node, uint64_t token, uint32_t count)

@@ -21,7 +21,8 @@
 struct disk_group {
     uint32_t group;
     struct hard_state hard_state;
-    struct log_entry *entries; /* index 1 is entries[0]; the disk owns the data. Entries that an installed snapshot skipped are empty */
+    struct log_entry *entries; /* index 1 is entries[0]; the disk owns the data. Entries that an
+                                  installed snapshot skipped are empty */
     uint32_t count, capacity;
     uint64_t compacted;      /* entries up to this one are hidden from the node */
     uint64_t snapshot_index; /* of the current snapshot; 0: none */

@@ -251,7 +251,8 @@ static void print_json_cost(const char *name, const struct cost *cost)
 
 static void print_cost(const char *name, const struct cost *cost)
 {
-    (void)printf("  %-11s %7llu messages, %8.1f MB; a node sends at most %4llu, %7.2f MB; complete after %.0f ms\n",
+    (void)printf("  %-11s %7llu messages, %8.1f MB; a node sends at most %4llu, %7.2f MB; complete "
+                 "after %.0f ms\n",
                  name, (unsigned long long)cost->messages, (double)cost->bytes / 1e6,
                  (unsigned long long)cost->node_messages, (double)cost->node_bytes / 1e6,
                  cost->last_us / 1000);

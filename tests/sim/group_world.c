@@ -261,7 +261,8 @@ static void apply(struct group_world *world, struct group_world_node *node)
         }
         while (++node->applied < index)
             apply_one(world, node, node->applied, NULL);
-        checker_check(&world->checker, node->applied == index, "each entry is applied once, in order");
+        checker_check(&world->checker, node->applied == index,
+                      "each entry is applied once, in order");
         CHECK(entry.term == group_term_of(node->group, index));
         apply_one(world, node, index, &entry);
         memcpy(&node->last_value, entry.data, 8);
@@ -550,7 +551,7 @@ uint64_t group_world_leader(const struct group_world *world)
     return leader;
 }
 
-static bool somebody_is_ready(struct group_world *world)
+static bool has_ready_leader(struct group_world *world)
 {
     const uint64_t leader = group_world_leader(world);
     return leader != 0 && group_ready_to_lead(world->nodes[leader].group);
@@ -558,7 +559,7 @@ static bool somebody_is_ready(struct group_world *world)
 
 uint64_t group_world_await_leader(struct group_world *world)
 {
-    return group_world_run_until(world, somebody_is_ready, 10000) ? group_world_leader(world) : 0;
+    return group_world_run_until(world, has_ready_leader, 10000) ? group_world_leader(world) : 0;
 }
 
 void group_world_elect(struct group_world *world, uint64_t node)

@@ -49,7 +49,8 @@ static const struct argp_option choices[] = {
     {"nodes", 'N', "N", 0, "Nodes per cluster: 1, or 3 to 24 (default: 1)", 0},
     {"seconds", 't', "S", 0, "Simulated seconds of fault injection (default: 30)", 0},
     {"plain", 'p', NULL, 0,
-     "Inject only crashes, message loss and slow disks: no partitions, pauses, clock faults, full disks or joins",
+     "Inject only crashes, message loss and slow disks: no partitions, pauses, clock faults, full "
+     "disks or joins",
      0},
     {"level", 'l', "N", 0,
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
@@ -57,14 +58,20 @@ static const struct argp_option choices[] = {
     {"json", 'j', NULL, 0, "Print the report as one JSON object", 0},
     {NULL, 0, NULL, 0, "Membership benchmark:", 1},
     {"members", 'm', "N", 0,
-     "Simulate only the membership of N nodes (2 to 1000). Measures idle traffic for --seconds, and the time to converge after a kill -9, a silent failure, a join and a partition. 1000 nodes take 2 GB and several minutes",
+     "Simulate only the membership of N nodes (2 to 1000). Measures idle traffic for --seconds, "
+     "and the time to converge after a kill -9, a silent failure, a join and a partition. 1000 "
+     "nodes take 2 GB and several minutes",
      1},
     {NULL, 0, NULL, 0, "Cost estimate for exchanging one epoch's summaries:", 2},
-    {"exchange", 'x', "N", 0, "Compare all-to-all with a grid of merged rows for N nodes (2 to 1024), using real summary sizes", 2},
+    {"exchange", 'x', "N", 0,
+     "Compare all-to-all with a grid of merged rows for N nodes (2 to 1024), using real summary "
+     "sizes",
+     2},
     {"ranges", 'R', "R", 0, "Ranges, up to 1024 (default: one per node)", 2},
     {"players", 'P', "P", 0, "Players, with up to 20 finds each (default: 1000000)", 2},
     {"latency-us", 'L', "US", 0, "One-way latency in microseconds (default: 500)", 2},
-    {"megabits", 'M', "MBIT", 0, "Bandwidth of each node in Mbit/s, in each direction (default: 1000)", 2},
+    {"megabits", 'M', "MBIT", 0,
+     "Bandwidth of each node in Mbit/s, in each direction (default: 1000)", 2},
     {0},
 };
 
@@ -282,30 +289,34 @@ static void print_outcomes(const struct world_report *total)
             (void)printf(" %s %llu", outcome_name((enum outcome)i),
                          (unsigned long long)total->outcomes[i]);
     }
+    (void)printf("\n  settled: won %llu, lost %llu; player commands %llu; events read %llu\n",
+                 (unsigned long long)total->settled_won, (unsigned long long)total->settled_lost,
+                 (unsigned long long)total->commands, (unsigned long long)total->events);
+    (void)printf("  corrections %llu, awards voided %llu; frozen boards checked %llu; deleted "
+                 "hunts purged from replicas %llu\n",
+                 (unsigned long long)total->corrected, (unsigned long long)total->returned,
+                 (unsigned long long)total->frozen, (unsigned long long)total->forgotten);
+    (void)printf("  hunts %llu (recreated %llu, up to %llu versions); seeds with small caps %llu\n "
+                 " full restarts %llu, long outages %llu, machines replaced %llu, nodes left out "
+                 "of an upgrade %llu, messages without a link %llu\n",
+                 (unsigned long long)total->hunts, (unsigned long long)total->recreated,
+                 (unsigned long long)total->versions_max, (unsigned long long)total->small_caps,
+                 (unsigned long long)total->full_restarts, (unsigned long long)total->outages,
+                 (unsigned long long)total->retired, (unsigned long long)total->left_out,
+                 (unsigned long long)total->undialled);
     (void)printf(
-        "\n  settled: won %llu, lost %llu; player commands %llu; events read %llu\n",
-        (unsigned long long)total->settled_won, (unsigned long long)total->settled_lost,
-        (unsigned long long)total->commands, (unsigned long long)total->events);
-    (void)printf(
-        "  corrections %llu, awards voided %llu; frozen boards checked %llu; deleted hunts purged from replicas %llu\n",
-        (unsigned long long)total->corrected, (unsigned long long)total->returned,
-        (unsigned long long)total->frozen, (unsigned long long)total->forgotten);
-    (void)printf(
-        "  hunts %llu (recreated %llu, up to %llu versions); seeds with small caps %llu\n  full restarts %llu, long outages %llu, machines replaced %llu, nodes left out of an upgrade %llu, messages without a link %llu\n",
-        (unsigned long long)total->hunts, (unsigned long long)total->recreated,
-        (unsigned long long)total->versions_max, (unsigned long long)total->small_caps,
-        (unsigned long long)total->full_restarts, (unsigned long long)total->outages,
-        (unsigned long long)total->retired, (unsigned long long)total->left_out,
-        (unsigned long long)total->undialled);
-    (void)printf("  longest wait with a healthy quorum: for a leader %llu ms, for a reply %llu ms\n",
-                 (unsigned long long)(total->leaderless_us / 1000),
-                 (unsigned long long)(total->waited_us / 1000));
+        "  longest wait with a healthy quorum: for a leader %llu ms, for a reply %llu ms\n",
+        (unsigned long long)(total->leaderless_us / 1000),
+        (unsigned long long)(total->waited_us / 1000));
 }
 
 static void print_text(const struct options *options, const struct world_report *total)
 {
     (void)printf(
-        "%llu seed%s from %llu, %u node%s, %u simulated seconds: all checks passed\n  actions %llu, acknowledged %llu (replays %llu), unavailable %llu\n  crashes %llu, disks lost %llu, joins %llu, leaderships %llu, epochs %llu, entries %llu\n  snapshots taken %llu, restored %llu, installed from peers %llu\n  digest %016llx\n",
+        "%llu seed%s from %llu, %u node%s, %u simulated seconds: all checks passed\n  actions "
+        "%llu, acknowledged %llu (replays %llu), unavailable %llu\n  crashes %llu, disks lost "
+        "%llu, joins %llu, leaderships %llu, epochs %llu, entries %llu\n  snapshots taken %llu, "
+        "restored %llu, installed from peers %llu\n  digest %016llx\n",
         (unsigned long long)options->seeds, options->seeds == 1 ? "" : "s",
         (unsigned long long)options->seed, options->nodes, options->nodes == 1 ? "" : "s",
         options->seconds, (unsigned long long)total->actions,
@@ -400,7 +411,10 @@ int main(int argc, char **argv)
         .options = choices,
         .parser = parse,
         .children = option_children,
-        .doc = "Runs whole clusters in simulated time, one per seed, with crashes, lost writes and lost messages, and checks the results against an independent model of the hunt. On a violation, prints seed=... and exits with 1. The same seed always gives the same digest.",
+        .doc = "Runs whole clusters in simulated time, one per seed, with crashes, lost writes and "
+               "lost messages, and checks the results against an independent model of the hunt. On "
+               "a violation, prints seed=... and exits with 1. The same seed always gives the same "
+               "digest.",
     };
     keep_memory();
     option_parse(&argp, argc, argv, &options);

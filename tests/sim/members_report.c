@@ -149,8 +149,7 @@ static void print_text(const struct members_report_options *options, struct figu
     (void)printf("%u members, %llu seed%s from %llu, 0.1 to 1 ms one way, %s\n", options->nodes,
                  (unsigned long long)options->seeds, options->seeds == 1 ? "" : "s",
                  (unsigned long long)options->seed,
-                 options->nodes <= REPORT_LINKS_MAX ? "full mesh"
-                                                    : "connecting on demand");
+                 options->nodes <= REPORT_LINKS_MAX ? "full mesh" : "connecting on demand");
     (void)printf("  idle: each node sends %.1f messages/s and %.0f bytes/s (excluding envelopes)\n",
                  (double)figures->messages / node_seconds, (double)figures->bytes / node_seconds);
     struct {

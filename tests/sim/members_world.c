@@ -596,8 +596,8 @@ enum liveness members_world_liveness(const struct members_world *world, uint32_t
     return view.life.liveness;
 }
 
-uint32_t members_world_thinking(const struct members_world *world, uint32_t about,
-                                enum liveness liveness)
+uint32_t members_world_observers(const struct members_world *world, uint32_t about,
+                                 enum liveness liveness)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < world->count; i++) {
@@ -634,7 +634,7 @@ uint64_t members_world_until(struct members_world *world, uint32_t about, enum l
     for (;;) {
         const bool self = world->nodes[about].members != NULL;
         const uint32_t others = members_world_running(world) - self;
-        if (members_world_thinking(world, about, liveness) == others ||
+        if (members_world_observers(world, about, liveness) == others ||
             world->now_us - start_us >= most_us)
             return world->now_us - start_us;
         members_world_run(world, 1000);

@@ -103,8 +103,8 @@ bool members_world_agreed(const struct members_world *world);
 enum liveness members_world_liveness(const struct members_world *world, uint32_t observer,
                                      uint32_t about);
 /* Counts the running nodes that see `about` with this liveness. */
-uint32_t members_world_thinking(const struct members_world *world, uint32_t about,
-                                enum liveness liveness);
+uint32_t members_world_observers(const struct members_world *world, uint32_t about,
+                                 enum liveness liveness);
 uint32_t members_world_running(const struct members_world *world);
 
 /* Returns when an observer first reported this liveness for `about` after `since_us`, or UINT64_MAX

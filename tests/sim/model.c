@@ -392,15 +392,15 @@ static bool compare_remarks(const struct result *expected, const struct result *
                             size_t size)
 {
     const struct remark *right = &expected->remark;
-    const struct remark *told = &actual->remark;
-    if (!told->known ||
-        (right->known && told->last_seq == right->last_seq &&
-         told->first.outcome == right->first.outcome && told->first.final == right->first.final &&
-         told->first.treasure == right->first.treasure &&
-         told->first.points == right->first.points))
+    const struct remark *given = &actual->remark;
+    if (!given->known ||
+        (right->known && given->last_seq == right->last_seq &&
+         given->first.outcome == right->first.outcome && given->first.final == right->first.final &&
+         given->first.treasure == right->first.treasure &&
+         given->first.points == right->first.points))
         return true;
-    return differs(why, size, "remark: got last seq %u and first %s, expected %u and %s", told->last_seq,
-                   outcome_name(told->first.outcome), right->last_seq,
+    return differs(why, size, "remark: got last seq %u and first %s, expected %u and %s",
+                   given->last_seq, outcome_name(given->first.outcome), right->last_seq,
                    outcome_name(right->first.outcome));
 }
 

@@ -116,7 +116,7 @@ bool model_compare_result(const struct result *expected, const struct result *ac
 /* Returns true if the result correctly rejects a seq that the player may not use yet. Such an
  * action is not logged. The logs must have been applied up to the result's hlc. */
 bool model_refuses_seq(const struct model *model, const struct action *action,
-                       const struct result *told);
+                       const struct result *given);
 
 enum model_receipt {
     MODEL_RECEIPT_NEVER, /* the seq was never judged: 404 */
@@ -222,7 +222,7 @@ bool model_player(const struct model *model, uint16_t hunt, const struct player_
                   struct model_page *ret_page);
 
 /* Counts the players whose seqs have wrapped around. */
-uint32_t model_begun_anew(const struct model *model);
+uint32_t model_wrapped_count(const struct model *model);
 uint64_t model_reactions(const struct model *model, uint16_t hunt, const struct player_id *player,
                          const struct emoji *emoji);
 

@@ -155,7 +155,7 @@ static void write_down(struct model *model, const struct trial *trial)
         .treasure = trial->treasure == NULL ? TREASURE_NONE : trial->treasure->number,
         .points = trial->points,
         .version = trial->version->what.version,
-        .anew = trial->anew,
+        .wraps = trial->wraps,
     };
     if (trial->outcome == OUTCOME_FOUND)
         model_standing_add(record, trial->epoch, false);
@@ -164,14 +164,14 @@ static void write_down(struct model *model, const struct trial *trial)
 static struct trial trial_of(const struct model *model, const struct model_place *place,
                              const struct action *action)
 {
-    static const struct record nobody;
+    static const struct record no_record;
     const struct record *record = model_record_find(model, action->hunt, &action->player);
     const uint64_t epoch = model_epoch_of(place->hlc, model->epoch_ms);
     return (struct trial){
         .model = model,
         .place = place,
         .action = action,
-        .record = record == NULL ? &nobody : record,
+        .record = record == NULL ? &no_record : record,
         .known = record != NULL,
         .version = model_version_active(model, place->range, action->hunt, epoch),
         .epoch = epoch,

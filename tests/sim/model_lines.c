@@ -49,8 +49,8 @@ static enum outcome line_window(struct trial *trial)
         trial->stored = stored;
         return stored->outcome;
     }
-    trial->anew = model_begins_anew(trial->model, trial->record, seq);
-    if (!trial->anew && !model_window_holds(trial->record, seq))
+    trial->wraps = model_seq_wraps(trial->model, trial->record, seq);
+    if (!trial->wraps && !model_window_holds(trial->record, seq))
         return OUTCOME_STALE;
     /* Between rules 1 and 2: a banned player's action is rejected and not stored. */
     trial->banned = trial->known && model_standing_now(trial->record)->banned;

@@ -16,7 +16,7 @@ static uint32_t highest_seq(const struct record *record, uint64_t until_hlc)
     uint32_t highest = 0;
     for (uint32_t i = 0; i < record->judged_count; i++) {
         const struct judged *judged = &record->judged[i];
-        if (judged->place.hlc <= until_hlc && (judged->anew || judged->action.seq > highest))
+        if (judged->place.hlc <= until_hlc && (judged->wraps || judged->action.seq > highest))
             highest = judged->action.seq;
     }
     return highest;
@@ -26,21 +26,21 @@ static uint32_t highest_seq(const struct record *record, uint64_t until_hlc)
 static uint32_t present_from(const struct record *record)
 {
     uint32_t from = record->judged_count;
-    while (from > 0 && !record->judged[from - 1].anew)
+    while (from > 0 && !record->judged[from - 1].wraps)
         from--;
     return from > 0 ? from - 1 : 0;
 }
 
-static bool has_begun_anew(const struct record *record)
+static bool has_wrapped(const struct record *record)
 {
-    return record->judged_count > 0 && record->judged[present_from(record)].anew;
+    return record->judged_count > 0 && record->judged[present_from(record)].wraps;
 }
 
-uint32_t model_begun_anew(const struct model *model)
+uint32_t model_wrapped_count(const struct model *model)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < model->record_count; i++)
-        count += has_begun_anew(&model->records[i]);
+        count += has_wrapped(&model->records[i]);
     return count;
 }
 
@@ -51,7 +51,7 @@ bool model_window_holds(const struct record *record, uint32_t seq)
         above += record->judged[i].action.seq > seq;
     const uint64_t highest = highest_seq(record, UINT64_MAX);
     const bool in_reach = seq >= GUARDED_FROM && seq <= highest + NEAR;
-    return above < WINDOW_SEQS && (in_reach || !has_begun_anew(record));
+    return above < WINDOW_SEQS && (in_reach || !has_wrapped(record));
 }
 
 const struct judged *model_kept(const struct record *record, uint32_t seq)
@@ -75,7 +75,7 @@ uint32_t model_last_seq(const struct model *model, const struct record *record)
                                      : highest_seq(record, UINT64_MAX);
 }
 
-bool model_begins_anew(const struct model *model, const struct record *record, uint32_t seq)
+bool model_seq_wraps(const struct model *model, const struct record *record, uint32_t seq)
 {
     return at_the_end(model, record) && seq >= GUARDED_FROM && seq < GUARDED_FROM + NEAR;
 }
@@ -103,15 +103,15 @@ void model_remark_fill(const struct trial *trial, struct result *result)
 }
 
 bool model_refuses_seq(const struct model *model, const struct action *action,
-                       const struct result *told)
+                       const struct result *given)
 {
     const struct record *record = model_record_find(model, action->hunt, &action->player);
-    const uint64_t highest = record != NULL ? highest_seq(record, told->hlc) : 0;
+    const uint64_t highest = record != NULL ? highest_seq(record, given->hlc) : 0;
     const struct judged *judged = record != NULL ? model_judged_find(record, action->seq) : NULL;
-    if (judged != NULL && judged->place.hlc <= told->hlc && outcome_accepted(judged->outcome))
+    if (judged != NULL && judged->place.hlc <= given->hlc && outcome_accepted(judged->outcome))
         return false;
-    const bool open = model_version_active(model, told->range, action->hunt, told->epoch) != NULL;
-    return told->outcome == (open ? OUTCOME_STALE : OUTCOME_NOT_OPEN) &&
+    const bool open = model_version_active(model, given->range, action->hunt, given->epoch) != NULL;
+    return given->outcome == (open ? OUTCOME_STALE : OUTCOME_NOT_OPEN) &&
            action->seq >= GUARDED_FROM && action->seq > highest + NEAR &&
-           (!told->remark.known || told->remark.last_seq == highest);
+           (!given->remark.known || given->remark.last_seq == highest);
 }

@@ -14,7 +14,7 @@ struct judged {
     uint32_t points;
     uint32_t version;
     uint64_t final_epoch;
-    bool anew;   /* the seqs wrap around at this action */
+    bool wraps;  /* the seqs wrap around at this action */
     bool voided; /* by a correction */
 };
 
@@ -169,7 +169,7 @@ const struct judged *model_kept(const struct record *record, uint32_t seq);
 uint32_t model_last_seq(const struct model *model, const struct record *record);
 
 /* Returns true if an unknown seq makes the player's seqs wrap around. */
-bool model_begins_anew(const struct model *model, const struct record *record, uint32_t seq);
+bool model_seq_wraps(const struct model *model, const struct record *record, uint32_t seq);
 
 /* Builds the current receipt of a stored action. */
 void model_receipt_fill(const struct model *model, const struct record *record,

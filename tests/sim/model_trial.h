@@ -31,7 +31,7 @@ struct trial {
     enum outcome outcome;
     bool paused;
     const struct judged *stored; /* its receipt is the result */
-    bool anew;                   /* the player's seqs wrap around here */
+    bool wraps;                  /* the player's seqs wrap around here */
     bool banned;                 /* rejected because of a ban */
     const struct treasure *treasure;
     uint32_t points;

@@ -344,7 +344,7 @@ static inline const struct player_page *play_page(const struct play *play, uint3
     return &page;
 }
 
-/* Returns true if every running node knows that all ranges have settled through the epoch. */
+/* Returns true if every range has settled through the epoch on every running node. */
 static inline bool play_settles(const struct play *play, uint64_t epoch)
 {
     for (uint32_t node = 0; node < play->rig.count; node++) {

@@ -26,20 +26,20 @@ struct rig_node {
     struct cluster *core;
     struct disk disk;
     uint64_t boot;
-    bool full;                      /* its disk has no space for snapshots */
-    bool off;                       /* powered off until rig_restart */
-    bool stuck;                     /* its disk completes no writes */
-    bool mute, deaf;                /* drops outgoing; drops incoming messages */
-    uint32_t deaf_to;               /* drops this group's messages; or RIG_NO_GROUP */
-    int64_t offset_us;              /* of its clock */
-    uint64_t linked[RIG_NODES_MAX]; /* the boot of each peer it is linked to; 0: none */
-    uint64_t heard[RIG_NODES_MAX];  /* the boot of each peer that it last heard from */
+    bool full;                         /* its disk has no space for snapshots */
+    bool off;                          /* powered off until rig_restart */
+    bool stuck;                        /* its disk completes no writes */
+    bool mute, deaf;                   /* drops outgoing; drops incoming messages */
+    uint32_t deaf_to;                  /* drops this group's messages; or RIG_NO_GROUP */
+    int64_t offset_us;                 /* of its clock */
+    uint64_t linked[RIG_NODES_MAX];    /* the boot of each peer it is linked to; 0: none */
+    uint64_t heard[RIG_NODES_MAX];     /* the boot of each peer that it last heard from */
     uint64_t redial_us[RIG_NODES_MAX]; /* time of the next connection attempt */
     bool founds;                       /* it has decided to found a cluster */
     uint64_t refused;                  /* the node because of which it refused to found */
     uint32_t clock_notes;              /* warnings about clocks */
-    uint32_t knows; /* highest level supported from its next boot; 0: the newest */
-    uint64_t ticks; /* received */
+    uint32_t knows;     /* highest level supported from its next boot; 0: the newest */
+    uint64_t ticks;     /* received */
     uint64_t continued; /* steps that overflowed one effect list */
     /* The address dialled for each node since boot. A message arrives only if the node is there. */
     char dialled[RIG_NODES_MAX][ADDRESS_LENGTH_MAX + 1];
@@ -93,8 +93,8 @@ struct rig {
     struct caps caps;        /* likewise */
     uint32_t oversized;      /* messages that were dropped as too large */
     enum rig_fate (*fate)(const struct message *message); /* NULL: all arrive */
-    uint32_t turn_chunks; /* snapshot chunks sent in this turn */
-    uint32_t chunks;      /* snapshot chunks sent in total */
+    uint32_t turn_chunks;                                 /* snapshot chunks sent in this turn */
+    uint32_t chunks;                                      /* snapshot chunks sent in total */
     struct rig_letter *letters;
     struct effects effects;
 
@@ -109,7 +109,8 @@ struct rig {
     struct query_reply answer; /* the latest */
     uint64_t answer_token;
     uint32_t answer_count;
-    void (*answered)(const struct query_reply *reply); /* optional; the lists are valid in the call */
+    void (*answered)(
+        const struct query_reply *reply); /* optional; the lists are valid in the call */
 };
 
 /* Founds a cluster, without running it yet. */

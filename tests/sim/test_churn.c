@@ -15,7 +15,7 @@
 #define GUEST 3
 
 /* Watermarks are sent to all members once a second. */
-#define TOLD_MS 1500
+#define WATERMARK_MS 1500
 
 static struct play play;
 
@@ -46,7 +46,7 @@ static void replace_disk(uint32_t node)
 static void claim(uint32_t player)
 {
     const struct play_sent *sent = play_claim(&play, 0, player, PLAY_OWN);
-    rig_run(&play.rig, TOLD_MS);
+    rig_run(&play.rig, WATERMARK_MS);
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
 }
 
@@ -188,7 +188,7 @@ static void a_removed_node_is_notified_after_its_links_were_closed(void **state)
     (void)state;
     begin();
     roster_add(&play, GUEST, 0);
-    rig_run(&play.rig, TOLD_MS);
+    rig_run(&play.rig, WATERMARK_MS);
     roster_remove(&play, GUEST);
     assert_only_members_are_linked();
     rig_restart(&play.rig, GUEST);

@@ -261,11 +261,11 @@ static void power_loss_of_every_node_loses_nothing_that_was_acknowledged(void **
     (void)state;
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play(nodes, 4, 10000);
-        struct result told[4];
+        struct result original[4];
         for (uint32_t range = 0; range < 4; range++) {
             const struct action action = click(range, 0, 1, range);
-            told[range] = answer_to(100 + range, &action);
-            assert_int_equal(told[range].outcome, OUTCOME_FOUND);
+            original[range] = answer_to(100 + range, &action);
+            assert_int_equal(original[range].outcome, OUTCOME_FOUND);
         }
         for (uint32_t i = 0; i < nodes; i++)
             rig_restart(&rig, i);
@@ -274,8 +274,8 @@ static void power_loss_of_every_node_loses_nothing_that_was_acknowledged(void **
             const struct action action = click(range, 0, 1, range);
             const struct result again = answer_to(200 + range, &action);
             assert_true(again.replayed);
-            assert_true(again.hlc == told[range].hlc);
-            assert_true(again.log_index == told[range].log_index);
+            assert_true(again.hlc == original[range].hlc);
+            assert_true(again.log_index == original[range].log_index);
             assert_int_equal(again.definition_version, 1);
         }
         rig_fini(&rig);
@@ -416,12 +416,12 @@ static void a_receipt_can_be_read_and_one_that_never_was_cannot(void **state)
     (void)state;
     play(1, 4, 10000);
     const struct action action = click(1, 0, 4, 5);
-    const struct result told = answer_to(100, &action);
+    const struct result original = answer_to(100, &action);
     struct query query = {
         .kind = QUERY_RECEIPT, .token = 9, .hunt = HUNT, .player = action.player, .seq = 4};
     rig_ask(&rig, 0, &query);
     assert_int_equal(rig.answer.status, STATUS_OK);
-    assert_true(rig.answer.receipt.log_index == told.log_index);
+    assert_true(rig.answer.receipt.log_index == original.log_index);
     query.seq = 5;
     rig_ask(&rig, 0, &query);
     assert_int_equal(rig.answer.status, STATUS_NOT_FOUND);

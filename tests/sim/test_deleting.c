@@ -23,7 +23,7 @@ static const struct system_state *system_of(uint32_t node)
     return cluster_system(play.rig.nodes[node].core);
 }
 
-/* The hunt's own state, on a running node. */
+/* Counts the players and receipts that remain on running nodes. */
 static uint32_t players_left(void)
 {
     uint32_t players = 0;

@@ -341,7 +341,7 @@ static void compare_past(const struct game *game)
                                                       epoch_start(epoch + 1, game->epoch_ms));
             if (score != past.entries[j].score)
                 fail_msg("seed=%" PRIu64 ": score %" PRId64 " of epoch %" PRIu64
-                         " is told as %" PRId64,
+                         " is reported as %" PRId64,
                          game->seed, past.entries[j].score, epoch, score);
         }
     }

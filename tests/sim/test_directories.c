@@ -12,7 +12,7 @@
 #define RANGES   4
 #define EPOCH_MS 10000
 
-#define TOLD_MS 1200 /* time for all nodes to exchange watermarks */
+#define WATERMARK_MS 1200 /* time for all nodes to exchange watermarks */
 
 static struct play play;
 
@@ -43,7 +43,7 @@ static void begin(void)
     play_define(&play, play_hunt(3));
     play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 3, PLAY_OWN);
-    rig_run(&play.rig, TOLD_MS);
+    rig_run(&play.rig, WATERMARK_MS);
 }
 
 static void assert_all_found(void)
@@ -69,7 +69,7 @@ static void go_back_in_time(uint32_t node)
     disk_init(&backup);
     disk_copy(&backup, &play.rig.nodes[node].disk);
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-    rig_run(&play.rig, TOLD_MS);
+    rig_run(&play.rig, WATERMARK_MS);
     rig_off(&play.rig, node);
     rig_put_back(&play.rig, node, &backup);
     disk_fini(&backup);
@@ -104,7 +104,7 @@ static void an_old_copy_is_detected_although_all_others_have_restarted(void **st
         disk_init(&backup);
         disk_copy(&backup, &play.rig.nodes[1].disk);
         play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-        rig_run(&play.rig, 2 * TOLD_MS);
+        rig_run(&play.rig, 2 * WATERMARK_MS);
         play_power_off(&play);
         rig_put_back(&play.rig, 1, &backup);
         disk_fini(&backup);
@@ -127,7 +127,7 @@ static void of_two_nodes_rolled_back_together_neither_rejoins_empty(void **state
         disk_copy(&backups[i], &play.rig.nodes[1 + i].disk);
     }
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-    rig_run(&play.rig, TOLD_MS);
+    rig_run(&play.rig, WATERMARK_MS);
     for (uint32_t i = 0; i < 2; i++) {
         rig_off(&play.rig, 1 + i);
         rig_put_back(&play.rig, 1 + i, &backups[i]);
@@ -219,7 +219,7 @@ static bool lacks_writes(uint64_t count)
     begin();
     rig_off(&play.rig, 0);
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-    rig_run(&play.rig, TOLD_MS);
+    rig_run(&play.rig, WATERMARK_MS);
     rig_off(&play.rig, 1);
     struct disk backup;
     disk_init(&backup);
@@ -261,7 +261,7 @@ static void starts_do_not_make_a_directory_newer(void **state)
     disk_init(&backup);
     disk_copy(&backup, &play.rig.nodes[1].disk);
     play_claim_everywhere(&play, 3, 1, PLAY_OWN);
-    rig_run(&play.rig, TOLD_MS);
+    rig_run(&play.rig, WATERMARK_MS);
     const uint64_t written = play.rig.nodes[1].disk.writes - backup.writes;
     rig_off(&play.rig, 1);
     rig_put_back(&play.rig, 1, &backup);
@@ -320,7 +320,7 @@ static void a_lone_restarted_node_waits_and_reports_why(void **state)
     rig_restart(&play.rig, 2);
     rig_run(&play.rig, 5000);
     assert_false(cluster_acts(core(2)));
-    assert_says(2, "no other node has said yet what it heard of this one");
+    assert_says(2, "waiting for a peer to confirm that the data directory is current");
     rig_restart(&play.rig, 0);
     rig_run(&play.rig, 2000);
     assert_string_equal("ready", why_not_ready(2));
@@ -404,7 +404,7 @@ static void an_up_to_date_copy_takes_over_when_the_original_stops(void **state)
 {
     (void)state;
     begin();
-    rig_run(&play.rig, 2 * TOLD_MS); /* until nothing is written any more */
+    rig_run(&play.rig, 2 * WATERMARK_MS); /* until nothing is written any more */
     start_copy();
     rig_run(&play.rig, 300);
     assert_false(cluster_acts(core(3)));

@@ -268,7 +268,7 @@ static uint32_t asked(uint32_t turn)
     return turn == 0 ? rig_leader(&play.rig, 1) : another(1);
 }
 
-static struct result told(uint32_t node, uint32_t number, uint32_t seq, uint16_t treasure)
+static struct result claim_result(uint32_t node, uint32_t number, uint32_t seq, uint16_t treasure)
 {
     struct play_sent *sent = play_next_claim(&play, 1, number, treasure);
     sent->action.seq = seq;
@@ -289,19 +289,20 @@ static void no_seq_from_a_client_locks_its_player_out(void **state)
     for (uint32_t turn = 0; turn < 2; turn++) {
         play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
         for (uint32_t seq = SEQ_MAX - 15; seq != 0; seq++) {
-            const struct result result = told(asked(turn), 0, seq, PLAY_OWN);
+            const struct result result = claim_result(asked(turn), 0, seq, PLAY_OWN);
             assert_stale(&result, 0);
         }
-        assert_int_equal(OUTCOME_FOUND, told(asked(turn), 0, 1, PLAY_OWN).outcome);
+        assert_int_equal(OUTCOME_FOUND, claim_result(asked(turn), 0, 1, PLAY_OWN).outcome);
 
         /* The highest seq that can be reached in one step. A million remain. */
         const uint32_t high = SEQ_MAX - SEQS_GUARDED;
-        const struct result refused = told(asked(turn), 0, high + 1, PLAY_OWN + 1);
+        const struct result refused = claim_result(asked(turn), 0, high + 1, PLAY_OWN + 1);
         assert_stale(&refused, 1);
         assert_int_equal(PLAY_OWN_POINTS, refused.score);
-        assert_int_equal(OUTCOME_FOUND, told(asked(turn), 0, high, PLAY_OWN + 1).outcome);
-        assert_int_equal(OUTCOME_FOUND, told(asked(turn), 0, high + 1, PLAY_OWN + 2).outcome);
-        const struct result far = told(asked(turn), 0, SEQ_MAX, PLAY_OWN + 3);
+        assert_int_equal(OUTCOME_FOUND, claim_result(asked(turn), 0, high, PLAY_OWN + 1).outcome);
+        assert_int_equal(OUTCOME_FOUND,
+                         claim_result(asked(turn), 0, high + 1, PLAY_OWN + 2).outcome);
+        const struct result far = claim_result(asked(turn), 0, SEQ_MAX, PLAY_OWN + 3);
         assert_stale(&far, high + 1);
         play_fini(&play);
     }
@@ -311,9 +312,9 @@ static void a_conflict_returns_the_first_result_at_every_node(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    assert_int_equal(OUTCOME_FOUND, told(asked(0), 0, 1, PLAY_OWN).outcome);
+    assert_int_equal(OUTCOME_FOUND, claim_result(asked(0), 0, 1, PLAY_OWN).outcome);
     for (uint32_t turn = 0; turn < 2; turn++) {
-        const struct result result = told(asked(turn), 0, 1, PLAY_OWN + 1);
+        const struct result result = claim_result(asked(turn), 0, 1, PLAY_OWN + 1);
         assert_int_equal(OUTCOME_CONFLICT, result.outcome);
         assert_int_equal(TREASURE_NONE, result.treasure);
         assert_int_equal(1, result.remark.last_seq);

@@ -426,7 +426,7 @@ static void entries_that_contradict_committed_ones_break_the_group(void **state)
     assert_false(group_next_committed(group, &turn, &index, &entry));
 }
 
-static void a_second_leader_in_one_term_is_detected(void **state)
+static void a_second_leader_in_one_term_is_ignored(void **state)
 {
     (void)state;
     const struct log_entry entries[] = {command(2)};
@@ -496,7 +496,7 @@ struct damage {
 
 DAMAGE(other_group, m->group++)
 DAMAGE(other_replica, m->to++)
-DAMAGE(from_nobody, m->from = 0)
+DAMAGE(from_replica_0, m->from = 0)
 DAMAGE(from_ourselves, m->from = 1)
 DAMAGE(from_beyond, m->from = LIMIT)
 DAMAGE(from_another_node, m->from_node = 13)
@@ -531,7 +531,7 @@ DAMAGE(starts_without_change, (m->append.previous_index = 0, m->append.previous_
 static const struct damage damages[] = {
     {"other group", other_group},
     {"other replica", other_replica},
-    {"from nobody", from_nobody},
+    {"from replica 0", from_replica_0},
     {"from ourselves", from_ourselves},
     {"from beyond", from_beyond},
     {"from another node", from_another_node},
@@ -890,7 +890,7 @@ int main(void)
         CASE(an_append_beyond_the_disk_backlog_counts_as_a_heartbeat),
         CASE(replicas_that_we_do_not_know_may_ask_for_votes_and_lead),
         CASE(entries_that_contradict_committed_ones_break_the_group),
-        CASE(a_second_leader_in_one_term_is_detected),
+        CASE(a_second_leader_in_one_term_is_ignored),
         CASE(a_log_that_cannot_be_read_breaks_the_group),
         CASE(an_invalid_log_is_not_restored),
         CASE(damaged_appends_are_dropped_and_change_nothing),

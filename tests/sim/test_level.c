@@ -131,7 +131,7 @@ static void the_level_rises_when_the_last_node_has_been_upgraded_for_a_while(voi
 }
 
 /* Players of the first range. */
-enum { SUBJECT = 7, FRIEND, SOMEBODY };
+enum { SUBJECT = 7, FRIEND, BYSTANDER };
 
 /* The same action once more. */
 static struct result ask_again(struct play *play, const struct play_sent *sent)
@@ -163,7 +163,7 @@ static void restart_from_snapshots(struct play *play)
     const uint64_t now = cluster_applied(play->rig.nodes[0].core, 0);
     for (uint32_t node = 0; node < NODES; node++) {
         while (disk_find(&play->rig.nodes[node].disk, 0)->snapshot_index < now)
-            assert_int_equal(play_now(play, 0, SOMEBODY, PLAY_TREASURES).outcome, OUTCOME_NOTHING);
+            assert_int_equal(play_now(play, 0, BYSTANDER, PLAY_TREASURES).outcome, OUTCOME_NOTHING);
         run_program(play, node, 0);
     }
 }

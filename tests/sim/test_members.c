@@ -133,7 +133,7 @@ static void a_node_that_leaves_is_not_taken_for_failed(void **state)
 
 /* --- No false positives ----------------------------------------------------------------------- */
 
-static void nobody_called_failed(const struct members_world *world, uint32_t about)
+static void none_reported_failed(const struct members_world *world, uint32_t about)
 {
     const uint64_t at_us = members_world_said(world, 0, about, LIVENESS_FAILED);
     if (at_us != UINT64_MAX)
@@ -162,7 +162,7 @@ static void a_node_that_answers_two_observers_is_never_called_failed(void **stat
         }
         members_world_run(world, 30 * SECOND);
         for (uint32_t i = 0; i < options.nodes; i++)
-            nobody_called_failed(world, i);
+            none_reported_failed(world, i);
         members_world_heal(world);
         members_world_run(world, 10 * SECOND);
         assert_true(members_world_agreed(world));
@@ -182,7 +182,7 @@ static void loss_and_delay_alone_cause_no_false_failure(void **state)
         members_world_start_all(world);
         members_world_run(world, 60 * SECOND);
         for (uint32_t i = 0; i < options.nodes; i++)
-            nobody_called_failed(world, i);
+            none_reported_failed(world, i);
         members_world_free(world);
     }
 }
@@ -225,7 +225,7 @@ static void a_suspicion_from_before_a_pause_can_be_refuted_after_it(void **state
         members_world_heal(world);
         members_world_run(world, pause_us + 5 * SECOND);
         for (uint32_t i = 1; i < options.nodes; i++)
-            nobody_called_failed(world, i);
+            none_reported_failed(world, i);
         members_world_free(world);
     }
 }
@@ -242,7 +242,7 @@ static void pausing_all_nodes_causes_no_false_failure(void **state)
             members_world_pause(world, i, pause_us + rng_below(&world->rng, 50 * MS));
         members_world_run(world, pause_us + 10 * SECOND);
         for (uint32_t i = 0; i < options.nodes; i++)
-            nobody_called_failed(world, i);
+            none_reported_failed(world, i);
         assert_true(members_world_agreed(world));
         members_world_free(world);
     }

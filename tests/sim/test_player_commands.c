@@ -236,7 +236,7 @@ static enum status erase(const struct player_id *player, const struct player_id 
     return play.rig.answer.done.status;
 }
 
-/* Returns the winner's award, under any player id. */
+/* Returns the award of a place of PLAY_RARE. */
 static struct engine_award award_of(uint32_t place)
 {
     struct engine_award award = {0};

@@ -180,7 +180,7 @@ static void assert_around_is_right(const struct global_board *board, const struc
     assert_int_equal(around->count, query->limit);
     while (at < count && !player_id_equal(&all[at].player, &heard.entries[0].entry.player))
         at++;
-    bool himself = false;
+    bool includes_player = false;
     for (uint32_t i = 0; i < around->count; i++) {
         const struct board_entry *entry = &heard.entries[i].entry;
         assert_true(at + i < count);
@@ -190,10 +190,10 @@ static void assert_around_is_right(const struct global_board *board, const struc
                          global_board_rank(board, PLAY_HUNT, entry->score, &entry->player));
         if (!player_id_equal(&entry->player, &query->player))
             continue;
-        himself = true;
+        includes_player = true;
         assert_int_equal(around->rank, heard.entries[i].rank);
     }
-    assert_true(himself);
+    assert_true(includes_player);
 }
 
 /* ---- Awards. */
@@ -315,8 +315,8 @@ static void every_node_shows_the_same_neighbours(void **state)
             global_board_release(board);
         }
     }
-    const struct query nobody = around_query(0, PLAY_EACH - 1, 10);
-    ask(NODES - 1, &nobody);
+    const struct query unknown_player = around_query(0, PLAY_EACH - 1, 10);
+    ask(NODES - 1, &unknown_player);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_int_equal(heard.reply.around.count, 0);
     play_fini(&play);
@@ -352,12 +352,12 @@ static void a_range_without_a_leader_is_named_or_answers_late(void **state)
     play_fini(&play);
 }
 
-static uint64_t told_since_ms;
+static uint64_t reported_since_ms;
 
 static enum rig_fate note_since(const struct message *message)
 {
     if (message->kind == MESSAGE_QUERY_REPLY && message->told->behind_since_ms != 0)
-        told_since_ms = message->told->behind_since_ms;
+        reported_since_ms = message->told->behind_since_ms;
     return RIG_ARRIVES;
 }
 
@@ -382,8 +382,8 @@ static void replicas_without_a_leader_report_their_staleness(void **state)
     play.rig.fate = note_since;
     ask(requester, &query);
     assert_int_equal(heard.reply.status, STATUS_OK);
-    assert_true(told_since_ms != 0);
-    assert_true(heard.reply.behind_since_ms == told_since_ms);
+    assert_true(reported_since_ms != 0);
+    assert_true(heard.reply.behind_since_ms == reported_since_ms);
     play_fini(&play);
 }
 

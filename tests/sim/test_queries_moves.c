@@ -231,13 +231,13 @@ static void replies_are_stable_while_dead_nodes_are_replaced(void **state)
 /* ---- One range's part of a query. */
 
 static struct range_set told;
-static uint32_t told_count;
+static uint32_t reply_count;
 
-static enum rig_fate note_told(const struct message *message)
+static enum rig_fate note_reply(const struct message *message)
 {
     if (message->kind == MESSAGE_QUERY_REPLY) {
         told = message->told->ranges;
-        told_count++;
+        reply_count++;
     }
     return RIG_ARRIVES;
 }
@@ -247,7 +247,7 @@ static bool speaks(uint32_t range, struct query_message ask)
 {
     const uint32_t leader = rig_leader(&play.rig, range);
     const uint32_t requester = (leader + 1) % FIRST;
-    const uint32_t before = told_count;
+    const uint32_t before = reply_count;
     ask.limit = 1;
     range_set_add(&ask.ranges, range);
     const struct message message = {.kind = MESSAGE_QUERY, .ask = &ask};
@@ -259,7 +259,7 @@ static bool speaks(uint32_t range, struct query_message ask)
                      .message = &message},
     };
     rig_event(&play.rig, leader, &event);
-    assert_int_equal(told_count, before + 1);
+    assert_int_equal(reply_count, before + 1);
     return range_set_has(&told, range);
 }
 
@@ -268,7 +268,7 @@ static void a_lagging_range_does_not_answer(void **state)
 {
     (void)state;
     begin();
-    play.rig.fate = note_told;
+    play.rig.fate = note_reply;
     const struct range_state *range = cluster_range_state(core(rig_leader(&play.rig, 0)), 0);
     const uint64_t settled = range_state_settle_next(range), open = range_state_open_epoch(range);
     assert_true(speaks(0, (struct query_message){.kind = ASK_SETTLED}));

@@ -359,20 +359,21 @@ static void close_epoch(struct world *world)
 /* Settling. */
 
 /* One range's share of the settlement of several epochs. */
-struct told {
+struct settle_input {
     struct engine_settlement what;
     struct engine_awarded awarded[TREASURES];
     struct engine_winner winners[500];
     struct engine_reaction reactions[500];
 };
 
-static void tell_awarded(const struct world *world, uint32_t range, struct told *told)
+static void add_awarded(const struct world *world, uint32_t range,
+                        struct settle_input *settle_input)
 {
-    const uint32_t *awarded = world->awarded[told->what.through - FIRST];
+    const uint32_t *awarded = world->awarded[settle_input->what.through - FIRST];
     for (uint16_t i = 0; i < TREASURES; i++) {
         if (awarded[i] == world->known[range][i])
             continue;
-        told->awarded[told->what.awarded_count++] =
+        settle_input->awarded[settle_input->what.awarded_count++] =
             (struct engine_awarded){.hunt = HUNT, .treasure = i, .awarded = awarded[i]};
     }
 }
@@ -384,14 +385,15 @@ static bool is_due(const struct world *world, const struct claim *claim, uint32_
            claim->epoch <= through;
 }
 
-static void tell_winners(const struct world *world, uint32_t range, struct told *told)
+static void add_winners(const struct world *world, uint32_t range,
+                        struct settle_input *settle_input)
 {
     for (uint32_t i = 0; i < world->claim_count; i++) {
         const struct claim *claim = &world->claims[i];
-        if (claim->place == 0 || !is_due(world, claim, range, told->what.through))
+        if (claim->place == 0 || !is_due(world, claim, range, settle_input->what.through))
             continue;
-        assert_true(told->what.winner_count < 500);
-        told->winners[told->what.winner_count++] = (struct engine_winner){
+        assert_true(settle_input->what.winner_count < 500);
+        settle_input->winners[settle_input->what.winner_count++] = (struct engine_winner){
             .hunt = HUNT,
             .treasure = claim->what.treasure,
             .place = claim->place,
@@ -402,57 +404,58 @@ static void tell_winners(const struct world *world, uint32_t range, struct told 
     }
 }
 
-static void tell_reactions(const struct world *world, uint32_t range, struct told *told)
+static void add_reactions(const struct world *world, uint32_t range,
+                          struct settle_input *settle_input)
 {
     for (uint32_t i = 0; i < world->gift_count; i++) {
         const struct gift *gift = &world->gifts[i];
         if (range_of(&gift->what.to) != range || gift->epoch < world->settled_next[range] ||
-            gift->epoch > told->what.through)
+            gift->epoch > settle_input->what.through)
             continue;
         uint32_t at = 0;
-        while (at < told->what.reaction_count &&
-               compare_gifts(&told->reactions[at], &gift->what) != 0)
+        while (at < settle_input->what.reaction_count &&
+               compare_gifts(&settle_input->reactions[at], &gift->what) != 0)
             at++;
         assert_true(at < 500);
-        if (at == told->what.reaction_count)
-            told->reactions[told->what.reaction_count++] = gift->what;
+        if (at == settle_input->what.reaction_count)
+            settle_input->reactions[settle_input->what.reaction_count++] = gift->what;
         else
-            told->reactions[at].count++;
+            settle_input->reactions[at].count++;
     }
 }
 
-static void model_take(struct world *world, uint32_t range, const struct told *told,
+static void model_take(struct world *world, uint32_t range, const struct settle_input *settle_input,
                        struct seen *seen)
 {
-    for (uint32_t i = 0; i < told->what.awarded_count; i++) {
-        const struct engine_awarded *awarded = &told->awarded[i];
+    for (uint32_t i = 0; i < settle_input->what.awarded_count; i++) {
+        const struct engine_awarded *awarded = &settle_input->awarded[i];
         model_settle_awarded(world->model, range, HUNT, awarded->treasure, awarded->awarded);
         world->known[range][awarded->treasure] = awarded->awarded;
     }
     for (uint32_t i = 0; i < world->claim_count; i++) {
         const struct claim *claim = &world->claims[i];
-        if (!is_due(world, claim, range, told->what.through))
+        if (!is_due(world, claim, range, settle_input->what.through))
             continue;
         const struct model_ruling ruling = {
             .hunt = HUNT,
             .player = claim->what.player,
             .seq = claim->what.seq,
             .won = claim->place > 0,
-            .final_epoch = told->what.final_epoch,
-            .applied_epoch = told->what.final_epoch,
+            .final_epoch = settle_input->what.final_epoch,
+            .applied_epoch = settle_input->what.final_epoch,
         };
         model_settle_claim(world->model, &ruling);
         seen->won += ruling.won;
         seen->lost += !ruling.won;
     }
-    for (uint32_t i = 0; i < told->what.reaction_count; i++) {
-        const struct engine_reaction *reaction = &told->reactions[i];
+    for (uint32_t i = 0; i < settle_input->what.reaction_count; i++) {
+        const struct engine_reaction *reaction = &settle_input->reactions[i];
         const bool known = model_settle_reactions(world->model, HUNT, &reaction->to,
                                                   &reaction->emoji, reaction->count);
         seen->delivered += known ? reaction->count : 0;
         seen->dropped += known ? 0 : reaction->count;
     }
-    model_settle_through(world->model, range, told->what.through);
+    model_settle_through(world->model, range, settle_input->what.through);
 }
 
 /* Players learn the results, so that losers try again. */
@@ -472,24 +475,25 @@ static void spread(struct world *world, uint32_t range, uint64_t through)
 
 static void settle(struct world *world, uint32_t range, uint64_t through, struct seen *seen)
 {
-    static struct told told;
-    memset(&told, 0, sizeof told);
-    told.what.through = through;
-    told.what.final_epoch = world->epoch;
-    told.what.settled_digest = through ^ 0x5eed;
-    tell_awarded(world, range, &told);
-    tell_winners(world, range, &told);
-    tell_reactions(world, range, &told);
-    told.what.awarded = told.awarded;
-    told.what.winners = told.winners;
-    told.what.reactions = told.reactions;
+    static struct settle_input settle_input;
+    memset(&settle_input, 0, sizeof settle_input);
+    settle_input.what.through = through;
+    settle_input.what.final_epoch = world->epoch;
+    settle_input.what.settled_digest = through ^ 0x5eed;
+    add_awarded(world, range, &settle_input);
+    add_winners(world, range, &settle_input);
+    add_reactions(world, range, &settle_input);
+    settle_input.what.awarded = settle_input.awarded;
+    settle_input.what.winners = settle_input.winners;
+    settle_input.what.reactions = settle_input.reactions;
     for (uint32_t i = 0; i < REPLICAS; i++) {
         struct engine *engine = world->engines[i][range];
-        assert_int_equal(engine_settle(engine, &told.what), STATUS_OK);
-        assert_int_equal(engine_settle(engine, &told.what), STATUS_INVALID); /* logged twice */
+        assert_int_equal(engine_settle(engine, &settle_input.what), STATUS_OK);
+        assert_int_equal(engine_settle(engine, &settle_input.what),
+                         STATUS_INVALID); /* logged twice */
         assert_true(engine_tally(engine)->ignored == 0);
     }
-    model_take(world, range, &told, seen);
+    model_take(world, range, &settle_input, seen);
     spread(world, range, through);
     seen->runs += through > world->settled_next[range];
     world->settled_next[range] = through + 1;

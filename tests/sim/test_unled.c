@@ -52,7 +52,7 @@ static bool is_settled(void)
     return true;
 }
 
-/* Counts either the connected ranges or the partitioned ones. */
+/* Counts the partitioned (`unheard`) or the connected ranges placed on the node. */
 static uint32_t held_by(uint32_t node, bool unheard)
 {
     uint32_t count = 0;

@@ -60,9 +60,9 @@ static void misnumbered_actions_lock_no_player_out(void **state)
 static void a_player_who_reaches_the_last_seq_can_continue(void **state)
 {
     (void)state;
-    uint64_t begun_anew = 0;
+    uint64_t seqs_wrapped = 0;
     /* In most worlds no player gets that far, and which worlds do changes with the core. */
-    for (uint64_t seed = 1; seed <= SEEDS || begun_anew <= 5 * SEEDS; seed++) {
+    for (uint64_t seed = 1; seed <= SEEDS || seqs_wrapped <= 5 * SEEDS; seed++) {
         assert_true(seed <= 40);
         const struct world_options options = {
             .seed = seed, .nodes = seed % 2 == 0 ? 1 : 3, .seconds = 30, .high = true};
@@ -70,7 +70,7 @@ static void a_player_who_reaches_the_last_seq_can_continue(void **state)
         world_run(&options, &report);
         if (report.failed)
             fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
-        begun_anew += report.begun_anew;
+        seqs_wrapped += report.seqs_wrapped;
     }
 }
 
@@ -187,17 +187,17 @@ static void different_seeds_are_different_worlds(void **state)
  * seeds. */
 static uint32_t count_noticed(uint32_t nodes, enum world_mutation mutation)
 {
-    uint32_t told = 0;
+    uint32_t injected = 0;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         const struct world_report report = run(seed, nodes, mutation);
         if (report.mutated && !report.failed)
-            fail_msg("seed=%llu nodes=%u: lie %d is not noticed", (unsigned long long)seed, nodes,
-                     (int)mutation);
+            fail_msg("seed=%llu nodes=%u: mutation %d was not detected", (unsigned long long)seed,
+                     nodes, (int)mutation);
         if (!report.mutated && report.failed)
             fail_msg("seed=%llu nodes=%u: %s", (unsigned long long)seed, nodes, report.failure);
-        told += report.mutated;
+        injected += report.mutated;
     }
-    return told;
+    return injected;
 }
 
 /* The mutation must be injected in at least half of the seeds. */
@@ -210,15 +210,15 @@ static void assert_noticed(uint32_t nodes, enum world_mutation mutation)
  * only in seeds with crashes and small snapshots. */
 static void assert_refused(enum world_mutation mutation)
 {
-    uint32_t told = 0;
+    uint32_t injected = 0;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         const struct world_report report = run(seed, 1, mutation);
         if (report.mutated && strstr(report.failure, "corrupt") == NULL)
-            fail_msg("seed=%llu: lie %d is not refused: %s", (unsigned long long)seed,
+            fail_msg("seed=%llu: mutation %d was not rejected: %s", (unsigned long long)seed,
                      (int)mutation, report.failure);
-        told += report.mutated;
+        injected += report.mutated;
     }
-    assert_true(told > 0);
+    assert_true(injected > 0);
 }
 
 static void a_lost_acknowledged_claim_is_noticed(void **state)

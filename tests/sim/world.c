@@ -251,7 +251,7 @@ static bool converged(struct world *world, uint64_t epoch)
 {
     return boards_complete(world, epoch) && play_can_read_all(world) && all_served(world) &&
            all_ready(world) && levels_risen(world) && moves_done(world) &&
-           follower_told(world, epoch);
+           follower_caught_up(world, epoch);
 }
 
 static void fail_if_not_ready(struct world *world)

@@ -89,7 +89,7 @@ struct world_report {
     uint64_t commands;                  /* completed player commands */
     uint64_t thefts;                    /* claims with revoked tokens */
     uint64_t pauses;                    /* of hunts, in all ranges */
-    uint64_t begun_anew;                /* players whose seqs wrapped around */
+    uint64_t seqs_wrapped;              /* players whose seqs wrapped around */
     uint64_t corrected;                 /* successful corrections */
     uint64_t returned;                  /* voided awards */
     uint64_t events;                    /* events read, including repeats */

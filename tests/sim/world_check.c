@@ -44,8 +44,8 @@ static void check_digest(struct world *world, const struct node *node, uint32_t 
     if (*known == 0)
         *known = digest;
     else if (*known != digest)
-        world_fail(world, "P10: range %u after index %" PRIu64 ": the state of node %u differs", range,
-                   index, node->number);
+        world_fail(world, "P10: range %u after index %" PRIu64 ": the state of node %u differs",
+                   range, index, node->number);
 }
 
 static void check_leader(struct world *world, const struct node *node, uint32_t place,
@@ -184,29 +184,30 @@ static const struct occurrence *first_occurrence(const struct verdict *verdict,
     return low < verdict->count ? &verdict->list[low] : NULL;
 }
 
-static void check_acknowledgement(struct verdict *verdict, const struct acknowledgement *told)
+static void check_acknowledgement(struct verdict *verdict, const struct acknowledgement *reported)
 {
     const struct occurrence wanted = {
-        .player = told->action.player,
-        .hunt = told->action.hunt,
-        .seq = told->action.seq,
-        .content = action_content(&told->action),
+        .player = reported->action.player,
+        .hunt = reported->action.hunt,
+        .seq = reported->action.seq,
+        .content = action_content(&reported->action),
     };
     char why[200] = "it is not in any log";
-    if (model_refuses_seq(verdict->model, &told->action, &told->result))
+    if (model_refuses_seq(verdict->model, &reported->action, &reported->result))
         return;
     const struct occurrence *end = verdict->list + verdict->count;
     for (const struct occurrence *each = first_occurrence(verdict, &wanted);
          each != NULL && each < end && occurrence_compare(each, &wanted) == 0; each++) {
         if (each->voided)
             continue;
-        if (model_compare_result(&each->expected, &told->result, why, sizeof why))
+        if (model_compare_result(&each->expected, &reported->result, why, sizeof why))
             return;
     }
     char player[PLAYER_TEXT_LENGTH + 1];
-    player_id_format(player, &told->action.player);
+    player_id_format(player, &reported->action.player);
     world_fail(verdict->world, "P1/P2: player %s seq %u was answered %s (hlc %" PRIu64 "), but %s",
-               player, told->action.seq, outcome_name(told->result.outcome), told->result.hlc, why);
+               player, reported->action.seq, outcome_name(reported->result.outcome),
+               reported->result.hlc, why);
 }
 
 /* ---- Reads from the nodes. */
@@ -273,7 +274,8 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
                    shown->pending_count, shown->won_count, shown->lost_count, shown->reactions,
                    page.pending.count, page.won.count, still_lost(&page), page.reactions);
     if (shown->banned != page.banned)
-        world_fail(world, "a player is wrongly shown as %s", shown->banned ? "banned" : "not banned");
+        world_fail(world, "a player is wrongly shown as %s",
+                   shown->banned ? "banned" : "not banned");
     if (shown->score != page.score || shown->last_seq != page.last_seq ||
         shown->score_hlc != page.score_hlc || shown->found_count != page.found.count)
         world_fail(world,
@@ -352,8 +354,8 @@ static void check_board(struct verdict *verdict, struct node *node, uint16_t hun
                            epoch);
         }
         const bool lie = node->number == 1 && world_lies(world, WORLD_ALTER_BOARD);
-        const uint64_t told = shown->digest ^ (lie ? 1 : 0);
-        if (*digest != 0 && *digest != told)
+        const uint64_t reported = shown->digest ^ (lie ? 1 : 0);
+        if (*digest != 0 && *digest != reported)
             world_fail(world, "P5: node %u has a different board for epoch %" PRIu64, node->number,
                        epoch);
         *digest = shown->digest;
@@ -468,7 +470,7 @@ void check_end(struct world *world)
         check_awards(&verdict);
     if (!world->report->failed)
         follower_check(world, verdict.play);
-    world->report->begun_anew = model_begun_anew(verdict.model);
+    world->report->seqs_wrapped = model_wrapped_count(verdict.model);
     if (world->options.what_if && !world->report->failed)
         what_if_check(world, verdict.play);
     play_free(verdict.play);

@@ -81,11 +81,11 @@ bool corrections_answered(struct world *world, const struct effect *effect)
     if (token <= TOKENS)
         return false;
     struct ordered_correction *ordered = &world->corrections.list[token - TOKENS - 1];
-    if (ordered->told)
+    if (ordered->answered)
         world_fail(world, "a correction is answered twice");
     if (reply->status != STATUS_OK)
         return true;
-    ordered->told = true;
+    ordered->answered = true;
     ordered->status = reply->corrected.status;
     if (ordered->status == STATUS_TRUNCATED)
         ordered->status = STATUS_NOT_FOUND; /* the model's status for this case */
@@ -104,15 +104,15 @@ static bool is_same(const struct correction *a, const struct correction *b)
 void corrections_check(struct world *world, const struct ordered_correction *played, size_t count)
 {
     for (uint32_t i = 0; i < world->corrections.count; i++) {
-        const struct ordered_correction *told = &world->corrections.list[i];
-        bool found = !told->told;
+        const struct ordered_correction *asked = &world->corrections.list[i];
+        bool found = !asked->answered;
         for (size_t j = 0; j < count && !found; j++)
-            found = is_same(&told->correction, &played[j].correction) &&
-                    told->status == played[j].status && told->score == played[j].score;
+            found = is_same(&asked->correction, &played[j].correction) &&
+                    asked->status == played[j].status && asked->score == played[j].score;
         if (!found)
             world_fail(world,
                        "P1: correction %d of a player was answered %s, but is not in the log",
-                       (int)told->correction.kind, status_name(told->status));
+                       (int)asked->correction.kind, status_name(asked->status));
     }
 }
 

@@ -35,7 +35,7 @@ void follower_draw(struct world *world)
 void follower_free(struct world *world)
 {
     for (uint32_t i = 0; i < WORLD_HUNTS_MAX * WORLD_RANGES_MAX; i++)
-        free(world->events.told[i].list);
+        free(world->events.seen[i].list);
 }
 
 uint64_t follower_next_us(const struct world *world)
@@ -66,13 +66,14 @@ static void ask(struct world *world)
     const uint32_t limit = events->last ? QUERY_LIMIT_MAX : limits[rng_below(&events->rng, 4)];
     if (node->core == NULL || faults_paused(world, node) || !choose_hunt(world))
         return;
-    const struct cluster_event event = {.kind = EVENT_QUERY,
-                                        .query = {.kind = QUERY_EVENTS,
-                                                  .token = TOKENS + ++events->asked,
-                                                  .hunt = world->hunts[events->hunt].number,
-                                                  .limit = limit,
-                                                  .types = HUNT_EVENTS_ALL,
-                                                  .told = &events->readers[events->hunt].told}};
+    const struct cluster_event event = {
+        .kind = EVENT_QUERY,
+        .query = {.kind = QUERY_EVENTS,
+                  .token = TOKENS + ++events->asked,
+                  .hunt = world->hunts[events->hunt].number,
+                  .limit = limit,
+                  .types = HUNT_EVENTS_ALL,
+                  .told = &events->readers[events->hunt].positions}};
     events->waits = true;
     node_look(world, node, &event);
 }
@@ -108,12 +109,12 @@ static uint64_t digest_of(const struct hunt_event *event)
     return digest;
 }
 
-static uint32_t find(const struct told_events *told, uint64_t hlc)
+static uint32_t find(const struct seen_events *seen, uint64_t hlc)
 {
-    uint32_t low = 0, high = told->count;
+    uint32_t low = 0, high = seen->count;
     while (low < high) {
         const uint32_t middle = low + (high - low) / 2;
-        if (told->list[middle].hlc < hlc)
+        if (seen->list[middle].hlc < hlc)
             low = middle + 1;
         else
             high = middle;
@@ -121,22 +122,22 @@ static uint32_t find(const struct told_events *told, uint64_t hlc)
     return low;
 }
 
-static void add(struct told_events *told, const struct told_event *event)
+static void add(struct seen_events *seen, const struct seen_event *event)
 {
-    if (told->count == told->capacity) {
-        told->capacity = told->capacity == 0 ? 256 : 2 * told->capacity;
-        told->list = realloc(told->list, told->capacity * sizeof *told->list);
-        CHECK(told->list != NULL);
+    if (seen->count == seen->capacity) {
+        seen->capacity = seen->capacity == 0 ? 256 : 2 * seen->capacity;
+        seen->list = realloc(seen->list, seen->capacity * sizeof *seen->list);
+        CHECK(seen->list != NULL);
     }
-    told->list[told->count++] = *event;
+    seen->list[seen->count++] = *event;
 }
 
 static void take(struct world *world, const struct hunt_event *event)
 {
     struct world_events *events = &world->events;
-    struct told_events *told = &events->told[events->hunt * WORLD_RANGES_MAX + event->range];
-    const uint32_t at = find(told, event->hlc);
-    struct told_event one = {.hlc = event->hlc,
+    struct seen_events *seen = &events->seen[events->hunt * WORLD_RANGES_MAX + event->range];
+    const uint32_t at = find(seen, event->hlc);
+    struct seen_event one = {.hlc = event->hlc,
                              .epoch = event->epoch,
                              .digest = digest_of(event),
                              .first_player = event->player,
@@ -146,20 +147,20 @@ static void take(struct world *world, const struct hunt_event *event)
                              .points = event->points};
     if (!events->last && !events->lied && world_lies(world, WORLD_FORGET_EVENT)) {
         events->lied = true;
-        told->through = event->hlc;
+        seen->through = event->hlc;
         return;
     }
-    if (at < told->count && told->list[at].hlc == event->hlc) {
-        if (told->list[at].digest != one.digest)
+    if (at < seen->count && seen->list[at].hlc == event->hlc) {
+        if (seen->list[at].digest != one.digest)
             world_fail(world, "event %u-%" PRIu64 " changed between two reads", event->range,
                        event->hlc);
-        told->list[at].player = one.player;
-    } else if (at < told->count || event->hlc <= told->through) {
+        seen->list[at].player = one.player;
+    } else if (at < seen->count || event->hlc <= seen->through) {
         world_fail(world, "event %u-%" PRIu64 " was skipped", event->range, event->hlc);
     } else {
         if (world_lies(world, WORLD_ALTER_PLAYER))
             one.first_player.bytes[0] ^= 1;
-        add(told, &one);
+        add(seen, &one);
     }
 }
 
@@ -170,7 +171,7 @@ static void check_order(struct world *world, const struct reader_of_events *read
     for (uint32_t i = 0; i < answer->count; i++) {
         const struct hunt_event *event = &answer->list[i],
                                 *before = &answer->list[i > 0 ? i - 1 : 0];
-        if (event->hlc <= reader->told.through[event->range] ||
+        if (event->hlc <= reader->positions.through[event->range] ||
             event->hlc > answer->told->through[event->range])
             world_fail(world, "event %u-%" PRIu64 " is outside the page's positions", event->range,
                        event->hlc);
@@ -185,19 +186,19 @@ static void go_on(struct world *world, const struct events_answer *answer)
     struct world_events *events = &world->events;
     struct reader_of_events *reader = &events->readers[events->hunt];
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
-        struct told_events *told = &events->told[events->hunt * WORLD_RANGES_MAX + range];
+        struct seen_events *seen = &events->seen[events->hunt * WORLD_RANGES_MAX + range];
         const uint64_t through = answer->told->through[range];
-        if (through < reader->told.through[range] || answer->complete > through)
+        if (through < reader->positions.through[range] || answer->complete > through)
             world_fail(world, "a reader's position in range %u went backwards", range);
-        told->through = through > told->through ? through : told->through;
+        seen->through = through > seen->through ? through : seen->through;
     }
-    reader->told = *answer->told;
+    reader->positions = *answer->told;
     reader->complete = answer->complete;
     reader->done = answer->complete >= events->until;
     /* Simulate a consumer that has lost everything but the stamp. */
     if (!events->last && rng_chance(&events->rng, 1, 8)) {
         for (uint32_t range = 0; range < world->settings.ranges; range++)
-            reader->told.through[range] = answer->complete;
+            reader->positions.through[range] = answer->complete;
     }
 }
 
@@ -241,7 +242,7 @@ static bool choose_end(struct world *world, uint64_t epoch)
     return true;
 }
 
-bool follower_told(struct world *world, uint64_t epoch)
+bool follower_caught_up(struct world *world, uint64_t epoch)
 {
     struct world_events *events = &world->events;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
@@ -268,7 +269,7 @@ bool follower_told(struct world *world, uint64_t epoch)
 
 static int by_player(const void *left, const void *right)
 {
-    const struct told_event *a = left, *b = right;
+    const struct seen_event *a = left, *b = right;
     if (a->hunt != b->hunt)
         return a->hunt < b->hunt ? -1 : 1;
     const int order = player_id_compare(&a->player, &b->player);
@@ -276,17 +277,17 @@ static int by_player(const void *left, const void *right)
 }
 
 /* Returns all received events, sorted by hunt, player and stamp. */
-static struct told_event *sort_all(const struct world_events *events, uint32_t *ret_count)
+static struct seen_event *sort_all(const struct world_events *events, uint32_t *ret_count)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < WORLD_HUNTS_MAX * WORLD_RANGES_MAX; i++)
-        count += events->told[i].count;
-    struct told_event *list = calloc(count + UINT32_C(1), sizeof *list);
+        count += events->seen[i].count;
+    struct seen_event *list = calloc(count + UINT32_C(1), sizeof *list);
     CHECK(list != NULL);
     *ret_count = 0;
     for (uint32_t i = 0; i < WORLD_HUNTS_MAX * WORLD_RANGES_MAX; i++) {
-        for (uint32_t at = 0; at < events->told[i].count; at++)
-            list[(*ret_count)++] = events->told[i].list[at];
+        for (uint32_t at = 0; at < events->seen[i].count; at++)
+            list[(*ret_count)++] = events->seen[i].list[at];
     }
     qsort(list, count, sizeof *list, by_player);
     return list;
@@ -298,8 +299,8 @@ struct summed {
 };
 
 /* Computes what a consumer's score table would hold. */
-static struct summed add_up(const struct told_event *list, uint32_t count,
-                            const struct told_event *wanted, uint64_t epoch)
+static struct summed add_up(const struct seen_event *list, uint32_t count,
+                            const struct seen_event *wanted, uint64_t epoch)
 {
     struct summed sum = {0};
     uint32_t low = 0, high = count;
@@ -325,10 +326,10 @@ static struct summed add_up(const struct told_event *list, uint32_t count,
 }
 
 static void check_players(struct world *world, const struct play *play,
-                          const struct told_event *list, uint32_t count)
+                          const struct seen_event *list, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
-        const struct told_event *event = &list[i];
+        const struct seen_event *event = &list[i];
         if (player_id_equal(&event->first_player, &event->player))
             continue;
         world->report->outdated_events++;
@@ -343,10 +344,10 @@ void follower_check(struct world *world, const struct play *play)
     const struct world_events *events = &world->events;
     const struct model *model = play_model(play);
     uint32_t count;
-    struct told_event *list = sort_all(events, &count);
+    struct seen_event *list = sort_all(events, &count);
     check_players(world, play, list, count);
     for (uint32_t i = 0; i < model_records(model) && events->epoch > 0; i++) {
-        struct told_event wanted = {0};
+        struct seen_event wanted = {0};
         model_record_at(model, i, &wanted.hunt, &wanted.player);
         if (hunts_ending(world, wanted.hunt) ||
             play_erased(play, wanted.hunt, &wanted.player, events->reread_hlc))

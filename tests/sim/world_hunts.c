@@ -99,8 +99,8 @@ static void check_frozen(struct world *world, const struct model *model,
         if (board == NULL)
             continue;
         if (board->complete && !is_same(global_board_hunt(board, hunt->number), right))
-            world_fail(world, "n%u: the frozen board of %s is not that of epoch %llu",
-                       i + 1, hunt->name, (unsigned long long)last);
+            world_fail(world, "n%u: the frozen board of %s is not that of epoch %llu", i + 1,
+                       hunt->name, (unsigned long long)last);
         world->report->frozen += board->complete;
         global_board_release(board);
     }
@@ -120,9 +120,10 @@ static void check_message(struct world *world, uint32_t at)
             system_state_find_hunt(cluster_system(world->nodes[i].core), hunt->name);
         const char *shown = known != NULL ? known->message : "";
         first = first != NULL ? first : shown;
-        if (strtoul(shown, NULL, 10) < world->whole.told[at] || strcmp(shown, first) != 0)
-            world_fail(world, "P1: n%u shows the players of %s message '%s', after '%u' was acknowledged",
-                       i + 1, hunt->name, shown, (unsigned)world->whole.told[at]);
+        if (strtoul(shown, NULL, 10) < world->whole.acknowledged[at] || strcmp(shown, first) != 0)
+            world_fail(world,
+                       "P1: n%u shows the players of %s message '%s', after '%u' was acknowledged",
+                       i + 1, hunt->name, shown, (unsigned)world->whole.acknowledged[at]);
     }
 }
 
@@ -212,7 +213,7 @@ void hunts_defined(struct world *world, const struct effect *effect)
     const struct asked_hunt *asked = &world->whole.asked;
     if (effect->defined.token == asked->token && effect->defined.status == STATUS_OK &&
         !world->hunts[asked->at].ending)
-        world->whole.told[asked->at] = asked->number;
+        world->whole.acknowledged[asked->at] = asked->number;
 }
 
 /* --- At the end ------------------------------------------------------------------------------- */

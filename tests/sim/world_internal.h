@@ -253,7 +253,7 @@ struct world_outages {
 /* A correction and its result, as the organiser received it or as the log has it. */
 struct ordered_correction {
     struct correction correction;
-    bool told;
+    bool answered;
     enum status status;
     int64_t score;
 };
@@ -266,8 +266,8 @@ struct world_corrections {
 };
 
 /* The events received from one range of a hunt, by ascending stamp. */
-struct told_events {
-    struct told_event {
+struct seen_events {
+    struct seen_event {
         uint64_t hlc, epoch, digest;
         struct player_id first_player, player; /* as first and last received */
         uint16_t hunt;
@@ -285,11 +285,11 @@ struct world_events {
     bool waits;
     uint32_t hunt; /* last polled */
     struct reader_of_events {
-        struct event_positions told;
+        struct event_positions positions;
         uint64_t complete;
         bool done; /* has reached `until` */
     } readers[WORLD_HUNTS_MAX];
-    struct told_events told[WORLD_HUNTS_MAX * WORLD_RANGES_MAX];
+    struct seen_events seen[WORLD_HUNTS_MAX * WORLD_RANGES_MAX];
     bool last;           /* the final reread from the beginning ... */
     uint64_t until;      /* ... up to this stamp, */
     uint64_t epoch;      /* the end of this epoch; 0: the feed is unsupported */
@@ -302,9 +302,9 @@ struct world_hunts {
     struct rng rng;
     uint64_t next_us;
     bool deletes;
-    uint64_t delete_us;             /* earliest time of a deletion */
-    uint32_t last;                  /* the last message sent */
-    uint32_t told[WORLD_HUNTS_MAX]; /* the last message acknowledged */
+    uint64_t delete_us;                     /* earliest time of a deletion */
+    uint32_t last;                          /* the last message sent */
+    uint32_t acknowledged[WORLD_HUNTS_MAX]; /* the last message acknowledged */
     struct asked_hunt {
         uint32_t at, number;
         uint64_t token;
@@ -522,7 +522,7 @@ void follower_wake(struct world *world);
 bool follower_answered(struct world *world, const struct effect *effect);
 /* Returns true once the feed has been reread up to the end of this epoch, or if the nodes are too
  * old to serve it. */
-bool follower_told(struct world *world, uint64_t epoch);
+bool follower_caught_up(struct world *world, uint64_t epoch);
 struct play;
 void follower_check(struct world *world, const struct play *play);
 

@@ -88,7 +88,8 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         break;
     case EFFECT_FOUND:
     case EFFECT_REFUSE:
-        world_fail(world, "node %u: decided on founding a cluster without being allowed to", node->number);
+        world_fail(world, "node %u: decided on founding a cluster without being allowed to",
+                   node->number);
         break;
     case EFFECT_SNAPSHOT_BEGIN:
     case EFFECT_SNAPSHOT_CHUNK:

@@ -108,7 +108,8 @@ struct play {
     struct postponed *postponed;
     size_t postponed_count, postponed_capacity;
     uint64_t chosen_next; /* the first epoch whose winners are not chosen */
-    uint32_t awarded[WORLD_HUNTS_MAX][TREASURE_NUMBERS_MAX]; /* in the epochs before `chosen_next` */
+    uint32_t awarded[WORLD_HUNTS_MAX]
+                    [TREASURE_NUMBERS_MAX]; /* in the epochs before `chosen_next` */
 };
 
 static void *grow(void *list, size_t count, size_t *capacity, size_t size)
@@ -255,8 +256,10 @@ static void play_resolve(struct play *play, struct reading *reading, const struc
                                                   .version = record->version,
                                                   .active_from_epoch = record->epoch};
             if (record->epoch <= learned->promise)
-                world_fail(play->world, "range %u: version %u is activated earlier than the range's promise allows",
-                           reading->range, record->version);
+                world_fail(
+                    play->world,
+                    "range %u: version %u is activated earlier than the range's promise allows",
+                    reading->range, record->version);
             model_resume(learned->definition, record->epoch, play->world->settings.epoch_ms);
             model_version(play->model, &version, learned->definition);
             note_resolved(play, learned, record->epoch);
@@ -401,7 +404,7 @@ static void play_correction(struct play *play, struct reading *reading, const st
     if (model_epoch_of(hlc, epoch_ms) > lowest_promise(reading))
         return;
     (void)model_entry(play->model, reading->range, record->stamp, 1);
-    struct ordered_correction played = {.told = true};
+    struct ordered_correction played = {.answered = true};
     CHECK(correction_read(&played.correction, record));
     uint16_t returned;
     played.status = model_correct(play->model, &played.correction, hlc, &returned);
@@ -756,7 +759,8 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
         raise_open_epoch(play, reading);
         return true;
     default:
-        world_fail(play->world, "range %u: unexpected record kind %d", reading->range, (int)record->kind);
+        world_fail(play->world, "range %u: unexpected record kind %d", reading->range,
+                   (int)record->kind);
         return true;
     }
 }

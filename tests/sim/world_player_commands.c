@@ -39,7 +39,7 @@ bool organiser_quiet(const struct world *world)
 }
 
 /* Names range from one letter to the maximum length. */
-static void name_somebody(struct world_player_commands *commands)
+static void draw_naming(struct world_player_commands *commands)
 {
     struct player_command *command = &commands->command;
     command->kind = RECORD_NAME;
@@ -52,7 +52,7 @@ static void name_somebody(struct world_player_commands *commands)
 }
 
 /* The replacement id must hash to the same range. */
-static void erase_somebody(struct world *world)
+static void draw_erasure(struct world *world)
 {
     struct world_player_commands *commands = &world->player_commands;
     struct player_command *command = &commands->command;
@@ -71,7 +71,7 @@ static void erase_somebody(struct world *world)
 }
 
 /* The player joins again with their key, or has lost it. Older releases do not support this. */
-static void enter_somebody(struct world_player_commands *commands)
+static void draw_join(struct world_player_commands *commands)
 {
     struct player_command *command = &commands->command;
     command->kind = RECORD_ENTER;
@@ -79,7 +79,7 @@ static void enter_somebody(struct world_player_commands *commands)
     memset(command->body + ENTER_NAME_AT, 'e', command->bytes - ENTER_NAME_AT);
 }
 
-static void renew_somebody(struct player_command *command)
+static void draw_renewal(struct player_command *command)
 {
     command->kind = RECORD_RENEW;
     command->bytes = RENEW_BYTES;
@@ -98,13 +98,13 @@ static bool begin(struct world *world)
     /* A seq near the end of the range is rejected based on the player's record, which erasure
      * removes. */
     if (!world->options.high && !world->options.misnumbered && rng_chance(&commands->rng, 1, 6))
-        erase_somebody(world);
+        draw_erasure(world);
     else if (rng_chance(&commands->rng, 1, 4))
-        enter_somebody(commands);
+        draw_join(commands);
     else if (rng_chance(&commands->rng, 1, 3))
-        renew_somebody(&commands->command);
+        draw_renewal(&commands->command);
     else
-        name_somebody(commands);
+        draw_naming(commands);
     commands->open = true;
     return true;
 }

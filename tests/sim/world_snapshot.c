@@ -45,8 +45,8 @@ static void compare(struct world *world, const struct node *node, struct seen_sn
     if (seen->digest == 0)
         seen->digest = digest;
     else if (seen->digest != digest)
-        world_fail(world, "P10: group %u at %" PRIu64 ": the snapshot of node %u differs", seen->group,
-                   seen->index, node->number);
+        world_fail(world, "P10: group %u at %" PRIu64 ": the snapshot of node %u differs",
+                   seen->group, seen->index, node->number);
 }
 
 void archive_add(struct world *world, const struct node *node, uint32_t range)
@@ -95,7 +95,7 @@ void check_snapshot(struct world *world, struct node *node, uint32_t group, uint
     compare(world, node, find_seen(world, group, index), digest | 1);
 }
 
-/* Records the digests of the restored state, and takes ownership of it. */
+/* Records the digests of the restored state, and frees it. */
 static void note_made(struct seen_snapshot *seen, struct range_restore *restore)
 {
     struct settings settings;
@@ -112,7 +112,8 @@ static void check_made(struct world *world, const struct node *node, uint32_t ra
     struct range_state *state = cluster_range_state(node->core, range);
     if (seen->made_state != range_state_digest(state) ||
         seen->made_engine != engine_digest(range_state_engine(state)))
-        world_fail(world, "range %u at %" PRIu64 ": a snapshot of node %u restores to a different state",
+        world_fail(world,
+                   "range %u at %" PRIu64 ": a snapshot of node %u restores to a different state",
                    range, seen->index, node->number);
 }
 

@@ -38,8 +38,8 @@ static enum status next_entry(void *context, uint64_t *ret_index, struct log_ent
 struct replay {
     struct world *world;
     uint16_t hunt;
-    bool ends; /* the hunt is deleted during the log */
-    bool late; /* starts after the hunt is known, before the first claim */
+    bool ends;                     /* the hunt is deleted during the log */
+    bool late;                     /* starts after the hunt is known, before the first claim */
     const struct occurrence *list; /* under the changed definition; NULL: nothing may change */
     size_t count;
 };
@@ -49,13 +49,13 @@ struct replay {
 static bool same_result(const struct replay *replay, const struct result *expected,
                         const struct result *actual, char *why, size_t size)
 {
-    struct result told = *actual;
-    told.treasure_id = expected->treasure_id != NULL ? actual->treasure_id : NULL;
+    struct result reported = *actual;
+    reported.treasure_id = expected->treasure_id != NULL ? actual->treasure_id : NULL;
     if (replay->late) {
-        told.hlc = expected->hlc;
-        told.definition_version = expected->definition_version;
+        reported.hlc = expected->hlc;
+        reported.definition_version = expected->definition_version;
     }
-    return model_compare_result(expected, &told, why, size);
+    return model_compare_result(expected, &reported, why, size);
 }
 
 static void check_answer(void *context, const struct what_if_answer *answer)
