@@ -36,7 +36,7 @@ enum status backup_writer_bytes(struct backup_writer *writer, const void *data, 
     return STATUS_OK;
 }
 
-/* Puts the check behind what is written, which it covers. */
+/* Appends the checksum to `bytes` and writes both. */
 static enum status put_checked(struct backup_writer *writer, struct writer *bytes)
 {
     writer->check = hash_chain(writer->check, bytes->data, bytes->used);
@@ -89,8 +89,7 @@ static enum status fault(struct backup_reader *reader, enum status status, const
 
 static enum status cut_off(struct backup_reader *reader)
 {
-    return fault(reader, STATUS_CORRUPT,
-                 "it ends too early: it was cut off, or the backup was never finished");
+    return fault(reader, STATUS_CORRUPT, "the file is truncated, or the backup never finished");
 }
 
 static enum status read_all(struct backup_reader *reader, uint8_t *data, size_t bytes)
@@ -111,7 +110,7 @@ static enum status read_all(struct backup_reader *reader, uint8_t *data, size_t 
     return STATUS_OK;
 }
 
-/* Whether what was read is what its check says; the check stands at the end. */
+/* Verifies the checksum at the end of `data`. */
 static bool is_right(struct backup_reader *reader, const uint8_t *data, size_t bytes)
 {
     struct reader check;
@@ -120,7 +119,7 @@ static bool is_right(struct backup_reader *reader, const uint8_t *data, size_t b
     return take_u64(&check) == reader->check;
 }
 
-/* The version is looked at first: another one may have another check. */
+/* The version is checked first, because another version may use another checksum. */
 static enum status take_head(struct backup_reader *reader, const uint8_t *data)
 {
     struct reader bytes;
@@ -129,9 +128,9 @@ static enum status take_head(struct backup_reader *reader, const uint8_t *data)
     const bool right = is_right(reader, data, BACKUP_HEAD_BYTES);
     if (version > FILE_VERSION)
         return fault(reader, STATUS_UNSUPPORTED,
-                     "it was made by a newer release, which has another format");
+                     "it was made by a newer release, in an unsupported format");
     if (version == 0 || !right)
-        return fault(reader, STATUS_CORRUPT, "its head is damaged");
+        return fault(reader, STATUS_CORRUPT, "its header is damaged");
     struct backup_head *head = &reader->head;
     head->level = take_u32(&bytes);
     head->cluster = take_u64(&bytes);
@@ -141,10 +140,10 @@ static enum status take_head(struct backup_reader *reader, const uint8_t *data)
     head->made_us = take_u64(&bytes);
     if (head->level > RULES_NEWEST)
         return fault(reader, STATUS_UNSUPPORTED,
-                     "it is of a cluster with a higher level than this program knows");
+                     "its cluster level is higher than this program supports");
     if (head->cluster == 0 || head->epoch == 0 || head->ranges == 0 || head->ranges > RANGES_MAX ||
         head->epoch_ms < EPOCH_MS_MIN || head->epoch_ms > EPOCH_MS_MAX)
-        return fault(reader, STATUS_CORRUPT, "its head says what cannot be");
+        return fault(reader, STATUS_CORRUPT, "its header has invalid values");
     return STATUS_OK;
 }
 
@@ -156,14 +155,14 @@ enum status backup_reader_init(struct backup_reader *reader, int fd)
     if (fstat(fd, &about) != 0)
         return fault(reader, STATUS_IO, strerror(errno));
     if (!S_ISREG(about.st_mode))
-        return fault(reader, STATUS_INVALID, "it is no file");
+        return fault(reader, STATUS_INVALID, "it is not a regular file");
     reader->size = (uint64_t)about.st_size;
     const size_t there = reader->size < sizeof data ? (size_t)reader->size : sizeof data;
     const enum status status = read_all(reader, data, there);
     if (status != STATUS_OK)
         return status;
     if (there < WORD_BYTES || memcmp(data, WORD, WORD_BYTES) != 0)
-        return fault(reader, STATUS_INVALID, "it is no backup of a cluster");
+        return fault(reader, STATUS_INVALID, "it is not a Cairn backup");
     return there < sizeof data ? cut_off(reader) : take_head(reader, data);
 }
 
@@ -192,7 +191,7 @@ enum status backup_reader_next(struct backup_reader *reader, struct backup_part 
     if (status != STATUS_OK)
         return status;
     if (!is_right(reader, data, sizeof data))
-        return fault(reader, STATUS_CORRUPT, "the head of a part is damaged");
+        return fault(reader, STATUS_CORRUPT, "the header of a part is damaged");
     reader_init(&bytes, data, sizeof data);
     struct backup_part part = {.kind = (enum backup_kind)take_u32(&bytes)};
     part.group = take_u32(&bytes);
@@ -206,7 +205,7 @@ enum status backup_reader_next(struct backup_reader *reader, struct backup_part 
         return cut_off(reader);
     reader->next = reader->at + part.bytes;
     if (!is_possible(reader, &part))
-        return fault(reader, STATUS_CORRUPT, "a part says what cannot be");
+        return fault(reader, STATUS_CORRUPT, "a part has invalid values");
     *ret_part = part;
     return STATUS_OK;
 }
@@ -249,11 +248,11 @@ enum status backup_reader_log(struct backup_reader *reader, const struct backup_
         return STATUS_NO_MEMORY;
     enum status status = read_all(reader, frame, bytes);
     if (status == STATUS_OK && hash_bytes(frame, bytes) != part->digest)
-        status = fault(reader, STATUS_CORRUPT, "entries of a log are damaged");
+        status = fault(reader, STATUS_CORRUPT, "log entries are damaged");
     if (status == STATUS_OK)
         status = backup_log_decode(frame, bytes, fn, context);
     if (status == STATUS_INVALID)
-        status = fault(reader, STATUS_CORRUPT, "what should be entries of a log is none");
+        status = fault(reader, STATUS_CORRUPT, "log entries cannot be decoded");
     free(frame);
     return status;
 }

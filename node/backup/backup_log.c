@@ -10,17 +10,18 @@
 #define ENTRY_HEAD_BYTES 16
 #define ENTRY_ALIGNMENT  8
 
-/* LZ4 makes no more of a byte. */
+/* LZ4's maximum compression ratio. */
 #define EXPANSION_MAX 255
 
-_Static_assert(ENTRY_BYTES_MAX + ENTRY_HEAD_BYTES <= BACKUP_LOG_BYTES_MAX, "the largest one fits");
+_Static_assert(ENTRY_BYTES_MAX + ENTRY_HEAD_BYTES <= BACKUP_LOG_BYTES_MAX,
+               "the largest entry fits");
 
 static size_t padded(size_t bytes)
 {
     return (bytes + ENTRY_ALIGNMENT - 1) / ENTRY_ALIGNMENT * ENTRY_ALIGNMENT;
 }
 
-/* How many fit, and what they take. */
+/* Returns how many entries fit in one frame; *ret_bytes is their encoded size. */
 static size_t fitting(const struct store_entry *entries, size_t count, size_t *ret_bytes)
 {
     size_t bytes = 0;
@@ -40,7 +41,7 @@ enum status backup_log_encode(const struct store_entry *entries, size_t count, u
 {
     size_t bytes;
     const size_t fit = fitting(entries, count, &bytes);
-    CHECK(fit > 0); /* the store holds none that is larger than it may be */
+    CHECK(fit > 0); /* the store holds no oversized entry */
     const size_t capacity = frame_lz4_bytes_max(bytes);
     uint8_t *content = malloc(bytes);
     uint8_t *frame = malloc(capacity);

@@ -1,9 +1,9 @@
-/* node/backup/backup_log.h -- Entries of a group's log, as a node gives them out for a backup and
- * as the backup holds them: one LZ4 frame of
+/* node/backup/backup_log.h -- Encoding of a group's log entries for backups, in transit and in the
+ * file. One LZ4 frame holds consecutive entries:
  *
- *     entry   term u64  type u32  bytes u32  data, zeros up to a multiple of 8
+ *     entry   term u64  type u32  bytes u32  data, zero-padded to a multiple of 8
  *
- * which follow each other in the log. Little-endian. Pure; any thread. */
+ * Little-endian. Pure and thread-safe. */
 #ifndef CAIRN_NODE_BACKUP_BACKUP_LOG_H
 #define CAIRN_NODE_BACKUP_BACKUP_LOG_H
 
@@ -14,18 +14,17 @@
 #include "cluster/values/log_entry.h"
 #include "node/store/store.h"
 
-/* Of a frame's content: more than the largest entry, and less than what one node may tell another.
- */
+/* Limit on a frame's uncompressed size: above the largest entry, below the largest response between
+ * nodes. */
 #define BACKUP_LOG_BYTES_MAX (UINT32_C(3) << 20)
 
-/* The first entries, as many of `count` as fit; at least one. *ret_frame is the caller's to free.
+/* Encodes as many of the `count` entries as fit, and at least one. The caller frees *ret_frame.
  * STATUS_NO_MEMORY. */
 MUST_USE enum status backup_log_encode(const struct store_entry *entries, size_t count,
                                        uint8_t **ret_frame, size_t *ret_bytes);
 
-/* Calls for each entry, in order, until it returns another status than STATUS_OK; that is the
- * result then. Data are valid during the call. STATUS_INVALID: it is no such frame, or empty;
- * STATUS_NO_MEMORY. */
+/* Calls `fn` for each entry in order, and returns its first error. Entry data is valid only during
+ * the call. STATUS_INVALID: the frame is malformed or empty; STATUS_NO_MEMORY. */
 typedef enum status backup_entry_fn(void *context, const struct log_entry *entry);
 MUST_USE enum status backup_log_decode(const void *frame, size_t bytes, backup_entry_fn *fn,
                                        void *context);

@@ -13,10 +13,10 @@ struct backup_reading {
     struct backup_reader file;
     struct recovery *recovery;
     struct backup_info *told;
-    uint32_t groups;     /* that are whole: first the system group, then the ranges */
-    uint32_t place;      /* of the one that comes next */
-    uint64_t next_index; /* of the entry that comes next */
-    const char *why;     /* what is wrong, where the file itself is right */
+    uint32_t groups;     /* groups read: the system group, then the ranges */
+    uint32_t place;      /* recovery index of the current group */
+    uint64_t next_index; /* index of the next entry */
+    const char *why;     /* an error in the content of a well-formed file */
 };
 
 static uint32_t group_at(uint32_t place)
@@ -33,13 +33,13 @@ static enum status refuse(struct backup_reading *reading, const char *why)
 static enum status judge(struct backup_reading *reading, enum status status)
 {
     if (status == STATUS_NOT_FOUND)
-        return refuse(reading, "nothing in it tells the cluster's settings");
+        return refuse(reading, "it does not contain the cluster's settings");
     if (status == STATUS_CORRUPT)
-        return refuse(reading, "what it holds of a group is none of this cluster's states");
+        return refuse(reading, "a group's state is not valid for this cluster");
     return status;
 }
 
-/* --- What is in the parts --------------------------------------------------------------------- */
+/* --- Parts ------------------------------------------------------------------------------------ */
 
 static enum status take_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
                               uint32_t bytes)
@@ -53,14 +53,14 @@ static enum status take_chunk(void *context, uint32_t chunk, bool last, const ui
 static enum status take_snapshot(struct backup_reading *reading, const struct backup_part *part)
 {
     if (reading->next_index != 1)
-        return refuse(reading, "a snapshot stands behind the log");
+        return refuse(reading, "a snapshot follows the log");
     const enum status status = backup_reader_snapshot(&reading->file, part, take_chunk, reading);
     const struct recovery *recovery = reading->recovery;
     const bool whole = reading->place == RECOVERY_SYSTEM
                            ? recovery_settings(recovery) != NULL
                            : recovery_stamp(recovery, reading->place) != 0;
     reading->next_index = part->index + 1;
-    return status == STATUS_OK && !whole ? refuse(reading, "a snapshot is not whole") : status;
+    return status == STATUS_OK && !whole ? refuse(reading, "a snapshot is incomplete") : status;
 }
 
 static enum status take_entry(void *context, const struct log_entry *entry)
@@ -70,20 +70,20 @@ static enum status take_entry(void *context, const struct log_entry *entry)
                  recovery_entry(reading->recovery, reading->place, reading->next_index++, entry));
 }
 
-/* The group is whole. */
+/* Handles a GROUP part: checks that the group is complete and that its boards match. */
 static enum status end_group(struct backup_reading *reading, const struct backup_part *part)
 {
     const bool is_range = reading->place != RECOVERY_SYSTEM;
     if (part->index == 0 || part->index != reading->next_index - 1)
-        return refuse(reading, "entries of a log are missing");
+        return refuse(reading, "log entries are missing");
     if (!is_range && recovery_settings(reading->recovery) == NULL)
-        return refuse(reading, "nothing in it tells the cluster's settings");
+        return refuse(reading, "it does not contain the cluster's settings");
     uint64_t boards = 0;
     enum status status = STATUS_NOT_FOUND;
     if (is_range && part->digest != 0)
         status = recovery_boards(reading->recovery, reading->place, &boards);
     if (status == STATUS_OK && boards != part->digest)
-        return refuse(reading, "the boards that come of it are not those that the cluster had");
+        return refuse(reading, "the rebuilt boards differ from the original cluster's");
     reading->told->compared += status == STATUS_OK;
     reading->place = reading->groups++;
     reading->next_index = 1;
@@ -93,13 +93,13 @@ static enum status end_group(struct backup_reading *reading, const struct backup
 static enum status take_part(struct backup_reading *reading, const struct backup_part *part)
 {
     if (part->group != group_at(reading->place) || reading->groups > reading->file.head.ranges)
-        return refuse(reading, "its groups are not in order");
+        return refuse(reading, "its groups are out of order");
     switch (part->kind) {
     case BACKUP_SNAPSHOT:
         return take_snapshot(reading, part);
     case BACKUP_LOG:
         if (part->index != reading->next_index)
-            return refuse(reading, "entries of a log are missing");
+            return refuse(reading, "log entries are missing");
         return backup_reader_log(&reading->file, part, take_entry, reading);
     case BACKUP_GROUP:
         return end_group(reading, part);
@@ -125,12 +125,12 @@ static enum status read_parts(struct backup_reading *reading)
     return status;
 }
 
-/* --- The whole -------------------------------------------------------------------------------- */
+/* --- The whole file --------------------------------------------------------------------------- */
 
 static enum status make_states(struct backup_reading *reading, const struct recovery_config *given,
                                uint64_t now_us)
 {
-    static const struct recovery_log above[RECOVERY_PLACES]; /* the logs say it themselves */
+    static const struct recovery_log above[RECOVERY_PLACES]; /* no lower bound beyond the logs */
     const struct backup_head *head = &reading->file.head;
     struct recovery_config config = *given;
     config.last_epoch = head->epoch;
@@ -143,7 +143,7 @@ static enum status make_states(struct backup_reading *reading, const struct reco
         return status;
     const struct settings *settings = recovery_settings(reading->recovery);
     if (settings->ranges != head->ranges || settings->epoch_ms != head->epoch_ms)
-        return refuse(reading, "its head is of another cluster");
+        return refuse(reading, "its header does not match the cluster's settings");
     const enum status finished = recovery_finish(reading->recovery, above);
     reading->place = recovery_unreadable(reading->recovery);
     if (reading->place != RECOVERY_PLACES)
@@ -151,7 +151,7 @@ static enum status make_states(struct backup_reading *reading, const struct reco
     return judge(reading, finished);
 }
 
-/* Where the group can be named it is: that is where to look in the cluster. */
+/* Formats the error. It names the range if possible, so the operator knows where to look. */
 static void explain(const struct backup_reading *reading, enum status status)
 {
     struct backup_info *told = reading->told;

@@ -1,5 +1,5 @@
-/* node/backup/backup_read.h -- Reads a backup as a restore does, to the states that a new cluster
- * begins with: for the restore, and for whoever wants to know that it would work. One thread. */
+/* node/backup/backup_read.h -- Backup loader: builds a new cluster's initial state from a backup
+ * file, to restore or to verify it. Not thread-safe. */
 #ifndef CAIRN_NODE_BACKUP_BACKUP_READ_H
 #define CAIRN_NODE_BACKUP_BACKUP_READ_H
 
@@ -10,23 +10,23 @@
 #include "node/backup/backup_file.h"
 
 struct backup_info {
-    struct backup_head head; /* as soon as it was read */
-    uint32_t compared;       /* ranges whose boards are those that the cluster had */
-    char why[320];           /* what is wrong with the file, after a failure */
+    struct backup_head head; /* set as soon as it has been read */
+    uint32_t compared;       /* ranges whose boards match the original cluster's */
+    char why[320];           /* after a failure: the problem with the file */
 };
 
-/* The new cluster begins at this time, in microseconds since 1970, or behind the backup's end;
- * `config` has no epochs. *ret_recovery is finished (recovery_finish), and the caller's.
- * STATUS_INVALID: it is no backup; STATUS_UNSUPPORTED: only a newer program can read it;
- * STATUS_CORRUPT; STATUS_IO; STATUS_NO_MEMORY. */
+/* The new cluster starts at `now_us` (Unix microseconds) or after the backup's end, whichever is
+ * later; the epochs in `config` are ignored. The caller owns *ret_recovery, on which
+ * recovery_finish() has been called. STATUS_INVALID: not a backup file; STATUS_UNSUPPORTED: needs a
+ * newer release; STATUS_CORRUPT; STATUS_IO; STATUS_NO_MEMORY. */
 MUST_USE enum status backup_read(int fd, const struct recovery_config *config, uint64_t now_us,
                                  struct recovery **ret_recovery, struct backup_info *ret_told);
 
-/* Does all that a restore does but write, and counts the players. Fails as backup_read does. */
+/* Performs a restore in memory only, and counts the players. Fails like backup_read(). */
 MUST_USE enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
                                    struct backup_info *ret_told);
 
-/* "2026-03-01 12:20:20 UTC": the end of the backup's epoch. */
+/* Formats the end of the backup's epoch: "2026-03-01 12:20:20 UTC". */
 #define BACKUP_TIME_BYTES 32
 void backup_write_time(const struct backup_head *head, char ret_text[BACKUP_TIME_BYTES]);
 

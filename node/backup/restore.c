@@ -25,7 +25,7 @@ struct backup_restore {
     const char *file;
     int fd;
     struct rebuild_news news;
-    struct survivor directory; /* the new one */
+    struct survivor directory; /* the target */
     struct recovery *recovery;
     struct backup_info told;
 };
@@ -54,7 +54,7 @@ static void on_written(void *context, uint64_t ticket, enum status status)
 {
     (void)context;
     (void)ticket;
-    (void)status; /* store_drain says it */
+    (void)status; /* reported by store_drain() */
 }
 
 static enum status open_store(struct survivor *directory, struct store_error *error)
@@ -74,14 +74,14 @@ static enum status open_snapshots(struct backup_restore *restoring, struct snaps
     return snapshots_open(&directory->snapshots, path, rebuild_report, &restoring->news, error);
 }
 
-/* The node could not read what root writes, if it runs as another user. */
+/* A node that runs as another user could not read the files that root writes. */
 static bool is_of_other_user(const char *data)
 {
     struct stat about;
     return geteuid() == 0 && stat(data, &about) == 0 && about.st_uid != 0;
 }
 
-/* 0: it is open, and this node has an identity there, but no cluster. */
+/* Opens the directory and gives the node an identity but no cluster. Returns 0 or an exit code. */
 static int open_directory(struct backup_restore *restoring)
 {
     static const char what[] = "cannot restore to this data directory";
@@ -91,7 +91,7 @@ static int open_directory(struct backup_restore *restoring)
     directory->data = restoring->config->node.data;
     if (is_of_other_user(directory->data))
         return fail(restoring, STATUS_CONFLICT, what,
-                    "root would write what the node cannot read: run this as the node's user");
+                    "the node could not read files written by root: run this as the node's user");
     const bool was_marked = restore_marker_is_set(directory->data);
     if (directory_make(directory->data) != STATUS_OK ||
         restore_marker_set(directory->data) != STATUS_OK)
@@ -101,12 +101,13 @@ static int open_directory(struct backup_restore *restoring)
         restore_marker_clear(directory->data);
     if (status != STATUS_OK)
         return fail(restoring, status, what,
-                    status == STATUS_CONFLICT ? "a process uses it" : store_error.text);
+                    status == STATUS_CONFLICT ? "another process is using it" : store_error.text);
     status = identity_look(&directory->identity, directory->store);
     if (status == STATUS_OK && directory->identity.cluster != 0) {
         restore_marker_clear(directory->data);
-        return fail(restoring, STATUS_CONFLICT, what,
-                    "it belongs to a cluster already: name an empty one, or move it away");
+        return fail(
+            restoring, STATUS_CONFLICT, what,
+            "it already belongs to a cluster: use an empty directory, or move this one away");
     }
     if (status == STATUS_OK)
         status = identity_load(&directory->identity, directory->store, false, physical_us());
@@ -128,8 +129,8 @@ static enum status read_file(struct backup_restore *restoring, uint64_t cluster)
     };
     const enum status named =
         name_set(&core.self.name, config->node.name, strlen(config->node.name));
-    CHECK(named == STATUS_OK); /* the configuration was checked */
-    /* Both are told anew when it starts. */
+    CHECK(named == STATUS_OK); /* validated with the configuration */
+    /* The node announces both addresses again when it starts. */
     (void)snprintf(core.self.http, sizeof core.self.http, "%s", config->http.listen);
     (void)snprintf(core.self.peer, sizeof core.self.peer, "%s",
                    config->peer.advertise[0] != '\0' ? config->peer.advertise
@@ -146,14 +147,15 @@ static int write_cluster(struct backup_restore *restoring, uint64_t cluster)
     const enum status status =
         rebuild(&restoring->directory, &restoring->news, restoring->recovery, cluster);
     if (status != STATUS_OK)
-        return fail(restoring, status, "the new cluster cannot be written; it can be run again",
+        return fail(restoring, status,
+                    "cannot write the new cluster; it is safe to run the command again",
                     status == STATUS_FULL ? "the disk is full" : status_name(status));
     restore_marker_clear(restoring->directory.data);
     rebuild_await_epoch(recovery_settings(restoring->recovery));
     backup_write_time(&restoring->told.head, time);
-    (void)printf("restored as cluster %016" PRIx64 ", as cluster %016" PRIx64 " was on %s. Start "
-                 "this node as always; it serves alone. Then start others with an empty data "
-                 "directory and cluster.join.\n",
+    (void)printf("restored as cluster %016" PRIx64 " from cluster %016" PRIx64
+                 " as of %s. Start this node as usual; it serves as a single-node cluster. Then "
+                 "start the other nodes with empty data directories and cluster.join.\n",
                  cluster, restoring->told.head.cluster, time);
     return EXIT_SUCCESS;
 }
@@ -161,7 +163,7 @@ static int write_cluster(struct backup_restore *restoring, uint64_t cluster)
 static int restore(struct backup_restore *restoring)
 {
     uint64_t cluster;
-    /* The directory comes first, so that it is marked whatever is wrong with the file. */
+    /* Open the directory first, so that it is marked even if the file is unusable. */
     const int code = open_directory(restoring);
     if (code != 0)
         return code;

@@ -1,16 +1,15 @@
-/* node/backup/restore.h -- `cairnd --restore FILE`: a new cluster of a backup.
+/* node/backup/restore.h -- `cairnd --restore FILE`: creates a new cluster from a backup.
  *
- * It is written to this node's data directory, which must be empty or not be there, with a new id:
- * the old cluster may run, and knows nothing of it. This node is its only member; others join it.
- * If it fails or is killed, it can be run again; until it has completed, no node starts with the
- * directory (node/turn/restore_marker.h). */
+ * The cluster is written to this node's data directory, which must be empty or absent. It gets a
+ * new id, so the old cluster may keep running independently. This node is the only member; others
+ * join it. A restore that fails or is killed can be run again, and until it has completed no node
+ * starts with the directory (node/turn/restore_marker.h). */
 #ifndef CAIRN_NODE_BACKUP_RESTORE_H
 #define CAIRN_NODE_BACKUP_RESTORE_H
 
 #include "node/config/config.h"
 
-/* Returns what the process should exit with. Its report goes to standard output, faults to the log.
- */
+/* Returns the process's exit code. The report goes to standard output, errors to the log. */
 int restore_run(const struct config *config, const char *file);
 
 #endif

@@ -1,11 +1,11 @@
-/* node/recover/listens.h -- Whether a node that is to be given up still runs. */
+/* node/recover/listens.h -- Liveness probe for a node that a recovery would declare lost. */
 #ifndef CAIRN_NODE_RECOVER_LISTENS_H
 #define CAIRN_NODE_RECOVER_LISTENS_H
 
 #include <stdbool.h>
 
-/* Connects to a peer's address ("tcp://...") and hangs up at once; waits a second at most, and for
- * the name's lookup. False: nobody takes the connection, or it is no address. */
+/* Connects to a peer address ("tcp://...") and disconnects at once. Blocks for the DNS lookup and
+ * up to a second per address. Returns false if the connection fails or the address is invalid. */
 bool somebody_listens(const char *peer);
 
 #endif

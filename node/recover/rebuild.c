@@ -25,7 +25,7 @@ void rebuild_report(void *context, const struct snapshot_report *report)
     worker_unlock(&news->worker);
 }
 
-/* Waits until there is room for one more chunk; false: it has failed. */
+/* Blocks until another chunk can be queued. Returns false if the snapshot has failed. */
 static bool wait_for_capacity(struct rebuild_news *news, uint32_t handed)
 {
     worker_lock(&news->worker);
@@ -47,7 +47,7 @@ static enum status wait_for_end(struct rebuild_news *news, struct snapshot_sum *
     return status;
 }
 
-/* Writes out what the writer has, and waits until it is durable. */
+/* Writes all of the writer's chunks and waits until the snapshot is durable. */
 static enum status write_all(struct survivor *survivor, struct rebuild_news *news,
                              struct snapshot_writer *writer, struct snapshot_sum *ret_sum)
 {
@@ -69,7 +69,7 @@ static enum status write_all(struct survivor *survivor, struct rebuild_news *new
     return wait_for_end(news, ret_sum);
 }
 
-/* One group's state, and what its new log store is to say of it. */
+/* Metadata of one group's snapshot, for the new log store. */
 struct rebuilt {
     uint32_t group;
     struct group_base base;
@@ -166,7 +166,7 @@ void rebuild_await_epoch(const struct settings *settings)
     const uint64_t start_us = hlc_us(epoch_start(settings->first_epoch, settings->epoch_ms));
     const uint64_t left_us = start_us > now_us ? start_us - now_us : 0;
     if (left_us == 0 || left_us > UINT64_C(1000) * settings->epoch_ms)
-        return; /* a clock that is off is no matter of waiting */
+        return; /* a longer wait means that the clock is wrong */
     const struct timespec left = {.tv_sec = (time_t)(left_us / 1000000),
                                   .tv_nsec = (long)(left_us % 1000000 * 1000)};
     (void)nanosleep(&left, NULL);

@@ -1,4 +1,5 @@
-/* node/recover/rebuild.h -- Writes the new cluster into the directory of its first node. */
+/* node/recover/rebuild.h -- Writer of a recovered or restored cluster into its first node's data
+ * directory. */
 #ifndef CAIRN_NODE_RECOVER_REBUILD_H
 #define CAIRN_NODE_RECOVER_REBUILD_H
 
@@ -7,24 +8,24 @@
 #include "node/base/worker.h"
 #include "node/recover/survivor.h"
 
-/* What the snapshots' worker has done, for the thread that waits for it. */
+/* Progress of the snapshot thread, shared with the thread that waits for it. */
 struct rebuild_news {
     struct worker worker;
-    uint32_t chunks; /* of the present snapshot */
+    uint32_t chunks; /* written, of the current snapshot */
     bool stored;
     struct snapshot_sum sum;
     enum status status;
 };
-/* The context is such news. */
+/* The context is a struct rebuild_progress. */
 snapshot_report_fn rebuild_report;
 
-/* First the snapshots, then one write that makes them, and nothing else, the directory's. After a
- * failure the directory is the old cluster's still. STATUS_FULL: no room on the disk; STATUS_IO,
- * STATUS_NO_MEMORY. */
+/* Writes the snapshots, then switches the directory to them in one atomic write that drops
+ * everything else. After a failure the directory still belongs to the old cluster. STATUS_FULL: out
+ * of disk space; STATUS_IO; STATUS_NO_MEMORY. */
 MUST_USE enum status rebuild(struct survivor *survivor, struct rebuild_news *news,
                              struct recovery *recovery, uint64_t cluster);
 
-/* Waits for the first epoch of the new cluster: its stamps begin there, and other nodes take none
+/* Sleeps until the new cluster's first epoch. Its stamps start there, and other nodes reject stamps
  * from the future. */
 void rebuild_await_epoch(const struct settings *settings);
 

@@ -19,17 +19,17 @@
 #define PATH_BYTES  4096
 #define NAMES_BYTES (NODES_MAX * (NAME_LENGTH_MAX + 2))
 
-/* Everything that one recovery has. */
+/* State of one recovery run. */
 struct recover_work {
     const struct recover_settings *settings;
     struct rebuild_news news;
-    struct survivor *list; /* this node's first */
+    struct survivor *list; /* this node's directory is first */
     uint32_t count;
     struct recovery_choice choice;
     struct recovery *recovery;
-    uint64_t cluster;              /* the new one's id */
-    char lost[NAMES_BYTES];        /* whom the operator has to name, separated by commas */
-    struct member gone[NODES_MAX]; /* the same, as members */
+    uint64_t cluster;              /* the new cluster's id */
+    char lost[NAMES_BYTES];        /* comma-separated names that the operator must confirm */
+    struct member gone[NODES_MAX]; /* the lost members */
     uint32_t gone_count;
 };
 
@@ -71,18 +71,18 @@ static enum status open_all(struct recover_work *work)
     return STATUS_OK;
 }
 
-/* Why the directories cannot be put together; NULL: they can. */
+/* Returns why the directories cannot be combined, or NULL if they can. */
 static const char *objection(const struct recover_work *work)
 {
     switch (work->choice.verdict) {
     case RECOVERY_EMPTY:
         return "it belongs to no cluster";
     case RECOVERY_FOREIGN:
-        return "it is of another cluster than this node's";
+        return "it belongs to a different cluster than this node";
     case RECOVERY_TWICE:
-        return "it is a copy of another one that was given";
+        return "it is a copy of another given directory";
     case RECOVERY_NOTHING:
-        return "nothing of any range is left in it";
+        return "it holds no data of any range";
     case RECOVERY_DONE:
     case RECOVERY_POSSIBLE:
         return NULL;
@@ -107,8 +107,8 @@ static enum status read_all(struct recover_work *work)
         config->peer.advertise[0] != '\0' ? config->peer.advertise : config->peer.listen;
     const enum status named =
         name_set(&core.self.name, config->node.name, strlen(config->node.name));
-    CHECK(named == STATUS_OK); /* the configuration was checked */
-    /* Both are told anew when it starts. */
+    CHECK(named == STATUS_OK); /* validated with the configuration */
+    /* The node announces both addresses again when it starts. */
     (void)snprintf(core.self.http, sizeof core.self.http, "%s", config->http.listen);
     (void)snprintf(core.self.peer, sizeof core.self.peer, "%s", peer);
     enum status status = identity_random(&core.cluster);
@@ -130,7 +130,7 @@ static enum status read_all(struct recover_work *work)
     return status;
 }
 
-/* --- Saying what could be lost ---------------------------------------------------------------- */
+/* --- Report ----------------------------------------------------------------------------------- */
 
 static void add_name(struct recover_work *work, const char *name)
 {
@@ -145,8 +145,8 @@ static void add_id(struct recover_work *work, uint64_t id)
     add_name(work, text);
 }
 
-/* The members whose directories are not here, and clusters that were recovered from this one before
- * and must be lost, too. */
+/* Lists what must be lost: members whose directories were not given, and clusters that were
+ * recovered from this one earlier. */
 static void find_lost(struct recover_work *work)
 {
     uint64_t nodes[NODES_MAX];
@@ -187,7 +187,7 @@ static void print_time(uint64_t stamp)
     (void)printf("%s.%03u UTC", text, (unsigned)(hlc_us(stamp) / 1000 % 1000));
 }
 
-/* Whoever is cut off and alive would go on beside the new cluster. */
+/* A node that is only partitioned would keep running alongside the new cluster. */
 static void warn_of_living(const struct recover_work *work)
 {
     for (uint32_t i = 0; i < work->gone_count; i++) {
@@ -195,7 +195,8 @@ static void warn_of_living(const struct recover_work *work)
         if (somebody_listens(member->peer))
             log_write(
                 LOG_LEVEL_WARNING,
-                "somebody listens where a node was that would be given up: is it lost?",
+                "a node to be declared lost still accepts connections: make sure that it is "
+                "stopped",
                 LOG_FIELDS(log_text("node", member->name.text), log_text("peer", member->peer)));
     }
 }
@@ -204,7 +205,7 @@ static void report(const struct recover_work *work)
 {
     const struct settings *settings = recovery_settings(work->recovery);
     uint32_t empty = 0;
-    (void)printf("cluster %016" PRIx64 ": what is left, and where its newest log is\n",
+    (void)printf("cluster %016" PRIx64 ": surviving data, and the directory with the newest log\n",
                  settings->cluster_id);
     for (uint32_t range = 0; range < settings->ranges; range++) {
         const uint64_t stamp = recovery_stamp(work->recovery, range);
@@ -219,14 +220,14 @@ static void report(const struct recover_work *work)
         (void)printf("  %s\n", work->list[work->choice.newest[range]].data);
     }
     if (work->choice.newest[RECOVERY_SYSTEM] == work->count)
-        (void)puts("  the list of nodes and of earlier hunts: nothing; hunts are as ranges know "
-                   "them");
-    (void)printf("lost for good: %s\n", work->lost);
-    (void)puts("What was acknowledged later than these times, and reached no other disk than "
-               "theirs, is lost.");
+        (void)puts(
+            "  system group (members and earlier hunts): nothing; hunts are taken from the ranges");
+    (void)printf("permanently lost: %s\n", work->lost);
+    (void)puts("Writes that were acknowledged after these times and stored only on the lost nodes "
+               "are lost.");
     if (empty > 0)
-        (void)printf("%u of %u ranges are lost altogether. Is there another data directory, of a "
-                     "node that can be had back? Add it with --with.\n",
+        (void)printf("%u of %u ranges are lost entirely. If another node's data directory is still "
+                     "available, add it with --with.\n",
                      (unsigned)empty, (unsigned)settings->ranges);
     (void)fflush(stdout);
 }
@@ -249,7 +250,7 @@ static void report_conflict(const struct recovery_conflict *conflict)
 }
 
 /* Builds the new cluster in memory, so that every problem is known before the operator confirms.
- * 0: it can be written. */
+ * Returns 0 or an exit code. */
 static int build(struct recover_work *work)
 {
     const enum status status = recovery_finish(work->recovery, work->choice.above);
@@ -263,12 +264,12 @@ static int build(struct recover_work *work)
         return EXIT_DISK;
     }
     if (status != STATUS_OK)
-        return fail("the new cluster cannot be made of what is left", status);
+        return fail("cannot build a new cluster from the surviving data", status);
     if (recovery_contradicts(work->recovery))
-        log_write(LOG_LEVEL_WARNING,
-                  "what ranges say of limited treasures contradicts itself: claims that waited for "
-                  "their epoch have not won",
-                  NULL);
+        log_write(
+            LOG_LEVEL_WARNING,
+            "the ranges disagree about limited treasures: claims that were pending have not won",
+            NULL);
     uint32_t count;
     const struct recovery_conflict *conflicts = recovery_conflicts(work->recovery, &count);
     for (uint32_t i = 0; i < count; i++)
@@ -277,7 +278,7 @@ static int build(struct recover_work *work)
     return 0;
 }
 
-/* --- The operator's word ---------------------------------------------------------------------- */
+/* --- Confirmation ----------------------------------------------------------------------------- */
 
 static bool has_name(const char *list, const char *name, size_t length)
 {
@@ -290,7 +291,7 @@ static bool has_name(const char *list, const char *name, size_t length)
     return false;
 }
 
-/* Every name of one list is in the other. */
+/* Returns true if every name in `names` is in `list`. */
 static bool covers(const char *list, const char *names)
 {
     while (*names != '\0') {
@@ -307,8 +308,7 @@ static bool is_confirmed(const struct recover_work *work)
     char typed[NAMES_BYTES] = "";
     const char *given = work->settings->lost;
     if (given == NULL && isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1) {
-        (void)fputs("To go on, type the names of those that are lost, separated by commas: ",
-                    stdout);
+        (void)fputs("To continue, type the names of the lost nodes, separated by commas: ", stdout);
         (void)fflush(stdout);
         if (fgets(typed, sizeof typed, stdin) == NULL)
             typed[0] = '\0';
@@ -318,36 +318,38 @@ static bool is_confirmed(const struct recover_work *work)
     if (given != NULL && covers(given, work->lost) && covers(work->lost, given))
         return true;
     (void)printf("Nothing was changed. %s --lost=%s\n",
-                 given == NULL ? "To go on, add" : "These are not the ones that are lost; they are",
+                 given == NULL ? "To continue, add" : "The names do not match the lost nodes; use",
                  work->lost);
     return false;
 }
 
-/* --- Doing it --------------------------------------------------------------------------------- */
+/* --- Recovery --------------------------------------------------------------------------------- */
 
 static int do_it(struct recover_work *work)
 {
     const enum status status = rebuild(&work->list[0], &work->news, work->recovery, work->cluster);
     if (status != STATUS_OK)
         return fail(status == STATUS_FULL
-                        ? "the disk is full: nothing was changed, and it can be run again"
-                        : "the new cluster cannot be written; it can be run again",
+                        ? "the disk is full and nothing was changed: free some space and run the "
+                          "command again"
+                        : "cannot write the new cluster; it is safe to run the command again",
                     status);
     rebuild_await_epoch(recovery_settings(work->recovery));
-    (void)printf("recovered as cluster %016" PRIx64 ". Start this node as always; it serves alone. "
-                 "Then start others with an empty data directory and cluster.join.\n",
+    (void)printf("recovered as cluster %016" PRIx64
+                 ". Start this node as usual; it serves as a single-node cluster. Then start the "
+                 "other nodes with empty data directories and cluster.join.\n",
                  work->cluster);
     return EXIT_SUCCESS;
 }
 
 static int tell_done(void)
 {
-    (void)puts("This was done before: start this node as always.");
+    (void)puts("Already recovered: start this node as usual.");
     return EXIT_SUCCESS;
 }
 
-/* The node could not read what root writes, if it runs as another user: the one that has made the
- * log. */
+/* A node that runs as another user, the owner of the log, could not read the files that root
+ * writes. */
 static bool is_of_other_user(const char *data)
 {
     char path[PATH_BYTES];
@@ -362,7 +364,7 @@ static int work_on(struct recover_work *work)
     const char *data = work->settings->config->node.data;
     if (is_of_other_user(data)) {
         log_write(LOG_LEVEL_ERROR,
-                  "root would write what the node cannot read: run this as the node's user",
+                  "the node could not read files written by root: run this as the node's user",
                   LOG_FIELDS(log_text("data", data)));
         return EXIT_CONFIGURATION;
     }
@@ -373,7 +375,7 @@ static int work_on(struct recover_work *work)
     const char *why = objection(work);
     if (why != NULL) {
         log_write(
-            LOG_LEVEL_ERROR, "nothing can be recovered with this data directory",
+            LOG_LEVEL_ERROR, "cannot recover with this data directory",
             LOG_FIELDS(log_text("data", work->list[work->choice.at].data), log_text("why", why)));
         return EXIT_CONFIGURATION;
     }
@@ -386,12 +388,11 @@ static int work_on(struct recover_work *work)
     if (is_needless(work)) {
         if (work->list[0].identity.made_of != 0)
             return tell_done();
-        (void)puts("Nothing is to be recovered: these nodes are a majority of each range. Start "
-                   "them.");
+        (void)puts("Nothing to recover: these nodes are a majority of every range. Start them.");
         return EXIT_SUCCESS;
     }
     if (recovery_settings(work->recovery) == NULL)
-        return fail("nothing that is left tells the cluster's settings", STATUS_NOT_FOUND);
+        return fail("the surviving data does not contain the cluster's settings", STATUS_NOT_FOUND);
     report(work);
     const int code = build(work);
     if (code != 0)

@@ -1,13 +1,13 @@
-/* node/recover/recover.h -- `cairnd --recover`: a new cluster of what is left in data directories
- * (cluster/recovery/recovery.h).
+/* node/recover/recover.h -- `cairnd --recover`: creates a new cluster from the surviving data
+ * directories (cluster/recovery/recovery.h).
  *
- * It reads this node's directory and those of others that survived, copied to this machine or on
- * it, builds the new cluster in memory, and says what it found, what could be lost and what
- * conflicts. It goes on only when it is given the names of the nodes that are lost, exactly those:
- * on the command line, or typed at a terminal. Then the new states are written as snapshots beside
- * the old ones, and one write to the log store makes the directory the new cluster's. Killed before
- * that, nothing has changed, and it can be run again; after it, it says that it was done. The other
- * directories are only read. */
+ * It reads this node's directory and those of other survivors, which must be on this machine,
+ * builds the new cluster in memory, and reports what it found, what may be lost and any conflicts.
+ * It continues only if the operator names exactly the lost nodes, on the command line or at a
+ * terminal prompt. It then writes the new states as snapshots beside the old ones, and switches the
+ * directory to the new cluster in one write to the log store. If it is killed before that write,
+ * nothing has changed and it can be run again; after it, a second run reports that recovery is
+ * done. The other directories are only read. */
 #ifndef CAIRN_NODE_RECOVER_RECOVER_H
 #define CAIRN_NODE_RECOVER_RECOVER_H
 
@@ -17,11 +17,10 @@ struct recover_settings {
     const struct config *config;
     const char *const *others; /* data directories of other survivors */
     uint32_t other_count;
-    const char *lost; /* names, separated by commas; NULL: they are asked for */
+    const char *lost; /* comma-separated names; NULL: prompt for them */
 };
 
-/* Returns what the process should exit with. Its report goes to standard output, faults to the log.
- */
+/* Returns the process's exit code. The report goes to standard output, errors to the log. */
 int recover_run(const struct recover_settings *settings);
 
 #endif

@@ -17,7 +17,7 @@ uint32_t survivor_place(uint32_t group)
     return group < RANGES_MAX ? group : RECOVERY_PLACES;
 }
 
-/* --- How far the logs go ---------------------------------------------------------------------- */
+/* --- Finding the end of each log -------------------------------------------------------------- */
 
 struct survivor_scan {
     struct survivor *survivor;
@@ -56,12 +56,12 @@ static void on_written(void *context, uint64_t ticket, enum status status)
 {
     (void)context;
     (void)ticket;
-    (void)status; /* store_drain says it */
+    (void)status; /* reported by store_drain() */
 }
 
 static enum status refuse(const struct survivor *survivor, enum status status, const char *why)
 {
-    log_write(LOG_LEVEL_ERROR, "cannot read what is left in this data directory",
+    log_write(LOG_LEVEL_ERROR, "cannot read this data directory",
               LOG_FIELDS(log_text("data", survivor->data), log_text("status", status_name(status)),
                          log_text("why", why)));
     return status;
@@ -73,14 +73,14 @@ static enum status open_store(struct survivor *survivor)
     struct stat about;
     struct store_error error = {.text = ""};
     const int length = snprintf(path, sizeof path, "%s/log", survivor->data);
-    /* Opening would make what is missing. */
+    /* store_open() would create a missing store. */
     if (length < 0 || (size_t)length >= sizeof path || stat(path, &about) != 0)
-        return refuse(survivor, STATUS_NOT_FOUND, "it is none, or was never used");
+        return refuse(survivor, STATUS_NOT_FOUND, "it is not a data directory, or was never used");
     const struct store_settings settings = {
         .path = path, .level = RULES_NEWEST, .completed = on_written};
     const enum status status = store_open(&survivor->store, &settings, &error);
     if (status == STATUS_CONFLICT)
-        return refuse(survivor, status, "a process uses it: stop that first");
+        return refuse(survivor, status, "another process is using it: stop that process first");
     return status == STATUS_OK ? status : refuse(survivor, status, error.text);
 }
 
@@ -105,7 +105,7 @@ enum status survivor_open(struct survivor *survivor, const char *data, snapshot_
         return status;
     status = identity_look(&survivor->identity, survivor->store);
     if (status != STATUS_OK)
-        return refuse(survivor, status, "it does not tell whose it is");
+        return refuse(survivor, status, "cannot read the node's identity");
     survivor->says.cluster = survivor->identity.cluster;
     survivor->says.node = survivor->identity.node;
     survivor->says.made_of = survivor->identity.made_of;
@@ -139,7 +139,7 @@ struct survivor_reading {
     const struct recovery_choice *choice;
     uint32_t directory;
     struct recovery *recovery;
-    uint32_t place; /* of the group that is read */
+    uint32_t place; /* recovery index of the current group */
     const char *why;
     struct store_error error;
     struct snapshots_error snapshot_error;
@@ -148,9 +148,9 @@ struct survivor_reading {
 static enum status note(struct survivor_reading *reading, enum status status)
 {
     if (status == STATUS_NOT_FOUND)
-        reading->why = "nothing that is left tells the cluster's settings";
+        reading->why = "the surviving data does not contain the cluster's settings";
     else if (status != STATUS_OK)
-        reading->why = "it is no log of this cluster";
+        reading->why = "its log is not valid for this cluster";
     return status;
 }
 

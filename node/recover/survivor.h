@@ -1,5 +1,5 @@
-/* node/recover/survivor.h -- A data directory whose node does not run, as --recover reads it. One
- * thread. */
+/* node/recover/survivor.h -- The data directory of a stopped node, as read by --recover. Not
+ * thread-safe. */
 #ifndef CAIRN_NODE_RECOVER_SURVIVOR_H
 #define CAIRN_NODE_RECOVER_SURVIVOR_H
 
@@ -10,40 +10,41 @@
 #include "node/turn/identity.h"
 
 struct survivor {
-    const char *data; /* the caller's */
+    const char *data; /* the path; owned by the caller */
     struct store *store;
     struct snapshots *snapshots;
     struct identity identity;
     struct recovery_directory says;
 };
 
-/* Opens the directory and reads how far its logs go. Snapshots that are written to it are reported
- * to `report`. Failures are logged: STATUS_NOT_FOUND: there is none; STATUS_CONFLICT: a process
- * uses it; and those of store_open and snapshots_open. Close it in any case. */
+/* Opens the directory and finds the end of each log. `report` receives the progress of snapshots
+ * written to it. Logs failures. STATUS_NOT_FOUND: not a data directory; STATUS_CONFLICT: in use by
+ * another process; or an error of store_open() or snapshots_open(). Call survivor_close() even
+ * after a failure. */
 MUST_USE enum status survivor_open(struct survivor *survivor, const char *data,
                                    snapshot_report_fn *report, void *context);
-/* Accepts a zeroed one. */
+/* Accepts a zeroed struct. */
 void survivor_close(struct survivor *survivor);
 
-/* Hands over the cluster's settings, if the directory has stored them. A failure is logged. */
+/* Passes the cluster's settings to `recovery`, if the directory has stored them. Logs failures. */
 MUST_USE enum status survivor_tell_settings(const struct survivor *survivor,
                                             struct recovery *recovery);
 
-/* Which groups are read. */
+/* The passes over the groups, in order. */
 enum survivor_part {
     SURVIVOR_SYSTEM,   /* the system group */
-    SURVIVOR_SNAPSHOT, /* ranges that have a snapshot, which says what the cluster's settings are */
-    SURVIVOR_LOG,      /* ranges that have none */
+    SURVIVOR_SNAPSHOT, /* ranges with a snapshot, which includes the cluster's settings */
+    SURVIVOR_LOG,      /* ranges without a snapshot */
     SURVIVOR_PARTS,
 };
 
-/* Hands over those whose newest log is said to be in this directory: its place in the choice.
- * Failures are logged. */
+/* Feeds `recovery` the groups of `part` whose newest log is in this directory. `place` is the
+ * directory's index in `choice`. Logs failures. */
 MUST_USE enum status survivor_read(struct survivor *survivor, enum survivor_part part,
                                    const struct recovery_choice *choice, uint32_t place,
                                    struct recovery *recovery);
 
-/* Of a group in a store: where it stands in a recovery; RECOVERY_PLACES: it is none. */
+/* Maps a group id to its recovery index; RECOVERY_PLACES if the id is invalid. */
 uint32_t survivor_place(uint32_t group);
 
 #endif

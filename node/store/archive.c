@@ -12,13 +12,13 @@
 #include "node/base/log.h"
 #include "node/store/archive_parts.h"
 
-/* Old files are looked for so often, and are old so much earlier. */
+/* Interval between expiry scans. Files expire early by this much, so that none is kept too long. */
 #define LOOK_EVERY_MS 3600000
 
-/* How long a snapshot waits for a piece when an earlier one has taken too long. */
+/* Time that a snapshot waits for its segment after an earlier segment timed out. */
 #define HURRIED_MS 1000
 
-/* Whoever stops a node is not kept waiting by a disk that blocks. */
+/* Limits how long a hung disk can delay shutdown. */
 #define CLOSE_MS 2000
 
 uint64_t archive_run_us(uint32_t keep_days)
@@ -27,7 +27,7 @@ uint64_t archive_run_us(uint32_t keep_days)
     return part_us < ARCHIVE_DAY_US ? part_us : ARCHIVE_DAY_US;
 }
 
-/* Since the machine's start, sleep included. */
+/* Time since boot, including suspend. */
 static uint64_t up_us(void)
 {
     struct timespec now;
@@ -84,8 +84,7 @@ static void carry_out(struct archive *archive, const struct archive_segment *seg
     const enum status status = archive_write_segment(archive, segment, &outcome);
     worker_lock(&archive->worker);
     struct archive_measures *measures = &archive->measures;
-    /* A log that is gone while its snapshot waits went with its replica, which has left this node.
-     */
+    /* If the log vanished while its snapshot was waiting, the replica has left this node. */
     const bool missed =
         status != STATUS_OK && !archive->stopped && (status != STATUS_NOT_FOUND || archive->late);
     if (status == STATUS_OK)
@@ -101,7 +100,7 @@ static void carry_out(struct archive *archive, const struct archive_segment *seg
         tell_gap(archive, segment, outcome.why);
 }
 
-/* False: the archive was stopped. */
+/* Writes the pending segment, if any. Returns false once the archive is stopped. */
 static bool do_ordered(void *context)
 {
     struct archive *archive = context;
@@ -117,8 +116,8 @@ static bool do_ordered(void *context)
     return goes_on;
 }
 
-/* Also finds out whether there is a directory. Pieces that are ordered meanwhile do not wait for
- * its end: there may be a log to be opened for each day, range and node. */
+/* Deletes expired files, and detects a missing directory. Pending segments are written during the
+ * scan, which can be long: it may open one file per day, range and node. */
 static void look_for_old(struct archive *archive)
 {
     uint32_t removed = 0;
@@ -133,12 +132,12 @@ static void look_for_old(struct archive *archive)
     const enum status status = archive_remove_old(&look, &removed);
     if (status != STATUS_OK)
         log_write(LOG_LEVEL_WARNING,
-                  "the archive's directory cannot be read, or old files in it cannot be removed",
+                  "cannot read the archive directory or remove expired files from it",
                   LOG_FIELDS(log_text("archive", archive->directory),
                              log_text("why", status == STATUS_IO ? strerror(errno)
                                                                  : status_name(status))));
     if (removed > 0)
-        log_write(LOG_LEVEL_INFO, "removed files of the archive that were old enough",
+        log_write(LOG_LEVEL_INFO, "removed expired archive files",
                   LOG_FIELDS(log_text("archive", archive->directory), log_number("files", removed),
                              log_number("keep_days", archive->keep_days)));
     worker_lock(&archive->worker);
@@ -169,7 +168,7 @@ static void run(void *context)
     worker_unlock(&archive->worker);
 }
 
-/* --- Who waits for it ------------------------------------------------------------------------- */
+/* --- Waiting ---------------------------------------------------------------------------------- */
 
 static bool is_done(const struct archive *archive)
 {
@@ -181,7 +180,7 @@ static bool is_over(const struct archive *archive)
     return archive->over;
 }
 
-/* With the mutex held, so long at most. */
+/* Waits up to `ms` for the condition. The caller holds the mutex. */
 static void wait_until(struct archive *archive, bool (*condition)(const struct archive *archive),
                        uint32_t ms)
 {
@@ -205,18 +204,18 @@ void archive_add(struct archive *archive, const struct archive_segment *segment)
         worker_wake(&archive->worker);
         wait_until(archive, is_done, patient ? archive->patience_ms : HURRIED_MS);
         archive->late = archive->ordered;
-        /* Or a disk that is always too slow would hold up each snapshot, and the log would grow. */
+        /* Otherwise a persistently slow disk would delay every snapshot, and the log would grow. */
         if (archive->late && patient)
             archive->hurry_us = clock_monotonic_us() + LOOK_EVERY_MS * UINT64_C(1000);
     }
-    /* It may still come to a good end; the next one cannot be taken until then. */
+    /* The write may still succeed, but no other segment is accepted until it ends. */
     const bool late = archive->ordered && !archive->stopped && (busy || patient);
     archive->measures.failing = archive->measures.failing || late;
     archive->measures.gaps += busy && late;
     worker_unlock(&archive->worker);
     if (late)
         tell_gap(archive, segment,
-                 busy ? "an earlier piece is still being written" : "it takes too long");
+                 busy ? "an earlier segment is still being written" : "the write timed out");
 }
 
 void archive_reserve(struct archive *archive, uint64_t free_bytes)
@@ -233,7 +232,7 @@ void archive_measure(struct archive *archive, struct archive_measures *ret_measu
     worker_unlock(&archive->worker);
 }
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 static void free_all(struct archive *archive)
 {
@@ -281,7 +280,7 @@ void archive_stop(struct archive *archive)
     worker_unlock(&archive->worker);
 }
 
-/* A thread that a disk does not let go of keeps what it uses; the process ends soon. */
+/* A thread stuck in disk I/O is detached and its memory leaked; the process is about to exit. */
 void archive_close(struct archive *archive)
 {
     if (archive == NULL)

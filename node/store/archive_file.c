@@ -101,7 +101,7 @@ enum status archive_writer_entry(struct archive_writer *writer, const struct log
     struct writer bytes;
     writer_init(&bytes, head, sizeof head);
     put_u64(&bytes, entry->term);
-    put_u32(&bytes, entry->type); /* a byte, and the zeros */
+    put_u32(&bytes, entry->type); /* the type byte and its padding */
     put_u32(&bytes, entry->bytes);
     CHECK(writer_ok(&bytes));
     writer->next++;
@@ -147,18 +147,18 @@ static enum status load_head(struct archive_reader *reader, uint8_t data[ARCHIVE
         had += (size_t)got;
     }
     if (had < WORD_BYTES || memcmp(data, HEAD_WORD, WORD_BYTES) != 0)
-        return fault(reader, STATUS_INVALID, "it is no file of an archive");
+        return fault(reader, STATUS_INVALID, "it is not an archive file");
     if (had < ARCHIVE_HEAD_BYTES)
-        return fault(reader, STATUS_CORRUPT, "it ends too early");
+        return fault(reader, STATUS_CORRUPT, "it is truncated");
     return STATUS_OK;
 }
 
-/* From behind the word on. */
+/* Parses the header's fields after the magic string. */
 static enum status take_head(struct archive_reader *reader, struct reader *bytes)
 {
     struct archive_head *head = &reader->head;
     if (take_u32(bytes) != FILE_VERSION)
-        return fault(reader, STATUS_UNSUPPORTED, "only a newer program can read it");
+        return fault(reader, STATUS_UNSUPPORTED, "it needs a newer release");
     head->group = take_u32(bytes);
     head->cluster = take_u64(bytes);
     head->node = take_u64(bytes);
@@ -170,7 +170,7 @@ static enum status take_head(struct archive_reader *reader, struct reader *bytes
     head->keep_days = take_u32(bytes);
     if (take_u32(bytes) != 0 || head->first == 0 || head->first > head->last ||
         head->last == UINT64_MAX || head->term_before > head->last_term)
-        return fault(reader, STATUS_CORRUPT, "its head says what cannot be");
+        return fault(reader, STATUS_CORRUPT, "its header has invalid values");
     return STATUS_OK;
 }
 
@@ -184,7 +184,7 @@ static enum status open_file(struct archive_reader *reader)
     reader_init(&bytes, data + HEAD_SUMMED, sizeof data - HEAD_SUMMED);
     const uint64_t check = take_u64(&bytes);
     if (check != hash_bytes(data, HEAD_SUMMED))
-        return fault(reader, STATUS_CORRUPT, "its head is damaged");
+        return fault(reader, STATUS_CORRUPT, "its header is damaged");
     reader_init(&bytes, data + WORD_BYTES, HEAD_SUMMED - WORD_BYTES);
     status = take_head(reader, &bytes);
     if (status != STATUS_OK)
@@ -215,17 +215,17 @@ void archive_reader_close(struct archive_reader *reader)
 
 /* --- Entries ---------------------------------------------------------------------------------- */
 
-/* Something is left of the present chunk then. */
+/* Loads the next chunk if the current one is exhausted. */
 static enum status fill(struct archive_reader *reader)
 {
     if (reader->left > 0)
         return STATUS_OK;
     if (reader->file.chunk == reader->file.sum.chunks)
-        return fault(reader, STATUS_CORRUPT, "there are fewer entries than its head says");
+        return fault(reader, STATUS_CORRUPT, "it has fewer entries than its header declares");
     const enum status status =
         snapshot_file_reader_next(&reader->file, &reader->chunk, &reader->left);
     if (status == STATUS_OK && reader->left % ENTRY_ALIGNMENT != 0)
-        return fault(reader, STATUS_CORRUPT, "an entry is cut off");
+        return fault(reader, STATUS_CORRUPT, "an entry is truncated");
     return fault(reader, status, reader->file.fault);
 }
 
@@ -245,7 +245,7 @@ static enum status copy(struct archive_reader *reader, uint8_t *data, uint32_t b
     return STATUS_OK;
 }
 
-/* What a long entry took is given back with the next one that lies in several chunks. */
+/* A buffer that grew for a large entry is released at the next entry that spans chunks. */
 static enum status ensure_capacity(struct archive_reader *reader, uint32_t bytes)
 {
     if (bytes <= reader->joined_capacity && reader->joined_capacity <= ARCHIVE_CHUNK_BYTES)
@@ -259,7 +259,7 @@ static enum status ensure_capacity(struct archive_reader *reader, uint32_t bytes
     return STATUS_NO_MEMORY;
 }
 
-/* So many bytes in one piece: where they lie, if they do in one chunk. */
+/* Returns `bytes` contiguous bytes, without copying if they lie within one chunk. */
 static enum status take_data(struct archive_reader *reader, uint32_t bytes,
                              const uint8_t **ret_data)
 {
@@ -293,18 +293,18 @@ static enum status take_entry_head(struct archive_reader *reader, struct log_ent
     entry->type = (enum entry_type)type;
     entry->bytes = take_u32(&bytes);
     if (type < ENTRY_COMMAND || type > ENTRY_CHANGE || entry->bytes > ENTRY_BYTES_MAX)
-        return fault(reader, STATUS_CORRUPT, "an entry is none");
+        return fault(reader, STATUS_CORRUPT, "an entry has an invalid type or size");
     if (entry->term < reader->term || entry->term > reader->head.last_term ||
         (reader->next == reader->head.last && entry->term != reader->head.last_term))
-        return fault(reader, STATUS_CORRUPT, "the term of an entry cannot be");
+        return fault(reader, STATUS_CORRUPT, "an entry has an invalid term");
     return STATUS_OK;
 }
 
-/* Nothing follows the last entry. */
+/* Checks that nothing follows the last entry. */
 static enum status finish(struct archive_reader *reader)
 {
     if (reader->left > 0 || reader->file.chunk < reader->file.sum.chunks)
-        return fault(reader, STATUS_CORRUPT, "there is more in it than its head says");
+        return fault(reader, STATUS_CORRUPT, "it has more data than its header declares");
     return STATUS_NOT_FOUND;
 }
 
@@ -321,7 +321,7 @@ enum status archive_reader_next(struct archive_reader *reader, uint64_t *ret_ind
         return status;
     for (uint32_t i = entry.bytes; i < padded(entry.bytes); i++) {
         if (entry.data[i] != 0)
-            return fault(reader, STATUS_CORRUPT, "an entry is longer than it says");
+            return fault(reader, STATUS_CORRUPT, "an entry has non-zero padding");
     }
     reader->term = entry.term;
     *ret_index = reader->next++;
@@ -332,10 +332,10 @@ enum status archive_reader_next(struct archive_reader *reader, uint64_t *ret_ind
 void archive_reader_explain(const struct archive_reader *reader, const char *path,
                             struct archive_error *error)
 {
-    const char *fault = reader->fault != NULL ? reader->fault : "no memory";
+    const char *fault = reader->fault != NULL ? reader->fault : "out of memory";
     if (reader->next > reader->head.first)
         (void)snprintf(error->text, sizeof error->text,
-                       "%s cannot be read on behind entry %" PRIu64 " (byte %" PRIu64 "): %s", path,
+                       "%s cannot be read past entry %" PRIu64 " (byte %" PRIu64 "): %s", path,
                        reader->next - 1, reader->file.at, fault);
     else
         (void)snprintf(error->text, sizeof error->text, "%s cannot be read: %s", path, fault);

@@ -1,19 +1,18 @@
-/* node/store/archive_folder.h -- How an archive lies in its directory, for those who write and read
- * it.
+/* node/store/archive_folder.h -- Directory layout of the archive, shared by its writer and readers.
  *
- *     DIR/CLUSTER-NODE/GROUP-FIRST-LAST.log    archive_file.h: entries FIRST to LAST of the group
- *     DIR/CLUSTER-NODE/GROUP-INDEX.snapshot    snapshot_file.h: the group's state with entry INDEX
- *     DIR/CLUSTER-NODE/NAME.partial             being written
+ *     DIR/CLUSTER-NODE/GROUP-FIRST-LAST.log    entries FIRST to LAST (archive_file.h)
+ *     DIR/CLUSTER-NODE/GROUP-INDEX.snapshot    the state as of entry INDEX (snapshot_file.h)
+ *     DIR/CLUSTER-NODE/NAME.partial            a file being written
  *
- * All numbers are hexadecimal: GROUP has eight digits (the system group's is ffffffff), the others
- * have sixteen. Each node has a folder of its own, so several may be given one directory, on one
- * machine or on a share, and so may the nodes of other clusters.
+ * Numbers are hexadecimal: GROUP has eight digits (ffffffff for the system group), the others
+ * sixteen. Each node has its own folder, so nodes of any number of clusters can share one local or
+ * network directory.
  *
- * A log is replayed from entry 1, or from a snapshot of this group, its base: the next entry is
- * INDEX + 1, and the file that holds it has the snapshot's term as `term_before`, if it begins
- * there. From there on files of all nodes can be joined, as archive_file.h says. Nodes leave gaps:
- * where one could not write, where it had no replica, and where it was brought the state instead of
- * the log. Behind each there is a new base. */
+ * A replay starts at entry 1 or at a snapshot of the group, called the base. It continues with
+ * entry INDEX + 1; a file that starts with that entry has the snapshot's term as `term_before`.
+ * From there, files of all nodes can be chained as archive_file.h describes. A node leaves a gap
+ * where it could not write, had no replica, or received a snapshot instead of the log. A new base
+ * follows each gap. */
 #ifndef CAIRN_NODE_STORE_ARCHIVE_FOLDER_H
 #define CAIRN_NODE_STORE_ARCHIVE_FOLDER_H
 
@@ -30,19 +29,19 @@ enum archive_kind {
     ARCHIVE_LOG,
 };
 
-/* What a file's name says. */
+/* A parsed file name. */
 struct archive_name {
     enum archive_kind kind;
     uint32_t group;
-    uint64_t first; /* LOG; BASE: the entry behind the snapshot */
-    uint64_t last;  /* LOG; BASE: the last entry that is in the snapshot */
+    uint64_t first; /* for a base: the first entry after the snapshot */
+    uint64_t last;  /* for a base: the last entry in the snapshot */
 };
 
-/* False: it is none of an archive's. */
+/* Returns false if `text` is not the name of an archive file. */
 bool archive_name_read(const char *text, struct archive_name *ret_name);
 void archive_name_write(char text[ARCHIVE_NAME_BYTES], const struct archive_name *name);
 
-/* Of a node's folder. */
+/* Parse and format the name of a node's folder. */
 bool archive_folder_read(const char *text, uint64_t *ret_cluster, uint64_t *ret_node);
 void archive_folder_write(char text[ARCHIVE_NAME_BYTES], uint64_t cluster, uint64_t node);
 
@@ -51,18 +50,16 @@ struct archive_item {
     char *path;
 };
 
-/* Zeroed at first. */
+/* Initialise with zeros. */
 struct archive_list {
     struct archive_item *items;
     size_t count, capacity;
 };
 
-/* Adds the files that lie in the directory itself, and those in the folders of this cluster's nodes
- * below it, and sorts all: by group, then `first`, bases before logs. So DIR may be what nodes were
- * given, one node's folder of it, or a copy of either. What lies in the directory itself may be
- * another cluster's: heads tell. STATUS_IO: errno says why, and nothing was added;
- * STATUS_NO_MEMORY.
- */
+/* Adds the files in `directory` and in its folders for this cluster's nodes, then sorts the list by
+ * group and `first`, with bases before logs. `directory` can therefore be the configured archive,
+ * one node's folder, or a copy of either. Files directly in it may belong to another cluster, so
+ * check their headers. STATUS_IO: see errno; nothing was added. STATUS_NO_MEMORY. */
 MUST_USE enum status archive_list_add(struct archive_list *list, const char *directory,
                                       uint64_t cluster);
 void archive_list_free(struct archive_list *list);

@@ -1,4 +1,4 @@
-/* What may not be kept any longer. */
+/* Retention: deletes expired archive files. */
 #include <dirent.h>
 #include <errno.h>
 #include <limits.h>
@@ -15,10 +15,10 @@
 
 struct looking {
     const struct archive_look *look;
-    bool ours; /* the folder */
+    bool ours; /* the current folder is this node's */
     bool ended;
     uint32_t removed;
-    int why; /* errno of the first thing that could not be done */
+    int why; /* errno of the first failure */
 };
 
 static void note_failure(struct looking *looking)
@@ -31,7 +31,7 @@ static void remove_file(struct looking *looking, const char *path)
 {
     if (unlink(path) == 0)
         looking->removed++;
-    else if (errno != ENOENT) /* somebody else was faster */
+    else if (errno != ENOENT) /* another node deleted it first */
         note_failure(looking);
 }
 
@@ -40,7 +40,7 @@ static bool is_over(const struct looking *looking, uint64_t since_us, uint32_t d
     return since_us + days * ARCHIVE_DAY_US <= looking->look->now_us;
 }
 
-/* When the file was made, or linked. */
+/* Uses the time at which the file was created or linked. */
 static bool is_made_before(const struct looking *looking, const char *path, uint32_t days)
 {
     struct stat about;
@@ -48,10 +48,10 @@ static bool is_made_before(const struct looking *looking, const char *path, uint
            is_over(looking, (uint64_t)about.st_ctim.tv_sec * 1000000, days);
 }
 
-/* As its first log says that can be read. What its writer has promised holds; in our own folder it
- * is what we are told now. Where none can be read, nobody knows how old the claims are that were
- * written then, nor what others have promised: theirs stay, for a newer program may have written
- * them. */
+/* The run's first readable log file decides. This node's folder uses the current retention, other
+ * folders the one recorded in the file. If no file is readable, the age and the recorded retention
+ * are unknown: our own run expires by file time, and other nodes' runs are kept because a newer
+ * release may have written them. */
 static bool run_is_over(const struct looking *looking, const struct archive_item *items,
                         size_t count)
 {
@@ -69,7 +69,7 @@ static bool run_is_over(const struct looking *looking, const struct archive_item
     return looking->ours && is_made_before(looking, items[0].path, looking->look->keep_days);
 }
 
-/* From the first one to the next base, or the next group. */
+/* A run extends to the next base or the next group. */
 static size_t run_length(const struct archive_item *items, size_t count)
 {
     size_t length = 1;
@@ -95,7 +95,7 @@ static void look_at_runs(struct looking *looking, const struct archive_list *lis
     }
 }
 
-/* Nobody writes at a file for a day. */
+/* A partial file that is a day old has been abandoned. */
 static void look_at_partial(struct looking *looking, const char *folder, const char *name)
 {
     char whole[ARCHIVE_NAME_BYTES];
@@ -119,7 +119,7 @@ static void look_at_folder(struct looking *looking, const char *path)
     struct archive_list list = {0};
     DIR *folder = opendir(path);
     if (folder == NULL || archive_list_add(&list, path, 0) != STATUS_OK) {
-        /* Another user's node sees to its own. */
+        /* A node that runs as another user cleans its own folder. */
         if (errno != EACCES && errno != ENOENT)
             note_failure(looking);
     } else {

@@ -1,4 +1,4 @@
-/* One piece of a group's log: where it begins, and its way to its file. */
+/* Archiving of one log segment: chooses its first entry and writes its file. */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -18,10 +18,10 @@
 
 #define READ_BYTES (UINT32_C(1) << 20)
 
-/* The newest that the folder has of the group. */
+/* The end of a group's archived log. */
 struct archived {
-    uint64_t last, term; /* its last entry; 0: there is none */
-    uint64_t begins_us;  /* of the run that it is in */
+    uint64_t last, term; /* its last entry; 0: none */
+    uint64_t begins_us;  /* start of the current run */
 };
 
 struct archive_segment_writing {
@@ -31,8 +31,8 @@ struct archive_segment_writing {
     char path[PATH_MAX];
     int folder;
     struct archive_head head;
-    bool based;                  /* it begins a run, behind a snapshot that must be put there */
-    struct store_entries coming; /* the log from entry `next` on, as far as it was read */
+    bool based;                  /* starts a run, whose base must be added */
+    struct store_entries coming; /* entries read ahead, starting at `next` */
     uint64_t next;
 };
 
@@ -45,9 +45,9 @@ static enum status fail(const struct archive_segment_writing *writing, enum stat
     return status;
 }
 
-/* --- What is there ---------------------------------------------------------------------------- */
+/* --- Existing files --------------------------------------------------------------------------- */
 
-/* The directory itself is not made: where it is missing, a disk may not be mounted. */
+/* The archive directory itself is never created: if it is missing, its disk may not be mounted. */
 static enum status open_folder(struct archive_segment_writing *writing)
 {
     const struct snapshot_id *id = &writing->segment->id;
@@ -57,11 +57,12 @@ static enum status open_folder(struct archive_segment_writing *writing)
         snprintf(writing->path, sizeof writing->path, "%s/%s", writing->archive->directory, name);
     errno = ENAMETOOLONG;
     if (length < 0 || (size_t)length >= sizeof writing->path)
-        return fail(writing, STATUS_IO, "this node's folder");
+        return fail(writing, STATUS_IO, "opening this node's folder");
     if (mkdir(writing->path, 0700) != 0 && errno != EEXIST)
-        return fail(writing, STATUS_IO, "making this node's folder");
+        return fail(writing, STATUS_IO, "creating this node's folder");
     writing->folder = open(writing->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    return writing->folder >= 0 ? STATUS_OK : fail(writing, STATUS_IO, "this node's folder");
+    return writing->folder >= 0 ? STATUS_OK
+                                : fail(writing, STATUS_IO, "opening this node's folder");
 }
 
 static bool read_head(const char *path, struct archive_head *ret_head)
@@ -74,8 +75,8 @@ static bool read_head(const char *path, struct archive_head *ret_head)
     return whole;
 }
 
-/* The list is sorted. A run begins with a base, or with entry 1; what cannot be read is as good as
- * missing, and another run begins. */
+/* `list` is sorted. A run starts with a base or with entry 1. An unreadable file counts as missing,
+ * so a new run starts. */
 static void look_back(const struct archive_list *list, uint32_t group,
                       struct archived *ret_archived)
 {
@@ -116,9 +117,9 @@ static enum status find_archived(const struct archive_segment_writing *writing,
     return STATUS_OK;
 }
 
-/* --- Where it begins -------------------------------------------------------------------------- */
+/* --- Choosing the first entry ----------------------------------------------------------------- */
 
-/* The directory may be on the log's disk. False: errno says so. */
+/* The archive may share the log's disk. Sets errno to ENOSPC for the caller's message. */
 static bool has_capacity(const struct archive_segment_writing *writing)
 {
     struct statvfs said;
@@ -133,7 +134,7 @@ static bool has_capacity(const struct archive_segment_writing *writing)
 static enum status read_log(struct archive_segment_writing *writing)
 {
     if (!has_capacity(writing))
-        return fail(writing, STATUS_FULL, "the room that is left is kept for the log");
+        return fail(writing, STATUS_FULL, "the remaining disk space is reserved for the log");
     struct store_error error = {.text = ""};
     const struct store_span span = {
         .group = writing->head.group, .first_index = writing->next, .bytes_max = READ_BYTES};
@@ -146,7 +147,7 @@ static enum status read_log(struct archive_segment_writing *writing)
     return status;
 }
 
-/* 0: it has none. */
+/* Returns 0 if the entry has no stamp. */
 static uint64_t stamp_of(const struct store_entry *entry)
 {
     struct record record;
@@ -156,7 +157,7 @@ static uint64_t stamp_of(const struct store_entry *entry)
                : 0;
 }
 
-/* No claim behind a record is judged before it: stamps rise in a log. */
+/* Stamps increase within a log, so the first one is a lower bound for all later claims. */
 static uint64_t begin_of(const struct store_entries *entries, uint64_t otherwise)
 {
     uint64_t stamp_us = 0;
@@ -183,13 +184,13 @@ static bool is_too_old(const struct archive_segment_writing *writing)
     return writing->head.begins_us + keep_us <= archive_now_us(writing->archive);
 }
 
-/* Goes on behind what is there, if the store still has the next entry. Else, or when that run is
- * long enough, another one begins with the snapshot before this one. */
+/* Continues the current run if the store still has the next entry. Otherwise, or if the run is long
+ * enough, starts a new run from the previous snapshot. */
 static enum status begin(struct archive_segment_writing *writing, const struct archived *archived)
 {
     const struct archive_segment *segment = writing->segment;
     const uint64_t ends_us = archived->begins_us + archive_run_us(writing->archive->keep_days);
-    /* Directories of all nodes may have been put back: then another log goes on there. */
+    /* If every node's data directory was rolled back, the log has diverged from the archive. */
     const bool ours = archived->last != segment->before || archived->term == segment->before_term;
     if (archived->last > 0 && ours) {
         const enum status status = begin_behind(writing, archived->last, archived->term);
@@ -229,7 +230,7 @@ static enum status copy_all(const struct archive_segment_writing *writing, int f
     return status == STATUS_OK && fdatasync(to) != 0 ? paced_status() : status;
 }
 
-/* On another file system. */
+/* Fallback for when a hard link fails, as it does across file systems. */
 static enum status copy_base(const struct archive_segment_writing *writing, const char *path,
                              const char *name)
 {
@@ -253,7 +254,7 @@ static enum status copy_base(const struct archive_segment_writing *writing, cons
     return status;
 }
 
-/* It is called the same on both sides. */
+/* A base has the same name as the node's snapshot file. */
 static void name_base(const struct archive_segment_writing *writing, char text[ARCHIVE_NAME_BYTES])
 {
     const struct archive_name name = {
@@ -268,16 +269,16 @@ static enum status put_base(struct archive_segment_writing *writing)
     name_base(writing, text);
     (void)snprintf(path, sizeof path, "%s/%s", writing->archive->snapshots, text);
     if (linkat(AT_FDCWD, path, writing->folder, text, 0) == 0) {
-        /* The node's own one goes as soon as the new one is referred to. */
+        /* The node deletes its own link once the log store refers to the new snapshot. */
         if (fchmodat(writing->folder, text, 0600, 0) == 0)
             return STATUS_OK;
     } else if (errno == EEXIST) {
-        writing->based = false; /* by an earlier piece, whose it is */
+        writing->based = false; /* it belongs to an earlier segment */
         return STATUS_OK;
     } else if (copy_base(writing, path, text) == STATUS_OK) {
         return STATUS_OK;
     }
-    return fail(writing, paced_status(), "putting a snapshot beside the log");
+    return fail(writing, paced_status(), "adding the base snapshot");
 }
 
 /* --- The file --------------------------------------------------------------------------------- */
@@ -318,20 +319,20 @@ static enum status write_entries(struct archive_segment_writing *writing, int fd
     return status;
 }
 
-/* Under another name until it is whole. */
+/* Writes the file under its temporary name. */
 static enum status write_partial(struct archive_segment_writing *writing, const char *partial)
 {
     const int fd = openat(writing->folder, partial, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     if (fd < 0)
-        return fail(writing, paced_status(), "making a file");
+        return fail(writing, paced_status(), "creating the file");
     const enum status status = write_entries(writing, fd);
-    /* File systems of other machines may tell only now. */
+    /* Network file systems may report a write error only on close. */
     if (close(fd) != 0 && status == STATUS_OK)
         return fail(writing, paced_status(), "closing the file");
     return status;
 }
 
-/* Its base first: whoever is late may find neither the snapshot nor the log. */
+/* The base comes first, because after a timeout both the snapshot and the log may be deleted. */
 static enum status write_file(struct archive_segment_writing *writing)
 {
     const struct archive_name name = {.kind = ARCHIVE_LOG,
@@ -346,10 +347,10 @@ static enum status write_file(struct archive_segment_writing *writing)
     if (status == STATUS_OK)
         status = write_partial(writing, partial);
     if (status == STATUS_OK && renameat(writing->folder, partial, writing->folder, text) != 0)
-        status = fail(writing, paced_status(), "naming the file");
+        status = fail(writing, paced_status(), "renaming the file");
     if (status == STATUS_OK) {
-        if (fsync(writing->folder) != 0) /* it is there, and needs its base */
-            status = fail(writing, paced_status(), "naming the file");
+        if (fsync(writing->folder) != 0) /* the file exists, so keep its base */
+            status = fail(writing, paced_status(), "renaming the file");
     } else {
         writing->outcome->bytes = 0;
         (void)unlinkat(writing->folder, partial, 0);
@@ -366,11 +367,11 @@ static enum status write_segment(struct archive_segment_writing *writing)
     enum status status = open_folder(writing);
     if (status == STATUS_OK)
         status = find_archived(writing, &archived);
-    /* The node's directory may be older than the archive. */
+    /* The data directory may be older than the archive. */
     if (status != STATUS_OK || archived.last >= writing->head.last)
         return status;
     status = begin(writing, &archived);
-    /* The archive was turned on when all of this was old. */
+    /* These entries had already expired when the archive was enabled. */
     if (status == STATUS_OK && is_too_old(writing))
         return STATUS_OK;
     return status == STATUS_OK ? write_file(writing) : status;

@@ -13,9 +13,9 @@ struct disk_space {
     char *path;
     struct store *store;
 
-    struct worker worker; /* its mutex guards what follows */
-    uint64_t free_bytes;  /* as the file system said last */
-    uint64_t taken;       /* store_taken() before it was asked */
+    struct worker worker; /* its mutex guards the fields below */
+    uint64_t free_bytes;  /* at the last poll */
+    uint64_t taken;       /* store_taken() just before that poll */
 };
 
 bool disk_space_is_full(bool full, uint64_t free_bytes, uint64_t reserve_bytes)
@@ -24,7 +24,7 @@ bool disk_space_is_full(bool full, uint64_t free_bytes, uint64_t reserve_bytes)
     return free_bytes < reserve_bytes || free_bytes - reserve_bytes < more;
 }
 
-/* False: it does not answer; what it said before stands, less what is taken since. */
+/* Returns false if the poll failed. The previous result then stays in use. */
 static bool ask(struct disk_space *space)
 {
     struct statvfs said;

@@ -21,9 +21,9 @@ static void rest(uint64_t us)
     (void)nanosleep(&time, NULL);
 }
 
-/* sync_file_range() tells of a write that failed, and the kernel counts it as told: the sync at the
- * end would say that all is well. So whatever it says is final, unless it does not work here at
- * all: then nothing was written out, and the sync at the end does everything. */
+/* sync_file_range() consumes a writeback error, after which the final fsync would succeed. So its
+ * errors are fatal, unless it is unsupported here: then it wrote nothing, and the final fsync does
+ * all the work. */
 static enum status range_status(int result)
 {
     if (result == 0 || errno == ENOSYS || errno == EINVAL || errno == EOPNOTSUPP || errno == ESPIPE)

@@ -1,10 +1,10 @@
-/* node/store/paced.h -- Writing long files beside the log, whose syncs everybody waits for.
+/* node/store/paced.h -- Throttled writeback of large files, to protect the log's fsync latency.
  *
- * On a journalling file system a sync of one file waits for what other files have newly written, so
- * a file that is left to the page cache until its end would hold up the log for as long as its
- * writing takes. So its data are written out as they come, a portion at a time: a portion must be
- * out before the one after the next is started on, and then the writer rests for as long as that
- * took. The log finds little of it in its way, and half of the disk's time free. */
+ * On a journalling file system, an fsync of one file waits for other files' new data. A large file
+ * left in the page cache until its end would therefore stall the log for the whole of its
+ * writeback. Instead, data is written back in portions as it arrives: a portion must be on disk
+ * before the one after the next starts, and the writer then sleeps for as long as that took. The
+ * log finds little data ahead of it, and the disk idle half of the time. */
 #ifndef CAIRN_NODE_STORE_PACED_H
 #define CAIRN_NODE_STORE_PACED_H
 
@@ -14,14 +14,14 @@
 
 struct paced {
     int fd;
-    uint64_t started; /* bytes whose writing out was asked for */
+    uint64_t started; /* bytes whose writeback has been requested */
 };
 
-/* To be called after each piece, with the bytes that the file has by now. STATUS_FULL, STATUS_IO:
- * errno says why. The kernel tells of a failure only once: the file must be given up. */
+/* Call after each write, with the file's current size. STATUS_FULL, STATUS_IO: see errno. The
+ * kernel reports a failure only once, so the file must then be abandoned. */
 MUST_USE enum status paced_write_out(struct paced *paced, uint64_t written);
 
-/* What errno says of a file: FULL or IO. */
+/* Maps errno to STATUS_FULL or STATUS_IO. */
 enum status paced_status(void);
 
 #endif

@@ -22,7 +22,7 @@
 #define CHECK_BYTES     8
 #define CHUNK_NEEDS_MIN (SNAPSHOT_FILE_CHUNK_BYTES + 1)
 
-/* Of one stored chunk with its head. */
+/* Returns the maximum size of a stored chunk, including its header. */
 static size_t frame_capacity(uint32_t chunk_bytes_max)
 {
     return SNAPSHOT_FILE_CHUNK_BYTES + frame_lz4_bytes_max(chunk_bytes_max);
@@ -162,7 +162,7 @@ static enum status read_at(struct snapshot_file_reader *reader, uint64_t at, uin
         if (got < 0)
             return fault(reader, STATUS_IO, strerror(errno));
         if (got == 0)
-            return fault(reader, STATUS_CORRUPT, "it ends too early");
+            return fault(reader, STATUS_CORRUPT, "it is truncated");
         data += got;
         at += (uint64_t)got;
         bytes -= (size_t)got;
@@ -170,12 +170,12 @@ static enum status read_at(struct snapshot_file_reader *reader, uint64_t at, uin
     return STATUS_OK;
 }
 
-/* What stands in a head that is whole must be what is looked for. */
+/* Checks that an intact header is that of the expected snapshot. */
 static enum status compare_head(struct snapshot_file_reader *reader, struct reader *bytes,
                                 const struct snapshot_id *id)
 {
     if (take_u32(bytes) != FILE_VERSION)
-        return fault(reader, STATUS_CORRUPT, "it is of another version");
+        return fault(reader, STATUS_CORRUPT, "its format version is not supported");
     if (take_u32(bytes) != id->group)
         return fault(reader, STATUS_CORRUPT, "it is another group's snapshot");
     if (take_u64(bytes) != id->cluster)
@@ -183,11 +183,11 @@ static enum status compare_head(struct snapshot_file_reader *reader, struct read
     if (take_u64(bytes) != id->node)
         return fault(reader, STATUS_CORRUPT, "it is another node's snapshot");
     if (take_u64(bytes) != id->index || take_u64(bytes) != id->term || take_u64(bytes) != 0)
-        return fault(reader, STATUS_CORRUPT, "it is a snapshot of another place in the log");
+        return fault(reader, STATUS_CORRUPT, "it is a snapshot of another log position");
     return STATUS_OK;
 }
 
-/* Into `head`; *ret_bytes reads it from behind the word on. */
+/* Reads and verifies the header. *ret_bytes is positioned after the magic string. */
 static enum status load_head(struct snapshot_file_reader *reader,
                              uint8_t head[SNAPSHOT_FILE_HEAD_BYTES], struct reader *ret_bytes)
 {
@@ -197,7 +197,7 @@ static enum status load_head(struct snapshot_file_reader *reader,
     reader_init(ret_bytes, head + HEAD_SUMMED, SNAPSHOT_FILE_HEAD_BYTES - HEAD_SUMMED);
     reader->check = take_u64(ret_bytes);
     if (memcmp(head, HEAD_WORD, WORD_BYTES) != 0 || reader->check != hash_bytes(head, HEAD_SUMMED))
-        return fault(reader, STATUS_CORRUPT, "its head is damaged");
+        return fault(reader, STATUS_CORRUPT, "its header is damaged");
     reader_init(ret_bytes, head + WORD_BYTES, HEAD_SUMMED - WORD_BYTES);
     return STATUS_OK;
 }
@@ -217,7 +217,7 @@ enum status snapshot_file_whose(int fd, struct snapshot_id *ret_id, const char *
     struct reader bytes;
     enum status status = load_head(&reader, head, &bytes);
     if (status == STATUS_OK && take_u32(&bytes) != FILE_VERSION)
-        status = fault(&reader, STATUS_CORRUPT, "it is of another version");
+        status = fault(&reader, STATUS_CORRUPT, "its format version is not supported");
     if (status != STATUS_OK) {
         *ret_fault = reader.fault;
         return status;
@@ -230,13 +230,13 @@ enum status snapshot_file_whose(int fd, struct snapshot_id *ret_id, const char *
     return STATUS_OK;
 }
 
-/* `check` is the head's, and the chunks begin at `at`. */
+/* On entry, `check` is the header's checksum and `at` is the offset of the first chunk. */
 static enum status read_end(struct snapshot_file_reader *reader)
 {
     uint8_t end[SNAPSHOT_FILE_END_BYTES];
     const uint64_t begins = reader->at;
     if (reader->sum.file_bytes < begins + SNAPSHOT_FILE_END_BYTES)
-        return fault(reader, STATUS_CORRUPT, "it ends too early");
+        return fault(reader, STATUS_CORRUPT, "it is truncated");
     reader->end_at = reader->sum.file_bytes - SNAPSHOT_FILE_END_BYTES;
     reader->at = reader->end_at;
     const enum status status = read_at(reader, reader->end_at, end, sizeof end);
@@ -251,9 +251,9 @@ static enum status read_end(struct snapshot_file_reader *reader)
     const uint64_t check = take_u64(&bytes);
     if (memcmp(take_bytes(&bytes, WORD_BYTES), END_WORD, WORD_BYTES) != 0 || zero != 0 ||
         check != hash_chain(reader->check, end, END_SUMMED))
-        return fault(reader, STATUS_CORRUPT, "its end is damaged or missing");
+        return fault(reader, STATUS_CORRUPT, "its trailer is damaged or missing");
     if (reader->sum.chunks == 0)
-        return fault(reader, STATUS_CORRUPT, "there is nothing in it");
+        return fault(reader, STATUS_CORRUPT, "it has no chunks");
     reader->at = begins;
     return STATUS_OK;
 }
@@ -321,8 +321,7 @@ void snapshot_file_reader_fini(struct snapshot_file_reader *reader)
     *reader = (struct snapshot_file_reader){.fd = -1};
 }
 
-/* The chunk's head, and its bytes into `frame`; what the head says is believed only as far as it
- * can be true. */
+/* Reads a chunk into `frame`. The header's sizes are bounds-checked before they are used. */
 static enum status read_stored(struct snapshot_file_reader *reader, uint32_t *ret_bytes,
                                uint32_t *ret_stored)
 {
@@ -341,7 +340,7 @@ static enum status read_stored(struct snapshot_file_reader *reader, uint32_t *re
     const uint64_t left = reader->end_at - reader->at - SNAPSHOT_FILE_CHUNK_BYTES;
     if (number != reader->chunk || bytes == 0 || bytes > reader->chunk_bytes_max || stored == 0 ||
         stored > frame_lz4_bytes_max(reader->chunk_bytes_max) || stored > left || zero != 0)
-        return fault(reader, STATUS_CORRUPT, "the head of a chunk is damaged");
+        return fault(reader, STATUS_CORRUPT, "the header of a chunk is damaged");
     uint8_t *data = reader->frame + SNAPSHOT_FILE_CHUNK_BYTES;
     status = read_at(reader, reader->at + SNAPSHOT_FILE_CHUNK_BYTES, data, stored);
     if (status != STATUS_OK)
@@ -359,7 +358,7 @@ static enum status compare_end(struct snapshot_file_reader *reader)
 {
     if (reader->at != reader->end_at || reader->content_bytes != reader->sum.content_bytes ||
         reader->digest != reader->sum.digest)
-        return fault(reader, STATUS_CORRUPT, "it is not what its end says");
+        return fault(reader, STATUS_CORRUPT, "its content does not match its trailer");
     return STATUS_OK;
 }
 
@@ -378,7 +377,7 @@ enum status snapshot_file_reader_next(struct snapshot_file_reader *reader, const
     if (status == STATUS_NO_MEMORY)
         return status;
     if (status != STATUS_OK || made != bytes)
-        return fault(reader, STATUS_CORRUPT, "a chunk cannot be unpacked");
+        return fault(reader, STATUS_CORRUPT, "a chunk cannot be decompressed");
     reader->at += SNAPSHOT_FILE_CHUNK_BYTES + stored;
     reader->chunk++;
     reader->content_bytes += bytes;

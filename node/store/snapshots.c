@@ -21,7 +21,7 @@ static enum status io_failure(const char *path, const char *doing, struct snapsh
     return STATUS_IO;
 }
 
-/* The directory's own name is durable only when the directory above it is. */
+/* A new directory is durable only after its parent has been fsynced. */
 static enum status open_directory(struct snapshots *snapshots, struct snapshots_error *error)
 {
     char above[PATH_MAX];
@@ -30,13 +30,14 @@ static enum status open_directory(struct snapshots *snapshots, struct snapshots_
     if (length < 0 || (size_t)length >= sizeof above)
         return STATUS_TOO_LARGE;
     if (mkdir(path, 0750) != 0 && errno != EEXIST)
-        return io_failure(path, "making the directory", error);
+        return io_failure(path, "creating the directory", error);
     snapshots->directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (snapshots->directory < 0)
         return io_failure(path, "opening the directory", error);
     const int fd = open(above, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     const bool failed = fd < 0 || fsync(fd) != 0;
-    const enum status status = failed ? io_failure(path, "its parent directory", error) : STATUS_OK;
+    const enum status status =
+        failed ? io_failure(path, "syncing its parent directory", error) : STATUS_OK;
     if (fd >= 0)
         (void)close(fd);
     return status;
@@ -80,7 +81,8 @@ enum status snapshots_open(struct snapshots **ret_snapshots, const char *path,
         status =
             worker_start(&snapshots->worker, "cairn-snapshot", snapshots_worker_run, snapshots);
         if (status != STATUS_OK)
-            (void)snprintf(error->text, sizeof error->text, "%s: no thread can be started", path);
+            (void)snprintf(error->text, sizeof error->text, "%s: cannot start the snapshot thread",
+                           path);
     }
     if (status != STATUS_OK) {
         snapshots_close(snapshots);
@@ -106,7 +108,7 @@ void snapshots_close(struct snapshots *snapshots)
 
 /* --- The queue -------------------------------------------------------------------------------- */
 
-/* With the mutex held. */
+/* The caller holds the mutex. */
 static void enqueue(struct snapshots *snapshots, const struct snapshot_command *command)
 {
     CHECK(snapshots->count < COMMANDS_MAX);
@@ -122,9 +124,8 @@ static void send_command(struct snapshots *snapshots, const struct snapshot_comm
     worker_unlock(&snapshots->worker);
 }
 
-/* With the mutex held: takes what is there of this writing out of the queue, so that whoever aborts
- * again and again finds room each time. True: its begin was there too, and the worker never knew.
- */
+/* Removes a snapshot's commands from the queue, so that repeated aborts cannot fill it. Returns
+ * true if they included BEGIN, so the worker never saw the snapshot. The caller holds the mutex. */
 static bool take_back(struct snapshots *snapshots, uint64_t number)
 {
     bool begin = false;
@@ -149,7 +150,7 @@ static bool take_back(struct snapshots *snapshots, uint64_t number)
 void snapshots_begin(struct snapshots *snapshots, const struct snapshot_id *id)
 {
     CHECK(id->index > 0);
-    /* What failed is not waited for: the rest of it may be in the queue still. */
+    /* Commands of a failed snapshot may still be queued. */
     worker_lock(&snapshots->worker);
     const bool unknown = take_back(snapshots, snapshots->number);
     worker_unlock(&snapshots->worker);
@@ -224,7 +225,7 @@ bool snapshots_is_current(const struct snapshots *snapshots, const struct snapsh
     return snapshots->current && report->number == snapshots->number;
 }
 
-/* With the mutex held. */
+/* The caller holds the mutex. */
 static struct snapshot_command *find_keep(struct snapshots *snapshots, uint32_t group)
 {
     for (uint32_t i = 0; i < snapshots->count; i++) {

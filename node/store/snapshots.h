@@ -1,28 +1,27 @@
-/* node/store/snapshots.h -- The snapshots of the groups on this node: a directory with one file for
- * each, and a thread that writes them.
+/* node/store/snapshots.h -- Snapshot store: a directory with one file for each group on this node,
+ * and the worker thread that writes them.
  *
  *     DATA/snapshots/GROUP-INDEX.snapshot          eight and sixteen hexadecimal digits
  *     DATA/snapshots/GROUP-INDEX.snapshot.partial  being written
  *
- * A snapshot goes
+ * One snapshot is written at a time:
  *
  *     begin -> chunk, chunk, ... -> commit -> STORED -> keep
  *
- * one at a time. The worker compresses the chunks, writes them, syncs the file, renames it and
- * syncs the directory; only then it reports STORED. The caller then writes the reference to it into
- * the log store, in the same write that drops the log behind it, and when that is durable says
- * keep: the group's older file goes. So at each moment the file that the log store refers to is
- * there and whole, whatever dies when; what nobody refers to is removed at the next start
- * (snapshots_clean).
+ * The worker compresses and writes the chunks, fsyncs the file, renames it and fsyncs the
+ * directory, and only then reports STORED. The caller then records the snapshot in the log store,
+ * in the same write that compacts the log. Once that is durable it calls keep, which deletes the
+ * group's older file. So the file that the log store refers to is complete after any crash.
+ * Unreferenced files are deleted at the next start (snapshots_clean).
  *
- * What fails to be written is reported once, as STORED with the failure, and what still comes of it
- * is dropped. STATUS_FULL: there was no room, and the partial file is gone; it may be tried again.
- * STATUS_IO: the disk refused. The caller stops then as after a failed write of the log: a device
- * that loses one file's pages may have lost the log's too, and without snapshots the log would grow
- * until the disk is full.
+ * A failure is reported once, as STORED with an error, and the snapshot's remaining commands are
+ * ignored. STATUS_FULL: out of space; the partial file is deleted and the caller may retry.
+ * STATUS_IO: a disk error, after which the caller stops the node as for a failed log write. A
+ * device that lost one file's pages may have lost the log's too, and without snapshots the log
+ * would fill the disk.
  *
- * Threads: everything belongs to one thread (the thinking one); `report` is called on the worker's,
- * moves the news to where it is waited for, and calls nothing of this interface. */
+ * Threads: call from the event-loop thread. `report` runs on the worker; it should only pass the
+ * report on, and must not call this interface. */
 #ifndef CAIRN_NODE_STORE_SNAPSHOTS_H
 #define CAIRN_NODE_STORE_SNAPSHOTS_H
 
@@ -35,82 +34,79 @@
 struct snapshots;
 
 enum snapshot_news {
-    SNAPSHOT_NEWS_WRITTEN, /* `sum.chunks` of its chunks are done with */
-    SNAPSHOT_NEWS_STORED,  /* it is durable, or it failed */
-    SNAPSHOT_NEWS_KEPT,    /* the group's older files are gone */
+    SNAPSHOT_NEWS_WRITTEN, /* `sum.chunks` chunks have been written */
+    SNAPSHOT_NEWS_STORED,  /* the snapshot is durable, or has failed */
+    SNAPSHOT_NEWS_KEPT,    /* the group's older files have been deleted */
 };
 
 struct snapshot_report {
     enum snapshot_news news;
-    uint64_t number; /* of the writing: each begin has another; not of KEPT */
+    uint64_t number; /* unique to each snapshots_begin(); unset for KEPT */
     struct snapshot_id id;
     struct snapshot_sum sum;
     enum status status;   /* STORED: OK, FULL, IO, NO_MEMORY */
     uint64_t duration_us; /* STORED: since begin */
-    uint64_t through;     /* KEPT: as it was said */
+    uint64_t through;     /* KEPT: as passed to snapshots_keep() */
 };
 
 typedef void snapshot_report_fn(void *context, const struct snapshot_report *report);
 
-/* A sentence for the log or the operator; written on failure only. */
+/* A human-readable message, set only on failure. */
 struct snapshots_error {
     char text[768];
 };
 
-/* Opens the directory, making it if missing (its parent exists), and starts the worker. Removes
- * nothing. STATUS_IO, STATUS_NO_MEMORY. */
+/* Opens the directory, creating it if needed (its parent must exist), and starts the worker.
+ * Deletes nothing. STATUS_IO, STATUS_NO_MEMORY. */
 MUST_USE enum status snapshots_open(struct snapshots **ret_snapshots, const char *path,
                                     snapshot_report_fn *report, void *context,
                                     struct snapshots_error *error);
 
-/* Drops what is not committed; finishes what is. Accepts NULL. */
+/* Finishes a committed snapshot and discards an uncommitted one. Accepts NULL. */
 void snapshots_close(struct snapshots *snapshots);
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-/* None is under way: the one before was reported STORED, or aborted. */
+/* Starts a snapshot. The previous one must have been reported STORED, or aborted. */
 void snapshots_begin(struct snapshots *snapshots, const struct snapshot_id *id);
 
-/* What was begun last is of a replica's own state, and replaces the log behind the group's snapshot
- * at this entry (0: all of it). When it is on the disk, and before it is reported, that part of the
- * log goes into the archive, which outlives the worker. */
+/* Requests archiving for the current snapshot, which must be of a replica's own state. The log
+ * after entry `before` (the previous snapshot; 0 if none) is archived once the snapshot is durable
+ * and before it is reported. `archive` must outlive the worker. */
 struct archive;
 void snapshots_archive(struct snapshots *snapshots, struct archive *archive, uint64_t before,
                        uint64_t before_term);
 
-/* The next chunk of what was begun last. Copied. At most SNAPSHOT_CHUNKS_AHEAD behind the last
- * WRITTEN. */
+/* Copies and queues the current snapshot's next chunk. The caller may be at most
+ * SNAPSHOT_CHUNKS_AHEAD chunks ahead of the last WRITTEN report. */
 void snapshots_chunk(struct snapshots *snapshots, const void *data, uint32_t bytes);
 
 void snapshots_commit(struct snapshots *snapshots);
 
-/* Drops a snapshot, whatever became of it so far; never one that the log store refers to. Reports
- * of it may still be under way. */
+/* Discards a snapshot at any stage. The log store must not refer to it. Reports about it may still
+ * arrive. */
 void snapshots_abort(struct snapshots *snapshots, uint32_t group, uint64_t index);
 
-/* Whether a report is about what was begun last, and not aborted. */
+/* Returns true if the report is about the current snapshot, and that has not been aborted. */
 bool snapshots_is_current(const struct snapshots *snapshots, const struct snapshot_report *report);
 
-/* The log store durably refers to this snapshot of the group, and has dropped the log through
- * there: older files of the group go. Where the worker has not come to an earlier keep of the
- * group, this one takes its place. */
+/* Deletes the group's older files. Call once the log store durably refers to snapshot `index` and
+ * has compacted the log through `through`. Replaces a keep for the group that is still queued. */
 void snapshots_keep(struct snapshots *snapshots, uint32_t group, uint64_t index, uint64_t through);
 
-/* --- At the start ----------------------------------------------------------------------------- */
+/* --- Startup ---------------------------------------------------------------------------------- */
 
-/* Calls fn for each chunk of a stored snapshot, in order, until it returns another status than
- * STATUS_OK; that is the result then. The file must be the one that `sum` describes (its bytes, its
- * digest). STATUS_CORRUPT: the file is missing, damaged or another one; nothing is changed.
- * STATUS_IO, STATUS_NO_MEMORY. */
+/* Calls `fn` for each chunk of a stored snapshot in order, and returns its first error. The file
+ * must have the size and digest in `sum`. STATUS_CORRUPT: the file is missing, damaged or a
+ * different one; nothing is changed. STATUS_IO, STATUS_NO_MEMORY. */
 typedef enum status snapshot_chunk_fn(void *context, uint32_t chunk, bool last, const uint8_t *data,
                                       uint32_t bytes);
 MUST_USE enum status snapshots_read(struct snapshots *snapshots, const struct snapshot_id *id,
                                     const struct snapshot_sum *sum, struct snapshots_error *error,
                                     snapshot_chunk_fn *fn, void *context);
 
-/* Copies a piece of a stored snapshot's file, from byte `at` on, into so much room; any thread. It
- * is shorter only where the file ends. STATUS_NOT_FOUND: there is no such file, or not any more;
- * STATUS_IO. */
+/* Copies up to `capacity` bytes of a snapshot file from offset `at`; fewer only at the end of the
+ * file. Thread-safe. STATUS_NOT_FOUND: the file does not exist; STATUS_IO. */
 struct snapshot_chunk {
     uint32_t group;
     uint64_t index; /* of the snapshot */
@@ -121,8 +117,8 @@ MUST_USE enum status snapshots_copy(const struct snapshots *snapshots,
                                     const struct snapshot_chunk *chunk, void *data,
                                     size_t *ret_bytes);
 
-/* Removes every file of ours that `wanted` does not know: unfinished ones, and those that were not
- * referred to yet, or not any more. Returns how many. Before the first snapshot begins. */
+/* Deletes partial files, and snapshot files that `wanted` rejects. Returns their number. Call
+ * before the first snapshots_begin(). */
 typedef bool snapshot_wanted_fn(void *context, uint32_t group, uint64_t index);
 uint32_t snapshots_clean(struct snapshots *snapshots, snapshot_wanted_fn *wanted, void *context);
 

@@ -122,13 +122,12 @@ enum status snapshots_copy(const struct snapshots *snapshots, const struct snaps
 static enum status refuse(const struct snapshots *snapshots, const char *name,
                           const struct snapshot_file_reader *reader, struct snapshots_error *error)
 {
-    (void)snprintf(error->text, sizeof error->text,
-                   "%s/%s is damaged at byte %" PRIu64
-                   " (%s), and the log that it replaces is gone. Nothing was changed. Put an "
-                   "undamaged copy of this very file in its place, or rebuild this node from its "
-                   "peers under a new id.",
-                   snapshots->path, name, reader->at,
-                   reader->fault != NULL ? reader->fault : "unknown");
+    (void)snprintf(
+        error->text, sizeof error->text,
+        "%s/%s is damaged at byte %" PRIu64
+        " (%s), and the log that it replaces is gone. Nothing was changed. Replace it with an "
+        "undamaged copy of the same file, or rebuild this node from its peers under a new id.",
+        snapshots->path, name, reader->at, reader->fault != NULL ? reader->fault : "unknown");
     return STATUS_CORRUPT;
 }
 

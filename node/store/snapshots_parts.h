@@ -1,8 +1,8 @@
-/* node/store/snapshots_parts.h -- What the files of the snapshots share. Not for others.
+/* node/store/snapshots_parts.h -- Internals of the snapshot store.
  *
- *   snapshots.c         life, the queue and its caller's side
- *   snapshots_worker.c  the worker: from the queue to the disk
- *   snapshots_files.c   names in the directory; reading and removing */
+ *   snapshots.c         lifecycle, and the caller's side of the queue
+ *   snapshots_worker.c  the worker, which executes queued commands
+ *   snapshots_files.c   file names, reading and deletion */
 #ifndef CAIRN_NODE_STORE_SNAPSHOTS_PARTS_H
 #define CAIRN_NODE_STORE_SNAPSHOTS_PARTS_H
 
@@ -14,11 +14,11 @@
 
 #define SNAPSHOT_NAME_BYTES 48
 
-/* The chunks that may be ahead, and one of an aborted snapshot that the worker has in hand. */
+/* The queued chunks, plus one of an aborted snapshot that the worker still holds. */
 #define CHUNK_SLOTS (SNAPSHOT_CHUNKS_AHEAD + 1)
 
-/* One snapshot has its begin, chunks and commit in the queue; an abort takes them out again, and
- * stays there itself only when the worker had begun. There is one keep of a group. */
+/* The queue holds one snapshot's begin, chunks and commit, and one keep per group. An abort removes
+ * the snapshot's commands, and is itself queued only if the worker has started on it. */
 #define COMMANDS_MAX (RANGES_MAX + 64)
 
 enum snapshot_command_kind {
@@ -31,13 +31,13 @@ enum snapshot_command_kind {
 
 struct snapshot_command {
     enum snapshot_command_kind kind;
-    uint64_t number;       /* of the writing; not of KEEP */
-    struct snapshot_id id; /* ABORT, KEEP: group and index count */
+    uint64_t number;       /* the snapshot's number; unset for KEEP */
+    struct snapshot_id id; /* ABORT, KEEP: only group and index */
     uint64_t begun_us;     /* BEGIN */
     uint8_t *data;         /* CHUNK: a slot */
     uint32_t bytes;
     uint64_t through;        /* KEEP */
-    struct archive *archive; /* COMMIT; NULL: nothing goes there */
+    struct archive *archive; /* COMMIT; NULL: do not archive */
     uint64_t before, before_term;
 };
 
@@ -47,42 +47,43 @@ struct snapshots {
     snapshot_report_fn *report;
     void *context;
 
-    /* The caller's: what was begun last. */
+    /* Caller's thread: the most recently started snapshot. */
     uint64_t number;
     struct snapshot_id newest;
-    bool current; /* and not aborted */
+    bool current; /* it has not been aborted */
     struct archive *archive;
     uint64_t before, before_term;
 
-    /* The worker's: what it writes. */
+    /* Worker thread: the snapshot being written. */
     uint64_t writing; /* its number */
     struct snapshot_id id;
     struct snapshot_file_writer writer;
-    int fd; /* -1: none is */
+    int fd; /* -1: no open file */
     uint64_t begun_us;
     struct paced paced;
-    bool dropped; /* it failed: the rest of it is dropped */
+    bool dropped; /* ignore its remaining commands */
 
-    struct worker worker;                           /* its mutex guards what follows */
-    struct snapshot_command commands[COMMANDS_MAX]; /* a ring */
+    struct worker worker;                           /* its mutex guards the fields below */
+    struct snapshot_command commands[COMMANDS_MAX]; /* ring buffer */
     uint32_t first, count;
-    uint8_t *slots[CHUNK_SLOTS]; /* those that are free */
+    uint8_t *slots[CHUNK_SLOTS]; /* free chunk buffers */
     uint32_t slots_free;
 };
 
 /* snapshots_worker.c */
-/* What the worker runs. At its end it finishes what is committed, and drops the rest. */
+/* The worker's main function. On shutdown it finishes a committed snapshot and discards the
+ * rest. */
 void snapshots_worker_run(void *context);
 
 /* snapshots_files.c */
 void snapshots_name(char name[SNAPSHOT_NAME_BYTES], uint32_t group, uint64_t index);
 void snapshots_name_partial(char name[SNAPSHOT_NAME_BYTES], uint32_t group, uint64_t index);
 
-/* False: none of ours. */
+/* Returns false if `name` is not that of a snapshot file. */
 bool snapshots_name_read(const char *name, uint32_t *ret_group, uint64_t *ret_index,
                          bool *ret_partial);
 
-/* Removes those of our files that `stays` does not want; returns how many. */
+/* Deletes the snapshot files for which `stays` returns false. Returns their number. */
 uint32_t snapshots_remove(struct snapshots *snapshots,
                           bool (*stays)(void *context, uint32_t group, uint64_t index,
                                         bool partial),

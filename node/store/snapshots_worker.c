@@ -8,8 +8,7 @@
 #include "node/store/archive.h"
 #include "node/store/snapshots_parts.h"
 
-/* Where no file could be opened for want of descriptors or memory, the disk has refused nothing:
- * that passes. */
+/* Running out of descriptors or memory is transient, and not a disk error. */
 static enum status status_of_opening(void)
 {
     if (errno == EMFILE || errno == ENFILE || errno == ENOMEM)
@@ -19,7 +18,7 @@ static enum status status_of_opening(void)
 
 /* --- One snapshot ----------------------------------------------------------------------------- */
 
-/* Is the rest of what is written wanted? Not when it failed. */
+/* Returns true if the command belongs to the snapshot being written, and that has not failed. */
 static bool goes_on(const struct snapshots *snapshots, const struct snapshot_command *command)
 {
     return !snapshots->dropped && command->number == snapshots->writing;
@@ -40,7 +39,7 @@ static void report(const struct snapshots *snapshots, enum snapshot_news news, e
     snapshots->report(snapshots->context, &said);
 }
 
-/* Closes what is open of it, and removes it. */
+/* Closes and deletes the partial file. */
 static void drop_partial(struct snapshots *snapshots)
 {
     char name[SNAPSHOT_NAME_BYTES];
@@ -96,7 +95,7 @@ static void chunk(struct snapshots *snapshots, const struct snapshot_command *co
         fail(snapshots, status);
 }
 
-/* The file's bytes, then its name. */
+/* Syncs the file's data, then its final name. */
 static enum status make_durable(struct snapshots *snapshots)
 {
     char partial[SNAPSHOT_NAME_BYTES];
@@ -130,12 +129,12 @@ static void commit(struct snapshots *snapshots, const struct snapshot_command *c
         fail(snapshots, status);
         return;
     }
-    /* What the sync did not report, a close does on file systems of other machines. */
+    /* Network file systems may report a write error only on close. */
     const bool closed = close(snapshots->fd) == 0;
     status = closed ? STATUS_OK : paced_status();
     snapshots->fd = -1;
     snapshot_file_writer_fini(&snapshots->writer);
-    snapshots->dropped = true; /* nothing more comes of it */
+    snapshots->dropped = true; /* ignore any further commands for it */
     if (closed && command->archive != NULL)
         archive_add(command->archive,
                     &(struct archive_segment){.id = snapshots->id,
@@ -192,7 +191,7 @@ static void carry_out(struct snapshots *snapshots, struct snapshot_command *comm
     UNREACHABLE();
 }
 
-/* With the mutex held. */
+/* The caller holds the mutex. */
 static bool commit_waits(const struct snapshots *snapshots)
 {
     for (uint32_t i = 0; i < snapshots->count; i++) {
@@ -202,8 +201,8 @@ static bool commit_waits(const struct snapshots *snapshots)
     return false;
 }
 
-/* With the mutex held. False: there is nothing more to do. What is not committed at the end would
- * not be whole. */
+/* Waits for the next command. Returns false on shutdown, once no commit is queued. The caller holds
+ * the mutex. */
 static bool take_command(struct snapshots *snapshots, struct snapshot_command *ret_command)
 {
     while (snapshots->count == 0 && !snapshots->worker.ending)
@@ -216,7 +215,7 @@ static bool take_command(struct snapshots *snapshots, struct snapshot_command *r
     return true;
 }
 
-/* With the mutex held: those that were left over. */
+/* Releases the buffers of commands left in the queue. The caller holds the mutex. */
 static void free_slots(struct snapshots *snapshots)
 {
     for (; snapshots->count > 0; snapshots->count--) {
@@ -239,7 +238,7 @@ void snapshots_worker_run(void *context)
         worker_lock(&snapshots->worker);
         if (command.data == NULL)
             continue;
-        /* The slot is there again before anybody hears of it. */
+        /* Release the buffer before the report, which allows the caller to send another chunk. */
         snapshots->slots[snapshots->slots_free++] = command.data;
         if (goes_on(snapshots, &command)) {
             const struct snapshot_sum sum = snapshots->writer.sum;

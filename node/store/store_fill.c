@@ -13,24 +13,24 @@
 
 #define SECTOR_BYTES 512
 #define SECTORS      (STORE_FILL_BYTES / SECTOR_BYTES)
-/* What is left when the next step is made: a write of a large crowd. */
+/* The file is extended when less fill is left than one write under high load needs. */
 #define LEFT_MIN (STORE_FILL_BYTES / 4)
-/* What RocksDB's framing adds to a record, and more to one that crosses blocks. */
+/* RocksDB's framing overhead per record; more if the record spans blocks. */
 #define FRAMING_BYTES 7
-/* Fewer equal bytes at a sector's end may be chance. */
+/* A shorter match at the end of a sector may be a coincidence. */
 #define EQUAL_MIN 4
 
-/* None of the word's characters is the last one of a write's marker, which is `d`, nor zero: so the
- * fill begins where the last write ends. */
+/* The pattern contains neither a zero nor `d`, the last byte of a write's marker, so the fill
+ * starts exactly where the last write ends. */
 #define WORD       "not written yet."
 #define WORD_BYTES 16
 #define FOUR_WORDS WORD WORD WORD WORD
 #define SECTOR                                                                                     \
     FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS
 _Static_assert(sizeof WORD - 1 == WORD_BYTES && sizeof SECTOR - 1 == SECTOR_BYTES,
-               "what a byte is follows from its place in its sector");
+               "a fill byte depends only on its offset in the sector");
 
-/* A sector's length from any place in the fill. */
+/* Returns one sector of fill, as it appears at offset `at`. */
 static const char *fill_at(size_t at)
 {
     static const char words[] = SECTOR WORD;
@@ -82,7 +82,7 @@ bool store_fill_between(const uint8_t *data, size_t at, size_t size)
     return false;
 }
 
-/* The log that RocksDB writes to is the newest one. 0: none. */
+/* Returns the number of the newest log file, the one that RocksDB writes to; 0 if none. */
 static uint64_t newest_log(const char *path)
 {
     uint64_t newest = 0;
@@ -100,14 +100,14 @@ static uint64_t newest_log(const char *path)
     return newest;
 }
 
-/* Behind its end, where nobody else writes before the next write of the log. */
+/* Appends one step of fill. Nothing else writes to the file until the next log write. */
 static bool extend(int fd)
 {
     struct iovec sectors[SECTORS];
     struct stat about;
     if (fstat(fd, &about) != 0)
         return false;
-    char *words = (char *)(uintptr_t)fill_at((size_t)about.st_size); /* they are only read */
+    char *words = (char *)(uintptr_t)fill_at((size_t)about.st_size); /* pwritev only reads it */
     for (size_t i = 0; i < SECTORS; i++)
         sectors[i] = (struct iovec){.iov_base = words, .iov_len = SECTOR_BYTES};
     return pwritev(fd, sectors, SECTORS, about.st_size) == STORE_FILL_BYTES;

@@ -1,15 +1,16 @@
-/* node/store/store_fill.h -- The log's file is longer than the log.
+/* node/store/store_fill.h -- Preallocation of the write-ahead log.
  *
- * A write that makes a file longer costs its sync a second trip to the disk, for the length, and a
- * third one where a file system keeps a journal. So the file is made longer in large steps, between
- * two writes, and RocksDB's log then goes over bytes that are there already.
+ * A write that extends a file makes its fsync write the new length too, and the journal if there is
+ * one: up to three disk round trips instead of one. So the file is extended in large steps between
+ * writes, and RocksDB overwrites bytes that already exist.
  *
- * These bytes are a word again and again. After a power loss it tells which sectors a write has
- * not reached: zeros, which damaged disks give too, would leave that open (store_recovery.c).
+ * These bytes, the fill, repeat a fixed pattern. After a power loss it shows which sectors a write
+ * never reached. Zeros would be ambiguous, because damaged disks return them too
+ * (store_recovery.c).
  *
- * Programs before level 5 take the word for damage, so only directories that are closed to them
- * have it. RocksDB cuts off what is left of it when it closes a log, and the recovery does where
- * nobody closed it. */
+ * Programs before level 5 mistake the fill for corruption, so it is used only in directories that
+ * they cannot open. RocksDB truncates unused fill when it closes a log; after a crash, recovery
+ * does. */
 #ifndef CAIRN_NODE_STORE_STORE_FILL_H
 #define CAIRN_NODE_STORE_STORE_FILL_H
 
@@ -18,33 +19,33 @@
 #include <stdint.h>
 
 #define STORE_FILL_LEVEL 5
-#define STORE_FILL_BYTES (UINT32_C(256) << 10) /* a step */
+#define STORE_FILL_BYTES (UINT32_C(256) << 10) /* bytes added per step */
 
-/* What the log thread remembers. */
+/* State of the log thread. */
 struct store_fill {
-    uint64_t log;     /* the file that has the fill; 0: none */
+    uint64_t log;     /* number of the preallocated file; 0: none */
     size_t left;      /* bytes of fill ahead of the log */
     uint64_t version; /* as of the last call */
 };
 
-/* A record of so many bytes was written to the log of the database in this directory. Adds a step
- * where few are left; one that fails is tried again later, and costs nobody anything but time.
- * `version` changes at least whenever RocksDB starts a new log file. */
+/* Accounts for a record of `bytes` bytes written to the log in `path`, and extends the file if
+ * little fill is left. A failed extension only costs time, and is retried later. `version` must
+ * change at least whenever RocksDB starts a new log file. */
 void store_fill_wrote(struct store_fill *fill, const char *path, uint64_t version, size_t bytes);
 
-/* How many bytes of a file there are before the fill that it ends with. Zeros after fill count as
- * fill: they are a step whose length reached the disk before its bytes did. */
+/* Returns the offset at which a file's trailing fill starts. Zeros after fill count as fill: they
+ * are a step whose length reached the disk before its data. */
 size_t store_fill_begin(const uint8_t *data, size_t size);
 
-/* The same up to the end of a sector, since sectors are written whole: a byte of the log that looks
- * like the fill behind it is not taken for that. */
+/* The same, rounded up to a sector boundary. Sectors are written whole, so log bytes that happen to
+ * match the fill are not mistaken for it. */
 size_t store_fill_sectors(const uint8_t *data, size_t size);
 
 /* The number of bytes from `at` to the end of its sector if all of them are fill, else 0. */
 size_t store_fill_rest(const uint8_t *data, size_t at, size_t size);
 
-/* Was a sector from `at` on never written to, although what follows it was? `size` is where the
- * fill at the file's end begins. */
+/* Returns true if a sector from `at` on was never written although later ones were. `size` is the
+ * offset of the trailing fill. */
 bool store_fill_between(const uint8_t *data, size_t at, size_t size);
 
 #endif

@@ -77,7 +77,7 @@ bool store_key_entry_read(const void *key, size_t size, uint32_t *ret_group, uin
     return true;
 }
 
-#define HEAD_SUMMED 16 /* bytes of an entry's head before its checksum */
+#define HEAD_SUMMED 16 /* bytes of an entry's header before its checksum */
 
 static uint64_t entry_checksum(const struct store_key *key, const uint8_t *head, const void *data,
                                size_t bytes)

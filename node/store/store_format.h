@@ -1,27 +1,25 @@
-/* node/store/store_format.h -- Keys and values in the database.
+/* node/store/store_format.h -- Key and value formats of the log store.
  *
- *     key                                    value
- *     'c' group                              version  compaction                  checksum
- *     'e' group index                        the entry, see below
- *     'h' group                              version  term u64  vote u64  replica u64  checksum
- *     'm' name                               version  bytes                       checksum
- *     'w'                                    version  number u64                  checksum
- * "CairnEnd"
+ *     key               value
+ *     'c' group         version  compaction  checksum
+ *     'e' group index   an entry, see below
+ *     'h' group         version  term u64  vote u64  replica u64  checksum
+ *     'm' name          version  bytes  checksum
+ *     'w'               version  number u64  checksum  "CairnEnd"
  *
- * `version` is 1, but for the node's start number, 'm' STORE_START_NAME: there it is the level of
- * the directory (store.h), and nothing else of the value depends on it. Every program reads that
- * value at its start, and those that know no levels refuse any version but 1.
+ * `version` is 1, except in the node's boot number ('m' STORE_START_NAME), where it holds the
+ * directory's level (store.h) and does not affect the rest of the value. Every program reads that
+ * value at startup, and those that predate levels reject any version but 1.
  *
- * In keys group (u32) and index (u64) are big-endian, so that RocksDB's order is ours; in values
- * all is little-endian. A checksum is XXH3-64 over key and value, so that a value under a wrong key
- * is found too. An entry's value:
+ * In keys, group (u32) and index (u64) are big-endian, so that RocksDB sorts them numerically.
+ * Values are little-endian. A checksum is XXH3-64 of key and value, so it also detects a value
+ * under the wrong key.
  *
- *     version u8  type u8  zero u16  bytes u32  term u64  checksum u64  data
+ *     entry       version u8  type u8  zero u16  bytes u32  term u64  checksum u64  data
+ *     compaction  through u64, then the snapshot's index u64  term u64  bytes u64  digest u64
  *
- * A compaction: through u64, and of the snapshot index u64  term u64  bytes u64  digest u64.
- *
- * 'w' is the marker of a write, its last operation: `number` grows by one each time. Its last
- * bytes are a word that is not zero and can be searched for: store_recovery.c says why. */
+ * 'w' is the marker, the last operation of every write; `number` increases by one each time. It
+ * ends with a non-zero magic string that can be searched for: store_recovery.c explains why. */
 #ifndef CAIRN_NODE_STORE_STORE_FORMAT_H
 #define CAIRN_NODE_STORE_STORE_FORMAT_H
 
@@ -54,27 +52,27 @@ struct store_key store_key_group(char kind, uint32_t group);
 struct store_key store_key_entry(uint32_t group, uint64_t index);
 struct store_key store_key_meta(const char *name);
 struct store_key store_key_marker(void);
-bool store_key_is_start(const struct store_key *key); /* of the value that bears the level */
+bool store_key_is_start(const struct store_key *key); /* the boot number's key */
 
-/* False: not a key of that kind. */
+/* Both return false for a key of another kind. */
 bool store_key_group_read(const void *key, size_t size, char kind, uint32_t *ret_group);
 bool store_key_entry_read(const void *key, size_t size, uint32_t *ret_group, uint64_t *ret_index);
 
-/* The part of an entry's value before its data. */
+/* Encodes the header of an entry's value. */
 void store_entry_head(uint8_t head[STORE_ENTRY_HEAD_BYTES], const struct store_key *key,
                       const struct store_entry *entry);
-/* `ret_entry` points into the value. STATUS_CORRUPT: not what was written under this key. */
+/* `ret_entry` points into the value. STATUS_CORRUPT: it is damaged or belongs to another key. */
 MUST_USE enum status store_entry_read(struct store_entry *ret_entry, const struct store_key *key,
                                       const void *value, size_t size);
 
 /* A small value: version, payload, checksum. */
 struct store_small {
-    uint8_t version; /* above STORE_FORMAT_VERSION: the start number's, which is a level */
+    uint8_t version; /* STORE_FORMAT_VERSION; in the boot number, the level */
     const uint8_t *payload;
     size_t bytes;
 };
 
-/* Returns the value's size, that of the payload and 9. */
+/* Returns the value's size: the payload plus 9 bytes. */
 size_t store_small_write(uint8_t value[STORE_SMALL_BYTES_MAX], const struct store_key *key,
                          const struct store_small *small);
 /* `ret_small` points into the value. STATUS_CORRUPT. */
@@ -82,7 +80,7 @@ MUST_USE enum status store_small_read(struct store_small *ret_small, const struc
                                       const void *value, size_t size);
 
 void store_marker_write(uint8_t value[STORE_MARKER_BYTES], uint64_t number);
-/* STATUS_CORRUPT: these bytes are no marker. */
+/* STATUS_CORRUPT: not a valid marker. */
 MUST_USE enum status store_marker_read(uint64_t *ret_number,
                                        const uint8_t value[STORE_MARKER_BYTES]);
 

@@ -15,7 +15,7 @@ struct fragment {
     uint32_t checksum; /* unmasked */
     size_t bytes;      /* of payload */
     uint8_t type;
-    size_t end; /* in the file; may lie behind its end */
+    size_t end; /* file offset; may be past the end of the file */
     size_t block_end;
 };
 
@@ -56,8 +56,7 @@ uint32_t framing_crc32c(const struct framing_crc *crc, uint32_t sum, const uint8
     return ~sum;
 }
 
-/* A stored checksum is rotated and shifted, because the checksum of data that hold their own
- * checksum is weak. */
+/* RocksDB masks stored checksums, because a CRC is weak over data that contains its own CRC. */
 #define MASK_DELTA UINT32_C(0xa282ead8)
 
 static uint32_t mask(uint32_t sum)
@@ -99,7 +98,7 @@ static struct fragment fragment_at(const struct framing *framing)
     return fragment;
 }
 
-/* Could RocksDB have written such a fragment here? */
+/* Returns true if RocksDB could have written such a fragment at this position. */
 static bool fragment_fits(const struct fragment *fragment, bool record_open)
 {
     switch (fragment->type) {
@@ -116,8 +115,8 @@ static bool fragment_fits(const struct fragment *fragment, bool record_open)
     }
 }
 
-/* A fragment that reaches behind the end of the file was cut off, or its length is damaged. In the
- * second case its bytes are all there, so some shorter length has the checksum that is stored. */
+/* A fragment that extends past the end of the file is either truncated or has a damaged length. In
+ * the second case all its bytes are present, so some shorter length matches the stored checksum. */
 static bool shorter_length_fits(const struct framing *framing, const struct fragment *fragment)
 {
     const uint8_t *from = framing->data + framing->at + FRAMING_HEADER_BYTES;
@@ -135,23 +134,23 @@ static enum framing_end fragment_judge(struct framing *framing, const struct fra
                                        bool record_open)
 {
     if (framing->data_end < framing->at + FRAMING_HEADER_BYTES)
-        return end_here(framing, FRAMING_TORN, "a header is cut off");
+        return end_here(framing, FRAMING_TORN, "a header is truncated");
     if (fragment->end > framing->size) {
         if (!fragment_fits(fragment, record_open))
-            return end_here(framing, FRAMING_DAMAGED, "no such fragment can be here");
+            return end_here(framing, FRAMING_DAMAGED, "a fragment is invalid at this position");
         if (shorter_length_fits(framing, fragment))
             return end_here(framing, FRAMING_DAMAGED, "the length of a fragment is wrong");
-        return end_here(framing, FRAMING_TORN, "a fragment is cut off");
+        return end_here(framing, FRAMING_TORN, "a fragment is truncated");
     }
     const uint8_t *summed = framing->data + framing->at + FRAMING_HEADER_BYTES - 1;
     if (fragment->end <= fragment->block_end &&
         framing_crc32c(framing->crc, 0, summed, 1 + fragment->bytes) == fragment->checksum) {
         if (!fragment_fits(fragment, record_open))
-            return end_here(framing, FRAMING_DAMAGED, "fragments do not follow each other");
+            return end_here(framing, FRAMING_DAMAGED, "fragments are out of sequence");
         return FRAMING_MORE;
     }
-    /* Our records end with bytes that are not zero. Where nothing but zeros follows, the end of
-     * this one never reached the disk. One zero byte may still be a damaged one. */
+    /* Our records end with non-zero bytes, so if only zeros follow, the end of this one never
+     * reached the disk. A single zero byte could still be corruption. */
     if (fragment_fits(fragment, record_open) && framing->data_end + 2 <= fragment->end)
         return end_here(framing, FRAMING_TORN, "the end of a fragment is zeros");
     return end_here(framing, FRAMING_DAMAGED, "a checksum is wrong");
@@ -191,7 +190,7 @@ enum framing_end framing_next(struct framing *framing, struct framing_record *re
             return FRAMING_CLEAN;
         }
         if (framing->size - framing->at < FRAMING_HEADER_BYTES)
-            return end_here(framing, FRAMING_TORN, "a header is cut off");
+            return end_here(framing, FRAMING_TORN, "a header is truncated");
 
         const struct fragment fragment = fragment_at(framing);
         const enum framing_end end = fragment_judge(framing, &fragment, record_open);

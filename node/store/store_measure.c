@@ -35,8 +35,8 @@ bool store_stall_us(const char *statistics, uint64_t *ret_us)
     return true;
 }
 
-/* The C interface tells this number only in the page for people; counters of its own would cost
- * each write. */
+/* The C API exposes this only in the human-readable statistics. Enabling RocksDB's counters would
+ * slow every write. */
 static uint64_t stalled_us(struct store *store)
 {
     uint64_t total_us = 0;

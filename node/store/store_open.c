@@ -15,18 +15,18 @@
 #include "node/store/store_parts.h"
 #include "node/store/store_recovery.h"
 
-#define CACHE_BYTES      (UINT32_C(4) << 20) /* reads are rare: what followers lack, and restarts */
+#define CACHE_BYTES      (UINT32_C(4) << 20) /* only lagging followers and restarts read */
 #define OPEN_FILES_MAX   256
 #define MEMTABLES_MAX    3
 #define JOBS_MAX         2
-#define LEVEL0_COMPACT   16 /* tables of level 0 overlap: each holds all groups */
+#define LEVEL0_COMPACT   16 /* level 0 tables overlap: each holds all groups */
 #define LEVEL0_SLOW      64
 #define LEVEL0_STOP      96
-#define TABLE_SYNC_BYTES (UINT64_C(1) << 20) /* more at once would keep the log's syncs waiting */
-/* Tables are written no faster. The disk could, but not without keeping the log's syncs waiting. */
+#define TABLE_SYNC_BYTES (UINT64_C(1) << 20) /* more would delay the log's fsyncs */
+/* Rate limit for writing tables. A higher rate would delay the log's fsyncs. */
 #define TABLE_BYTES_S    (INT64_C(64) << 20)
 #define TABLE_PORTION_US 10000
-#define TABLE_FAIRNESS   10 /* RocksDB's default: what a compaction gets beside a new table */
+#define TABLE_FAIRNESS   10 /* RocksDB's default share of compactions against flushes */
 #define LEVEL1_MEMTABLES 16
 #define INFO_LOG_BYTES   (UINT32_C(1) << 20)
 #define INFO_LOGS_MAX    2
@@ -38,8 +38,7 @@
 #define NO_LOGS_NAME  "no-logs"
 #define OPENING_BYTES (1 << 20)
 
-/* --- The directory ------------------------------------------------------------------------------
- */
+/* --- The directory ---------------------------------------------------------------------------- */
 
 static enum status io_failure(const struct store *store, const char *doing,
                               struct store_error *error)
@@ -48,7 +47,7 @@ static enum status io_failure(const struct store *store, const char *doing,
     return STATUS_IO;
 }
 
-/* A new directory's name is durable only when the directory above it is. */
+/* A new directory is durable only after its parent has been fsynced. */
 static enum status sync_parent(const struct store *store, struct store_error *error)
 {
     char above[PATH_MAX];
@@ -58,7 +57,7 @@ static enum status sync_parent(const struct store *store, struct store_error *er
     const int fd = open(above, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     const bool failed = fd < 0 || fsync(fd) != 0;
     const enum status status =
-        failed ? io_failure(store, "its parent directory", error) : STATUS_OK;
+        failed ? io_failure(store, "syncing its parent directory", error) : STATUS_OK;
     if (fd >= 0)
         (void)close(fd);
     return status;
@@ -68,11 +67,11 @@ static enum status make_directory(const struct store *store, struct store_error 
 {
     if (mkdir(store->path, 0750) == 0 || errno == EEXIST)
         return STATUS_OK;
-    return io_failure(store, "making the directory", error);
+    return io_failure(store, "creating the directory", error);
 }
 
-/* RocksDB has a lock of its own, but takes it only after we have read, and perhaps cut, its logs.
- */
+/* RocksDB has its own lock, but takes it only after we have read, and perhaps truncated, its
+ * logs. */
 static enum status lock_directory(struct store *store, struct store_error *error)
 {
     char name[PATH_MAX];
@@ -81,47 +80,46 @@ static enum status lock_directory(struct store *store, struct store_error *error
         return STATUS_TOO_LARGE;
     store->lock_fd = open(name, O_RDWR | O_CREAT | O_CLOEXEC, 0640);
     if (store->lock_fd < 0)
-        return io_failure(store, "its lock", error);
+        return io_failure(store, "opening its lock file", error);
     if (flock(store->lock_fd, LOCK_EX | LOCK_NB) == 0)
         return STATUS_OK;
     if (errno != EWOULDBLOCK)
-        return io_failure(store, "its lock", error);
+        return io_failure(store, "locking it", error);
     store_explain(error, "%s is in use by another process", store->path);
     return STATUS_CONFLICT;
 }
 
-/* RocksDB writes some files when it opens, and aborts the process where they find no room. The lock
- * takes as much for a moment. */
+/* RocksDB writes some files on opening, and aborts the process if the disk is full. Probe for that
+ * space by briefly allocating it in the lock file. */
 static enum status find_capacity(const struct store *store, struct store_error *error)
 {
     const int failed = posix_fallocate(store->lock_fd, 0, OPENING_BYTES);
     if (ftruncate(store->lock_fd, 0) != 0)
-        return io_failure(store, "its lock", error);
+        return io_failure(store, "truncating its lock file", error);
     if (failed != ENOSPC && failed != EDQUOT)
         return STATUS_OK;
     errno = failed;
-    return io_failure(store, "there is no room to open it", error);
+    return io_failure(store, "not enough disk space to open it", error);
 }
 
-/* --- RocksDB ------------------------------------------------------------------------------------
- */
+/* --- RocksDB ---------------------------------------------------------------------------------- */
 
-/* One column family, so that one log holds everything in one order. */
+/* Uses one column family, so that a single log orders all writes. */
 static void set_options(struct store *store, size_t memtable_bytes)
 {
     rocksdb_options_t *options = rocksdb_options_create();
     store->options = options;
-    /* Compaction can wait, and claims cannot: it has what processor time is left. When it falls far
-     * behind, writes are slowed down, and it catches up. */
+    /* Claims take priority, so compaction only gets spare CPU time. If it falls far behind, RocksDB
+     * slows writes down until it catches up. */
     store->env = rocksdb_create_default_env();
     rocksdb_env_lower_thread_pool_cpu_priority(store->env);
     rocksdb_options_set_env(options, store->env);
     rocksdb_options_set_create_if_missing(options, 1);
     rocksdb_options_set_paranoid_checks(options, 1);
-    /* store_recovery.c has judged the logs; what it let stand is wanted to the last byte. */
+    /* store_recovery.c has verified the logs, so every remaining byte must be recovered. */
     rocksdb_options_set_wal_recovery_mode(options, rocksdb_absolute_consistency_recovery);
-    /* The judging relies on fresh files (a log that is used again holds old records) and on one
-     * write call before each sync. */
+    /* That verification needs fresh files (a recycled log holds old records) and one write call
+     * before each fsync. */
     rocksdb_options_set_recycle_log_file_num(options, 0);
     rocksdb_options_set_manual_wal_flush(options, 0);
 
@@ -131,7 +129,8 @@ static void set_options(struct store *store, size_t memtable_bytes)
     rocksdb_options_set_max_open_files(options, OPEN_FILES_MAX);
     rocksdb_options_set_max_file_opening_threads(options, 1);
 
-    /* Entries live for a snapshot's time and are compact already: few, large, plain tables. */
+    /* Entries are compact and live only until the next snapshot: use few, large, uncompressed
+     * tables. */
     rocksdb_options_set_compression(options, rocksdb_no_compression);
     rocksdb_options_set_level0_file_num_compaction_trigger(options, LEVEL0_COMPACT);
     rocksdb_options_set_level0_slowdown_writes_trigger(options, LEVEL0_SLOW);
@@ -143,7 +142,7 @@ static void set_options(struct store *store, size_t memtable_bytes)
     rocksdb_ratelimiter_t *limiter =
         rocksdb_ratelimiter_create(TABLE_BYTES_S, TABLE_PORTION_US, TABLE_FAIRNESS);
     rocksdb_options_set_ratelimiter(options, limiter);
-    rocksdb_ratelimiter_destroy(limiter); /* the options keep it */
+    rocksdb_ratelimiter_destroy(limiter); /* the options hold a reference */
 
     rocksdb_options_set_info_log_level(options, INFO_LOG_WARN);
     rocksdb_options_set_max_log_file_size(options, INFO_LOG_BYTES);
@@ -163,7 +162,7 @@ static void set_options(struct store *store, size_t memtable_bytes)
     rocksdb_writeoptions_set_sync(store->write_options, 1);
 }
 
-/* The number of the newest write that the database knows of; 0: none. */
+/* Reads the number of the newest write in the database; 0 if none. */
 static enum status read_marker(rocksdb_t *db, const char *path, uint64_t *ret_number,
                                struct store_error *error)
 {
@@ -189,8 +188,8 @@ static enum status read_marker(rocksdb_t *db, const char *path, uint64_t *ret_nu
     return status;
 }
 
-/* A store_flushed_fn. The database is opened read-only, and looks for its logs in an empty
- * directory. */
+/* A store_flushed_fn. Opens the database read-only with an empty log directory, to see only its
+ * tables. */
 static enum status read_flushed(const char *path, uint64_t *ret_write, struct store_error *error)
 {
     char no_logs[PATH_MAX];
@@ -221,7 +220,8 @@ static enum status open_database(struct store *store, size_t memtable_bytes,
 {
     struct store_verdict verdict;
     enum status status = store_recovery_judge(store->path, read_flushed, &verdict, error);
-    /* Synced even if the directory was there: whoever made it may have died before its own sync. */
+    /* Sync even an existing directory: the process that created it may have crashed before its
+     * sync. */
     if (status == STATUS_OK)
         status = sync_parent(store, error);
     if (status != STATUS_OK)
@@ -245,8 +245,7 @@ static enum status open_database(struct store *store, size_t memtable_bytes,
     return status;
 }
 
-/* --- Open and close -----------------------------------------------------------------------------
- */
+/* --- Open and close --------------------------------------------------------------------------- */
 
 static bool buffer_init(struct store_buffer *buffer, size_t capacity)
 {
@@ -345,8 +344,7 @@ void store_close(struct store *store)
     free(store);
 }
 
-/* --- Space --------------------------------------------------------------------------------------
- */
+/* --- Space ------------------------------------------------------------------------------------ */
 
 void store_reclaim(struct store *store, uint32_t group, uint64_t through_index)
 {
@@ -356,5 +354,5 @@ void store_reclaim(struct store *store, uint32_t group, uint64_t through_index)
     rocksdb_delete_file_in_range(store->db, (const char *)first.bytes, first.size,
                                  (const char *)last.bytes, last.size, &message);
     if (message != NULL)
-        rocksdb_free(message); /* it is tried again with the next compaction */
+        rocksdb_free(message); /* retried with the next compaction */
 }

@@ -1,10 +1,10 @@
-/* node/store/store_pace.h -- How close writes of the log follow each other.
+/* node/store/store_pace.h -- Pacing of log writes (group commit delay).
  *
- * A write costs a sync, whether one turn waits for it or many. Turns that come one by one are
- * written at once. Where a write held several, there is a crowd, and more will come soon: the next
- * one begins so late that writing takes the disk and the processors a small part of the time. Both
- * serve others too, and on a machine that syncs all the time everybody's answers come late: a short
- * wait for each is less than that. A fast disk makes it shorter still.
+ * A write costs one fsync, however many turns it carries. Turns that arrive singly are written at
+ * once. A write with several turns indicates high load, so the next one is delayed until writing
+ * takes only a small share of the time. The disk and the CPUs have other work too, and constant
+ * fsyncs delay every response by more than this wait does. The faster the disk, the shorter the
+ * wait.
  *
  * Pure. */
 #ifndef CAIRN_NODE_STORE_STORE_PACE_H
@@ -12,7 +12,7 @@
 
 #include <stdint.h>
 
-/* From the beginning of a write to that of the next: so many times what it took, and at most. */
+/* Interval between the starts of two writes: this multiple of the last write's duration, capped. */
 #define STORE_PACE_TIMES  8
 #define STORE_PACE_MAX_US UINT64_C(2000)
 
@@ -23,7 +23,7 @@ struct store_pace {
     uint64_t took_us;
 };
 
-/* How long the next one is to wait from now on; 0: not at all. */
+/* Returns how long to delay the next write; 0 for no delay. */
 uint64_t store_pace_wait_us(const struct store_pace *last, uint64_t now_us);
 
 #endif

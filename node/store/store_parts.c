@@ -19,7 +19,7 @@ enum status store_rocksdb_status(char *message, const char *doing, struct store_
     if (message == NULL)
         return STATUS_OK;
     store_explain(error, "%s: %s", doing, message);
-    /* The C interface hands out text only; its first word is the kind. */
+    /* The C API returns only text, whose first word is the kind of error. */
     const enum status status =
         strncmp(message, "Corruption", strlen("Corruption")) == 0 ? STATUS_CORRUPT : STATUS_IO;
     rocksdb_free(message);

@@ -1,4 +1,4 @@
-/* node/store/store_parts.h -- What the files of the store share. Not for others. */
+/* node/store/store_parts.h -- Internals of the log store. */
 #ifndef CAIRN_NODE_STORE_STORE_PARTS_H
 #define CAIRN_NODE_STORE_STORE_PARTS_H
 
@@ -10,21 +10,21 @@
 #include "node/store/store_fill.h"
 #include "node/store/store_pace.h"
 
-/* Turns as a list of operations, in their order. Its memory is taken once; pages that were never
- * needed cost nothing. */
+/* One or more turns, as an ordered list of operations. Allocated once; untouched pages use no
+ * memory. */
 struct store_buffer {
     uint8_t *data;
     size_t used;
     size_t capacity;
     uint64_t ticket; /* of the newest turn */
     uint64_t turns;
-    uint8_t level;   /* it marks the directory with; 0: it does not */
+    uint8_t level;   /* the directory's new level; 0: unchanged */
     bool overflowed; /* an operation did not fit: the turn is incomplete */
 };
 
 struct store {
     char *path;
-    int lock_fd; /* keeps others out; -1: none */
+    int lock_fd; /* holds the directory lock; -1: none */
     rocksdb_t *db;
     rocksdb_env_t *env;
     rocksdb_options_t *options;
@@ -35,42 +35,43 @@ struct store {
     void (*completed)(void *context, uint64_t ticket, enum status status);
     void *context;
 
-    struct store_buffer building;       /* the thinking thread's */
-    struct store_buffer writing;        /* the log thread's */
-    rocksdb_writebatch_t *batch;        /* the log thread's */
-    struct store_pace pace;             /* the log thread's */
-    struct store_fill fill;             /* the log thread's */
-    atomic_uint_fast64_t durable_write; /* the log thread counts it up */
-    atomic_uint_fast32_t level;         /* the directory is marked with, durably */
-    uint8_t next_level; /* and with everything that was built: the thinking thread's */
+    struct store_buffer building;       /* event-loop thread only */
+    struct store_buffer writing;        /* log thread only */
+    rocksdb_writebatch_t *batch;        /* log thread only */
+    struct store_pace pace;             /* log thread only */
+    struct store_fill fill;             /* log thread only */
+    atomic_uint_fast64_t durable_write; /* incremented by the log thread */
+    atomic_uint_fast32_t level;         /* the directory's durable level */
+    uint8_t next_level; /* the level including pending turns; event-loop thread only */
 
-    struct worker worker; /* the log thread; its mutex guards what follows */
+    struct worker worker; /* the log thread; its mutex guards the fields below */
     struct store_buffer queued;
-    size_t writing_bytes; /* under way */
-    uint64_t taken;       /* ever submitted */
+    size_t writing_bytes; /* size of the write in progress */
+    uint64_t taken;       /* total bytes submitted */
     uint64_t turns;
     uint64_t writes;
     uint64_t bytes;
-    bool busy; /* a write, or the call of `completed` behind it, is under way */
+    bool busy; /* a write or its `completed` callback is in progress */
     bool dead;
 };
 
-/* Read what the directory is marked with; the database is open. STATUS_UNSUPPORTED: more than
- * `known`. STATUS_CORRUPT; STATUS_IO. */
+/* Reads the directory's level from the open database. STATUS_UNSUPPORTED: it is above `known`.
+ * STATUS_CORRUPT; STATUS_IO. */
 MUST_USE enum status store_read_level(struct store *store, uint32_t known,
                                       struct store_error *error);
 
-/* What the log thread runs; the database is open. At its end it writes what was submitted. */
+/* The log thread's main function; the database must be open. Writes all submitted turns before it
+ * returns. */
 void store_log_run(void *context);
 
-/* How long writes were stalled, as RocksDB's statistics for people ("rocksdb.dbstats") say it.
- * False: they do not, and *ret_us is unchanged. */
+/* Parses the total write stall time from "rocksdb.dbstats". Returns false, leaving *ret_us
+ * unchanged, if it is not there. */
 bool store_stall_us(const char *statistics, uint64_t *ret_us);
 
 /* `error` may be NULL. */
 void store_explain(struct store_error *error, const char *format, ...) PRINTF_LIKE(2, 3);
 
-/* What RocksDB says, as a status; frees the message. STATUS_OK when there is none. */
+/* Converts a RocksDB error message to a status, and frees it. NULL gives STATUS_OK. */
 enum status store_rocksdb_status(char *message, const char *doing, struct store_error *error);
 
 #endif

@@ -7,8 +7,7 @@
 #include "node/store/store_format.h"
 #include "node/store/store_parts.h"
 
-/* --- Small values ------------------------------------------------------------------------------
- */
+/* --- Small values ----------------------------------------------------------------------------- */
 
 struct small_value {
     struct store_small small; /* points into `stored` */
@@ -64,7 +63,7 @@ enum status store_read_level(struct store *store, uint32_t known, struct store_e
     if (status == STATUS_OK)
         level = stored.small.version;
     if (status == STATUS_CORRUPT)
-        store_explain(error, "%s: the node's start number is damaged", store->path);
+        store_explain(error, "%s: the node's boot number is damaged", store->path);
     if (status == STATUS_NOT_FOUND)
         status = STATUS_OK; /* a new directory */
     small_free(&stored);
@@ -82,8 +81,7 @@ enum status store_read_level(struct store *store, uint32_t known, struct store_e
     return STATUS_OK;
 }
 
-/* --- A walk over keys --------------------------------------------------------------------------
- */
+/* --- Iterating over keys ---------------------------------------------------------------------- */
 
 struct store_walk {
     rocksdb_readoptions_t *options;
@@ -91,7 +89,7 @@ struct store_walk {
     struct store_key end; /* the options point to it */
 };
 
-/* Stands on the first key that is not below `from`. Keys before `end`. */
+/* Iterates over the keys in [from, end). */
 static void walk_open(struct store_walk *walk, struct store *store, const struct store_key *from,
                       const struct store_key *end)
 {
@@ -115,7 +113,7 @@ static bool walk_valid(const struct store_walk *walk)
     return rocksdb_iter_valid(walk->iterator) != 0;
 }
 
-/* Why the walk ended: at its end, or because RocksDB could not read on. */
+/* Distinguishes the end of the iteration from a read error. */
 static enum status walk_status(const struct store_walk *walk, const struct store *store,
                                struct store_error *error)
 {
@@ -132,10 +130,9 @@ static enum status corrupt_group(const struct store *store, uint32_t group, cons
     return STATUS_CORRUPT;
 }
 
-/* --- Groups ------------------------------------------------------------------------------------
- */
+/* --- Groups ----------------------------------------------------------------------------------- */
 
-/* False: no compaction can say this. */
+/* Returns false if the value is not a valid compaction. */
 static bool take_compaction(struct store_group *group, const struct small_value *value)
 {
     struct reader reader;
@@ -172,7 +169,7 @@ static enum status read_group(struct store *store, const struct store_walk *walk
     const char *value = rocksdb_iter_value(walk->iterator, &size);
     struct store_group group = {0};
     if (!store_key_group_read(key_bytes, key_size, STORE_KEY_HARD_STATE, &group.group)) {
-        store_explain(error, "%s: a key that is not ours", store->path);
+        store_explain(error, "%s: unexpected key", store->path);
         return STATUS_CORRUPT;
     }
     const struct store_key key = store_key_group(STORE_KEY_HARD_STATE, group.group);
@@ -191,7 +188,7 @@ static enum status read_group(struct store *store, const struct store_walk *walk
     return status;
 }
 
-/* Entries of a group whose hard state is gone would otherwise be passed over in silence. */
+/* Detects entries of a group that has lost its hard state, which would be skipped silently. */
 static enum status check_no_strays(struct store *store, uint32_t from, uint32_t to,
                                    struct store_error *error)
 {
@@ -236,10 +233,9 @@ enum status store_each_group(struct store *store, struct store_error *error,
     return status;
 }
 
-/* --- Entries -----------------------------------------------------------------------------------
- */
+/* --- Entries ---------------------------------------------------------------------------------- */
 
-/* The entry that the walk stands on, which must have this index. */
+/* Reads the iterator's current entry, which must have this key. */
 static enum status read_entry(struct store *store, const struct store_walk *walk,
                               const struct store_key *key, struct store_entry *ret_entry,
                               struct store_error *error)
@@ -268,7 +264,7 @@ store_restore(struct store *store, const struct store_group *group, struct store
               enum status (*fn)(void *context, uint64_t index, const struct store_entry *entry),
               void *context)
 {
-    /* From the very first key on: an entry that a compaction should have dropped is a fault too. */
+    /* Start at index 0: an entry that a compaction should have deleted is corruption too. */
     const struct store_key from = store_key_entry(group->group, 0);
     const struct store_key end = store_key_entry(group->group, UINT64_MAX);
     struct store_walk walk;
@@ -290,12 +286,12 @@ store_restore(struct store *store, const struct store_group *group, struct store
     return status;
 }
 
-/* What a read gathers; both arrays grow by doubling. */
+/* Accumulates the result of a read; both arrays grow by doubling. */
 struct gathering {
     uint8_t *data;
     size_t used;
     size_t capacity;
-    struct store_entry *entries; /* `data` is set at the end, since the data move while they grow */
+    struct store_entry *entries; /* their `data` is set last, as realloc moves the block */
     size_t count;
     size_t count_max;
 };
@@ -372,8 +368,8 @@ static enum status gather(struct store *store, const struct store_walk *walk,
     return walk_status(walk, store, error);
 }
 
-/* A read that begins before the group's first entry asks for what a compaction dropped, which is
- * not a fault of the disk. */
+/* Returns true if the iterator is at `key`. A read that starts before the group's first entry asks
+ * for compacted entries, which is not corruption. */
 static bool stands_on(const struct store_walk *walk, const struct store_key *key)
 {
     size_t size = 0;

@@ -1,62 +1,57 @@
-/* A torn end or damage?
+/* Telling a torn write from corruption.
  *
- * The end of a log can be incomplete for two reasons that must have opposite consequences. Either
- * the process or the machine died while a write was under way: nobody was told that it is durable,
- * and it is dropped. Or bytes that were synced and acknowledged have changed since: dropping them
- * would lose claims, and worse, make this replica forget a vote or an entry that it confirmed, so
- * the node must not start. RocksDB cannot tell the two apart. A bit flipped in the length of a
- * record near the end of the file makes that record seem cut off, and all that follow it vanish
- * without a word. Its strictest mode refuses the harmless end, and still passes over some damage
- * (a page of zeros in the middle, for one).
+ * The end of a log can be unreadable for two reasons, which need opposite handling. If the process
+ * or the machine crashed during a write, that write was never acknowledged and is discarded. If
+ * bytes changed after they were synced and acknowledged, discarding them would lose claims and,
+ * worse, make this replica forget a vote or an entry that it confirmed, so the node must not start.
+ * RocksDB cannot tell the two apart. A flipped bit in a record's length near the end of the file
+ * makes the record look truncated, and all later records vanish silently. Its strictest mode
+ * rejects a harmless torn tail, yet misses some corruption, such as a page of zeros in the middle.
  *
- * What our writing guarantees (store_write.c):
+ * The writer (store_write.c) guarantees:
  *
- *   1. One write is one record of the log: all turns that waited, and a marker as its last
- * operation.
- *   2. A write begins after the sync of the one before has succeeded, and after a failure none
- *      begins. So only the last write in the logs can be incomplete; everything before it was
- *      durable, and was acknowledged.
- *   3. The file is not made from an older one. A byte that did not reach the disk is behind the end
- *      of the file, or zero, or still the fill that was there before (store_fill.h).
- *   4. The marker ends with a word without zeros; so does the write. Writes are numbered, so
- * markers must count up by one within a file.
+ *   1. One write is one log record: all queued turns, then a marker as its last operation.
+ *   2. A write starts only after the previous fsync has succeeded, and none starts after a
+ *      failure. So only the last write can be incomplete; all earlier ones were acknowledged.
+ *   3. Files are not recycled. A byte that did not reach the disk is past the end of the file,
+ *      zero, or still fill (store_fill.h).
+ *   4. The marker, and so the write, ends with a magic string without zeros. Writes are
+ *      numbered, so the markers in a file are consecutive.
  *
- * So the fill at the end of each file is left out, with any zeros after it (ext4 may store a file's
- * new length before the new bytes). The rest is read from its start with RocksDB's
- * own framing, strictly. Where the reading stops, what follows is a torn end only if all of these
- * hold:
+ * The check ignores each file's trailing fill and any zeros after it (ext4 may store a file's new
+ * length before its data), and parses the rest strictly from the start. What follows the point
+ * where parsing stops is a torn tail only if both of these hold:
  *
- *   - The bytes themselves say that the end of the write is not there: a fragment that is in place
- *     there reaches behind the end of the file, or into zeros that go on to the end of the file.
- *     A fragment that is all there with a wrong checksum is damage. So is one that seems to reach
- *     behind the end of the file when a shorter length has the stored checksum: then its length is
- *     what changed. Or a sector in there is still fill, whatever was written behind it.
- *   - No valid marker follows, in this file or a later one. A marker is the last thing written of a
- *     write, so a write whose marker is there was all there, and what cannot be read before it has
- *     been damaged. They are looked for byte by byte, and the headers at block starts are left out,
- *     since damage may hide where records begin. Only a write that lacks a sector may have its own
- *     marker, as the last thing in the file. That marker must have the next number: with a higher
- *     one, the missing sectors held whole writes, which were acknowledged.
+ * - The data shows that the end of the write is missing: a fragment that is valid at this position
+ *   extends past the end of the file, or into zeros that continue to the end of the file; or a
+ *   sector is still fill, whatever follows it. A complete fragment with a wrong checksum is
+ *   corruption. So is one that seems to extend past the end although a shorter length matches its
+ *   checksum, because then the length has changed.
+ * - No valid marker follows, in this file or a later one. The marker is written last, so a write
+ *   with a marker was complete, and unreadable data before it is corruption. Corruption can hide
+ *   record boundaries, so markers are searched for byte by byte, skipping the headers at block
+ *   starts. Only a write that lacks a sector may have its own marker, as the last thing in the
+ *   file. That marker must have the next number: with a higher one, the missing sectors held
+ *   complete, acknowledged writes.
  *
- * Numbers may skip only over writes that are in RocksDB's tables, since it deletes the logs that it
- * has flushed in any order. Any other gap between two logs is a lost end of the older one.
+ * Numbers may skip only writes that are in RocksDB's tables, since it deletes flushed logs in any
+ * order. Any other gap between two logs means that the older one has lost its end.
  *
- * A torn end is cut off here, and RocksDB then opens in its strictest mode: it is the second
- * witness, and must recover every byte that we let stand. A third check comes after opening:
- * the newest marker in the database must not be older than the newest one seen here.
+ * A torn tail is truncated here. RocksDB then opens in its strictest mode as a second check, and
+ * must recover every remaining byte. The third check follows: the newest marker in the database
+ * must not be older than the newest one seen here.
  *
- * What this refuses without need: after a power loss, a write of which a later part reached the
- * disk and an earlier one reads as zeros. That takes a write that goes beyond the synced fill: one
- * of the first two in a file, one of tens of kilobytes, or any before level 5. It costs a rebuild,
- * never a claim.
+ * False positive: after a power loss, a write whose later part reached the disk while an earlier
+ * part reads as zeros. That needs a write beyond the synced fill: one of the first two in a file,
+ * one of tens of kilobytes, or any before level 5. It costs a rebuild, never a claim.
  *
- * What nobody can see from here: a newest log that lost its end (cut off, or turned into zeros or
- * fill) or sectors of its last write after they were acknowledged, and an untouched older copy of
- * the directory.
+ * Undetectable here: a newest log that lost its end (truncated, or turned into zeros or fill) or
+ * sectors of its last write after they were acknowledged, and an intact older copy of the
+ * directory.
  *
- * The manifest says which tables and logs count, and has the same framing, so it is read the same
- * way; whether its end may be missing is left to RocksDB, which syncs it before it relies on it. A
- * missing CURRENT beside logs or tables is damage too: RocksDB would found an empty database. */
+ * The manifest lists the live tables and logs. It has the same framing and is parsed the same way,
+ * but a torn tail is left to RocksDB, which syncs the manifest before relying on it. A missing
+ * CURRENT beside logs or tables is corruption too: RocksDB would create an empty database. */
 #include "node/store/store_recovery.h"
 
 #include <dirent.h>
@@ -78,7 +73,7 @@
 
 #define LOG_FILES_MAX   256
 #define FILE_NAME_MAX   64
-#define EMPTY_BATCH     12 /* bytes of the batch without operations that RocksDB writes by itself */
+#define EMPTY_BATCH     12 /* size of the empty batch that RocksDB itself writes */
 #define BYTES_READ_ONCE (UINT32_C(1) << 20)
 
 _Static_assert(FRAMING_TAIL_BYTES == STORE_MARKER_BYTES, "a record's tail is its marker");
@@ -86,8 +81,8 @@ _Static_assert(FRAMING_TAIL_BYTES == STORE_MARKER_BYTES, "a record's tail is its
 struct log_file {
     uint64_t number;
     uint64_t size;
-    uint64_t whole; /* what follows is to be cut off; equal to size when nothing does */
-    uint64_t torn;  /* so much of that was written */
+    uint64_t whole; /* length to truncate to; equal to `size` if intact */
+    uint64_t torn;  /* bytes of a torn write after `whole` */
 };
 
 struct judge {
@@ -187,8 +182,8 @@ out:
     return status;
 }
 
-/* The rest of a file without the headers that stand at block starts, so that what crosses a block
- * is in one piece; of a multi-fragment record these are all headers but the first. */
+/* Copies the rest of a file without the headers at block starts, so that data which spans blocks is
+ * contiguous. Of a multi-fragment record, this removes every header but the first. */
 static size_t join_blocks(uint8_t *joined, const struct file_bytes *bytes, size_t from)
 {
     size_t used = 0;
@@ -207,10 +202,10 @@ static size_t join_blocks(uint8_t *joined, const struct file_bytes *bytes, size_
     return used;
 }
 
-/* The first valid marker behind `from`. */
+/* The first valid marker after `from`. */
 struct found_marker {
     uint64_t number;
-    bool last; /* nothing but zeros follows it */
+    bool last; /* only zeros follow it */
 };
 
 /* STATUS_NOT_FOUND: there is none; STATUS_NO_MEMORY. */
@@ -240,7 +235,7 @@ static enum status marker_find(const struct file_bytes *bytes, size_t from,
     return status;
 }
 
-/* Refuses unless every write before this one is in the logs read so far, or in the tables. */
+/* Fails unless every write before this one is in the logs read so far, or in the tables. */
 static enum status judge_gap(struct judge *judge, const char *name, size_t at, uint64_t number)
 {
     uint64_t flushed = 0;
@@ -249,11 +244,11 @@ static enum status judge_gap(struct judge *judge, const char *name, size_t at, u
     const enum status status = judge->flushed(judge->path, &flushed, judge->error);
     if (status != STATUS_OK || number <= flushed + 1)
         return status;
-    return refuse(judge, name, at, "whole writes are missing here");
+    return refuse(judge, name, at, "complete writes are missing here");
 }
 
-/* A whole record at `at`: ours, with its marker at the end, or RocksDB's empty one. *previous is
- * the number of the write before it in this log; 0: there is none. */
+/* Checks the complete record at `at`, which must end with a marker or be RocksDB's empty batch.
+ * *previous is the number of the previous write in this log; 0 if none. */
 static enum status judge_record(struct judge *judge, const struct log_file *log,
                                 const struct framing_record *record, size_t at, uint64_t *previous)
 {
@@ -263,9 +258,9 @@ static enum status judge_record(struct judge *judge, const struct log_file *log,
     if (record->bytes == EMPTY_BATCH)
         return STATUS_OK;
     if (record->bytes < STORE_MARKER_BYTES || store_marker_read(&number, record->tail) != STATUS_OK)
-        return refuse(judge, name, at, "a record without our marker");
+        return refuse(judge, name, at, "a record has no marker");
     if (judge->torn)
-        return refuse(judge, name, at, "a whole write behind an unfinished one");
+        return refuse(judge, name, at, "a complete write follows an unfinished one");
     if (number <= judge->last_write || (*previous != 0 && number != *previous + 1))
         return refuse(judge, name, at, "writes are missing or out of order");
     const enum status status = log > judge->logs ? judge_gap(judge, name, at, number) : STATUS_OK;
@@ -274,8 +269,9 @@ static enum status judge_record(struct judge *judge, const struct log_file *log,
     return status;
 }
 
-/* Whether a sector of the unreadable end was never written. The first sector may hold so few bytes
- * of the write that they equal the fill by chance, so then they must be all that is wrong. */
+/* Returns true if a sector of the unreadable tail was never written. The first sector may hold so
+ * few bytes of the write that they match the fill by chance, so then they must be the only
+ * error. */
 static bool lacks_sector(const struct file_bytes *written, const struct framing *framing)
 {
     const size_t first = store_fill_rest(written->data, framing->at, written->size);
@@ -283,7 +279,7 @@ static bool lacks_sector(const struct file_bytes *written, const struct framing 
            (first > 0 && framing_intact_after(framing, first));
 }
 
-/* `written` are the bytes before the fill, of which the last ones cannot be read. */
+/* Classifies an unreadable tail. `written` is the file without its trailing fill. */
 static enum status judge_end(struct judge *judge, struct log_file *log,
                              const struct file_bytes *written, const struct framing *framing,
                              enum framing_end end)
@@ -296,7 +292,7 @@ static enum status judge_end(struct judge *judge, struct log_file *log,
     struct found_marker marker;
     enum status status = marker_find(written, framing->whole, &marker);
     if (status == STATUS_OK && !(unfinished && marker.last))
-        return refuse(judge, name, framing->at, "a whole write lies behind this place");
+        return refuse(judge, name, framing->at, "a complete write follows this position");
     if (status == STATUS_OK)
         status = judge_gap(judge, name, framing->at, marker.number);
     if (status != STATUS_OK && status != STATUS_NOT_FOUND)
@@ -307,7 +303,7 @@ static enum status judge_end(struct judge *judge, struct log_file *log,
     return STATUS_OK;
 }
 
-/* `bytes` end with the last sector that was written to. */
+/* `bytes` ends with the last sector that was written to. */
 static enum status judge_log_bytes(struct judge *judge, struct log_file *log,
                                    const struct file_bytes *bytes)
 {
@@ -445,8 +441,9 @@ static enum status judge_all(struct judge *judge)
     return status;
 }
 
-/* Synced even if nothing is cut: whoever cut it may have died before its own sync, and after a
- * power loss the torn end would be back, in front of whole writes. */
+/* Truncates a torn tail, and syncs even if there is none: an earlier run may have crashed between
+ * truncating and syncing, and a power loss would then bring the tail back before complete
+ * writes. */
 static enum status settle_log(struct judge *judge, const struct log_file *log)
 {
     char name[FILE_NAME_MAX];

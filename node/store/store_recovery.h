@@ -1,6 +1,6 @@
-/* node/store/store_recovery.h -- Is everything acknowledged still in the write-ahead log? Judged
- * before RocksDB opens the database, because RocksDB drops what it cannot read, and then the file.
- */
+/* node/store/store_recovery.h -- Crash recovery check: verifies that the write-ahead log still
+ * holds every acknowledged write. It runs before RocksDB opens the database, because RocksDB
+ * discards what it cannot read and then deletes the file. */
 #ifndef CAIRN_NODE_STORE_STORE_RECOVERY_H
 #define CAIRN_NODE_STORE_STORE_RECOVERY_H
 
@@ -10,19 +10,19 @@
 #include "node/store/store.h"
 
 struct store_verdict {
-    uint64_t last_write; /* the number of the newest write in the logs; 0: there is none */
-    uint64_t torn_bytes; /* of an unfinished write, cut off; 0: there was none */
+    uint64_t last_write; /* number of the newest write in the logs; 0: none */
+    uint64_t torn_bytes; /* bytes of an unfinished write that were truncated */
 };
 
 /* Reads the number of the newest write in the database's tables, without its logs; 0: none. */
 typedef enum status store_flushed_fn(const char *path, uint64_t *ret_write,
                                      struct store_error *error);
 
-/* Judge the database in this directory, which the caller has locked and nobody has open; an empty
- * directory is fine. A torn end is cut off, so that RocksDB may insist on every byte of the rest.
- * STATUS_CORRUPT: acknowledged writes may be damaged; nothing was changed. STATUS_IO,
- * STATUS_NO_MEMORY, STATUS_TOO_LARGE: more log files than RocksDB would leave. `flushed` is
- * called only when the logs alone do not show that no write is missing. */
+/* Verifies the database in `path`, which must be locked by the caller and not open; an empty
+ * directory is valid. Truncates a torn tail, so that RocksDB can be strict about the rest.
+ * `flushed` is called only if the logs alone cannot show that no write is missing. STATUS_CORRUPT:
+ * acknowledged writes may be damaged; nothing was changed. STATUS_TOO_LARGE: more log files than
+ * RocksDB would leave. STATUS_IO, STATUS_NO_MEMORY. */
 MUST_USE enum status store_recovery_judge(const char *path, store_flushed_fn *flushed,
                                           struct store_verdict *ret_verdict,
                                           struct store_error *error);

@@ -1,11 +1,11 @@
-/* Turns are lists of operations in memory until the log thread makes one RocksDB batch of all that
- * wait. Joining lists is a copy, where joining RocksDB's batches is not offered; and the thinking
- * thread does no more than lay bytes one behind the other.
+/* The write path. Turns are in-memory lists of operations until the log thread converts all queued
+ * ones into one RocksDB batch. Lists can be concatenated with a copy, which RocksDB's batches
+ * cannot, and the event-loop thread only has to append bytes.
  *
  *     operation:  kind u8  key bytes u8  value bytes u32  key  value
  *
- * `put` has a value; `drop` has as its value the key that its range ends before. Three buffers go
- * round: the one being built, the one that waits, the one that is written. */
+ * The value of a `drop` is the exclusive end of its key range. Three buffers rotate: building,
+ * queued and writing. */
 #include <string.h>
 #include <time.h>
 
@@ -18,7 +18,8 @@
 #define OPERATION_DROP       2
 #define OPERATION_HEAD_BYTES 6
 
-/* Room for an operation; the caller fills in the value. NULL: none, and the turn is incomplete. */
+/* Reserves an operation, whose value the caller fills in. Returns NULL and marks the turn
+ * incomplete if it does not fit. */
 static uint8_t *operation_add(struct store *store, uint8_t kind, const struct store_key *key,
                               size_t value_bytes)
 {
@@ -91,7 +92,7 @@ void store_append(struct store *store, uint32_t group, uint64_t first_index,
     }
 }
 
-/* Entries from `from` on, up to but not including `to`. */
+/* Deletes the entries in [from, to). */
 static void drop_entries(struct store *store, uint32_t group, uint64_t from, uint64_t to)
 {
     const struct store_key first = store_key_entry(group, from);
@@ -126,7 +127,7 @@ void store_compact(struct store *store, uint32_t group, const struct store_compa
         drop_entries(store, group, 0, compaction->through + 1);
 }
 
-/* The range of one key ends before the next longer one. */
+/* Deletes one key, as the range from it to the key plus a zero byte. */
 static void drop_key(struct store *store, const struct store_key *key)
 {
     uint8_t *place = operation_add(store, OPERATION_DROP, key, key->size + 1);
@@ -168,8 +169,7 @@ enum status store_put_level(struct store *store, uint32_t level)
     return STATUS_OK;
 }
 
-/* --- Handing over ------------------------------------------------------------------------------
- */
+/* --- Submitting ------------------------------------------------------------------------------- */
 
 static void buffer_clear(struct store_buffer *buffer)
 {
@@ -185,7 +185,7 @@ static void buffer_swap(struct store_buffer *a, struct store_buffer *b)
     *b = held;
 }
 
-/* The turn goes behind what waits. False: no room. */
+/* Appends the turn to the queue. Returns false if it does not fit. */
 static bool queue_turn(struct store *store, uint64_t ticket)
 {
     struct store_buffer *building = &store->building;
@@ -222,7 +222,7 @@ enum status store_submit(struct store *store, uint64_t ticket)
         status = STATUS_FULL;
     }
     worker_unlock(&store->worker);
-    /* Behind the lock, or the log thread would wake up only to wait for that. */
+    /* Wake the log thread after unlocking, or it would block on the mutex at once. */
     if (status == STATUS_OK)
         worker_wake(&store->worker);
     return status;
@@ -254,8 +254,7 @@ enum status store_drain(struct store *store)
     return status;
 }
 
-/* --- The log thread ----------------------------------------------------------------------------
- */
+/* --- The log thread --------------------------------------------------------------------------- */
 
 static void batch_fill(rocksdb_writebatch_t *batch, const struct store_buffer *buffer)
 {
@@ -275,7 +274,7 @@ static void batch_fill(rocksdb_writebatch_t *batch, const struct store_buffer *b
     }
 }
 
-/* One record in the log, one sync; its last operation is the marker (store_recovery.c). */
+/* Writes one log record with one fsync. Its last operation is the marker (store_recovery.c). */
 static enum status write_buffer(struct store *store)
 {
     if (store->writing.used == 0)
@@ -310,7 +309,7 @@ uint32_t store_level(const struct store *store)
     return (uint32_t)atomic_load(&store->level);
 }
 
-/* With the mutex held, which is given back meanwhile. Nobody wakes the thread from this. */
+/* Sleeps for the pacing delay, which cannot be interrupted. Releases the mutex meanwhile. */
 static void keep_pace(struct store *store)
 {
     const uint64_t wait_us = store_pace_wait_us(&store->pace, clock_monotonic_us());
@@ -321,7 +320,8 @@ static void keep_pace(struct store *store)
     worker_lock(&store->worker);
 }
 
-/* With the mutex held: take all that waits. False: stopping, and nothing does. */
+/* Waits for turns and takes all of them. Returns false on shutdown with an empty queue. The caller
+ * holds the mutex. */
 static bool take_queued(struct store *store)
 {
     while (store->queued.turns == 0 && !store->worker.ending)
@@ -335,7 +335,7 @@ static bool take_queued(struct store *store)
     return true;
 }
 
-/* With the mutex held: what the write came to. */
+/* Records a write's result. The caller holds the mutex. */
 static void note_written(struct store *store, enum status status)
 {
     if (status == STATUS_OK) {
@@ -348,7 +348,7 @@ static void note_written(struct store *store, enum status status)
     store->writing_bytes = 0;
 }
 
-/* Behind what was just written. */
+/* Preallocates log space after the last write. */
 static void fill_ahead(struct store *store)
 {
     size_t bytes = 0;

@@ -1,18 +1,17 @@
-/* node/turn/admission.h -- Whether a request comes in, or is turned away before its body is read.
+/* node/turn/admission.h -- Admission control: sheds load by rejecting requests before their body is
+ * read.
  *
- * What came in is never dropped, so it must be bounded before it comes in. Three things can be too
- * much, and each has a bound; at the first that is reached the node begins to shed, and it takes
- * requests again when all are down to half of theirs, so that it does not change its mind with
- * every request:
+ * An admitted request is never dropped, so the limits apply on entry. There are three: waiting
+ * actions, the write backlog and the expected wait. The node starts shedding when any reaches its
+ * limit, and stops when all are down to half, so that it does not flap:
  *
- *   ADMITTING --one at its bound--> SHEDDING --all at half or below--> ADMITTING
+ *   ADMITTING --one at its limit--> SHEDDING --all at half or below--> ADMITTING
  *
- * The expected wait is measured, not computed from the recent rate of commits: a write takes what
- * has gathered, however much it is, so under light load the rate says what came, and not what could
- * go, and a burst would be turned away for nothing. What is measured is how long the loop takes to
- * come to a request that is already there (a busy processor), and for how long the present write
- * has been under way (a busy disk). A disk without a write under way tells nothing, and is given
- * one.
+ * The expected wait is measured, not derived from the recent commit rate. A write takes whatever
+ * has accumulated, so under light load the rate reflects demand and not capacity, and a burst would
+ * be rejected needlessly. The wait is the time that the event loop takes to reach a request (busy
+ * CPU) plus the age of the write in progress (busy disk). An idle disk adds nothing, so it always
+ * gets a new write.
  *
  * Pure. */
 #ifndef CAIRN_NODE_TURN_ADMISSION_H
@@ -21,31 +20,31 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Bytes that wait for the disk. A turn of the core writes at most 8 MiB, so the store, which takes
- * 32 MiB, always has room for what was admitted. */
+/* Limit on bytes queued for the disk. A turn writes at most 8 MiB and the store holds 32 MiB, so
+ * admitted work always fits. */
 #define ADMISSION_BYTES (UINT64_C(16) << 20)
 
-/* Who waits longer has given up, or will before he is answered: clients usually wait for some
- * seconds, and the wait is that of the whole way in, to which the write itself comes. */
+/* Limit on the expected wait. Clients usually time out after a few seconds, and the request's own
+ * write comes on top of this wait. */
 #define ADMISSION_WAIT_US UINT64_C(1000000)
 
-/* What waits in a node. */
+/* A node's current load. */
 struct node_load {
-    uint32_t requests;      /* taken by the node, not answered */
-    uint32_t actions;       /* in them */
-    uint64_t write_backlog; /* bytes that wait for the disk */
-    uint64_t write_us;      /* since when the present write is under way; 0: none is */
-    uint64_t queue_us;      /* how long the last request waited until the loop came to it */
+    uint32_t requests;      /* accepted and not yet answered */
+    uint32_t actions;       /* in those requests */
+    uint64_t write_backlog; /* bytes queued for the disk */
+    uint64_t write_us;      /* age of the write in progress; 0: none */
+    uint64_t queue_us;      /* time that the last request waited for the event loop */
 };
 
-/* A zeroed one admits. */
+/* Initialise with zeros. */
 struct admission {
     bool shedding;
 };
 
-/* `actions_max`: actions accepted and not answered (limits.waiting_actions): it bounds memory, some
- * 300 bytes each, and how much work is left when clients stop. One request more may bring its
- * actions above it. */
+/* `actions_max` (limits.waiting_actions) limits accepted but unanswered actions. It bounds memory,
+ * about 300 bytes each, and the work left when clients stop. The last admitted request may exceed
+ * it. */
 bool admission_admits(struct admission *admission, const struct node_load *load,
                       uint32_t actions_max);
 

@@ -100,7 +100,7 @@ void alarms_add_health(struct alarms *alarms, const struct system_state *system,
     if (health->ranges_short > 0)
         alarm_add(alarms->text[ALARM_COPIES],
                   "%" PRIu32 " ranges have fewer copies than wanted: %" PRIu32 " of %" PRIu32
-                  "; more nodes, or those that are gone, would mend it",
+                  "; add nodes, or restart those that are down",
                   health->ranges_short, health->copies_least, health->copies_wanted);
 }
 

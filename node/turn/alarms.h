@@ -1,6 +1,6 @@
-/* node/turn/alarms.h -- Warnings for the operator, one sentence each, for /readyz, the log and
- * the metric cairn_warning. This module words those that the core reports; node_alarms.c adds
- * those of the machine and the links. */
+/* node/turn/alarms.h -- Alarms: one-sentence warnings for the operator, shown in /readyz, the log
+ * and the metric cairn_warning. This module formats those that the core reports; node_alarms.c adds
+ * those about the machine and the peer connections. */
 #ifndef CAIRN_NODE_TURN_ALARMS_H
 #define CAIRN_NODE_TURN_ALARMS_H
 
@@ -9,21 +9,21 @@
 #include "cluster/stalls.h"
 
 enum alarm_kind {
-    ALARM_MAJORITY, /* ranges take no claims, and whom they wait for */
+    ALARM_MAJORITY, /* ranges have no quorum */
     ALARM_SYSTEM_MAJORITY,
     ALARM_NO_LEADER,
     ALARM_NOT_STARTED,
     ALARM_REPLICA_FAILED,
-    ALARM_COPIES, /* ranges have fewer than wanted */
+    ALARM_COPIES, /* ranges are under-replicated */
     ALARM_VOTER_LAGS,
     ALARM_SETTLING,
     ALARM_MOVES,
-    ALARM_OTHER_CLUSTER, /* its nodes send messages to this one */
+    ALARM_OTHER_CLUSTER, /* nodes of another cluster send messages to this one */
     ALARM_DISK,
-    ALARM_UNSYNCHRONISED, /* the machine's clock is */
-    ALARM_CLOCK_SET,      /* by much, while this node runs */
-    ALARM_JOINING,        /* nobody takes this node in */
-    ALARM_CERTIFICATE,    /* of HTTPS: it ends soon, or has ended */
+    ALARM_UNSYNCHRONISED, /* the system clock is not synchronised */
+    ALARM_CLOCK_SET,      /* the system clock jumped while the node ran */
+    ALARM_JOINING,        /* no member admits this node */
+    ALARM_CERTIFICATE,    /* the HTTPS certificate expires soon, or has expired */
     ALARM_COUNT,
 };
 
@@ -39,10 +39,10 @@ struct alarms {
 /* The label `cause` of cairn_warning, which alerts depend on. */
 const char *alarm_cause(enum alarm_kind kind);
 
-/* Appends to a text. One that does not fit ends in "...". */
+/* Appends to `text`. A truncated text ends in "...". */
 PRINTF_LIKE(2, 3) void alarm_add(char text[ALARM_BYTES], const char *format, ...);
 
-/* These two append to the texts that they concern; `system` has the nodes' names. */
+/* Both append to the relevant alarms. `system` provides the nodes' names. */
 void alarms_add_health(struct alarms *alarms, const struct system_state *system,
                        const struct cluster_health *health);
 void alarms_add_stalls(struct alarms *alarms, const struct system_state *system,

@@ -21,7 +21,7 @@ static void page_name(char name[PAGE_NAME_BYTES], uint32_t page)
         (void)snprintf(name, PAGE_NAME_BYTES, META_NAME ".%u", (unsigned)page);
 }
 
-/* `count`: there is none. */
+/* Returns the node's index, or `count` if it is unknown. */
 static uint32_t find(const struct contacts *contacts, uint64_t node)
 {
     uint32_t at = 0;
@@ -30,7 +30,7 @@ static uint32_t find(const struct contacts *contacts, uint64_t node)
     return at;
 }
 
-/* Of each: node u64, length u8, address. */
+/* Format: node u64, length u8, address. */
 static bool take_contact(struct reader *reader, struct contact *ret_contact)
 {
     struct contact contact = {.node = take_u64(reader)};

@@ -1,9 +1,9 @@
-/* node/turn/contacts.h -- Where other members were when this node last heard of them, remembered in
- * its data directory.
+/* node/turn/contacts.h -- Last known addresses of the other members, persisted in the data
+ * directory.
  *
- * A node that holds a replica of the system group finds the addresses of the others in its log. One
- * that holds none has to ask, and cluster.join may have left the configuration since, or name
- * machines that are gone. Event-loop thread only. */
+ * A node with a replica of the system group finds the addresses in its log. A node without one must
+ * ask a member, and cluster.join may have been removed from the configuration or name machines that
+ * are gone. Event-loop thread only. */
 #ifndef CAIRN_NODE_TURN_CONTACTS_H
 #define CAIRN_NODE_TURN_CONTACTS_H
 
@@ -22,23 +22,23 @@ struct contact {
     char address[ADDRESS_LENGTH_MAX + 1];
 };
 
-/* The newest first. All zeros: none. */
+/* Newest first. Initialise with zeros. */
 struct contacts {
     struct contact list[CONTACTS_REMEMBERED];
     uint32_t count;
-    bool changed; /* since they were read or put */
+    bool changed; /* since the last load or put */
 };
 
-/* Reads what the store remembers; none is no failure. STATUS_CORRUPT: malformed; STATUS_IO. */
+/* Loads the stored contacts, if any. STATUS_CORRUPT: malformed; STATUS_IO. */
 MUST_USE enum status contacts_load(struct contacts *contacts, struct store *store);
 
-/* The node is at this address now. Beyond CONTACTS_REMEMBERED the oldest is forgotten. */
+/* Records a node's address. Beyond CONTACTS_REMEMBERED, the oldest is evicted. */
 void contacts_note(struct contacts *contacts, uint64_t node, const char *address);
 
-/* Accepts a node that is not among them. */
+/* Ignores an unknown node. */
 void contacts_forget(struct contacts *contacts, uint64_t node);
 
-/* Adds them to the turn. */
+/* Adds the contacts to the store's current turn. */
 void contacts_put(struct contacts *contacts, struct store *store);
 
 #endif

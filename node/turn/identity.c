@@ -22,7 +22,7 @@ enum status identity_random(uint64_t *ret_number)
     return STATUS_OK;
 }
 
-/* 0 where there is none. */
+/* A missing value reads as 0. */
 static enum status get_number(struct store *store, const char *name, uint64_t *ret_number)
 {
     uint8_t bytes[NUMBER_BYTES];
@@ -64,24 +64,25 @@ uint64_t identity_next_boot(uint64_t last, uint64_t now_us, uint64_t random)
     return least <= UINT64_MAX - added ? least + added : 0;
 }
 
-/* --- What a start is judged by ---------------------------------------------------------------- */
+/* --- State for the startup checks ------------------------------------------------------------- */
 
-/* The store's number when a start found the directory, until others have checked that start: what
- * unchecked ones write is no sign that the directory is new. 0 afterwards. */
+/* The watermark at startup, kept until peers have checked it, and then 0. Writes made before that
+ * check are no evidence that the directory is current. */
 #define UNCHECKED "unchecked"
-/* Above 0: the directory is old. */
+/* Non-zero if the directory was rolled back. */
 #define OLD "old"
-/* The cluster that was recovered from ours, without us; 0: none that we know of. */
+/* A cluster that was recovered from ours without this node; 0 if none is known. */
 #define REPLACED "replaced"
-/* The cluster that ours was recovered from, here. */
+/* The cluster that this directory was recovered from. */
 #define MADE_OF "made_of"
-/* As of which entry of the system group's log a replica was dropped last. */
+/* The system group's log index at which a replica was last dropped. */
 #define DROPPED "dropped"
-/* For each other node: u64 id, u64 the highest write that was heard of it. */
+/* For each peer: u64 id, u64 highest watermark seen. */
 #define HEARD       "heard"
 #define HEARD_BYTES 16
 
-_Static_assert((NODES_MAX - 1) * HEARD_BYTES <= STORE_META_BYTES_MAX, "they are one value");
+_Static_assert((NODES_MAX - 1) * HEARD_BYTES <= STORE_META_BYTES_MAX,
+               "all watermarks fit in one value");
 
 uint64_t identity_last_write(const struct store *store)
 {
@@ -107,7 +108,7 @@ static enum status get_heard(struct store *store, struct cluster_directory *dire
     return reader_done(&reader) ? STATUS_OK : STATUS_CORRUPT;
 }
 
-/* Of a node that is in a cluster. */
+/* The node must belong to a cluster. */
 static enum status get_directory(struct store *store, struct cluster_directory *directory)
 {
     uint64_t old = 0;
@@ -191,9 +192,9 @@ bool identity_put_settings(struct identity *identity, struct store *store,
     return true;
 }
 
-/* --- Who it is -------------------------------------------------------------------------------- */
+/* --- Identity --------------------------------------------------------------------------------- */
 
-/* Before the first message, so that no two starts have one number. */
+/* Must be durable before the first message is sent, so that no boot number is reused. */
 static enum status write_start(struct store *store, const struct identity *identity)
 {
     put_number(store, "node", identity->node);
@@ -258,7 +259,7 @@ void identity_put_recovered(struct store *store, uint64_t cluster, uint64_t made
 {
     identity_put_cluster(store, cluster);
     put_number(store, MADE_OF, made_of);
-    /* What was known of the directory, and of the others, belongs to the old cluster. */
+    /* The directory's state and the peers' watermarks belong to the old cluster. */
     put_number(store, UNCHECKED, 0);
     put_number(store, OLD, 0);
     put_number(store, REPLACED, 0);

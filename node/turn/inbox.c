@@ -23,7 +23,7 @@ void inbox_fini(struct inbox *inbox)
     (void)pthread_mutex_destroy(&inbox->mutex);
 }
 
-/* With the mutex held; gives it back. */
+/* Releases the mutex, which the caller holds, and wakes the event loop. */
 static void announce(struct inbox *inbox)
 {
     const bool first = !inbox->any;

@@ -1,5 +1,5 @@
-/* node/turn/inbox.h -- The door from other threads to the thinking one: what they report is kept
- * here, and an eventfd wakes the loop. */
+/* node/turn/inbox.h -- Mailbox from worker threads to the event-loop thread, which an eventfd
+ * wakes. */
 #ifndef CAIRN_NODE_TURN_INBOX_H
 #define CAIRN_NODE_TURN_INBOX_H
 
@@ -11,34 +11,33 @@
 #include "node/store/snapshots.h"
 
 struct inbox_news {
-    uint64_t ticket;    /* everything up to it is on disk, if `status` is OK */
-    enum status status; /* the first of a write that was not OK */
-    /* Of the snapshot that is written: how far it is, and what became of it. Of each only the
-     * newest is kept. */
+    uint64_t ticket;    /* turns up to this one are durable, if `status` is OK */
+    enum status status; /* the first write error */
+    /* The latest progress report and the latest result of the current snapshot. */
     bool written_any, stored_any;
     struct snapshot_report written, stored;
 };
 
-/* The caller's storage; one per node. */
+/* Allocated by the caller; one per node. */
 struct inbox {
     pthread_mutex_t mutex;
-    int wake; /* readable when there is news */
+    int wake; /* an eventfd, readable when there are updates */
     bool any;
     struct inbox_news news;
 };
 
-/* STATUS_IO: no descriptor. */
+/* STATUS_IO: out of descriptors. */
 MUST_USE enum status inbox_init(struct inbox *inbox);
-/* Nobody else may use it any more. */
+/* No other thread may still use the inbox. */
 void inbox_fini(struct inbox *inbox);
 
-/* The log thread reports a write. Any thread. */
+/* Reports a completed log write. Thread-safe. */
 void inbox_written(struct inbox *inbox, uint64_t ticket, enum status status);
 
-/* The snapshots' thread reports WRITTEN or STORED. Any thread. */
+/* Posts a snapshot's WRITTEN or STORED report. Thread-safe. */
 void inbox_snapshot(struct inbox *inbox, const struct snapshot_report *report);
 
-/* The thinking thread takes what there is; false: nothing. */
+/* Takes the pending updates; returns false if there are none. Event-loop thread only. */
 bool inbox_take(struct inbox *inbox, struct inbox_news *ret_news);
 
 #endif

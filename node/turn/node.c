@@ -11,13 +11,13 @@
 #include "node/base/vitals.h"
 #include "node/turn/node_parts.h"
 
-/* Requests that wait, besides one for each connection. */
+/* Request slots in addition to one per connection. */
 #define REQUESTS_SPARE 64
 
 /* --- Loop ------------------------------------------------------------------------------------- */
 
-/* Whoever is told so may kill the node in the next moment, and start it again: its cluster and the
- * others' addresses must be on the disk by then. */
+/* The node may be killed and restarted as soon as it reports ready, so its cluster id and the
+ * peers' addresses must be durable by then. */
 static bool is_ready(struct node *node)
 {
     const char *reason;
@@ -28,7 +28,7 @@ static bool is_ready(struct node *node)
     return node->durable >= node->ready_ticket;
 }
 
-/* Whether something that was asked for has come about. */
+/* Calls the ready, rejoin and stopped callbacks when their conditions are met. */
 static void watch(struct node *node)
 {
     if (node->ready != NULL && is_ready(node)) {
@@ -56,7 +56,7 @@ static void watch(struct node *node)
     stopped(node->stopped_context);
 }
 
-/* Whoever is not living yet, or cannot take a tick now, is looked after all the same. */
+/* Schedules the next tick, or a poll if the core has not started or still has a tick pending. */
 static void arm_ticks(struct node *node)
 {
     enum { IDLE_US = 10000 };
@@ -86,13 +86,13 @@ static void on_tick(void *context)
     node_watch_capacity(node);
     node_log_alarms(node);
     node->tick_due = true;
-    node->flush_due = true; /* whatever could not be put into the log when it was tried */
+    node->flush_due = true; /* retry actions that could not be proposed earlier */
     turn_run(node);
     watch(node);
     arm_ticks(node);
 }
 
-/* Behind turns of which a tick did not begin: what happened in them may want one sooner. */
+/* Runs after turns that no tick started, since they may have moved the next tick earlier. */
 static void look_after(struct node *node)
 {
     watch(node);
@@ -207,7 +207,7 @@ void node_close(struct node *node)
         return;
     node_peers_close(node);
     disk_space_stop(node->disk_space);
-    archive_stop(node->archive);      /* or the next would wait for it */
+    archive_stop(node->archive);      /* first, or snapshots_close() would wait for it */
     snapshots_close(node->snapshots); /* its thread reports to the inbox, and uses the store */
     archive_close(node->archive);
     store_close(node->store); /* ends the log thread, which reports to the inbox */
@@ -253,7 +253,7 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
     turn_gather(node, now_us);
 }
 
-/* 0: nobody will answer, and `fn` was called. */
+/* Returns the request's token, or 0 after failing it through `fn`. */
 static uint64_t expect_answer(struct node *node, node_answer_fn *fn, void *context)
 {
     const uint64_t token =
@@ -303,7 +303,7 @@ void node_correct(struct node *node, const struct correction *correction, node_a
     turn_put_off(node);
 }
 
-/* For what the system group logs. 0: nobody will, and `fn` was called. */
+/* The same for proposals to the system group. */
 static uint64_t expect_defined(struct node *node, node_defined_fn *fn, void *context)
 {
     const uint64_t token =
@@ -429,7 +429,7 @@ const struct contacts *node_contacts(const struct node *node)
 
 struct now node_now(const struct node *node)
 {
-    struct clock clock = node->clock; /* looking at it does not move it */
+    struct clock clock = node->clock; /* a copy, so that reading does not advance it */
     struct clock_reading reading;
     clock_read(&clock, &reading);
     return clock_advance(&clock, &reading);

@@ -1,12 +1,12 @@
-/* node/turn/node.h -- A running node: the thinking thread's loop around the core.
+/* node/turn/node.h -- A running node: the event loop around the core.
  *
- * It owns the core, the log store, the clock and the event loop. Requests come in by the three
- * calls below; each is answered exactly once, by its callback, on the thinking thread, later than
- * the call or within it. What is pointed to in a callback is valid during the callback only. A
- * callback must not make one of the three calls itself. What is not answered within NODE_REQUEST_MS
- * is unknown: results are `unavailable`, other answers STATUS_NOT_LEADER.
+ * It owns the core, the log store, the clock and the event loop. Each request (node_actions(),
+ * node_query() and the other calls that take a result callback) is answered exactly once, by its
+ * callback, during the call or later. Pointers passed to a callback are valid only during it, and a
+ * callback must not submit another request. A request that is not answered within NODE_REQUEST_MS
+ * has an unknown result: actions return `unavailable`, others STATUS_NOT_LEADER.
  *
- * All of it belongs to the thinking thread. */
+ * Event-loop thread only. */
 #ifndef CAIRN_NODE_TURN_NODE_H
 #define CAIRN_NODE_TURN_NODE_H
 
@@ -32,156 +32,158 @@ struct peers_measures;
 struct store_measures;
 
 struct node_settings {
-    const struct config *config;  /* the caller's, as long as the node */
-    const char *http;             /* the address really listened on, with the port that was taken */
-    bool allow_clock_jump;        /* start although the newest stamp in the logs is a month old */
-    const struct contacts *known; /* members to join by, besides cluster.join; NULL: none */
-    void (*ready)(void *context); /* called once, when everything that this node holds is served */
-    /* Called once, when the directory is old and nobody needs it: with an empty one this node would
-     * come back (cluster_rejoins). */
+    const struct config *config;  /* must outlive the node */
+    const char *http;             /* the bound address, with the actual port */
+    bool allow_clock_jump;        /* start even if the newest stamp is a month old */
+    const struct contacts *known; /* seeds in addition to cluster.join; may be NULL */
+    void (*ready)(void *context); /* called once, when all local replicas are serving */
+    /* Called once if the directory was rolled back and the cluster does not need it, so that the
+     * node can rejoin with an empty one (cluster_rejoins). */
     void (*rejoin)(void *context);
     void *context;
 };
 
-/* Opens the data directory, restores or founds, and begins to run on `base`. On failure a sentence
- * is logged and *ret_exit_code is what the process should exit with: 74 disk, 78 configuration, 1.
- * When later the disk fails, or the log turns out not to be ours, the process exits at once, and
- * nothing more is answered or written. */
+/* Opens the data directory, loads or founds the cluster, and starts running on `base`. On failure,
+ * logs the error and sets *ret_exit_code: 74 (disk), 78 (configuration) or 1. If the disk fails
+ * later, or the log turns out to be invalid, the process exits at once without answering or writing
+ * anything more. */
 MUST_USE enum status node_start(struct node **ret_node, const struct node_settings *settings,
                                 struct event_base *base, int *ret_exit_code);
 
-/* Accepts nothing new, finishes what was accepted, then calls back, later than the call; once. */
+/* Stops gracefully: rejects new requests, finishes accepted ones, then calls `fn` once,
+ * asynchronously. */
 void node_stop(struct node *node, void (*fn)(void *context), void *context);
 
-/* Closes everything. After node_stop has called back, or at once where the process is to die. */
+/* Frees the node. Call after node_stop() has called back, or directly if the process is exiting. */
 void node_close(struct node *node);
 
-/* Judges actions, at most ACTIONS_PER_REQUEST_MAX. `results` has one for each, in order. The list
- * is copied. */
+/* Submits up to ACTIONS_PER_REQUEST_MAX actions, which are copied. `results` has one element for
+ * each, in order. */
 typedef void node_results_fn(void *context, const struct result *results, uint32_t count);
 void node_actions(struct node *node, const struct action *actions, uint32_t count,
                   node_results_fn *fn, void *context);
 
-/* Asks the core. `query->token` is ours to set. */
+/* Submits a query. `query->token` is ignored. */
 typedef void node_answer_fn(void *context, const struct query_reply *reply);
 void node_query(struct node *node, const struct query *query, node_answer_fn *fn, void *context);
 
-/* Does something to a player, whichever node leads his range. The answer is as cluster.h says of
- * EVENT_PLAYER_COMMAND. */
+/* Submits a player command, whichever node leads the player's range. For the reply, see
+ * EVENT_PLAYER_COMMAND in cluster.h. */
 void node_player_command(struct node *node, const struct player_command *command,
                          node_answer_fn *fn, void *context);
 
-/* What an organiser does to a player by hand (cluster.h); the answer has `corrected`. The
- * correction is copied. */
+/* Submits a correction (cluster.h), which is copied. The reply has `corrected`. */
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,
                   void *context);
 
-/* A new version of a hunt; it passed system_state_check. The definition is not kept. */
+/* Proposes a new version of a hunt, which must have passed system_state_check(). The definition is
+ * not retained. */
 typedef void node_defined_fn(void *context, const struct effect *defined);
 void node_define(struct node *node, const struct definition *definition, node_defined_fn *fn,
                  void *context);
 
-/* What an operator wants of a member (cluster.h); the order's token is ours to set. */
+/* Proposes a change of a member's state (cluster.h). The command's token is ignored. */
 void node_member_command(struct node *node, const struct member_command *command,
                          node_defined_fn *fn, void *context);
 
-/* A whole backup was taken, with everything until `epoch` ended. */
+/* Records that a backup through the end of `epoch` has completed. */
 void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, void *context);
 
-/* What an organiser wants of a whole hunt (cluster.h); the order's token is ours to set. */
+/* Proposes a command for a whole hunt (cluster.h). The command's token is ignored. */
 void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
                        void *context);
 
-/* What an operator wants of the cluster's next level. False: the node is busy. */
+/* Submits an operator's command about the cluster's next level. Returns false if the node is
+ * busy. */
 MUST_USE bool node_level_command(struct node *node, const struct level_command *command);
 
-/* A piece that another node sent and that is not the core's: of a kind from PEER_FRAME_NODE on
- * (proto/peer_message.h). Nodes that do not know a kind pass over it. */
+/* A peer frame that is not for the core: its kind is PEER_FRAME_NODE or higher
+ * (proto/peer_message.h). Nodes skip kinds that they do not know. */
 struct node_frame {
-    uint64_t from; /* the node, known by the cluster's key where there is one */
-    uint64_t boot; /* its start */
-    bool to_us;    /* it named this start of this node; else it may be old, or from whoever joins */
+    uint64_t from; /* the sender, authenticated if there is a cluster key */
+    uint64_t boot; /* the sender's boot number */
+    bool to_us;    /* addressed to this boot; otherwise stale, or from a joining node */
     uint8_t kind;
     const uint8_t *data; /* valid during the call */
     size_t bytes;
 };
 
-/* Pieces of this kind are handed to `fn` as they come. It may send, and must not make one of the
- * three calls above. */
+/* Registers the handler for frames of this kind. It may send frames, but must not submit
+ * requests. */
 typedef void node_frame_fn(void *context, const struct node_frame *frame);
 void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *context);
 
-/* Sends such a piece as bulk (peers.h), at most NODE_FRAME_BYTES. It may be lost. False: it is, for
- * there is no link, or too much waits. */
+/* Sends a frame of at most NODE_FRAME_BYTES as bulk traffic (peers.h), without a delivery
+ * guarantee. Returns false if it was dropped because there is no link or the queue is full. */
 #define NODE_FRAME_BYTES (UINT32_C(256) << 10)
 bool node_send_frame(struct node *node, uint64_t to, const struct peer_frame *frame);
 
-/* For reading between steps (cluster.h says what). */
+/* The core, for reading between steps (see cluster.h). */
 const struct cluster *node_cluster(const struct node *node);
 const struct config *node_config(const struct node *node);
 uint64_t node_id(const struct node *node);
-/* Where other members are. */
+/* Returns the other members' last known addresses. */
 const struct contacts *node_contacts(const struct node *node);
 struct event_base *node_base(const struct node *node);
-/* Where this node says that it is reached by peers: "tcp://127.0.0.1:7901". */
+/* Returns the advertised peer address, such as "tcp://127.0.0.1:7901". */
 const char *node_peer_address(const struct node *node);
 
-/* The present time as the core would be given it; and only its monotonic_us, which costs less. */
+/* The current time as the core would see it; node_monotonic_us() is cheaper. */
 struct now node_now(const struct node *node);
 uint64_t node_monotonic_us(const struct node *node);
 
-/* What this node counts; the routes count in it too. */
+/* Returns the node's metrics, which the routes update too. */
 struct metrics *node_metrics(struct node *node);
 
-/* How the log store does (store.h). */
+/* Reads the log store's statistics (store.h). */
 void node_measure_store(const struct node *node, struct store_measures *ret_measures);
 
-/* How the archive does (archive.h). False: this node has none. */
+/* Reads the archive's statistics (archive.h). Returns false if there is no archive. */
 bool node_measure_archive(const struct node *node, struct archive_measures *ret_measures);
 
-/* How the links to other nodes do (peers.h). */
+/* Reads the statistics of the peer connections (peers.h). */
 void node_measure_peers(const struct node *node, struct peers_measures *ret_measures);
 
-/* The snapshots that the log refers to, and how near the disk is to being full. */
+/* The live snapshots, and the state of the disk reserve. */
 struct node_disk {
     uint32_t snapshots;
     uint64_t snapshot_bytes;
-    uint64_t reserve_bytes; /* with less free, nothing that grows the log is taken */
-    bool full;              /* that is so now */
+    uint64_t reserve_bytes; /* with less free, requests that grow the log are rejected */
+    bool full;              /* they are being rejected */
 };
 struct node_disk node_disk(const struct node *node);
 
-/* What a backup can have of a group here (cluster_backup). */
+/* The part of a local replica that is available for a backup (cluster_backup). */
 struct node_backup {
     struct cluster_backup core;
-    struct store_snapshot snapshot; /* index 0: none; the log goes on behind it */
+    struct store_snapshot snapshot; /* the log continues after it; index 0: none */
 };
 bool node_backup(const struct node *node, uint32_t group, uint64_t epoch,
                  struct node_backup *ret_backup);
 
-/* It stays as it is for a while. False: the node is busy. */
+/* Pins that snapshot and log for a while. Returns false if the node is busy. */
 MUST_USE bool node_hold_backup(struct node *node);
 
-/* Reading it, on any thread. */
+/* The stores to read a backup from; reads are thread-safe. */
 const struct snapshots *node_snapshot_files(const struct node *node);
 struct store *node_store(const struct node *node);
 
-/* What an operator should know now. */
+/* Collects the current alarms. */
 void node_alarms(const struct node *node, struct alarms *ret_alarms);
 
-/* When the certificate ends that HTTPS is served with, since 1970; 0: there is none. */
+/* Expiry of the HTTPS certificate, in Unix seconds; 0 if there is none. */
 void node_set_certificate_end(struct node *node, uint64_t end_s);
 uint64_t node_certificate_end(const struct node *node);
 
-/* What waits. */
 struct node_load node_load(const struct node *node);
 
-/* The disk is nearly full: nothing that grows the log is to be taken (disk_space.h). */
+/* Returns true if the disk is nearly full, so requests that grow the log must be rejected
+ * (disk_space.h). */
 bool node_disk_full(const struct node *node);
 
-/* May a request come in that asks the core for something, or puts something into it? To be asked
- * before its body is read; `received_us`: since when, by node_monotonic_us, it has waited for that.
- * False: too much waits already (admission.h), and it is counted. */
+/* Admission check for a request that needs the core; call it before reading the body. `received_us`
+ * is the request's arrival by node_monotonic_us(). Returns false, and counts the rejection, if the
+ * node is overloaded (admission.h). */
 bool node_admits(struct node *node, uint64_t received_us);
 
 #endif

@@ -1,5 +1,5 @@
-/* What an operator should know of this node now, as sentences: told on pages, and in the log when
- * it begins, each minute while it lasts, and when it is over. */
+/* Collection and logging of the node's alarms. An alarm is logged when it starts, every minute
+ * while it lasts, and when it clears. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <time.h>
@@ -16,26 +16,27 @@
 /* Another cluster is reported for this long after its last message. */
 #define OTHER_CLUSTER_MS 30000
 
-/* Who renews by a timer does it a month before the end: by now that has failed. */
+/* Automatic renewal happens a month before expiry, so by this point it has failed. */
 #define CERTIFICATE_SOON_S (UINT64_C(14) * 86400)
 
-/* A wall clock further from ours than this was set by somebody, or is broken. */
+/* A system clock that is further than this from the node's clock was set, or is broken. */
 #define CLOCK_SET_US INT64_C(1000000)
 
 static void look_at_clock(const struct node *node, struct alarms *alarms)
 {
-    struct clock clock = node->clock; /* looking at it does not move it */
+    struct clock clock = node->clock; /* a copy, so that reading does not advance it */
     struct clock_reading reading;
     clock_read(&clock, &reading);
     if (!reading.synchronised)
-        alarm_add(alarms->text[ALARM_UNSYNCHRONISED],
-                  "the machine's clock is not synchronised: awards say that it may be off by 16 s");
+        alarm_add(
+            alarms->text[ALARM_UNSYNCHRONISED],
+            "the machine's clock is not synchronised: awards report a clock error of up to 16 s");
     const int64_t ahead_us = clock_behind_us(&clock, &reading);
     if (ahead_us > CLOCK_SET_US || ahead_us < -CLOCK_SET_US)
         alarm_add(alarms->text[ALARM_CLOCK_SET],
                   "the machine's clock was set %s by %" PRId64
-                  " s while this node ran; the node follows "
-                  "by a hundredth of the time that passes, and a restart takes it over at once",
+                  " s while this node was running; the node's clock slews towards it at 1%%, and a "
+                  "restart adopts it at once",
                   ahead_us > 0 ? "forward" : "back",
                   (ahead_us > 0 ? ahead_us : -ahead_us) / INT64_C(1000000));
 }
@@ -59,14 +60,13 @@ static void look_at_certificate(const struct node *node, char text[ALARM_BYTES])
         return;
     certificate_day(day, end_s);
     alarm_add(text,
-              end_s > now_s
-                  ? "the certificate of HTTPS ends on %s: renew it and send SIGHUP"
-                  : "the certificate of HTTPS ended on %s, and clients refuse it: renew it and "
-                    "send SIGHUP",
+              end_s > now_s ? "the HTTPS certificate expires on %s: renew it and send SIGHUP"
+                            : "the HTTPS certificate expired on %s, and clients reject it: renew "
+                              "it and send SIGHUP",
               day);
 }
 
-/* Why nobody takes this node in. Who cannot open what it sends does not answer. */
+/* Explains a stalled join. A peer that cannot decrypt this node's messages does not reply. */
 static void look_at_joining(const struct node *node, char text[ALARM_BYTES])
 {
     if (node->contact_count == 0 || clock_monotonic_us() - node->contacts_us < JOINING_US)
@@ -80,15 +80,14 @@ static void look_at_joining(const struct node *node, char text[ALARM_BYTES])
         if (problem != NULL)
             alarm_add(text, "%snobody answers at %s: %s", separator, address, problem);
         else if (measures.received == 0)
-            alarm_add(
-                text,
-                "%s%s takes connections and answers nothing: is it in a cluster, and has it the "
-                "same peer.keys?",
-                separator, address);
+            alarm_add(text,
+                      "%s%s takes connections and answers nothing: check that it is in a cluster "
+                      "and has the same peer.keys",
+                      separator, address);
     }
 }
 
-/* After a restore, nodes of the old cluster that still run call the address of this one. */
+/* After a restore, running nodes of the old cluster keep connecting to this node's address. */
 static void look_at_other_cluster(const struct node *node, char text[ALARM_BYTES])
 {
     struct peers_measures measures;
@@ -133,8 +132,8 @@ void node_alarms(const struct node *node, struct alarms *ret_alarms)
         look_at_cluster(node, ret_alarms);
 }
 
-/* Few copies are said once: a node that is alone on purpose is no news. The disk and moves have
- * lines of their own. */
+/* Replica count, clock and certificate alarms are logged only once: a node may well be alone on
+ * purpose. The disk and moves have their own log messages. */
 static void tell(struct logged_alarm *told, enum alarm_kind kind, const char *text, uint64_t now_us)
 {
     const bool is_there = *text != '\0';

@@ -1,6 +1,5 @@
-/* Opening a node's directory, and what it begins with: its own groups, the cluster that takes it
- * in, or one that it founds. What a start may do is decided in the core
- * (cluster/step/nodes/start.h). */
+/* Node startup: opens the data directory, then loads the local groups, joins a cluster or founds
+ * one. The core decides which is allowed (cluster/step/nodes/start.h). */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -18,22 +17,22 @@
 #include "node/turn/node_parts.h"
 #include "node/turn/restore_marker.h"
 
-/* A node that starts so long after the newest stamp in its logs has a clock that is more likely
- * wrong than right, and stamps never run backwards again. */
+/* A clock this far ahead of the newest stamp in the logs is probably wrong, and the error would be
+ * permanent because stamps never decrease. */
 #define CLOCK_JUMP_US (UINT64_C(30) * 86400 * 1000000)
 
 #define DATA_PATH_BYTES 4096
 
 /* --- Opening ---------------------------------------------------------------------------------- */
 
-/* The log thread. */
+/* Runs on the log thread. */
 static void on_written(void *context, uint64_t ticket, enum status status)
 {
     inbox_written(context, ticket, status);
 }
 
-/* The nodes of a cluster hold much the same, and would all write a table at the same moment, when
- * no quorum is left that is quicker. So each has a size of its own. */
+/* Varies the memtable size by node. Nodes hold much the same data, so with equal sizes they would
+ * all flush at once and leave no fast quorum. */
 static size_t memtable_bytes(const char *name)
 {
     const size_t part = (size_t)(hash_bytes(name, strlen(name)) % 64);
@@ -47,7 +46,7 @@ static enum status open_store(struct node *node, int *ret_exit_code)
     struct store_error error = {.text = ""};
     *ret_exit_code = EXIT_DISK;
     if (directory_make(data) != STATUS_OK) {
-        log_write(LOG_LEVEL_ERROR, "cannot make the data directory",
+        log_write(LOG_LEVEL_ERROR, "cannot create the data directory",
                   LOG_FIELDS(log_text("data", data), log_text("why", strerror(errno))));
         return STATUS_IO;
     }
@@ -97,7 +96,7 @@ static enum status stop_at_first(void *context, const struct store_group *group)
     bool *any = context;
     (void)group;
     *any = true;
-    return STATUS_FULL; /* seen enough */
+    return STATUS_FULL; /* ends the iteration */
 }
 
 static enum status load_identity(struct node *node, int *ret_exit_code)
@@ -113,7 +112,7 @@ static enum status load_identity(struct node *node, int *ret_exit_code)
         status = contacts_load(&node->remembered, node->store);
     if (status == STATUS_OK)
         return STATUS_OK;
-    log_write(LOG_LEVEL_ERROR, "the data directory does not tell who this node is",
+    log_write(LOG_LEVEL_ERROR, "cannot read the node's identity from the data directory",
               LOG_FIELDS(log_text("data", node->config->node.data),
                          log_text("status", status_name(status)), log_text("why", error.text)));
     *ret_exit_code = EXIT_DISK;
@@ -137,7 +136,7 @@ static enum status check_restore(const struct node *node, int *ret_exit_code)
     return STATUS_CONFLICT;
 }
 
-/* Any text was taken while zones did nothing. */
+/* An invalid zone is only a warning, because older releases accepted any text. */
 static void set_zone(struct member *self, const char *zone)
 {
     if (zone[0] != '\0' && name_set(&self->zone, zone, strlen(zone)) != STATUS_OK)
@@ -168,7 +167,7 @@ static enum status make_core(struct node *node, const struct node_settings *sett
     };
     const enum status named =
         name_set(&core.self.name, config->node.name, strlen(config->node.name));
-    CHECK(named == STATUS_OK); /* the configuration was checked */
+    CHECK(named == STATUS_OK); /* validated with the configuration */
     set_zone(&core.self, config->node.zone);
     CHECK(strlen(settings->http) <= ADDRESS_LENGTH_MAX);
     (void)snprintf(core.self.http, sizeof core.self.http, "%s", settings->http);
@@ -184,9 +183,9 @@ static enum status make_core(struct node *node, const struct node_settings *sett
     return node->cluster != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-/* --- Beginning -------------------------------------------------------------------------------- */
+/* --- Starting --------------------------------------------------------------------------------- */
 
-/* Founding is one turn, and so one write: it happens as a whole, or never did. */
+/* Founding takes one turn, and so one atomic write. */
 void node_found(struct node *node)
 {
     const struct config *config = node->config;
@@ -201,7 +200,7 @@ void node_found(struct node *node)
     };
     node->found_due = false;
     if (identity_random(&settings.cluster_id) != STATUS_OK)
-        node_die(EXIT_FAILURE, "no random number for a new cluster", NULL);
+        node_die(EXIT_FAILURE, "cannot generate a random id for the new cluster", NULL);
     const struct cluster_event event = {
         .kind = EVENT_FOUND,
         .found = {.settings = &settings,
@@ -210,8 +209,8 @@ void node_found(struct node *node)
                   .level = config->cluster.level},
     };
     log_write(LOG_LEVEL_INFO,
-              "founding a cluster; cluster.found can be taken out of the configuration now: a node "
-              "that has lost its directory would found another one with it",
+              "founding a cluster; remove cluster.found from the configuration afterwards, or this "
+              "node would found a second cluster if it lost its data directory",
               LOG_FIELDS(log_id("cluster", settings.cluster_id),
                          log_number("ranges", settings.ranges),
                          log_number("epoch_ms", settings.epoch_ms)));
@@ -224,18 +223,17 @@ void node_found(struct node *node)
 
 void node_refuse(const struct node *node, uint64_t cluster)
 {
-    node_die(
-        EXIT_CONFIGURATION,
-        "cluster.found is set and the data directory is empty, but members of a cluster know a "
-        "node at this address: this would be a second cluster. If the directory is on a volume "
-        "that is not there, mount it. If it is lost, take cluster.found out and name a member in "
-        "cluster.join; below level 3 this node needs another node.name, too",
-        LOG_FIELDS(log_id("cluster", cluster), log_text("data", node->config->node.data),
-                   log_text("peer", node->self.peer)));
+    node_die(EXIT_CONFIGURATION,
+             "cluster.found is set and the data directory is empty, but members of a cluster know "
+             "a node at this address: refusing to found a second cluster. If the directory's "
+             "volume is not mounted, mount it. If the data is lost, remove cluster.found and name "
+             "a member in cluster.join; below level 3 this node also needs a new node.name",
+             LOG_FIELDS(log_id("cluster", cluster), log_text("data", node->config->node.data),
+                        log_text("peer", node->self.peer)));
 }
 
-/* A node that holds no replica founds, joins, goes back to its cluster, or says what it waits for.
- */
+/* Starts a node without replicas: it founds, joins or reconnects, or logs what it is waiting
+ * for. */
 static void come_in(struct node *node)
 {
     const bool member = node->identity.cluster != 0;
@@ -244,8 +242,8 @@ static void come_in(struct node *node)
         log_write(LOG_LEVEL_WARNING,
                   member ? "this node belongs to a cluster, holds none of its data and knows no "
                            "address of another member: waiting; name one in cluster.join"
-                         : "the data directory is empty: waiting; with cluster.found this node "
-                           "would found a cluster, with cluster.join it would join one",
+                         : "the data directory is empty: waiting; set cluster.found to found a "
+                           "cluster, or cluster.join to join one",
                   NULL);
     if (node->found_due)
         node_found(node);
@@ -255,7 +253,7 @@ static bool clock_is_plausible(const struct node *node, bool allow_jump)
 {
     const uint64_t now_us = node_now(node).physical_us;
     const uint64_t last_us = hlc_us(cluster_restored_stamp(node->cluster));
-    /* Replicas that have heard nothing yet have no stamp. */
+    /* Replicas that have received nothing yet have no stamp. */
     if (last_us != 0 && now_us > last_us && now_us - last_us > CLOCK_JUMP_US) {
         log_write(allow_jump ? LOG_LEVEL_WARNING : LOG_LEVEL_ERROR,
                   "the clock is more than 30 days ahead of the newest entry in the log; if it is "
@@ -265,14 +263,15 @@ static bool clock_is_plausible(const struct node *node, bool allow_jump)
         return allow_jump;
     }
     if (last_us > now_us + HLC_MAX_OFFSET_US)
-        log_write(LOG_LEVEL_WARNING,
-                  "the clock is behind the newest entry in the log; stamps go on from there",
-                  LOG_FIELDS(log_number("clock_ms", now_us / 1000),
-                             log_number("newest_ms", last_us / 1000)));
+        log_write(
+            LOG_LEVEL_WARNING,
+            "the clock is behind the newest entry in the log; stamps continue from that entry",
+            LOG_FIELDS(log_number("clock_ms", now_us / 1000),
+                       log_number("newest_ms", last_us / 1000)));
     return true;
 }
 
-/* Before the first snapshot. What is old goes by the logs: the clock may be wrong. */
+/* Must run before the first snapshot. Retention uses log time, because the clock may be wrong. */
 static enum status open_archive(struct node *node, int *ret_exit_code)
 {
     const struct config *config = node->config;
@@ -308,7 +307,7 @@ static enum status begin(struct node *node, bool allow_clock_jump, int *ret_exit
         log_write(LOG_LEVEL_INFO,
                   "cluster.found is ignored: the data directory belongs to a cluster already",
                   NULL);
-    /* One that was in a cluster and holds no replica goes back there. */
+    /* Without replicas there is no stamp to compare the clock with. */
     if (groups > 0 && !clock_is_plausible(node, allow_clock_jump)) {
         *ret_exit_code = EXIT_CONFIGURATION;
         return STATUS_SKEW;
@@ -324,7 +323,7 @@ static enum status begin(struct node *node, bool allow_clock_jump, int *ret_exit
     const struct cluster_event event = {.kind = EVENT_START};
     node->living = true;
     turn_step(node, &event);
-    /* Its replicas may all be of ranges: then others must say what the cluster is. */
+    /* Without a replica of the system group, the node must fetch the cluster's state from peers. */
     if (system_state_settings(cluster_system(node->cluster)) == NULL)
         (void)node_peers_join(node);
     return STATUS_OK;

@@ -1,4 +1,4 @@
-/* The core's messages, to other nodes and from them. */
+/* Glue between the core's messages and the peer transport. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,22 +14,22 @@
 _Static_assert(CONTACTS_MAX >= SEEDS_MAX + CONTACTS_REMEMBERED, "every address is dialled");
 _Static_assert(SEEDS_MAX >= CONFIG_LIST_MAX, "every entry of cluster.join fits");
 
-/* Kept between messages; a longer one's memory is given back. */
+/* Arena memory kept between messages; any more is freed. */
 #define ARENA_KEPT ((size_t)1 << 20)
 
 /* Oversized messages are logged at most this often. */
 #define OVERSIZED_AGAIN_US UINT64_C(60000000)
 
-/* --- Out -------------------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
-/* What is large can wait, and what decides cannot. */
+/* Large messages have low priority, so that they do not delay consensus. */
 static bool is_bulk(const struct message *message)
 {
     return message->kind == MESSAGE_SNAPSHOT || message->kind == MESSAGE_SUMMARY ||
            message->kind == MESSAGE_SUMMARY_PART;
 }
 
-/* By name, where the cluster's list has it. */
+/* Returns a log field with the node's name, or its id if it is not a known member. */
 static struct log_field whom(const struct node *node, uint64_t id)
 {
     const struct member *member = system_state_find_member(cluster_system(node->cluster), id);
@@ -97,7 +97,7 @@ void node_peers_dial(struct node *node, const struct effect *effect)
     contacts_note(&node->remembered, effect->dial.node, effect->dial.address);
     const enum status status = peers_link(node->peers, effect->dial.node, effect->dial.address);
     if (status != STATUS_OK)
-        log_write(LOG_LEVEL_WARNING, "cannot link to a peer",
+        log_write(LOG_LEVEL_WARNING, "cannot connect to a peer",
                   LOG_FIELDS(whom(node, effect->dial.node),
                              log_text("address", effect->dial.address),
                              log_text("status", status_name(status))));
@@ -109,7 +109,8 @@ void node_peers_hang_up(struct node *node, uint64_t id)
     peers_unlink(node->peers, id);
 }
 
-/* After a recovery, the former cluster's nodes are kept so that they can be told (on_former). */
+/* After a recovery, the former cluster's nodes are kept so that they can be notified
+ * (on_former). */
 void node_peers_prune_contacts(struct node *node)
 {
     struct contacts *remembered = &node->remembered;
@@ -127,7 +128,7 @@ void node_peers_flush(struct node *node)
     peers_flush(node->peers, node->effects->stamp);
 }
 
-/* --- In --------------------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
 static bool can_take(void *context)
 {
@@ -143,13 +144,13 @@ static void drop_incoming(struct node *node, uint64_t from, enum drop_reason rea
     drop_log_note(&node->drops, reason, whom(node, from), 1, clock_monotonic_us() / 1000);
 }
 
-/* Why the message is not stepped; DROP_REASONS: it is. */
+/* Returns the reason to drop the message, or DROP_REASONS to step it. */
 static enum drop_reason find_obstacle(struct node *node, const struct peer_delivery *from,
                                       const struct message *message)
 {
     if (!from->to_us && !message_is_first_contact(message->kind))
         return DROP_MISADDRESSED;
-    /* A message of Raft says where its answer goes; it must be where it came from. */
+    /* A Raft message names the node to reply to, which must be its sender. */
     if (message->kind == MESSAGE_GROUP && message->group.from_node != 0 &&
         message->group.from_node != from->node)
         return DROP_MALFORMED;
@@ -226,14 +227,14 @@ static void on_message(void *context, const struct peer_delivery *from)
     }
     if (!reader_ok(&body))
         drop_incoming(node, from->node, DROP_MALFORMED);
-    /* Heartbeats have nothing to gather with: they are answered in this round. */
+    /* Heartbeats gain nothing from batching, so they are answered in this round. */
     if (cluster_quiescent(node->cluster))
         loop_timer_now(node->hurry);
     else
         turn_put_off(node);
 }
 
-/* A connection that is refused, or lost, is the first that is known of a node that was killed. */
+/* A refused or lost connection is the earliest sign that a node was killed. */
 static void on_news(void *context, uint64_t peer, enum peer_news news)
 {
     struct node *node = context;
@@ -243,24 +244,26 @@ static void on_news(void *context, uint64_t peer, enum peer_news news)
         [PEER_REFUSED] = MEMBERS_LINK_REFUSED,
     };
     if (news == PEER_WORKS || news == PEER_LOST) {
-        log_write(LOG_LEVEL_INFO, news == PEER_WORKS ? "a peer is linked" : "a peer's link is down",
+        log_write(LOG_LEVEL_INFO,
+                  news == PEER_WORKS ? "connected to a peer" : "lost the connection to a peer",
                   LOG_FIELDS(whom(node, peer)));
         return;
     }
     if (!turn_ready(node))
-        return; /* pings find out as well */
+        return; /* gossip pings detect it too */
     const struct cluster_event event = {.kind = EVENT_LINK,
                                         .link = {.node = peer, .what = links[news]}};
     turn_step(node, &event);
     turn_put_off(node);
 }
 
-/* Evidence for a start: a directory that was lost, or members that know its last start only. */
+/* Evidence for the startup checks: the directory was lost, or members know only the node's previous
+ * boot. */
 static void on_overheard(void *context, const struct envelope *envelope)
 {
     struct node *node = context;
     if (!turn_ready(node)) {
-        drop_incoming(node, envelope->node, DROP_BUSY); /* members go on speaking */
+        drop_incoming(node, envelope->node, DROP_BUSY); /* members keep sending */
         return;
     }
     const struct cluster_event event = {
@@ -271,8 +274,8 @@ static void on_overheard(void *context, const struct envelope *envelope)
     turn_put_off(node);
 }
 
-/* Where a node of the former cluster can be answered: one that starts says so, the others are where
- * they were when the cluster was one. "": it is not known. */
+/* Returns the address of a node of the former cluster, or "" if unknown. A starting node includes
+ * it in its message; for the others, the stored contact is used. */
 static const char *former_address(struct node *node, uint64_t from, const uint8_t *body,
                                   size_t body_bytes)
 {
@@ -298,7 +301,7 @@ static void on_former(void *context, const struct envelope *envelope, const uint
 {
     struct node *node = context;
     if (!turn_ready(node)) {
-        drop_incoming(node, envelope->node, DROP_BUSY); /* it goes on speaking */
+        drop_incoming(node, envelope->node, DROP_BUSY); /* it keeps sending */
         return;
     }
     struct cluster_event event = {.kind = EVENT_FORMER,
@@ -312,7 +315,7 @@ static void on_former(void *context, const struct envelope *envelope, const uint
 static void on_stuck(void *context)
 {
     (void)context;
-    node_die(EXIT_RESTART, "links cannot be closed any more: start this node anew", NULL);
+    node_die(EXIT_RESTART, "cannot close peer connections: restart this node", NULL);
 }
 
 /* --- Opening ---------------------------------------------------------------------------------- */
@@ -323,7 +326,7 @@ static bool is_off_loopback(const char *listen)
     return address_parse_peer(&address, listen) == STATUS_OK && !address.loopback;
 }
 
-/* Without keys anybody who reaches the port could speak for a node. */
+/* Without keys, anyone who can reach the port could impersonate a node. */
 static enum status load_ring(const struct config *config, struct envelope_keys *ret_ring)
 {
     struct key_ring_fault fault = {.text = ""};
@@ -368,7 +371,8 @@ enum status node_peers_open(struct node *node, int *ret_exit_code)
     if (status == STATUS_OK)
         return status;
     *ret_exit_code = EXIT_FAILURE;
-    const char *why = status == STATUS_CONFLICT ? "the address is taken" : status_name(status);
+    const char *why =
+        status == STATUS_CONFLICT ? "the address is already in use" : status_name(status);
     log_write(LOG_LEVEL_ERROR, "cannot listen for peers",
               LOG_FIELDS(log_text("listen", config->peer.listen), log_text("why", why)));
     return status;
@@ -380,8 +384,7 @@ void node_peers_close(struct node *node)
     peers_close(node->peers);
 }
 
-/* The address that others reach us at: what is advertised, else where we listen, with the port that
- * was taken. */
+/* Uses peer.advertise if set, and otherwise peer.listen with the actual port. */
 void node_peers_address(const struct node *node, char address[ADDRESS_LENGTH_MAX + 1])
 {
     const struct config *config = node->config;
@@ -390,7 +393,7 @@ void node_peers_address(const struct node *node, char address[ADDRESS_LENGTH_MAX
         return;
     }
     const char *colon = strrchr(config->peer.listen, ':');
-    CHECK(colon != NULL); /* the configuration was checked */
+    CHECK(colon != NULL); /* validated with the configuration */
     (void)snprintf(address, ADDRESS_LENGTH_MAX + 1, "%.*s:%u", (int)(colon - config->peer.listen),
                    config->peer.listen, (unsigned)peers_port(node->peers));
 }
@@ -446,7 +449,7 @@ static uint32_t list_contacts(const struct node *node, struct address_list *ret_
     return ret_list->count - before;
 }
 
-/* Links that stay keep their connections. */
+/* Links that are still wanted keep their connections. */
 static void link_contacts(struct node *node, const struct address_list *wanted,
                           const char **ret_addresses)
 {
@@ -461,13 +464,14 @@ static void link_contacts(struct node *node, const struct address_list *wanted,
         if (status == STATUS_OK)
             ret_addresses[node->contact_count++] = peers_address(node->peers, *contact);
         else
-            log_write(LOG_LEVEL_WARNING, "cannot link to an address to join by",
+            log_write(LOG_LEVEL_WARNING, "cannot connect to a seed address",
                       LOG_FIELDS(log_text("address", wanted->items[i]),
                                  log_text("status", status_name(status))));
     }
 }
 
-/* Nobody can know an address whose port the system has just chosen. */
+/* Returns true if the port is ephemeral and not advertised, so no other node can know the
+ * address. */
 static bool is_hidden(const struct node *node)
 {
     struct address address;
@@ -493,7 +497,7 @@ static void step_contacts(struct node *node)
     if (node->contact_count > 0)
         log_write(
             LOG_LEVEL_INFO,
-            node->identity.cluster != 0 ? "going back to the cluster" : "joining a cluster",
+            node->identity.cluster != 0 ? "reconnecting to the cluster" : "joining a cluster",
             LOG_FIELDS(log_text("by", addresses[0]), log_number("addresses", node->contact_count)));
     const struct cluster_event event = {
         .kind = EVENT_JOIN,
@@ -516,7 +520,7 @@ bool node_peers_join(struct node *node)
     CHECK(node->seeds == NULL);
     node->seeds = seeds_new(join->items, join->count, node->config->peer.listen);
     if (node->seeds == NULL)
-        node_die(EXIT_FAILURE, "no memory", NULL);
+        node_die(EXIT_FAILURE, "out of memory", NULL);
     node->contacts_us = clock_monotonic_us();
     step_contacts(node);
     return join->count > 0 || node->contact_count > 0;

@@ -5,7 +5,7 @@
 
 #include "cluster/base/check.h"
 
-/* A token is the slot's place, and above it how often the slot was used. */
+/* A token is the slot's index in the low bits, and its generation above them. */
 #define PLACE_BITS 20
 #define PLACE_MASK ((UINT64_C(1) << PLACE_BITS) - 1)
 
@@ -21,11 +21,11 @@ struct request {
     bool answered;
     uint64_t token;
     uint64_t since_us;
-    struct request *before, *behind; /* in `waiting`, oldest first; else only `behind` */
+    struct request *before, *behind; /* waiting list, oldest first; other lists use only `next` */
     void *context;
     node_results_fn *results_fn;
     struct result *results;
-    struct name *names; /* of their treasures, behind them; those of the core may go meanwhile */
+    struct name *names; /* copied treasure names; the core's may be freed */
     uint32_t count, missing;
     node_answer_fn *answer_fn;
     const struct query_reply *reply;
@@ -33,7 +33,7 @@ struct request {
     struct effect defined;
 };
 
-/* The result of a request with one action, as most are, and the name of its treasure. */
+/* Preallocated result and treasure name for the common request with one action. */
 struct single {
     struct result result;
     struct name name;
@@ -42,11 +42,11 @@ struct single {
 struct requests {
     uint32_t capacity, count, actions;
     struct request *slots;
-    struct single *singles; /* one for each slot; more results than that have memory of their own */
+    struct single *singles; /* one per slot; larger requests allocate */
     struct request *free;
     struct request *oldest, *newest; /* waiting */
     struct request *answered, **answered_end;
-    struct query_reply unknown; /* the answer of nobody */
+    struct query_reply unknown; /* the reply after a timeout */
 };
 
 struct result result_unavailable(const struct action *action)
@@ -123,7 +123,7 @@ uint64_t requests_add(struct requests *requests, uint64_t now_us)
     return request->token;
 }
 
-/* NULL: gone, or answered already. */
+/* Returns NULL if the request was freed or is already answered. */
 static struct request *find(struct requests *requests, uint64_t token)
 {
     const uint64_t place = token & PLACE_MASK;
@@ -168,7 +168,7 @@ static void release(struct requests *requests, struct request *request)
     requests->free = request;
 }
 
-/* Room for the results, and for the names behind them. False: no memory. */
+/* Allocates the results, followed by the names. Returns false if out of memory. */
 static bool take_capacity(struct requests *requests, struct request *request, uint32_t count)
 {
     if (count == 1) {
@@ -321,7 +321,7 @@ static void call(const struct request *request)
     UNREACHABLE();
 }
 
-/* Clocks that are read apart may seem to run backwards by a little. */
+/* The two times were read separately, so `now_us` may be slightly earlier. */
 static void count_results(const struct request *request, uint64_t now_us, struct metrics *metrics)
 {
     const uint64_t took_us = now_us > request->since_us ? now_us - request->since_us : 0;

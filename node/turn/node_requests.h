@@ -1,9 +1,9 @@
-/* node/turn/node_requests.h -- Requests that wait for their answers: who is to be called, by the
- * token that went to the core and comes back with every piece of the answer.
+/* node/turn/node_requests.h -- Table of pending requests. It maps the token that the core returns
+ * with each part of a reply to the request's callback.
  *
- *   add -> [ waiting ] -- the last piece, or expire --> [ answered ] -- deliver --> gone
+ *   add -> [ waiting ] -- last part, or expire --> [ answered ] -- deliver --> freed
  *
- * A token is used once; a piece that comes for one that is gone is ignored. Thinking thread. */
+ * Tokens are never reused, and a reply to a freed request is ignored. Event-loop thread only. */
 #ifndef CAIRN_NODE_TURN_NODE_REQUESTS_H
 #define CAIRN_NODE_TURN_NODE_REQUESTS_H
 
@@ -16,16 +16,16 @@
 
 struct requests;
 
-/* `capacity`: requests at a time. NULL: no memory. */
+/* `capacity` limits concurrent requests. Returns NULL if out of memory. */
 struct requests *requests_new(uint32_t capacity);
 void requests_free(struct requests *requests);
 
-/* Each gives the token; 0: there is no room or no memory, and nobody will be called. */
+/* Both return the token, or 0 if the table is full or out of memory; no callback follows then. */
 uint64_t requests_add_actions(struct requests *requests, uint64_t now_us,
                               const struct action *actions, uint32_t count);
 uint64_t requests_add(struct requests *requests, uint64_t now_us);
 
-/* Who is called; before the first piece can come. */
+/* Set the callback, before any part of the reply can arrive. */
 void requests_call_results(struct requests *requests, uint64_t token, node_results_fn *fn,
                            void *context);
 void requests_call_answer(struct requests *requests, uint64_t token, node_answer_fn *fn,
@@ -33,26 +33,26 @@ void requests_call_answer(struct requests *requests, uint64_t token, node_answer
 void requests_call_defined(struct requests *requests, uint64_t token, node_defined_fn *fn,
                            void *context);
 
-/* Pieces of answers. What they point to must stay until requests_deliver, but for the treasure's
- * name in a result. */
+/* Record parts of replies. Data that they point to must stay valid until requests_deliver(), except
+ * for a result's treasure name, which is copied. */
 void requests_result(struct requests *requests, const struct reply *reply);
 void requests_answer(struct requests *requests, uint64_t token, const struct query_reply *reply);
 void requests_defined(struct requests *requests, const struct effect *defined);
 
-/* Gives up those that came before `before_us`: what is missing is unknown, so results are
- * `unavailable`, the rest NOT_LEADER. Returns how many. */
+/* Times out the requests added before `before_us`. Missing results become `unavailable`, other
+ * replies STATUS_NOT_LEADER. Returns their number. */
 uint32_t requests_expire(struct requests *requests, uint64_t before_us);
 
-/* Somebody has his answer. */
+/* Returns true if a reply is ready for delivery. */
 bool requests_due(const struct requests *requests);
-/* Calls whoever has his answer, and counts it: outcomes, and how long they took until `now_us`. */
+/* Calls the callbacks of answered requests, and records their outcomes and latency. */
 void requests_deliver(struct requests *requests, uint64_t now_us, struct metrics *metrics);
 
-/* What waits. */
+/* Return the number of pending requests, and of the actions in them. */
 uint32_t requests_count(const struct requests *requests);
 uint32_t requests_actions(const struct requests *requests);
 
-/* The result of an action of which nothing is known. */
+/* Returns the result for an action whose outcome is unknown. */
 struct result result_unavailable(const struct action *action);
 
 #endif

@@ -1,6 +1,5 @@
-/* What is stored goes to the core piece by piece, as it is read: of each group its snapshot, chunk
- * by chunk, and then what is left of its log, entry by entry. Nothing is gathered, so the size does
- * not matter. */
+/* Loading of the stored state at startup. Each group's snapshot chunks, then its log entries, are
+ * streamed into the core without buffering, so their size does not matter. */
 #include "node/turn/node_parts.h"
 
 struct node_restore {
@@ -9,9 +8,9 @@ struct node_restore {
     struct store_group group;
     uint32_t groups, snapshots;
     uint64_t entries, snapshot_bytes;
-    const char *why; /* what the core did not like; NULL: it was the store that failed */
+    const char *why; /* why the data was rejected; NULL: the store failed */
     struct store_error error;
-    struct snapshots_error snapshot_error; /* "": it was not a snapshot that failed */
+    struct snapshots_error snapshot_error; /* "" unless a snapshot failed */
 };
 
 static struct hard_state hard_state_of(const struct store_group *group)
@@ -24,7 +23,7 @@ static enum status step_event(struct node_restore *restoring, const struct clust
     struct node *node = restoring->node;
     const enum status status = cluster_step(node->cluster, &restoring->now, event, node->effects);
     if (status != STATUS_OK)
-        restoring->why = "the core refuses it";
+        restoring->why = "the stored state is invalid";
     return status;
 }
 
@@ -50,7 +49,7 @@ static enum status restore_entry(void *context, uint64_t index, const struct sto
 {
     struct node_restore *restoring = context;
     if (stored->type < ENTRY_COMMAND || stored->type > ENTRY_CHANGE) {
-        restoring->why = "an entry is of no known type";
+        restoring->why = "an entry has an unknown type";
         return STATUS_CORRUPT;
     }
     const struct log_entry entry = {
@@ -109,7 +108,7 @@ static enum status restore_snapshot(struct node_restore *restoring)
                           restoring);
 }
 
-/* A group is told of even when it has no entries: its term and vote count. */
+/* A group without entries is restored too, for its term and vote. */
 static enum status restore_group(void *context, const struct store_group *group)
 {
     struct node_restore *restoring = context;

@@ -1,14 +1,14 @@
-/* Snapshots, between the core that makes them, the worker that stores them, and the log store that
- * refers to them. Of each group is known which file the log store refers to, which one is stored
- * and waits for that, and in which write the last reference is: when that is durable, older files
- * and the log behind go. */
+/* Coordination of snapshots between the core, the snapshot thread and the log store. For each group
+ * it tracks the file that the log store refers to, any newer stored file, and the ticket of the
+ * write with the latest reference. Once that write is durable, older files and the compacted log
+ * are deleted. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "node/turn/node_parts.h"
 
-/* --- What is there of each group -------------------------------------------------------------- */
+/* --- State of each group ---------------------------------------------------------------------- */
 
 static struct held_snapshot *find(struct node_snapshots *held, uint32_t group)
 {
@@ -28,7 +28,7 @@ static struct held_snapshot *find_or_add(struct node_snapshots *held, uint32_t g
         const uint32_t capacity = held->capacity == 0 ? 32 : 2 * held->capacity;
         struct held_snapshot *list = realloc(held->list, capacity * sizeof *list);
         if (list == NULL)
-            node_die(EXIT_FAILURE, "no memory", NULL);
+            node_die(EXIT_FAILURE, "out of memory", NULL);
         held->list = list;
         held->capacity = capacity;
     }
@@ -46,7 +46,7 @@ static uint64_t largest_file(const struct node_snapshots *held)
     return largest;
 }
 
-/* The next snapshot is written while the one before it is there, and is perhaps larger. */
+/* The next snapshot is written while the previous one still exists, and may be larger. */
 static uint64_t reserve(const struct node *node)
 {
     return node->config->disk.reserve_bytes + 2 * largest_file(&node->held);
@@ -69,11 +69,11 @@ void node_snapshots_clean(struct node *node)
 {
     const uint32_t removed = snapshots_clean(node->snapshots, is_referred_to, node);
     if (removed > 0)
-        log_write(LOG_LEVEL_INFO, "removed snapshots that were not finished or not needed any more",
+        log_write(LOG_LEVEL_INFO, "removed unfinished or obsolete snapshots",
                   LOG_FIELDS(log_number("files", removed)));
 }
 
-/* --- What the core wants ---------------------------------------------------------------------- */
+/* --- Effects ---------------------------------------------------------------------------------- */
 
 static struct snapshot_id id_of(const struct node *node, const struct effect *effect)
 {
@@ -106,7 +106,8 @@ static void compact(struct node *node, const struct effect *effect)
     node->wrote = true;
 }
 
-/* Of all its files none is the last one. What the store has of the log goes with its own work. */
+/* Drops a group. All its snapshot files are deleted once the write is durable; RocksDB's compaction
+ * reclaims the log. */
 static void drop(struct node *node, uint32_t group)
 {
     struct held_snapshot *held = find_or_add(&node->held, group);
@@ -133,7 +134,7 @@ static void begin(struct node *node, const struct effect *effect)
     snapshots_begin(node->snapshots, &id);
     if (node->archive == NULL || !effect->snapshot.ours)
         return;
-    /* It ends long before claims are refused for it. */
+    /* Twice the reserve, so that archiving stops long before claims are rejected. */
     archive_reserve(node->archive, 2 * reserve(node));
     snapshots_archive(node->snapshots, node->archive, held != NULL ? held->reference.index : 0,
                       held != NULL ? held->reference.term : 0);
@@ -167,9 +168,9 @@ void node_snapshots_effect(struct node *node, const struct effect *effect)
     }
 }
 
-/* --- What the threads say --------------------------------------------------------------------- */
+/* --- Reports from worker threads -------------------------------------------------------------- */
 
-/* The worker's thread. */
+/* Runs on the snapshot thread. */
 void node_snapshots_report(void *context, const struct snapshot_report *report)
 {
     struct node *node = context;
@@ -179,12 +180,13 @@ void node_snapshots_report(void *context, const struct snapshot_report *report)
         inbox_snapshot(&node->inbox, report);
 }
 
-/* The pages that the disk refused may be the log's, and the kernel tells each file only once. So
- * this is as final as a failed write of the log, whoever wanted the snapshot. */
+/* The failed pages may include the log's, and the kernel reports an error only once per file. So
+ * this is as fatal as a failed log write, even for an aborted snapshot. */
 static void check_disk(const struct node *node, const struct snapshot_report *report)
 {
     if (report->status == STATUS_IO)
-        node_die(EXIT_DISK, "the disk refused a snapshot; what was not answered is unknown",
+        node_die(EXIT_DISK,
+                 "the disk refused a snapshot; the outcome of unanswered requests is unknown",
                  LOG_FIELDS(log_number("group", report->id.group),
                             log_text("data", node->config->node.data)));
 }
@@ -233,7 +235,7 @@ bool node_snapshots_event(struct node *node, struct cluster_event *ret_event)
     const bool stored = held->stored_due && snapshots_is_current(node->snapshots, &held->stored);
     const struct snapshot_report *report = written ? &held->written : &held->stored;
     held->written_due = false;
-    held->stored_due = stored && written; /* in its turn */
+    held->stored_due = stored && written; /* returned by the next call */
     if (!written && !stored)
         return false;
     *ret_event = (struct cluster_event){
@@ -280,7 +282,7 @@ bool node_backup(const struct node *node, uint32_t group, uint64_t epoch,
     return true;
 }
 
-/* --- Room ------------------------------------------------------------------------------------- */
+/* --- Disk space ------------------------------------------------------------------------------- */
 
 void node_watch_capacity(struct node *node)
 {
@@ -292,7 +294,7 @@ void node_watch_capacity(struct node *node)
     node->disk_full = full;
     log_write(full ? LOG_LEVEL_ERROR : LOG_LEVEL_INFO,
               full ? "the disk is nearly full: claims and hunts are refused"
-                   : "there is room on the disk again: claims and hunts are taken",
+                   : "disk space is available again: claims and hunts are accepted",
               LOG_FIELDS(log_number("free_bytes", free_bytes),
                          log_number("reserve_bytes", reserve_bytes),
                          log_text("data", node->config->node.data)));

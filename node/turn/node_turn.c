@@ -1,9 +1,9 @@
-/* Turns. Events are stepped as they come; what they make the core write gathers in the store's
- * turn, and is handed over when nothing more is due: the log thread writes and syncs it while the
- * next turn is being stepped. Actions gather in the core until the end of this round of the loop,
- * so that requests which arrived together share one entry, unless the round is long: see GATHER_US.
- * Those for other nodes leave then; those of ranges led here are put into the log, or gather until
- * that is due (pace.h). What all turns of a round say to a peer leaves as one message. */
+/* Turns. Events are stepped as they arrive. Their writes accumulate in the store's current turn,
+ * which is submitted when nothing more is due; the log thread writes and fsyncs it while the next
+ * turn is stepped. The core batches actions until the end of the event loop's round, so that
+ * requests which arrived together share one entry, unless the round is long (GATHER_US). Actions
+ * for other nodes are then forwarded, and those for ranges led here are proposed, subject to pacing
+ * (pace.h). All of a round's messages to one peer are sent as one. */
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -13,14 +13,14 @@
 #include "node/turn/node_parts.h"
 #include "node/turn/pace.h"
 
-/* Stepping goes on for so long before other events of the loop get their turn. */
+/* Time slice for stepping, after which the event loop's other work gets to run. */
 #define RUN_US UINT64_C(5000)
 
-/* Actions gather for a round at most about so long: as long as a write takes, so that the processor
- * and the disk work side by side when a round of requests is longer than that. */
+/* Approximate limit on batching within a round. It is the duration of a write, so that CPU and disk
+ * work overlap when a round is longer. */
 #define GATHER_US UINT64_C(500)
 
-/* Entries are handed to the store in portions of this many. */
+/* Number of entries passed to the store per call. */
 #define PORTION 64
 
 void node_die(int exit_code, const char *message, const struct log_field *fields)
@@ -63,7 +63,7 @@ static void ask_for_log(struct log_readings *readings, const struct effect *effe
         const uint32_t capacity = readings->capacity == 0 ? 16 : 2 * readings->capacity;
         struct log_reading *list = realloc(readings->list, capacity * sizeof *list);
         if (list == NULL)
-            node_die(EXIT_FAILURE, "no memory", NULL);
+            node_die(EXIT_FAILURE, "out of memory", NULL);
         readings->list = list;
         readings->capacity = capacity;
     }
@@ -100,7 +100,7 @@ static void mark_directory(struct node *node, uint32_t level)
 {
     const enum status status = store_put_level(node->store, level);
     if (status != STATUS_OK)
-        node_die(EXIT_DISK, "the data directory cannot be marked with the cluster's level",
+        node_die(EXIT_DISK, "cannot mark the data directory with the cluster's level",
                  LOG_FIELDS(log_text("status", status_name(status)),
                             log_text("data", node->config->node.data)));
     node->wrote = true;
@@ -140,7 +140,7 @@ static void carry_out(struct node *node, const struct effect *effect)
         return;
     case EFFECT_PUBLISH:
         count_epoch(node, effect->publish.board);
-        global_board_release(effect->publish.board); /* readers ask the core, which has its own */
+        global_board_release(effect->publish.board); /* readers use the core's reference */
         return;
     case EFFECT_SNAPSHOT_BEGIN:
     case EFFECT_SNAPSHOT_CHUNK:
@@ -177,22 +177,22 @@ static void carry_out(struct node *node, const struct effect *effect)
 
 /* --- Steps and turns -------------------------------------------------------------------------- */
 
-/* Told by the news of a sync, or by the next write when that comes first. */
+/* The error arrives with the write's completion, or from the next submission if that is earlier. */
 static _Noreturn void die_of_refused_write(const struct node *node, enum status status)
 {
-    node_die(EXIT_DISK, "the disk refused a write; what was not answered is unknown",
+    node_die(EXIT_DISK, "the disk refused a write; the outcome of unanswered requests is unknown",
              LOG_FIELDS(log_text("status", status_name(status)),
                         log_text("data", node->config->node.data)));
 }
 
-/* Writes that find no room wait in the store; the core stands still until there is some. */
+/* If the store's queue is full, the turn is kept and the core is paused until there is space. */
 static void submit(struct node *node)
 {
     const enum status status = store_submit(node->store, node->unsubmitted);
     if (status == STATUS_FULL)
         return;
     if (status == STATUS_TOO_LARGE)
-        node_die(EXIT_DISK, "a turn wrote more than the log store takes", NULL);
+        node_die(EXIT_DISK, "a turn exceeded the log store's size limit", NULL);
     if (status != STATUS_OK)
         die_of_refused_write(node, status);
     if (node->submitted == node->durable)
@@ -214,7 +214,7 @@ static void end_turn(struct node *node)
         submit(node);
 }
 
-/* The cluster that took this node in is remembered with the turn's writes. */
+/* Once the node has joined, stores the cluster's id with the turn's writes. */
 static void watch_joining(struct node *node)
 {
     const struct settings *settings = system_state_settings(cluster_system(node->cluster));
@@ -228,8 +228,8 @@ static void watch_joining(struct node *node)
     node_peers_joined(node);
 }
 
-/* Only a member will need them: whoever comes new goes by its configuration, and one that comes
- * back has them from its earlier directory (node_open.c). */
+/* Only members store contacts. A new node uses its configuration, and a rejoining one has them from
+ * its previous directory (node_open.c). */
 static void remember_contacts(struct node *node)
 {
     if (node->identity.cluster == 0)
@@ -259,7 +259,7 @@ void turn_step(struct node *node, const struct cluster_event *event)
     const enum status status = cluster_step(node->cluster, &now, event, node->effects);
     if (status != STATUS_OK)
         node_die(status == STATUS_NO_MEMORY ? EXIT_FAILURE : EXIT_DISK,
-                 status == STATUS_NO_MEMORY ? "no memory" : "the stored log is not one of ours",
+                 status == STATUS_NO_MEMORY ? "out of memory" : "the stored log is invalid",
                  LOG_FIELDS(log_text("status", status_name(status))));
     if (event->kind == EVENT_PERSISTED || event->kind == EVENT_CONTINUE)
         histogram_add(&node->metrics.apply, clock_monotonic_us() - now.monotonic_us, 1);
@@ -278,7 +278,8 @@ void turn_step(struct node *node, const struct cluster_event *event)
         end_turn(node);
 }
 
-/* Goes on with what filled the list of effects, until `until_us`. */
+/* Continues work that overflowed the effect list, until `until_us`. Returns true if the core can
+ * take a new event. */
 static bool settle(struct node *node, uint64_t until_us)
 {
     const struct cluster_event event = {.kind = EVENT_CONTINUE};
@@ -287,7 +288,7 @@ static bool settle(struct node *node, uint64_t until_us)
     return !node->more && node->unsubmitted == 0;
 }
 
-/* Nothing is written now, nor waits to be. */
+/* Returns true if no write is in progress or queued. */
 static bool disk_idle(const struct node *node)
 {
     return node->submitted == node->durable && node->unsubmitted == 0;
@@ -300,8 +301,8 @@ bool turn_ready(struct node *node)
     return settle(node, node->more ? clock_monotonic_us() + RUN_US : 0);
 }
 
-/* Steps the entries that the oldest READ_LOG asked for. What was truncated meanwhile is not there
- * any more, and the core is told that. */
+/* Executes the oldest EFFECT_READ_LOG. Entries that were truncated in the meantime are left out of
+ * the resulting event. */
 static void step_reading(struct node *node)
 {
     const struct log_reading reading = node->readings.list[0];
@@ -324,7 +325,7 @@ static void step_reading(struct node *node)
     const uint32_t count = read.count < wanted ? (uint32_t)read.count : (uint32_t)wanted;
     struct log_entry *entries = calloc(count > 0 ? count : 1, sizeof *entries);
     if (entries == NULL)
-        node_die(EXIT_FAILURE, "no memory", NULL);
+        node_die(EXIT_FAILURE, "out of memory", NULL);
     for (uint32_t i = 0; i < count; i++) {
         entries[i] = (struct log_entry){
             .term = read.entries[i].term,
@@ -342,7 +343,7 @@ static void step_reading(struct node *node)
     store_entries_free(&read);
 }
 
-/* False: what has gathered must wait, and somebody will look after it. */
+/* Returns false if the batch must wait. A timer or the next write completion then retries. */
 static bool may_flush(struct node *node, uint64_t now_us)
 {
     const struct pace pace = {
@@ -358,8 +359,8 @@ static bool may_flush(struct node *node, uint64_t now_us)
     return wait_us == 0;
 }
 
-/* Sends what other nodes lead; puts what has gathered into the log and hands it over at once: the
- * disk works while what the last write made durable is applied and answered. */
+/* Forwards actions for other leaders, then proposes the local batch and submits it at once, so that
+ * the disk works while the previous write is applied and answered. */
 static bool step_flush(struct node *node)
 {
     if (!node->flush_due)
@@ -381,7 +382,7 @@ static bool step_flush(struct node *node)
     return true;
 }
 
-/* Steps one event that is due; false: none is. */
+/* Steps one due event. Returns false if there is none. */
 static bool step_due(struct node *node)
 {
     struct cluster_event event = {.kind = EVENT_TICK};
@@ -399,7 +400,7 @@ static bool step_due(struct node *node)
     } else if (node->tick_due) {
         node->tick_due = false;
     } else if (node_snapshots_event(node, &event)) {
-        /* It is in the event. */
+        /* `event` has been filled in. */
     } else if (node->stop_due) {
         node->stop_due = false;
         event.kind = EVENT_STOP;
@@ -445,7 +446,7 @@ void turn_run(struct node *node)
     }
     end_turn(node);
     node_peers_flush(node);
-    /* What waits for the disk goes on with its news. */
+    /* A turn that waits for the disk resumes when a write completes. */
     if (due && node->unsubmitted == 0)
         turn_put_off(node);
 }

@@ -1,6 +1,6 @@
 #include "node/turn/pace.h"
 
-/* From one time to the next. */
+/* Returns the minimum interval between batches. */
 static uint64_t apart_us(const struct pace *pace)
 {
     if (pace->alone)

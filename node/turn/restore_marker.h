@@ -1,10 +1,10 @@
-/* node/turn/restore_marker.h -- The file that marks a data directory while `cairnd --restore` has
- * not completed in it.
+/* node/turn/restore_marker.h -- Marker file for a data directory in which `cairnd --restore` has
+ * not completed.
  *
- * Such a directory belongs to no cluster, so a node that started with it would found an empty one,
- * or join one. It is a file of its own and not a value in the log store, so that it is there even
- * if the disk has no room for the store. It means nothing once the directory belongs to a cluster.
- */
+ * Such a directory belongs to no cluster, so a node that started with it would found an empty
+ * cluster or join one. The marker is a separate file, not a value in the log store, so that it
+ * exists even if the disk is too full for the store. It is ignored once the directory belongs to a
+ * cluster. */
 #ifndef CAIRN_NODE_TURN_RESTORE_MARKER_H
 #define CAIRN_NODE_TURN_RESTORE_MARKER_H
 
@@ -12,7 +12,7 @@
 
 #include "cluster/base/status.h"
 
-/* Durable when it returns. STATUS_IO: errno says why. */
+/* The marker is durable on return. STATUS_IO: see errno. */
 MUST_USE enum status restore_marker_set(const char *data);
 bool restore_marker_is_set(const char *data);
 void restore_marker_clear(const char *data);
