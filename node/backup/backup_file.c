@@ -14,8 +14,8 @@
 #include "proto/frame_lz4.h"
 
 #define FILE_VERSION 1
-#define WORD         "CairnBak"
-#define WORD_BYTES   8
+#define MAGIC        "CairnBak"
+#define MAGIC_BYTES  8
 #define CHECK_BYTES  8
 
 /* --- Writing ---------------------------------------------------------------------------------- */
@@ -52,7 +52,7 @@ enum status backup_writer_init(struct backup_writer *writer, int fd, const struc
     struct writer bytes;
     *writer = (struct backup_writer){.fd = fd};
     writer_init(&bytes, data, sizeof data);
-    put_bytes(&bytes, WORD, WORD_BYTES);
+    put_bytes(&bytes, MAGIC, MAGIC_BYTES);
     put_u32(&bytes, FILE_VERSION);
     put_u32(&bytes, head->level);
     put_u64(&bytes, head->cluster);
@@ -87,7 +87,7 @@ static enum status fault(struct backup_reader *reader, enum status status, const
     return status;
 }
 
-static enum status cut_off(struct backup_reader *reader)
+static enum status truncated(struct backup_reader *reader)
 {
     return fault(reader, STATUS_CORRUPT, "the file is truncated, or the backup never finished");
 }
@@ -102,7 +102,7 @@ static enum status read_all(struct backup_reader *reader, uint8_t *data, size_t 
         if (got < 0)
             return fault(reader, STATUS_IO, strerror(errno));
         if (got == 0)
-            return cut_off(reader);
+            return truncated(reader);
         data += got;
         at += (uint64_t)got;
         bytes -= (size_t)got;
@@ -111,7 +111,7 @@ static enum status read_all(struct backup_reader *reader, uint8_t *data, size_t 
 }
 
 /* Verifies the checksum at the end of `data`. */
-static bool is_right(struct backup_reader *reader, const uint8_t *data, size_t bytes)
+static bool checksum_matches(struct backup_reader *reader, const uint8_t *data, size_t bytes)
 {
     struct reader check;
     reader_init(&check, data + bytes - CHECK_BYTES, CHECK_BYTES);
@@ -123,9 +123,9 @@ static bool is_right(struct backup_reader *reader, const uint8_t *data, size_t b
 static enum status take_head(struct backup_reader *reader, const uint8_t *data)
 {
     struct reader bytes;
-    reader_init(&bytes, data + WORD_BYTES, BACKUP_HEAD_BYTES - WORD_BYTES - CHECK_BYTES);
+    reader_init(&bytes, data + MAGIC_BYTES, BACKUP_HEAD_BYTES - MAGIC_BYTES - CHECK_BYTES);
     const uint32_t version = take_u32(&bytes);
-    const bool right = is_right(reader, data, BACKUP_HEAD_BYTES);
+    const bool right = checksum_matches(reader, data, BACKUP_HEAD_BYTES);
     if (version > FILE_VERSION)
         return fault(reader, STATUS_UNSUPPORTED,
                      "it was made by a newer release, in an unsupported format");
@@ -161,12 +161,12 @@ enum status backup_reader_init(struct backup_reader *reader, int fd)
     const enum status status = read_all(reader, data, there);
     if (status != STATUS_OK)
         return status;
-    if (there < WORD_BYTES || memcmp(data, WORD, WORD_BYTES) != 0)
+    if (there < MAGIC_BYTES || memcmp(data, MAGIC, MAGIC_BYTES) != 0)
         return fault(reader, STATUS_INVALID, "it is not a Cairn backup");
-    return there < sizeof data ? cut_off(reader) : take_head(reader, data);
+    return there < sizeof data ? truncated(reader) : take_head(reader, data);
 }
 
-static bool is_possible(const struct backup_reader *reader, const struct backup_part *part)
+static bool part_is_valid(const struct backup_reader *reader, const struct backup_part *part)
 {
     switch (part->kind) {
     case BACKUP_SNAPSHOT:
@@ -190,7 +190,7 @@ enum status backup_reader_next(struct backup_reader *reader, struct backup_part 
     const enum status status = read_all(reader, data, sizeof data);
     if (status != STATUS_OK)
         return status;
-    if (!is_right(reader, data, sizeof data))
+    if (!checksum_matches(reader, data, sizeof data))
         return fault(reader, STATUS_CORRUPT, "the header of a part is damaged");
     reader_init(&bytes, data, sizeof data);
     struct backup_part part = {.kind = (enum backup_kind)take_u32(&bytes)};
@@ -202,9 +202,9 @@ enum status backup_reader_next(struct backup_reader *reader, struct backup_part 
     part.digest = take_u64(&bytes);
     reader->at += sizeof data;
     if (part.bytes > reader->size - reader->at)
-        return cut_off(reader);
+        return truncated(reader);
     reader->next = reader->at + part.bytes;
-    if (!is_possible(reader, &part))
+    if (!part_is_valid(reader, &part))
         return fault(reader, STATUS_CORRUPT, "a part has invalid values");
     *ret_part = part;
     return STATUS_OK;

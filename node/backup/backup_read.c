@@ -12,7 +12,7 @@
 struct backup_reading {
     struct backup_reader file;
     struct recovery *recovery;
-    struct backup_info *told;
+    struct backup_info *info;
     uint32_t groups;     /* groups read: the system group, then the ranges */
     uint32_t place;      /* recovery index of the current group */
     uint64_t next_index; /* index of the next entry */
@@ -30,7 +30,7 @@ static enum status refuse(struct backup_reading *reading, const char *why)
     return STATUS_CORRUPT;
 }
 
-static enum status judge(struct backup_reading *reading, enum status status)
+static enum status check_content(struct backup_reading *reading, enum status status)
 {
     if (status == STATUS_NOT_FOUND)
         return refuse(reading, "it does not contain the cluster's settings");
@@ -47,7 +47,7 @@ static enum status take_chunk(void *context, uint32_t chunk, bool last, const ui
     struct backup_reading *reading = context;
     (void)chunk;
     (void)last;
-    return judge(reading, recovery_chunk(reading->recovery, reading->place, data, bytes));
+    return check_content(reading, recovery_chunk(reading->recovery, reading->place, data, bytes));
 }
 
 static enum status take_snapshot(struct backup_reading *reading, const struct backup_part *part)
@@ -66,8 +66,8 @@ static enum status take_snapshot(struct backup_reading *reading, const struct ba
 static enum status take_entry(void *context, const struct log_entry *entry)
 {
     struct backup_reading *reading = context;
-    return judge(reading,
-                 recovery_entry(reading->recovery, reading->place, reading->next_index++, entry));
+    return check_content(
+        reading, recovery_entry(reading->recovery, reading->place, reading->next_index++, entry));
 }
 
 /* Handles a GROUP part: checks that the group is complete and that its boards match. */
@@ -84,7 +84,7 @@ static enum status end_group(struct backup_reading *reading, const struct backup
         status = recovery_boards(reading->recovery, reading->place, &boards);
     if (status == STATUS_OK && boards != part->digest)
         return refuse(reading, "the rebuilt boards differ from the original cluster's");
-    reading->told->compared += status == STATUS_OK;
+    reading->info->compared += status == STATUS_OK;
     reading->place = reading->groups++;
     reading->next_index = 1;
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
@@ -148,33 +148,33 @@ static enum status make_states(struct backup_reading *reading, const struct reco
     reading->place = recovery_unreadable(reading->recovery);
     if (reading->place != RECOVERY_PLACES)
         return refuse(reading, "a node could not start with the snapshot that is built from it");
-    return judge(reading, finished);
+    return check_content(reading, finished);
 }
 
 /* Formats the error. It names the range if possible, so the operator knows where to look. */
 static void explain(const struct backup_reading *reading, enum status status)
 {
-    struct backup_info *told = reading->told;
+    struct backup_info *info = reading->info;
     const char *why = reading->why != NULL          ? reading->why
                       : reading->file.fault != NULL ? reading->file.fault
                                                     : status_name(status);
     if (status != STATUS_CORRUPT)
-        (void)snprintf(told->why, sizeof told->why, "%s", why);
+        (void)snprintf(info->why, sizeof info->why, "%s", why);
     else if (reading->place < RANGES_MAX)
-        (void)snprintf(told->why, sizeof told->why, "damaged at byte %" PRIu64 ", in range %u: %s",
+        (void)snprintf(info->why, sizeof info->why, "damaged at byte %" PRIu64 ", in range %u: %s",
                        reading->file.at, (unsigned)reading->place, why);
     else
-        (void)snprintf(told->why, sizeof told->why, "damaged at byte %" PRIu64 ": %s",
+        (void)snprintf(info->why, sizeof info->why, "damaged at byte %" PRIu64 ": %s",
                        reading->file.at, why);
 }
 
 enum status backup_read(int fd, const struct recovery_config *config, uint64_t now_us,
-                        struct recovery **ret_recovery, struct backup_info *ret_told)
+                        struct recovery **ret_recovery, struct backup_info *ret_info)
 {
-    *ret_told = (struct backup_info){.why = ""};
-    struct backup_reading reading = {.told = ret_told, .place = RECOVERY_SYSTEM, .next_index = 1};
+    *ret_info = (struct backup_info){.why = ""};
+    struct backup_reading reading = {.info = ret_info, .place = RECOVERY_SYSTEM, .next_index = 1};
     enum status status = backup_reader_init(&reading.file, fd);
-    ret_told->head = reading.file.head;
+    ret_info->head = reading.file.head;
     if (status == STATUS_OK)
         status = make_states(&reading, config, now_us);
     if (status == STATUS_OK) {
@@ -187,15 +187,15 @@ enum status backup_read(int fd, const struct recovery_config *config, uint64_t n
 }
 
 enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
-                          struct backup_info *ret_told)
+                          struct backup_info *ret_info)
 {
     struct recovery_config config = {.cluster = 1,
                                      .self = {.id = 1, .boot = 1, .name = {.text = "verify"}}};
     struct recovery *recovery = NULL;
-    *ret_told = (struct backup_info){.why = ""};
+    *ret_info = (struct backup_info){.why = ""};
     enum status status = identity_random(&config.index_secret);
     if (status == STATUS_OK)
-        status = backup_read(fd, &config, now_us, &recovery, ret_told);
+        status = backup_read(fd, &config, now_us, &recovery, ret_info);
     if (status == STATUS_OK)
         *ret_players = recovery_players(recovery);
     recovery_free(recovery);

@@ -20,11 +20,11 @@ struct backup_info {
  * recovery_finish() has been called. STATUS_INVALID: not a backup file; STATUS_UNSUPPORTED: needs a
  * newer release; STATUS_CORRUPT; STATUS_IO; STATUS_NO_MEMORY. */
 MUST_USE enum status backup_read(int fd, const struct recovery_config *config, uint64_t now_us,
-                                 struct recovery **ret_recovery, struct backup_info *ret_told);
+                                 struct recovery **ret_recovery, struct backup_info *ret_info);
 
 /* Performs a restore in memory only, and counts the players. Fails like backup_read(). */
 MUST_USE enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
-                                   struct backup_info *ret_told);
+                                   struct backup_info *ret_info);
 
 /* Formats the end of the backup's epoch: "2026-03-01 12:20:20 UTC". */
 #define BACKUP_TIME_BYTES 32

@@ -24,10 +24,10 @@ struct backup_restore {
     const struct config *config;
     const char *file;
     int fd;
-    struct rebuild_news news;
+    struct rebuild_progress news;
     struct survivor directory; /* the target */
     struct recovery *recovery;
-    struct backup_info told;
+    struct backup_info info;
 };
 
 static int fail(const struct backup_restore *restoring, enum status status, const char *what,
@@ -137,7 +137,7 @@ static enum status read_file(struct backup_restore *restoring, uint64_t cluster)
                                                      : config->peer.listen);
     const enum status status = identity_random(&core.index_secret);
     return status == STATUS_OK ? backup_read(restoring->fd, &core, physical_us(),
-                                             &restoring->recovery, &restoring->told)
+                                             &restoring->recovery, &restoring->info)
                                : status;
 }
 
@@ -152,11 +152,11 @@ static int write_cluster(struct backup_restore *restoring, uint64_t cluster)
                     status == STATUS_FULL ? "the disk is full" : status_name(status));
     restore_marker_clear(restoring->directory.data);
     rebuild_await_epoch(recovery_settings(restoring->recovery));
-    backup_write_time(&restoring->told.head, time);
+    backup_write_time(&restoring->info.head, time);
     (void)printf("restored as cluster %016" PRIx64 " from cluster %016" PRIx64
                  " as of %s. Start this node as usual; it serves as a single-node cluster. Then "
                  "start the other nodes with empty data directories and cluster.join.\n",
-                 cluster, restoring->told.head.cluster, time);
+                 cluster, restoring->info.head.cluster, time);
     return EXIT_SUCCESS;
 }
 
@@ -176,7 +176,7 @@ static int restore(struct backup_restore *restoring)
         status = read_file(restoring, cluster);
     if (status != STATUS_OK)
         return fail(restoring, status, "nothing was restored",
-                    restoring->told.why[0] != '\0' ? restoring->told.why : status_name(status));
+                    restoring->info.why[0] != '\0' ? restoring->info.why : status_name(status));
     return write_cluster(restoring, cluster);
 }
 

@@ -26,7 +26,7 @@ static bool takes_connection(const struct addrinfo *at)
     return error == 0;
 }
 
-bool somebody_listens(const char *peer)
+bool peer_is_listening(const char *peer)
 {
     struct address address;
     char port[8];

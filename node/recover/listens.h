@@ -6,6 +6,6 @@
 
 /* Connects to a peer address ("tcp://...") and disconnects at once. Blocks for the DNS lookup and
  * up to a second per address. Returns false if the connection fails or the address is invalid. */
-bool somebody_listens(const char *peer);
+bool peer_is_listening(const char *peer);
 
 #endif

@@ -12,7 +12,7 @@
 
 void rebuild_report(void *context, const struct snapshot_report *report)
 {
-    struct rebuild_news *news = context;
+    struct rebuild_progress *news = context;
     worker_lock(&news->worker);
     if (report->news == SNAPSHOT_NEWS_WRITTEN) {
         news->chunks = report->sum.chunks;
@@ -26,7 +26,7 @@ void rebuild_report(void *context, const struct snapshot_report *report)
 }
 
 /* Blocks until another chunk can be queued. Returns false if the snapshot has failed. */
-static bool wait_for_capacity(struct rebuild_news *news, uint32_t handed)
+static bool wait_for_capacity(struct rebuild_progress *news, uint32_t handed)
 {
     worker_lock(&news->worker);
     while (!news->stored && handed >= news->chunks + SNAPSHOT_CHUNKS_AHEAD)
@@ -36,7 +36,7 @@ static bool wait_for_capacity(struct rebuild_news *news, uint32_t handed)
     return !failed;
 }
 
-static enum status wait_for_end(struct rebuild_news *news, struct snapshot_sum *ret_sum)
+static enum status wait_for_end(struct rebuild_progress *news, struct snapshot_sum *ret_sum)
 {
     worker_lock(&news->worker);
     while (!news->stored)
@@ -48,7 +48,7 @@ static enum status wait_for_end(struct rebuild_news *news, struct snapshot_sum *
 }
 
 /* Writes all of the writer's chunks and waits until the snapshot is durable. */
-static enum status write_all(struct survivor *survivor, struct rebuild_news *news,
+static enum status write_all(struct survivor *survivor, struct rebuild_progress *news,
                              struct snapshot_writer *writer, struct snapshot_sum *ret_sum)
 {
     uint8_t *chunk = malloc(SNAPSHOT_CHUNK_BYTES_MAX);
@@ -76,7 +76,7 @@ struct rebuilt {
     struct snapshot_sum sum;
 };
 
-static enum status write_snapshot(struct survivor *survivor, struct rebuild_news *news,
+static enum status write_snapshot(struct survivor *survivor, struct rebuild_progress *news,
                                   struct recovery *recovery, uint32_t place, uint64_t cluster,
                                   struct rebuilt *ret_rebuilt)
 {
@@ -141,8 +141,8 @@ static enum status write_store(struct survivor *survivor, const struct rebuilt *
     return status == STATUS_OK ? store_drain(store) : status;
 }
 
-enum status rebuild(struct survivor *survivor, struct rebuild_news *news, struct recovery *recovery,
-                    uint64_t cluster)
+enum status rebuild(struct survivor *survivor, struct rebuild_progress *news,
+                    struct recovery *recovery, uint64_t cluster)
 {
     const uint32_t ranges = recovery_settings(recovery)->ranges;
     struct rebuilt *list = calloc(ranges + 1, sizeof *list);

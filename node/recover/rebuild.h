@@ -9,7 +9,7 @@
 #include "node/recover/survivor.h"
 
 /* Progress of the snapshot thread, shared with the thread that waits for it. */
-struct rebuild_news {
+struct rebuild_progress {
     struct worker worker;
     uint32_t chunks; /* written, of the current snapshot */
     bool stored;
@@ -22,7 +22,7 @@ snapshot_report_fn rebuild_report;
 /* Writes the snapshots, then switches the directory to them in one atomic write that drops
  * everything else. After a failure the directory still belongs to the old cluster. STATUS_FULL: out
  * of disk space; STATUS_IO; STATUS_NO_MEMORY. */
-MUST_USE enum status rebuild(struct survivor *survivor, struct rebuild_news *news,
+MUST_USE enum status rebuild(struct survivor *survivor, struct rebuild_progress *news,
                              struct recovery *recovery, uint64_t cluster);
 
 /* Sleeps until the new cluster's first epoch. Its stamps start there, and other nodes reject stamps

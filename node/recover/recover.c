@@ -22,7 +22,7 @@
 /* State of one recovery run. */
 struct recover_work {
     const struct recover_settings *settings;
-    struct rebuild_news news;
+    struct rebuild_progress news;
     struct survivor *list; /* this node's directory is first */
     uint32_t count;
     struct recovery_choice choice;
@@ -72,7 +72,7 @@ static enum status open_all(struct recover_work *work)
 }
 
 /* Returns why the directories cannot be combined, or NULL if they can. */
-static const char *objection(const struct recover_work *work)
+static const char *rejection_reason(const struct recover_work *work)
 {
     switch (work->choice.verdict) {
     case RECOVERY_EMPTY:
@@ -94,7 +94,7 @@ static void choose(struct recover_work *work)
 {
     const struct recovery_directory *directories[NODES_MAX];
     for (uint32_t i = 0; i < work->count; i++)
-        directories[i] = &work->list[i].says;
+        directories[i] = &work->list[i].summary;
     recovery_choose(directories, work->count, &work->choice);
 }
 
@@ -121,7 +121,7 @@ static enum status read_all(struct recover_work *work)
     if (work->recovery == NULL)
         return STATUS_NO_MEMORY;
     for (uint32_t i = 0; i < work->count && status == STATUS_OK; i++)
-        status = survivor_tell_settings(&work->list[i], work->recovery);
+        status = survivor_load_settings(&work->list[i], work->recovery);
     for (int part = 0; part < SURVIVOR_PARTS; part++) {
         for (uint32_t i = 0; i < work->count && status == STATUS_OK; i++)
             status = survivor_read(&work->list[i], (enum survivor_part)part, &work->choice, i,
@@ -161,10 +161,10 @@ static void find_lost(struct recover_work *work)
     }
     for (uint32_t i = 0; i < work->count; i++) {
         const uint64_t other = work->list[i].identity.directory.replaced_by;
-        bool told = other == 0;
+        bool listed = other == 0;
         for (uint32_t j = 0; j < i; j++)
-            told |= work->list[j].identity.directory.replaced_by == other;
-        if (!told)
+            listed |= work->list[j].identity.directory.replaced_by == other;
+        if (!listed)
             add_id(work, other);
     }
 }
@@ -188,11 +188,11 @@ static void print_time(uint64_t stamp)
 }
 
 /* A node that is only partitioned would keep running alongside the new cluster. */
-static void warn_of_living(const struct recover_work *work)
+static void warn_if_reachable(const struct recover_work *work)
 {
     for (uint32_t i = 0; i < work->gone_count; i++) {
         const struct member *member = &work->gone[i];
-        if (somebody_listens(member->peer))
+        if (peer_is_listening(member->peer))
             log_write(
                 LOG_LEVEL_WARNING,
                 "a node to be declared lost still accepts connections: make sure that it is "
@@ -325,7 +325,7 @@ static bool is_confirmed(const struct recover_work *work)
 
 /* --- Recovery --------------------------------------------------------------------------------- */
 
-static int do_it(struct recover_work *work)
+static int write_cluster(struct recover_work *work)
 {
     const enum status status = rebuild(&work->list[0], &work->news, work->recovery, work->cluster);
     if (status != STATUS_OK)
@@ -342,7 +342,7 @@ static int do_it(struct recover_work *work)
     return EXIT_SUCCESS;
 }
 
-static int tell_done(void)
+static int report_done(void)
 {
     (void)puts("Already recovered: start this node as usual.");
     return EXIT_SUCCESS;
@@ -372,7 +372,7 @@ static int work_on(struct recover_work *work)
     if (status != STATUS_OK)
         return exit_code_of(status);
     choose(work);
-    const char *why = objection(work);
+    const char *why = rejection_reason(work);
     if (why != NULL) {
         log_write(
             LOG_LEVEL_ERROR, "cannot recover with this data directory",
@@ -380,14 +380,14 @@ static int work_on(struct recover_work *work)
         return EXIT_CONFIGURATION;
     }
     if (work->choice.verdict == RECOVERY_DONE)
-        return tell_done();
+        return report_done();
     status = read_all(work);
     if (status != STATUS_OK)
         return exit_code_of(status);
     find_lost(work);
     if (is_needless(work)) {
         if (work->list[0].identity.made_of != 0)
-            return tell_done();
+            return report_done();
         (void)puts("Nothing to recover: these nodes are a majority of every range. Start them.");
         return EXIT_SUCCESS;
     }
@@ -397,8 +397,8 @@ static int work_on(struct recover_work *work)
     const int code = build(work);
     if (code != 0)
         return code;
-    warn_of_living(work);
-    return is_confirmed(work) ? do_it(work) : EXIT_USAGE;
+    warn_if_reachable(work);
+    return is_confirmed(work) ? write_cluster(work) : EXIT_USAGE;
 }
 
 int recover_run(const struct recover_settings *settings)

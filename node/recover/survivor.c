@@ -41,7 +41,7 @@ static enum status scan_group(void *context, const struct store_group *group)
     const uint32_t place = survivor_place(group->group);
     if (place == RECOVERY_PLACES)
         return STATUS_CORRUPT;
-    scan->log = &scan->survivor->says.logs[place];
+    scan->log = &scan->survivor->summary.logs[place];
     *scan->log = (struct recovery_log){
         .term = group->term,
         .index = group->snapshot.index,
@@ -106,9 +106,9 @@ enum status survivor_open(struct survivor *survivor, const char *data, snapshot_
     status = identity_look(&survivor->identity, survivor->store);
     if (status != STATUS_OK)
         return refuse(survivor, status, "cannot read the node's identity");
-    survivor->says.cluster = survivor->identity.cluster;
-    survivor->says.node = survivor->identity.node;
-    survivor->says.made_of = survivor->identity.made_of;
+    survivor->summary.cluster = survivor->identity.cluster;
+    survivor->summary.node = survivor->identity.node;
+    survivor->summary.made_of = survivor->identity.made_of;
     struct survivor_scan scan = {.survivor = survivor};
     status = store_each_group(survivor->store, &scan.error, scan_group, &scan);
     return status == STATUS_OK ? status : refuse(survivor, status, scan.error.text);
@@ -123,7 +123,7 @@ void survivor_close(struct survivor *survivor)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-enum status survivor_tell_settings(const struct survivor *survivor, struct recovery *recovery)
+enum status survivor_load_settings(const struct survivor *survivor, struct recovery *recovery)
 {
     const struct settings *settings = &survivor->identity.settings;
     const enum status status =
@@ -177,24 +177,6 @@ static enum status read_entry(void *context, uint64_t index, const struct store_
     return note(reading, recovery_entry(reading->recovery, reading->place, index, &entry));
 }
 
-static enum status read_snapshot(struct survivor_reading *reading, const struct store_group *group)
-{
-    const struct survivor *survivor = reading->survivor;
-    const struct snapshot_id id = {
-        .cluster = survivor->identity.cluster,
-        .node = survivor->identity.node,
-        .group = group->group,
-        .index = group->snapshot.index,
-        .term = group->snapshot.term,
-    };
-    const struct snapshot_sum sum = {
-        .file_bytes = group->snapshot.bytes,
-        .digest = group->snapshot.digest,
-    };
-    return snapshots_read(survivor->snapshots, &id, &sum, &reading->snapshot_error, read_chunk,
-                          reading);
-}
-
 static enum status read_group(void *context, const struct store_group *group)
 {
     struct survivor_reading *reading = context;
@@ -205,7 +187,9 @@ static enum status read_group(void *context, const struct store_group *group)
     reading->place = survivor_place(group->group);
     if (part != reading->part || reading->choice->newest[reading->place] != reading->directory)
         return STATUS_OK;
-    const enum status status = snapshot ? read_snapshot(reading, group) : STATUS_OK;
+    const enum status status =
+        identity_read_snapshot(&reading->survivor->identity, reading->survivor->snapshots, group,
+                               &reading->snapshot_error, read_chunk, reading);
     if (status != STATUS_OK)
         return status;
     return store_restore(reading->survivor->store, group, &reading->error, read_entry, reading);

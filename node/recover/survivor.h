@@ -14,7 +14,7 @@ struct survivor {
     struct store *store;
     struct snapshots *snapshots;
     struct identity identity;
-    struct recovery_directory says;
+    struct recovery_directory summary;
 };
 
 /* Opens the directory and finds the end of each log. `report` receives the progress of snapshots
@@ -27,7 +27,7 @@ MUST_USE enum status survivor_open(struct survivor *survivor, const char *data,
 void survivor_close(struct survivor *survivor);
 
 /* Passes the cluster's settings to `recovery`, if the directory has stored them. Logs failures. */
-MUST_USE enum status survivor_tell_settings(const struct survivor *survivor,
+MUST_USE enum status survivor_load_settings(const struct survivor *survivor,
                                             struct recovery *recovery);
 
 /* The passes over the groups, in order. */

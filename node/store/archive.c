@@ -13,10 +13,10 @@
 #include "node/store/archive_parts.h"
 
 /* Interval between expiry scans. Files expire early by this much, so that none is kept too long. */
-#define LOOK_EVERY_MS 3600000
+#define SCAN_INTERVAL_MS 3600000
 
 /* Time that a snapshot waits for its segment after an earlier segment timed out. */
-#define HURRIED_MS 1000
+#define SHORT_WAIT_MS 1000
 
 /* Limits how long a hung disk can delay shutdown. */
 #define CLOSE_MS 2000
@@ -40,7 +40,7 @@ uint64_t archive_now_us(const struct archive *archive)
     return archive->boot_us != 0 ? archive->boot_us + up_us() : 0;
 }
 
-void archive_saw(struct archive *archive, uint64_t stamp_us)
+void archive_observe_stamp(struct archive *archive, uint64_t stamp_us)
 {
     if (stamp_us > archive_now_us(archive))
         archive->boot_us = stamp_us - up_us();
@@ -67,8 +67,8 @@ enum status archive_read_store(struct archive *archive, const struct store_span 
 
 /* --- The thread ------------------------------------------------------------------------------- */
 
-static void tell_gap(const struct archive *archive, const struct archive_segment *segment,
-                     const char *why)
+static void log_gap(const struct archive *archive, const struct archive_segment *segment,
+                    const char *why)
 {
     log_write(LOG_LEVEL_WARNING,
               "a piece of the log could not be archived; the archive has a gap unless the next "
@@ -78,7 +78,7 @@ static void tell_gap(const struct archive *archive, const struct archive_segment
                          log_text("archive", archive->directory), log_text("why", why)));
 }
 
-static void carry_out(struct archive *archive, const struct archive_segment *segment)
+static void archive_one(struct archive *archive, const struct archive_segment *segment)
 {
     struct archive_outcome outcome = {.bytes = 0};
     const enum status status = archive_write_segment(archive, segment, &outcome);
@@ -88,8 +88,8 @@ static void carry_out(struct archive *archive, const struct archive_segment *seg
     const bool missed =
         status != STATUS_OK && !archive->stopped && (status != STATUS_NOT_FOUND || archive->late);
     if (status == STATUS_OK)
-        archive->hurry_us = 0;
-    archive->ordered = false;
+        archive->short_waits_until_us = 0;
+    archive->pending = false;
     worker_tell(&archive->worker);
     measures->files += status == STATUS_OK && outcome.bytes > 0;
     measures->bytes += outcome.bytes;
@@ -97,18 +97,18 @@ static void carry_out(struct archive *archive, const struct archive_segment *seg
     measures->failing = missed;
     worker_unlock(&archive->worker);
     if (missed)
-        tell_gap(archive, segment, outcome.why);
+        log_gap(archive, segment, outcome.why);
 }
 
 /* Writes the pending segment, if any. Returns false once the archive is stopped. */
-static bool do_ordered(void *context)
+static bool write_pending(void *context)
 {
     struct archive *archive = context;
     worker_lock(&archive->worker);
-    if (archive->ordered && !archive->stopped) {
+    if (archive->pending && !archive->stopped) {
         const struct archive_segment segment = archive->segment;
         worker_unlock(&archive->worker);
-        carry_out(archive, &segment);
+        archive_one(archive, &segment);
         worker_lock(&archive->worker);
     }
     const bool goes_on = !archive->stopped;
@@ -118,15 +118,15 @@ static bool do_ordered(void *context)
 
 /* Deletes expired files, and detects a missing directory. Pending segments are written during the
  * scan, which can be long: it may open one file per day, range and node. */
-static void look_for_old(struct archive *archive)
+static void remove_expired(struct archive *archive)
 {
     uint32_t removed = 0;
     const struct archive_look look = {
         .directory = archive->directory,
         .node = archive->node,
         .keep_days = archive->keep_days,
-        .now_us = archive_now_us(archive) + LOOK_EVERY_MS * UINT64_C(1000),
-        .go_on = do_ordered,
+        .now_us = archive_now_us(archive) + SCAN_INTERVAL_MS * UINT64_C(1000),
+        .go_on = write_pending,
         .context = archive,
     };
     const enum status status = archive_remove_old(&look, &removed);
@@ -150,15 +150,15 @@ static void run(void *context)
     struct archive *archive = context;
     uint64_t look_us = 0;
     worker_step_back();
-    while (do_ordered(archive)) {
+    while (write_pending(archive)) {
         const uint64_t now_us = clock_monotonic_us();
         if (now_us >= look_us) {
-            look_us = now_us + LOOK_EVERY_MS * UINT64_C(1000);
-            look_for_old(archive);
+            look_us = now_us + SCAN_INTERVAL_MS * UINT64_C(1000);
+            remove_expired(archive);
             continue;
         }
         worker_lock(&archive->worker);
-        if (!archive->ordered && !archive->stopped)
+        if (!archive->pending && !archive->stopped)
             (void)worker_sleep_ms(&archive->worker, (uint32_t)((look_us - now_us) / 1000 + 1));
         worker_unlock(&archive->worker);
     }
@@ -172,7 +172,7 @@ static void run(void *context)
 
 static bool is_done(const struct archive *archive)
 {
-    return !archive->ordered || archive->stopped;
+    return !archive->pending || archive->stopped;
 }
 
 static bool is_over(const struct archive *archive)
@@ -195,27 +195,28 @@ static void wait_until(struct archive *archive, bool (*condition)(const struct a
 void archive_add(struct archive *archive, const struct archive_segment *segment)
 {
     worker_lock(&archive->worker);
-    const bool busy = archive->ordered;
-    const bool patient = clock_monotonic_us() >= archive->hurry_us;
+    const bool busy = archive->pending;
+    const bool patient = clock_monotonic_us() >= archive->short_waits_until_us;
     if (!busy && !archive->stopped) {
         archive->segment = *segment;
-        archive->ordered = true;
+        archive->pending = true;
         archive->late = false;
         worker_wake(&archive->worker);
-        wait_until(archive, is_done, patient ? archive->patience_ms : HURRIED_MS);
-        archive->late = archive->ordered;
+        wait_until(archive, is_done, patient ? archive->patience_ms : SHORT_WAIT_MS);
+        archive->late = archive->pending;
         /* Otherwise a persistently slow disk would delay every snapshot, and the log would grow. */
         if (archive->late && patient)
-            archive->hurry_us = clock_monotonic_us() + LOOK_EVERY_MS * UINT64_C(1000);
+            archive->short_waits_until_us =
+                clock_monotonic_us() + SCAN_INTERVAL_MS * UINT64_C(1000);
     }
     /* The write may still succeed, but no other segment is accepted until it ends. */
-    const bool late = archive->ordered && !archive->stopped && (busy || patient);
+    const bool late = archive->pending && !archive->stopped && (busy || patient);
     archive->measures.failing = archive->measures.failing || late;
     archive->measures.gaps += busy && late;
     worker_unlock(&archive->worker);
     if (late)
-        tell_gap(archive, segment,
-                 busy ? "an earlier segment is still being written" : "the write timed out");
+        log_gap(archive, segment,
+                busy ? "an earlier segment is still being written" : "the write timed out");
 }
 
 void archive_reserve(struct archive *archive, uint64_t free_bytes)
@@ -255,7 +256,7 @@ enum status archive_open(struct archive **ret_archive, const struct archive_sett
     archive->node = settings->node;
     archive->keep_days = settings->keep_days;
     archive->patience_ms = settings->patience_ms != 0 ? settings->patience_ms : ARCHIVE_PATIENCE_MS;
-    archive_saw(archive, settings->newest_us);
+    archive_observe_stamp(archive, settings->newest_us);
     enum status status = STATUS_NO_MEMORY;
     if (archive->directory != NULL && archive->snapshots != NULL)
         status = worker_start(&archive->worker, "cairn-archive", run, archive);

@@ -20,9 +20,9 @@ struct archive {
 
     struct worker worker;           /* its mutex guards the fields below */
     struct archive_segment segment; /* queued or being written */
-    bool ordered;                   /* `segment` is valid */
+    bool pending;                   /* `segment` is valid */
     bool late;                      /* the waiter timed out, so the log may be compacted */
-    uint64_t hurry_us;              /* monotonic time until which waits are short */
+    uint64_t short_waits_until_us;  /* monotonic time until which waits are short */
     uint64_t reserve_bytes;         /* disk space to leave free */
     bool reading;                   /* a read of the store is in progress */
     bool stopped;                   /* no more reads of the store, and no waiting */
@@ -49,6 +49,6 @@ MUST_USE enum status archive_read_store(struct archive *archive, const struct st
 
 /* Returns log time: the newest stamp seen plus the time elapsed since; 0 if unknown. */
 uint64_t archive_now_us(const struct archive *archive);
-void archive_saw(struct archive *archive, uint64_t stamp_us);
+void archive_observe_stamp(struct archive *archive, uint64_t stamp_us);
 
 #endif

@@ -31,8 +31,8 @@ struct archive_segment_writing {
     char path[PATH_MAX];
     int folder;
     struct archive_head head;
-    bool based;                  /* starts a run, whose base must be added */
-    struct store_entries coming; /* entries read ahead, starting at `next` */
+    bool based;                      /* starts a run, whose base must be added */
+    struct store_entries read_ahead; /* entries read ahead, starting at `next` */
     uint64_t next;
 };
 
@@ -77,8 +77,8 @@ static bool read_head(const char *path, struct archive_head *ret_head)
 
 /* `list` is sorted. A run starts with a base or with entry 1. An unreadable file counts as missing,
  * so a new run starts. */
-static void look_back(const struct archive_list *list, uint32_t group,
-                      struct archived *ret_archived)
+static void find_newest(const struct archive_list *list, uint32_t group,
+                        struct archived *ret_archived)
 {
     const struct archive_item *newest = NULL;
     const struct archive_item *begins = NULL;
@@ -112,7 +112,7 @@ static enum status find_archived(const struct archive_segment_writing *writing,
     const enum status status = archive_list_add(&list, writing->path, 0);
     if (status != STATUS_OK)
         return fail(writing, status, "reading this node's folder");
-    look_back(&list, writing->segment->id.group, ret_archived);
+    find_newest(&list, writing->segment->id.group, ret_archived);
     archive_list_free(&list);
     return STATUS_OK;
 }
@@ -122,13 +122,13 @@ static enum status find_archived(const struct archive_segment_writing *writing,
 /* The archive may share the log's disk. Sets errno to ENOSPC for the caller's message. */
 static bool has_capacity(const struct archive_segment_writing *writing)
 {
-    struct statvfs said;
+    struct statvfs stats;
     worker_lock(&writing->archive->worker);
     const uint64_t reserve_bytes = writing->archive->reserve_bytes;
     worker_unlock(&writing->archive->worker);
-    const bool limited = fstatvfs(writing->folder, &said) == 0 && said.f_blocks > 0;
+    const bool limited = fstatvfs(writing->folder, &stats) == 0 && stats.f_blocks > 0;
     errno = ENOSPC;
-    return !limited || (uint64_t)said.f_bavail * said.f_frsize >= reserve_bytes;
+    return !limited || (uint64_t)stats.f_bavail * stats.f_frsize >= reserve_bytes;
 }
 
 static enum status read_log(struct archive_segment_writing *writing)
@@ -138,9 +138,9 @@ static enum status read_log(struct archive_segment_writing *writing)
     struct store_error error = {.text = ""};
     const struct store_span span = {
         .group = writing->head.group, .first_index = writing->next, .bytes_max = READ_BYTES};
-    store_entries_free(&writing->coming);
+    store_entries_free(&writing->read_ahead);
     const enum status status =
-        archive_read_store(writing->archive, &span, &writing->coming, &error);
+        archive_read_store(writing->archive, &span, &writing->read_ahead, &error);
     if (status != STATUS_OK)
         (void)snprintf(writing->outcome->why, sizeof writing->outcome->why, "reading the log: %s",
                        error.text[0] != '\0' ? error.text : status_name(status));
@@ -166,15 +166,15 @@ static uint64_t begin_of(const struct store_entries *entries, uint64_t otherwise
     return stamp_us != 0 ? stamp_us : otherwise;
 }
 
-static enum status begin_behind(struct archive_segment_writing *writing, uint64_t last,
-                                uint64_t term)
+static enum status begin_after(struct archive_segment_writing *writing, uint64_t last,
+                               uint64_t term)
 {
     writing->head.first = last + 1;
     writing->head.term_before = term;
     writing->next = last + 1;
     const enum status status = read_log(writing);
     if (status == STATUS_OK)
-        writing->head.begins_us = begin_of(&writing->coming, archive_now_us(writing->archive));
+        writing->head.begins_us = begin_of(&writing->read_ahead, archive_now_us(writing->archive));
     return status;
 }
 
@@ -193,7 +193,7 @@ static enum status begin(struct archive_segment_writing *writing, const struct a
     /* If every node's data directory was rolled back, the log has diverged from the archive. */
     const bool ours = archived->last != segment->before || archived->term == segment->before_term;
     if (archived->last > 0 && ours) {
-        const enum status status = begin_behind(writing, archived->last, archived->term);
+        const enum status status = begin_after(writing, archived->last, archived->term);
         const bool another =
             status == STATUS_OK && (is_too_old(writing) || (archived->last >= segment->before &&
                                                             writing->head.begins_us >= ends_us));
@@ -201,7 +201,7 @@ static enum status begin(struct archive_segment_writing *writing, const struct a
             return status;
     }
     writing->based = segment->before > 0;
-    return begin_behind(writing, segment->before, segment->before_term);
+    return begin_after(writing, segment->before, segment->before_term);
 }
 
 /* --- The base --------------------------------------------------------------------------------- */
@@ -290,7 +290,7 @@ static enum status write_entries(struct archive_segment_writing *writing, int fd
     enum status status = archive_writer_init(&writer, fd, &writing->head);
     size_t i = 0;
     while (status == STATUS_OK && writing->next <= writing->head.last) {
-        if (i == writing->coming.count) {
+        if (i == writing->read_ahead.count) {
             status = read_log(writing);
             if (status != STATUS_OK) {
                 archive_writer_fini(&writer);
@@ -298,8 +298,8 @@ static enum status write_entries(struct archive_segment_writing *writing, int fd
             }
             i = 0;
         }
-        const struct store_entry *entry = &writing->coming.entries[i++];
-        archive_saw(writing->archive, stamp_of(entry));
+        const struct store_entry *entry = &writing->read_ahead.entries[i++];
+        archive_observe_stamp(writing->archive, stamp_of(entry));
         const struct log_entry put = {.term = entry->term,
                                       .type = (enum entry_type)entry->type,
                                       .data = entry->data,
@@ -394,7 +394,7 @@ enum status archive_write_segment(struct archive *archive, const struct archive_
     };
     CHECK(segment->before < segment->id.index);
     const enum status status = write_segment(&writing);
-    store_entries_free(&writing.coming);
+    store_entries_free(&writing.read_ahead);
     if (writing.folder >= 0)
         (void)close(writing.folder);
     return status;

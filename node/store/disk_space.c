@@ -7,7 +7,7 @@
 #include "node/base/worker.h"
 #include "node/store/store.h"
 
-#define ASK_EVERY_MS 100
+#define POLL_INTERVAL_MS 100
 
 struct disk_space {
     char *path;
@@ -25,15 +25,15 @@ bool disk_space_is_full(bool full, uint64_t free_bytes, uint64_t reserve_bytes)
 }
 
 /* Returns false if the poll failed. The previous result then stays in use. */
-static bool ask(struct disk_space *space)
+static bool poll_disk(struct disk_space *space)
 {
-    struct statvfs said;
+    struct statvfs reported;
     const uint64_t taken = store_taken(space->store);
-    if (statvfs(space->path, &said) != 0)
+    if (statvfs(space->path, &reported) != 0)
         return false;
-    const bool limited = said.f_blocks > 0;
+    const bool limited = reported.f_blocks > 0;
     worker_lock(&space->worker);
-    space->free_bytes = limited ? (uint64_t)said.f_bavail * said.f_frsize : UINT64_MAX;
+    space->free_bytes = limited ? (uint64_t)reported.f_bavail * reported.f_frsize : UINT64_MAX;
     space->taken = taken;
     worker_unlock(&space->worker);
     return true;
@@ -44,10 +44,10 @@ static void watch(void *context)
     struct disk_space *space = context;
     worker_lock(&space->worker);
     while (!space->worker.ending) {
-        if (worker_sleep_ms(&space->worker, ASK_EVERY_MS))
+        if (worker_sleep_ms(&space->worker, POLL_INTERVAL_MS))
             continue;
         worker_unlock(&space->worker);
-        (void)ask(space);
+        (void)poll_disk(space);
         worker_lock(&space->worker);
     }
     worker_unlock(&space->worker);
@@ -62,7 +62,7 @@ enum status disk_space_start(struct disk_space **ret_space, const char *path, st
     space->store = store;
     space->path = strdup(path);
     enum status status = space->path != NULL ? STATUS_OK : STATUS_NO_MEMORY;
-    if (status == STATUS_OK && !ask(space))
+    if (status == STATUS_OK && !poll_disk(space))
         status = STATUS_IO;
     if (status == STATUS_OK)
         status = worker_start(&space->worker, "cairn-space", watch, space);
@@ -88,10 +88,10 @@ uint64_t disk_space_left(struct disk_space *space)
 {
     const uint64_t taken = store_taken(space->store);
     worker_lock(&space->worker);
-    const uint64_t said = space->free_bytes;
+    const uint64_t reported = space->free_bytes;
     const uint64_t since = taken - space->taken;
     worker_unlock(&space->worker);
-    if (said == UINT64_MAX)
-        return said;
-    return said > since ? said - since : 0;
+    if (reported == UINT64_MAX)
+        return reported;
+    return reported > since ? reported - since : 0;
 }

@@ -66,21 +66,21 @@ uint32_t snapshots_remove(struct snapshots *snapshots,
     return removed;
 }
 
-struct snapshot_request {
+struct snapshot_filter {
     snapshot_wanted_fn *wanted;
     void *context;
 };
 
 static bool is_wanted(void *context, uint32_t group, uint64_t index, bool partial)
 {
-    const struct snapshot_request *wish = context;
-    return !partial && wish->wanted(wish->context, group, index);
+    const struct snapshot_filter *filter = context;
+    return !partial && filter->wanted(filter->context, group, index);
 }
 
 uint32_t snapshots_clean(struct snapshots *snapshots, snapshot_wanted_fn *wanted, void *context)
 {
-    struct snapshot_request wish = {wanted, context};
-    return snapshots_remove(snapshots, is_wanted, &wish);
+    struct snapshot_filter filter = {wanted, context};
+    return snapshots_remove(snapshots, is_wanted, &filter);
 }
 
 /* --- Copying ---------------------------------------------------------------------------------- */

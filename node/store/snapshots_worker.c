@@ -19,7 +19,7 @@ static enum status status_of_opening(void)
 /* --- One snapshot ----------------------------------------------------------------------------- */
 
 /* Returns true if the command belongs to the snapshot being written, and that has not failed. */
-static bool goes_on(const struct snapshots *snapshots, const struct snapshot_command *command)
+static bool is_active(const struct snapshots *snapshots, const struct snapshot_command *command)
 {
     return !snapshots->dropped && command->number == snapshots->writing;
 }
@@ -27,7 +27,7 @@ static bool goes_on(const struct snapshots *snapshots, const struct snapshot_com
 static void report(const struct snapshots *snapshots, enum snapshot_news news, enum status status,
                    const struct snapshot_sum *sum)
 {
-    const struct snapshot_report said = {
+    const struct snapshot_report update = {
         .news = news,
         .number = snapshots->writing,
         .id = snapshots->id,
@@ -36,7 +36,7 @@ static void report(const struct snapshots *snapshots, enum snapshot_news news, e
         .duration_us =
             news == SNAPSHOT_NEWS_STORED ? clock_monotonic_us() - snapshots->begun_us : 0,
     };
-    snapshots->report(snapshots->context, &said);
+    snapshots->report(snapshots->context, &update);
 }
 
 /* Closes and deletes the partial file. */
@@ -85,7 +85,7 @@ static void begin(struct snapshots *snapshots, const struct snapshot_command *co
 
 static void chunk(struct snapshots *snapshots, const struct snapshot_command *command)
 {
-    if (!goes_on(snapshots, command))
+    if (!is_active(snapshots, command))
         return;
     enum status status =
         snapshot_file_writer_chunk(&snapshots->writer, command->data, command->bytes);
@@ -119,7 +119,7 @@ static void remove_whole(const struct snapshots *snapshots, const struct snapsho
 static void commit(struct snapshots *snapshots, const struct snapshot_command *command)
 {
     struct snapshot_sum sum = {0};
-    if (!goes_on(snapshots, command))
+    if (!is_active(snapshots, command))
         return;
     enum status status = snapshot_file_writer_end(&snapshots->writer, &sum);
     if (status == STATUS_OK)
@@ -143,7 +143,7 @@ static void commit(struct snapshots *snapshots, const struct snapshot_command *c
     report(snapshots, SNAPSHOT_NEWS_STORED, status, &sum);
 }
 
-static void abort_it(struct snapshots *snapshots, const struct snapshot_command *command)
+static void abort_snapshot(struct snapshots *snapshots, const struct snapshot_command *command)
 {
     if (snapshots->fd < 0 || command->number != snapshots->writing) {
         remove_whole(snapshots, &command->id);
@@ -162,14 +162,14 @@ static bool is_not_older(void *context, uint32_t group, uint64_t index, bool par
 static void keep(struct snapshots *snapshots, struct snapshot_command *command)
 {
     (void)snapshots_remove(snapshots, is_not_older, command);
-    const struct snapshot_report said = {
+    const struct snapshot_report update = {
         .news = SNAPSHOT_NEWS_KEPT, .id = command->id, .through = command->through};
-    snapshots->report(snapshots->context, &said);
+    snapshots->report(snapshots->context, &update);
 }
 
 /* --- The thread ------------------------------------------------------------------------------- */
 
-static void carry_out(struct snapshots *snapshots, struct snapshot_command *command)
+static void execute(struct snapshots *snapshots, struct snapshot_command *command)
 {
     switch (command->kind) {
     case COMMAND_BEGIN:
@@ -182,7 +182,7 @@ static void carry_out(struct snapshots *snapshots, struct snapshot_command *comm
         commit(snapshots, command);
         return;
     case COMMAND_ABORT:
-        abort_it(snapshots, command);
+        abort_snapshot(snapshots, command);
         return;
     case COMMAND_KEEP:
         keep(snapshots, command);
@@ -234,13 +234,13 @@ void snapshots_worker_run(void *context)
     worker_lock(&snapshots->worker);
     while (take_command(snapshots, &command)) {
         worker_unlock(&snapshots->worker);
-        carry_out(snapshots, &command);
+        execute(snapshots, &command);
         worker_lock(&snapshots->worker);
         if (command.data == NULL)
             continue;
         /* Release the buffer before the report, which allows the caller to send another chunk. */
         snapshots->slots[snapshots->slots_free++] = command.data;
-        if (goes_on(snapshots, &command)) {
+        if (is_active(snapshots, &command)) {
             const struct snapshot_sum sum = snapshots->writer.sum;
             worker_unlock(&snapshots->worker);
             report(snapshots, SNAPSHOT_NEWS_WRITTEN, STATUS_OK, &sum);

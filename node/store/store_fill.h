@@ -14,11 +14,12 @@
 #ifndef CAIRN_NODE_STORE_STORE_FILL_H
 #define CAIRN_NODE_STORE_STORE_FILL_H
 
+#include "cluster/values/levels.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#define STORE_FILL_LEVEL 5
 #define STORE_FILL_BYTES (UINT32_C(256) << 10) /* bytes added per step */
 
 /* State of the log thread. */

@@ -130,7 +130,7 @@ static bool shorter_length_fits(const struct framing *framing, const struct frag
     return sum == fragment->checksum;
 }
 
-static enum framing_end fragment_judge(struct framing *framing, const struct fragment *fragment,
+static enum framing_end fragment_check(struct framing *framing, const struct fragment *fragment,
                                        bool record_open)
 {
     if (framing->data_end < framing->at + FRAMING_HEADER_BYTES)
@@ -193,7 +193,7 @@ enum framing_end framing_next(struct framing *framing, struct framing_record *re
             return end_here(framing, FRAMING_TORN, "a header is truncated");
 
         const struct fragment fragment = fragment_at(framing);
-        const enum framing_end end = fragment_judge(framing, &fragment, record_open);
+        const enum framing_end end = fragment_check(framing, &fragment, record_open);
         if (end != FRAMING_MORE)
             return end;
         record_extend(&record, framing->data + framing->at + FRAMING_HEADER_BYTES, fragment.bytes);

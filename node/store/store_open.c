@@ -91,7 +91,7 @@ static enum status lock_directory(struct store *store, struct store_error *error
 
 /* RocksDB writes some files on opening, and aborts the process if the disk is full. Probe for that
  * space by briefly allocating it in the lock file. */
-static enum status find_capacity(const struct store *store, struct store_error *error)
+static enum status probe_disk_space(const struct store *store, struct store_error *error)
 {
     const int failed = posix_fallocate(store->lock_fd, 0, OPENING_BYTES);
     if (ftruncate(store->lock_fd, 0) != 0)
@@ -219,7 +219,7 @@ static enum status open_database(struct store *store, size_t memtable_bytes,
                                  struct store_error *error)
 {
     struct store_verdict verdict;
-    enum status status = store_recovery_judge(store->path, read_flushed, &verdict, error);
+    enum status status = store_recovery_verify(store->path, read_flushed, &verdict, error);
     /* Sync even an existing directory: the process that created it may have crashed before its
      * sync. */
     if (status == STATUS_OK)
@@ -292,11 +292,12 @@ enum status store_open(struct store **ret_store, const struct store_settings *se
     if (status == STATUS_OK)
         status = lock_directory(store, error);
     if (status == STATUS_OK)
-        status = find_capacity(store, error);
+        status = probe_disk_space(store, error);
     if (status == STATUS_OK)
         status = open_database(store, settings->memtable_bytes, error);
     if (status == STATUS_OK)
-        status = store_read_level(store, settings->level != 0 ? settings->level : 1, error);
+        status =
+            store_read_level(store, settings->level != 0 ? settings->level : RULES_FIRST, error);
     if (status == STATUS_OK)
         status = worker_start(&store->worker, "cairn-log", store_log_run, store);
     worker_restore_signals(&before);

@@ -85,7 +85,7 @@ struct log_file {
     uint64_t torn;  /* bytes of a torn write after `whole` */
 };
 
-struct judge {
+struct verifier {
     const char *path;
     store_flushed_fn *flushed;
     struct store_error *error;
@@ -103,25 +103,25 @@ struct file_bytes {
     size_t size;
 };
 
-static enum status refuse(struct judge *judge, const char *name, size_t at, const char *fault)
+static enum status refuse(struct verifier *verifier, const char *name, size_t at, const char *fault)
 {
     store_explain(
-        judge->error,
+        verifier->error,
         "%s/%s is damaged at byte %zu (%s): acknowledged writes may be lost. Do not start "
         "this node from it; rebuild it from its peers under a new id.",
-        judge->path, name, at, fault);
+        verifier->path, name, at, fault);
     return STATUS_CORRUPT;
 }
 
-static enum status io_failure(struct judge *judge, const char *name)
+static enum status io_failure(struct verifier *verifier, const char *name)
 {
-    store_explain(judge->error, "%s/%s: %s", judge->path, name, strerror(errno));
+    store_explain(verifier->error, "%s/%s: %s", verifier->path, name, strerror(errno));
     return STATUS_IO;
 }
 
-static bool file_path(char path[PATH_MAX], const struct judge *judge, const char *name)
+static bool file_path(char path[PATH_MAX], const struct verifier *verifier, const char *name)
 {
-    const int length = snprintf(path, PATH_MAX, "%s/%s", judge->path, name);
+    const int length = snprintf(path, PATH_MAX, "%s/%s", verifier->path, name);
     return length > 0 && length < PATH_MAX;
 }
 
@@ -150,17 +150,18 @@ static bool read_all(int fd, struct file_bytes *bytes)
 }
 
 /* The caller frees the data. */
-static enum status file_read(struct judge *judge, const char *name, struct file_bytes *ret_bytes)
+static enum status file_read(struct verifier *verifier, const char *name,
+                             struct file_bytes *ret_bytes)
 {
     char path[PATH_MAX];
-    if (!file_path(path, judge, name))
+    if (!file_path(path, verifier, name))
         return STATUS_TOO_LARGE;
     enum status status = STATUS_OK;
     struct file_bytes bytes = {0};
     struct stat about;
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0 || fstat(fd, &about) != 0) {
-        status = io_failure(judge, name);
+        status = io_failure(verifier, name);
         goto out;
     }
     bytes.size = (size_t)about.st_size;
@@ -170,7 +171,7 @@ static enum status file_read(struct judge *judge, const char *name, struct file_
         goto out;
     }
     if (!read_all(fd, &bytes)) {
-        status = io_failure(judge, name);
+        status = io_failure(verifier, name);
         goto out;
     }
     *ret_bytes = bytes;
@@ -236,20 +237,21 @@ static enum status marker_find(const struct file_bytes *bytes, size_t from,
 }
 
 /* Fails unless every write before this one is in the logs read so far, or in the tables. */
-static enum status judge_gap(struct judge *judge, const char *name, size_t at, uint64_t number)
+static enum status check_gap(struct verifier *verifier, const char *name, size_t at,
+                             uint64_t number)
 {
     uint64_t flushed = 0;
-    if (number <= judge->last_write + 1)
+    if (number <= verifier->last_write + 1)
         return STATUS_OK;
-    const enum status status = judge->flushed(judge->path, &flushed, judge->error);
+    const enum status status = verifier->flushed(verifier->path, &flushed, verifier->error);
     if (status != STATUS_OK || number <= flushed + 1)
         return status;
-    return refuse(judge, name, at, "complete writes are missing here");
+    return refuse(verifier, name, at, "complete writes are missing here");
 }
 
 /* Checks the complete record at `at`, which must end with a marker or be RocksDB's empty batch.
  * *previous is the number of the previous write in this log; 0 if none. */
-static enum status judge_record(struct judge *judge, const struct log_file *log,
+static enum status check_record(struct verifier *verifier, const struct log_file *log,
                                 const struct framing_record *record, size_t at, uint64_t *previous)
 {
     char name[FILE_NAME_MAX];
@@ -258,14 +260,15 @@ static enum status judge_record(struct judge *judge, const struct log_file *log,
     if (record->bytes == EMPTY_BATCH)
         return STATUS_OK;
     if (record->bytes < STORE_MARKER_BYTES || store_marker_read(&number, record->tail) != STATUS_OK)
-        return refuse(judge, name, at, "a record has no marker");
-    if (judge->torn)
-        return refuse(judge, name, at, "a complete write follows an unfinished one");
-    if (number <= judge->last_write || (*previous != 0 && number != *previous + 1))
-        return refuse(judge, name, at, "writes are missing or out of order");
-    const enum status status = log > judge->logs ? judge_gap(judge, name, at, number) : STATUS_OK;
+        return refuse(verifier, name, at, "a record has no marker");
+    if (verifier->torn)
+        return refuse(verifier, name, at, "a complete write follows an unfinished one");
+    if (number <= verifier->last_write || (*previous != 0 && number != *previous + 1))
+        return refuse(verifier, name, at, "writes are missing or out of order");
+    const enum status status =
+        log > verifier->logs ? check_gap(verifier, name, at, number) : STATUS_OK;
     *previous = number;
-    judge->last_write = number;
+    verifier->last_write = number;
     return status;
 }
 
@@ -280,41 +283,41 @@ static bool lacks_sector(const struct file_bytes *written, const struct framing 
 }
 
 /* Classifies an unreadable tail. `written` is the file without its trailing fill. */
-static enum status judge_end(struct judge *judge, struct log_file *log,
-                             const struct file_bytes *written, const struct framing *framing,
-                             enum framing_end end)
+static enum status check_tail(struct verifier *verifier, struct log_file *log,
+                              const struct file_bytes *written, const struct framing *framing,
+                              enum framing_end end)
 {
     char name[FILE_NAME_MAX];
     log_name(name, log->number);
     const bool unfinished = lacks_sector(written, framing);
     if (!unfinished && end == FRAMING_DAMAGED)
-        return refuse(judge, name, framing->at, framing->fault);
+        return refuse(verifier, name, framing->at, framing->fault);
     struct found_marker marker;
     enum status status = marker_find(written, framing->whole, &marker);
     if (status == STATUS_OK && !(unfinished && marker.last))
-        return refuse(judge, name, framing->at, "a complete write follows this position");
+        return refuse(verifier, name, framing->at, "a complete write follows this position");
     if (status == STATUS_OK)
-        status = judge_gap(judge, name, framing->at, marker.number);
+        status = check_gap(verifier, name, framing->at, marker.number);
     if (status != STATUS_OK && status != STATUS_NOT_FOUND)
         return status;
-    judge->torn = judge->torn || framing->whole < framing->data_end;
+    verifier->torn = verifier->torn || framing->whole < framing->data_end;
     log->whole = framing->whole;
     log->torn = written->size - framing->whole;
     return STATUS_OK;
 }
 
 /* `bytes` ends with the last sector that was written to. */
-static enum status judge_log_bytes(struct judge *judge, struct log_file *log,
+static enum status check_log_bytes(struct verifier *verifier, struct log_file *log,
                                    const struct file_bytes *bytes)
 {
     struct framing framing;
-    framing_init(&framing, &judge->crc, bytes->data, bytes->size);
+    framing_init(&framing, &verifier->crc, bytes->data, bytes->size);
     struct framing_record record;
     uint64_t previous = 0;
     enum framing_end end;
     size_t begin = 0;
     while ((end = framing_next(&framing, &record)) == FRAMING_MORE) {
-        const enum status status = judge_record(judge, log, &record, begin, &previous);
+        const enum status status = check_record(verifier, log, &record, begin, &previous);
         if (status != STATUS_OK)
             return status;
         begin = framing.at;
@@ -324,51 +327,51 @@ static enum status judge_log_bytes(struct judge *judge, struct log_file *log,
     log->whole = end == FRAMING_CLEAN ? bytes->size : framing.whole;
     if (end == FRAMING_CLEAN || written.size <= framing.whole)
         return STATUS_OK;
-    return judge_end(judge, log, &written, &framing, end);
+    return check_tail(verifier, log, &written, &framing, end);
 }
 
-static enum status judge_log(struct judge *judge, struct log_file *log)
+static enum status check_log(struct verifier *verifier, struct log_file *log)
 {
     char name[FILE_NAME_MAX];
     log_name(name, log->number);
     struct file_bytes bytes = {0};
-    enum status status = file_read(judge, name, &bytes);
+    enum status status = file_read(verifier, name, &bytes);
     if (status == STATUS_OK) {
         log->size = bytes.size;
         bytes.size = store_fill_sectors(bytes.data, bytes.size);
-        status = judge_log_bytes(judge, log, &bytes);
+        status = check_log_bytes(verifier, log, &bytes);
     }
     free(bytes.data);
     return status;
 }
 
-static enum status judge_manifest(struct judge *judge)
+static enum status check_manifest(struct verifier *verifier)
 {
     struct file_bytes current = {0};
     struct file_bytes manifest = {0};
     char name[FILE_NAME_MAX] = "";
-    enum status status = file_read(judge, "CURRENT", &current);
+    enum status status = file_read(verifier, "CURRENT", &current);
     if (status != STATUS_OK)
         return status;
     const size_t length = current.size > 0 ? current.size - 1 : 0;
     if (length == 0 || length >= sizeof name || current.data[length] != '\n' ||
         memchr(current.data, '/', length) != NULL) {
-        status = refuse(judge, "CURRENT", 0, "it names no manifest");
+        status = refuse(verifier, "CURRENT", 0, "it names no manifest");
         goto out;
     }
     memcpy(name, current.data, length);
-    status = file_read(judge, name, &manifest);
+    status = file_read(verifier, name, &manifest);
     if (status != STATUS_OK)
         goto out;
     struct framing framing;
-    framing_init(&framing, &judge->crc, manifest.data, manifest.size);
+    framing_init(&framing, &verifier->crc, manifest.data, manifest.size);
     struct framing_record record;
     enum framing_end end;
     do {
         end = framing_next(&framing, &record);
     } while (end == FRAMING_MORE);
     if (end == FRAMING_DAMAGED)
-        status = refuse(judge, name, framing.at, framing.fault);
+        status = refuse(verifier, name, framing.at, framing.fault);
 out:
     free(manifest.data);
     free(current.data);
@@ -382,22 +385,22 @@ static bool name_ends(const char *name, const char *ending)
     return length >= ending_length && strcmp(name + length - ending_length, ending) == 0;
 }
 
-static enum status note_file(struct judge *judge, const char *name)
+static enum status note_file(struct verifier *verifier, const char *name)
 {
     if (strcmp(name, "CURRENT") == 0)
-        judge->current_found = true;
+        verifier->current_found = true;
     if (name_ends(name, ".sst"))
-        judge->tables_found = true;
+        verifier->tables_found = true;
     char *rest = NULL;
     errno = 0;
     const unsigned long long number = strtoull(name, &rest, 10);
     if (errno != 0 || rest == name || strcmp(rest, ".log") != 0)
         return STATUS_OK;
-    if (judge->logs_count == LOG_FILES_MAX) {
-        store_explain(judge->error, "%s: more than %d log files", judge->path, LOG_FILES_MAX);
+    if (verifier->logs_count == LOG_FILES_MAX) {
+        store_explain(verifier->error, "%s: more than %d log files", verifier->path, LOG_FILES_MAX);
         return STATUS_TOO_LARGE;
     }
-    judge->logs[judge->logs_count++].number = number;
+    verifier->logs[verifier->logs_count++].number = number;
     return STATUS_OK;
 }
 
@@ -408,81 +411,81 @@ static int compare_logs(const void *a, const void *b)
     return (left->number > right->number) - (left->number < right->number);
 }
 
-static enum status list_files(struct judge *judge)
+static enum status list_files(struct verifier *verifier)
 {
-    DIR *directory = opendir(judge->path);
+    DIR *directory = opendir(verifier->path);
     if (directory == NULL)
-        return io_failure(judge, ".");
+        return io_failure(verifier, ".");
     enum status status = STATUS_OK;
     const struct dirent *entry = NULL;
     errno = 0;
     while (status == STATUS_OK && (entry = readdir(directory)) != NULL) {
-        status = note_file(judge, entry->d_name);
+        status = note_file(verifier, entry->d_name);
         errno = 0;
     }
     if (status == STATUS_OK && errno != 0)
-        status = io_failure(judge, ".");
+        status = io_failure(verifier, ".");
     (void)closedir(directory);
-    qsort(judge->logs, judge->logs_count, sizeof judge->logs[0], compare_logs);
+    qsort(verifier->logs, verifier->logs_count, sizeof verifier->logs[0], compare_logs);
     return status;
 }
 
-static enum status judge_all(struct judge *judge)
+static enum status check_all(struct verifier *verifier)
 {
-    enum status status = list_files(judge);
+    enum status status = list_files(verifier);
     if (status != STATUS_OK)
         return status;
-    if (judge->current_found)
-        status = judge_manifest(judge);
-    else if (judge->tables_found || judge->logs_count > 0)
-        status = refuse(judge, "CURRENT", 0, "it is missing");
-    for (size_t i = 0; status == STATUS_OK && i < judge->logs_count; i++)
-        status = judge_log(judge, &judge->logs[i]);
+    if (verifier->current_found)
+        status = check_manifest(verifier);
+    else if (verifier->tables_found || verifier->logs_count > 0)
+        status = refuse(verifier, "CURRENT", 0, "it is missing");
+    for (size_t i = 0; status == STATUS_OK && i < verifier->logs_count; i++)
+        status = check_log(verifier, &verifier->logs[i]);
     return status;
 }
 
 /* Truncates a torn tail, and syncs even if there is none: an earlier run may have crashed between
  * truncating and syncing, and a power loss would then bring the tail back before complete
  * writes. */
-static enum status settle_log(struct judge *judge, const struct log_file *log)
+static enum status truncate_and_sync(struct verifier *verifier, const struct log_file *log)
 {
     char name[FILE_NAME_MAX];
     char path[PATH_MAX];
     log_name(name, log->number);
-    if (!file_path(path, judge, name))
+    if (!file_path(path, verifier, name))
         return STATUS_TOO_LARGE;
     const int fd = open(path, O_WRONLY | O_CLOEXEC);
     if (fd < 0)
-        return io_failure(judge, name);
+        return io_failure(verifier, name);
     enum status status = STATUS_OK;
     if (log->whole < log->size && ftruncate(fd, (off_t)log->whole) != 0)
-        status = io_failure(judge, name);
+        status = io_failure(verifier, name);
     if (status == STATUS_OK && fsync(fd) != 0)
-        status = io_failure(judge, name);
+        status = io_failure(verifier, name);
     (void)close(fd);
     return status;
 }
 
-enum status store_recovery_judge(const char *path, store_flushed_fn *flushed,
-                                 struct store_verdict *ret_verdict, struct store_error *error)
+enum status store_recovery_verify(const char *path, store_flushed_fn *flushed,
+                                  struct store_verdict *ret_verdict, struct store_error *error)
 {
     CHECK(path != NULL);
-    struct judge *judge = calloc(1, sizeof *judge);
-    if (judge == NULL)
+    struct verifier *verifier = calloc(1, sizeof *verifier);
+    if (verifier == NULL)
         return STATUS_NO_MEMORY;
-    judge->path = path;
-    judge->flushed = flushed;
-    judge->error = error;
-    framing_crc_init(&judge->crc);
-    enum status status = judge_all(judge);
-    struct store_verdict verdict = {.last_write = judge->last_write};
-    for (size_t i = 0; status == STATUS_OK && i < judge->logs_count; i++) {
-        const struct log_file *log = &judge->logs[i];
+    verifier->path = path;
+    verifier->flushed = flushed;
+    verifier->error = error;
+    framing_crc_init(&verifier->crc);
+    enum status status = check_all(verifier);
+    struct store_verdict verdict = {.last_write = verifier->last_write};
+    for (size_t i = 0; status == STATUS_OK && i < verifier->logs_count; i++) {
+        const struct log_file *log = &verifier->logs[i];
         verdict.torn_bytes += log->torn;
-        status = settle_log(judge, log);
+        status = truncate_and_sync(verifier, log);
     }
     if (status == STATUS_OK)
         *ret_verdict = verdict;
-    free(judge);
+    free(verifier);
     return status;
 }

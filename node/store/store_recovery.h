@@ -23,8 +23,8 @@ typedef enum status store_flushed_fn(const char *path, uint64_t *ret_write,
  * `flushed` is called only if the logs alone cannot show that no write is missing. STATUS_CORRUPT:
  * acknowledged writes may be damaged; nothing was changed. STATUS_TOO_LARGE: more log files than
  * RocksDB would leave. STATUS_IO, STATUS_NO_MEMORY. */
-MUST_USE enum status store_recovery_judge(const char *path, store_flushed_fn *flushed,
-                                          struct store_verdict *ret_verdict,
-                                          struct store_error *error);
+MUST_USE enum status store_recovery_verify(const char *path, store_flushed_fn *flushed,
+                                           struct store_verdict *ret_verdict,
+                                           struct store_error *error);
 
 #endif

@@ -156,7 +156,7 @@ enum status store_put_level(struct store *store, uint32_t level)
 {
     uint8_t start[STORE_META_BYTES_MAX];
     size_t bytes = 0;
-    CHECK(level >= 1);
+    CHECK(level >= RULES_FIRST);
     CHECK(level <= STORE_LEVEL_MAX);
     if (level <= store->next_level)
         return STATUS_OK;
@@ -353,7 +353,7 @@ static void fill_ahead(struct store *store)
 {
     size_t bytes = 0;
     uint64_t version = 0;
-    if (store_level(store) < STORE_FILL_LEVEL)
+    if (store_level(store) < LEVEL_WAL_PREALLOCATION)
         return;
     (void)rocksdb_writebatch_data(store->batch, &bytes);
     /* Each new memtable, and so each new log file, installs a new super version. */

@@ -266,3 +266,21 @@ void identity_put_recovered(struct store *store, uint64_t cluster, uint64_t made
     put_number(store, DROPPED, 0);
     store_put_meta(store, HEARD, "", 0);
 }
+
+enum status identity_read_snapshot(const struct identity *identity, struct snapshots *snapshots,
+                                   const struct store_group *group, struct snapshots_error *error,
+                                   snapshot_chunk_fn *fn, void *context)
+{
+    const struct store_snapshot *snapshot = &group->snapshot;
+    if (snapshot->index == 0)
+        return STATUS_OK;
+    const struct snapshot_id id = {
+        .cluster = identity->cluster,
+        .node = identity->node,
+        .group = group->group,
+        .index = snapshot->index,
+        .term = snapshot->term,
+    };
+    const struct snapshot_sum sum = {.file_bytes = snapshot->bytes, .digest = snapshot->digest};
+    return snapshots_read(snapshots, &id, &sum, error, fn, context);
+}

@@ -12,6 +12,7 @@
 
 #include "cluster/base/status.h"
 #include "cluster/cluster.h"
+#include "node/store/snapshots.h"
 #include "node/store/store.h"
 
 struct identity {
@@ -57,5 +58,13 @@ uint64_t identity_last_write(const struct store *store);
 
 /* Adds the content of an EFFECT_REMEMBER to the current turn. */
 void identity_remember(struct store *store, const struct effect *effect);
+
+/* Reads the snapshot that `group` refers to, if any, and checks that it is this node's. Fails like
+ * snapshots_read(). */
+MUST_USE enum status identity_read_snapshot(const struct identity *identity,
+                                            struct snapshots *snapshots,
+                                            const struct store_group *group,
+                                            struct snapshots_error *error, snapshot_chunk_fn *fn,
+                                            void *context);
 
 #endif

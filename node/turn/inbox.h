@@ -10,7 +10,7 @@
 #include "cluster/base/status.h"
 #include "node/store/snapshots.h"
 
-struct inbox_news {
+struct inbox_updates {
     uint64_t ticket;    /* turns up to this one are durable, if `status` is OK */
     enum status status; /* the first write error */
     /* The latest progress report and the latest result of the current snapshot. */
@@ -23,7 +23,7 @@ struct inbox {
     pthread_mutex_t mutex;
     int wake; /* an eventfd, readable when there are updates */
     bool any;
-    struct inbox_news news;
+    struct inbox_updates news;
 };
 
 /* STATUS_IO: out of descriptors. */
@@ -38,6 +38,6 @@ void inbox_written(struct inbox *inbox, uint64_t ticket, enum status status);
 void inbox_snapshot(struct inbox *inbox, const struct snapshot_report *report);
 
 /* Takes the pending updates; returns false if there are none. Event-loop thread only. */
-bool inbox_take(struct inbox *inbox, struct inbox_news *ret_news);
+bool inbox_take(struct inbox *inbox, struct inbox_updates *ret_news);
 
 #endif

@@ -21,7 +21,7 @@
 static bool is_ready(struct node *node)
 {
     const char *reason;
-    if (!node->living || !cluster_ready(node->cluster, &reason))
+    if (!node->running || !cluster_ready(node->cluster, &reason))
         return false;
     if (node->ready_ticket == 0)
         node->ready_ticket = node->unsubmitted != 0 ? node->unsubmitted : node->submitted;
@@ -41,15 +41,15 @@ static void watch(struct node *node)
         node->metrics.heap_at_ready_bytes = vitals.heap_used_bytes + vitals.heap_mapped_bytes;
         ready(node->ready_context);
     }
-    if (node->rejoin != NULL && node->living && cluster_rejoins(node->cluster)) {
+    if (node->rejoin != NULL && node->running && cluster_rejoins(node->cluster)) {
         void (*rejoin)(void *context) = node->rejoin;
         node->rejoin = NULL;
         rejoin(node->ready_context);
     }
     if (node->stopped == NULL || node->stop_due || requests_count(node->requests) > 0)
         return;
-    if (node->living && (node->more || cluster_busy(node->cluster) || node->unsubmitted != 0 ||
-                         node->submitted != node->durable))
+    if (node->running && (node->more || cluster_busy(node->cluster) || node->unsubmitted != 0 ||
+                          node->submitted != node->durable))
         return;
     void (*stopped)(void *context) = node->stopped;
     node->stopped = NULL;
@@ -62,7 +62,7 @@ static void arm_ticks(struct node *node)
     enum { IDLE_US = 10000 };
     const uint64_t now_us = clock_monotonic_us();
     uint64_t due_us = now_us + IDLE_US;
-    if (node->living && !node->tick_due)
+    if (node->running && !node->tick_due)
         due_us = cluster_next_tick_us(node->cluster);
     node->tick_at_us = due_us > now_us ? due_us : now_us;
     loop_timer_at(node->ticks, node->tick_at_us);
@@ -74,16 +74,16 @@ static void on_tick(void *context)
     const uint64_t now_us = clock_monotonic_us();
     const uint64_t late_us = now_us > node->tick_at_us ? now_us - node->tick_at_us : 0;
     histogram_add(&node->metrics.tick_late, late_us, 1);
-    const uint64_t patience_us = (uint64_t)NODE_REQUEST_MS * 1000;
+    const uint64_t timeout_us = (uint64_t)NODE_REQUEST_MS * 1000;
     const uint32_t expired =
-        requests_expire(node->requests, now_us > patience_us ? now_us - patience_us : 0);
+        requests_expire(node->requests, now_us > timeout_us ? now_us - timeout_us : 0);
     if (expired > 0) {
         node->metrics.requests_expired += expired;
         log_write(LOG_LEVEL_WARNING, "requests were not answered in time",
                   LOG_FIELDS(log_number("requests", expired)));
         turn_deliver(node);
     }
-    node_watch_capacity(node);
+    node_watch_disk_space(node);
     node_log_alarms(node);
     node->tick_due = true;
     node->flush_due = true; /* retry actions that could not be proposed earlier */
@@ -93,36 +93,36 @@ static void on_tick(void *context)
 }
 
 /* Runs after turns that no tick started, since they may have moved the next tick earlier. */
-static void look_after(struct node *node)
+static void after_turns(struct node *node)
 {
     watch(node);
-    if (node->living && !node->tick_due && cluster_next_tick_us(node->cluster) < node->tick_at_us)
+    if (node->running && !node->tick_due && cluster_next_tick_us(node->cluster) < node->tick_at_us)
         arm_ticks(node);
 }
 
 static void on_news(void *context)
 {
     struct node *node = context;
-    turn_take_news(node);
+    turn_drain_inbox(node);
     turn_run(node);
-    look_after(node);
+    after_turns(node);
 }
 
 static void on_work(void *context)
 {
     struct node *node = context;
-    node->work_waits = false;
+    node->work_scheduled = false;
     node->flush_due = true;
     turn_run(node);
-    look_after(node);
+    after_turns(node);
 }
 
-static void on_hurry(void *context)
+static void on_batch_timer(void *context)
 {
     struct node *node = context;
     node->flush_due = true;
     turn_run(node);
-    look_after(node);
+    after_turns(node);
 }
 
 static enum status make_events(struct node *node)
@@ -130,8 +130,9 @@ static enum status make_events(struct node *node)
     node->ticks = loop_timer_new(node->base, LOOP_URGENT, on_tick, node);
     node->work = loop_timer_new(node->base, LOOP_REQUESTS, on_work, node);
     node->news = loop_reader_new(node->base, node->inbox.wake, LOOP_URGENT, on_news, node);
-    node->hurry = loop_timer_new(node->base, LOOP_URGENT, on_hurry, node);
-    if (node->ticks == NULL || node->work == NULL || node->hurry == NULL || node->news == NULL)
+    node->batch_timer = loop_timer_new(node->base, LOOP_URGENT, on_batch_timer, node);
+    if (node->ticks == NULL || node->work == NULL || node->batch_timer == NULL ||
+        node->news == NULL)
         return STATUS_NO_MEMORY;
     return STATUS_OK;
 }
@@ -185,8 +186,8 @@ enum status node_start(struct node **ret_node, const struct node_settings *setti
         node_close(node);
         return status;
     }
-    node_watch_capacity(node);
-    turn_put_off(node);
+    node_watch_disk_space(node);
+    turn_schedule(node);
     arm_ticks(node);
     *ret_node = node;
     return STATUS_OK;
@@ -197,8 +198,8 @@ void node_stop(struct node *node, void (*fn)(void *context), void *context)
     CHECK(fn != NULL);
     node->stopped = fn;
     node->stopped_context = context;
-    node->stop_due = node->living;
-    turn_put_off(node);
+    node->stop_due = node->running;
+    turn_schedule(node);
 }
 
 void node_close(struct node *node)
@@ -213,7 +214,7 @@ void node_close(struct node *node)
     store_close(node->store); /* ends the log thread, which reports to the inbox */
     loop_event_free(node->ticks);
     loop_event_free(node->work);
-    loop_event_free(node->hurry);
+    loop_event_free(node->batch_timer);
     loop_event_free(node->news);
     cluster_free(node->cluster);
     requests_free(node->requests);
@@ -259,8 +260,8 @@ static uint64_t expect_answer(struct node *node, node_answer_fn *fn, void *conte
     const uint64_t token =
         turn_ready(node) ? requests_add(node->requests, clock_monotonic_us()) : 0;
     if (token == 0) {
-        const struct query_reply nobody = {.status = STATUS_NOT_LEADER};
-        fn(context, &nobody);
+        const struct query_reply failure = {.status = STATUS_NOT_LEADER};
+        fn(context, &failure);
         return 0;
     }
     requests_call_answer(node->requests, token, fn, context);
@@ -274,7 +275,7 @@ void node_query(struct node *node, const struct query *query, node_answer_fn *fn
     if (event.query.token == 0)
         return;
     turn_step(node, &event);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 void node_player_command(struct node *node, const struct player_command *command,
@@ -287,7 +288,7 @@ void node_player_command(struct node *node, const struct player_command *command
     if (event.command.token == 0)
         return;
     turn_step(node, &event);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,
@@ -300,7 +301,7 @@ void node_correct(struct node *node, const struct correction *correction, node_a
     if (event.correct.token == 0)
         return;
     turn_step(node, &event);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 /* The same for proposals to the system group. */
@@ -309,11 +310,11 @@ static uint64_t expect_defined(struct node *node, node_defined_fn *fn, void *con
     const uint64_t token =
         turn_ready(node) ? requests_add(node->requests, clock_monotonic_us()) : 0;
     if (token == 0) {
-        const struct effect nobody = {
+        const struct effect failure = {
             .kind = EFFECT_DEFINED,
             .defined = {.status = STATUS_NOT_LEADER},
         };
-        fn(context, &nobody);
+        fn(context, &failure);
         return 0;
     }
     requests_call_defined(node->requests, token, fn, context);
@@ -330,7 +331,7 @@ void node_define(struct node *node, const struct definition *definition, node_de
     if (event.define.token == 0)
         return;
     turn_step(node, &event);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 void node_member_command(struct node *node, const struct member_command *command,
@@ -341,7 +342,7 @@ void node_member_command(struct node *node, const struct member_command *command
     if (event.member_state.token == 0)
         return;
     turn_step(node, &event);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, void *context)
@@ -353,7 +354,7 @@ void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, vo
     if (event.backed_up.token == 0)
         return;
     turn_step(node, &event);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
@@ -364,7 +365,7 @@ void node_hunt_command(struct node *node, const struct hunt_command *command, no
     if (event.hunt_command.token == 0)
         return;
     turn_step(node, &event);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 bool node_level_command(struct node *node, const struct level_command *command)
@@ -372,7 +373,7 @@ bool node_level_command(struct node *node, const struct level_command *command)
     if (!turn_ready(node))
         return false;
     turn_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = *command});
-    turn_put_off(node);
+    turn_schedule(node);
     return true;
 }
 
@@ -381,7 +382,7 @@ bool node_hold_backup(struct node *node)
     if (!turn_ready(node))
         return false;
     turn_step(node, &(struct cluster_event){.kind = EVENT_BACKUP});
-    turn_put_off(node);
+    turn_schedule(node);
     return true;
 }
 

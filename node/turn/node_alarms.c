@@ -7,8 +7,8 @@
 #include "node/base/certificate.h"
 #include "node/turn/node_parts.h"
 
-#define LOOK_US  UINT64_C(1000000)
-#define AGAIN_US UINT64_C(60000000)
+#define CHECK_INTERVAL_US UINT64_C(1000000)
+#define REPEAT_US         UINT64_C(60000000)
 
 /* A start or a join may take this long before it counts as stalled. */
 #define JOINING_US UINT64_C(3000000)
@@ -22,7 +22,7 @@
 /* A system clock that is further than this from the node's clock was set, or is broken. */
 #define CLOCK_SET_US INT64_C(1000000)
 
-static void look_at_clock(const struct node *node, struct alarms *alarms)
+static void check_clock(const struct node *node, struct alarms *alarms)
 {
     struct clock clock = node->clock; /* a copy, so that reading does not advance it */
     struct clock_reading reading;
@@ -51,7 +51,7 @@ uint64_t node_certificate_end(const struct node *node)
     return node->certificate_end_s;
 }
 
-static void look_at_certificate(const struct node *node, char text[ALARM_BYTES])
+static void check_certificate(const struct node *node, char text[ALARM_BYTES])
 {
     const uint64_t now_s = (uint64_t)time(NULL);
     const uint64_t end_s = node->certificate_end_s;
@@ -67,7 +67,7 @@ static void look_at_certificate(const struct node *node, char text[ALARM_BYTES])
 }
 
 /* Explains a stalled join. A peer that cannot decrypt this node's messages does not reply. */
-static void look_at_joining(const struct node *node, char text[ALARM_BYTES])
+static void check_joining(const struct node *node, char text[ALARM_BYTES])
 {
     if (node->contact_count == 0 || clock_monotonic_us() - node->contacts_us < JOINING_US)
         return;
@@ -88,7 +88,7 @@ static void look_at_joining(const struct node *node, char text[ALARM_BYTES])
 }
 
 /* After a restore, running nodes of the old cluster keep connecting to this node's address. */
-static void look_at_other_cluster(const struct node *node, char text[ALARM_BYTES])
+static void check_other_cluster(const struct node *node, char text[ALARM_BYTES])
 {
     struct peers_measures measures;
     peers_measure(node->peers, &measures);
@@ -102,10 +102,10 @@ static void look_at_other_cluster(const struct node *node, char text[ALARM_BYTES
               measures.other_cluster_from);
 }
 
-static void look_at_cluster(const struct node *node, struct alarms *alarms)
+static void check_cluster(const struct node *node, struct alarms *alarms)
 {
     const struct system_state *system = cluster_system(node->cluster);
-    if (node->living) {
+    if (node->running) {
         struct cluster_health health;
         cluster_health(node->cluster, &health);
         alarms_add_health(alarms, system, &health);
@@ -115,7 +115,7 @@ static void look_at_cluster(const struct node *node, struct alarms *alarms)
     struct cluster_stalls stalls;
     cluster_stalls(node->cluster, &stalls);
     alarms_add_stalls(alarms, system, &stalls);
-    look_at_joining(node, alarms->text[ALARM_JOINING]);
+    check_joining(node, alarms->text[ALARM_JOINING]);
 }
 
 void node_alarms(const struct node *node, struct alarms *ret_alarms)
@@ -125,31 +125,32 @@ void node_alarms(const struct node *node, struct alarms *ret_alarms)
     if (node->disk_full)
         alarm_add(ret_alarms->text[ALARM_DISK],
                   "the disk is nearly full: claims and hunts are refused");
-    look_at_clock(node, ret_alarms);
-    look_at_certificate(node, ret_alarms->text[ALARM_CERTIFICATE]);
-    look_at_other_cluster(node, ret_alarms->text[ALARM_OTHER_CLUSTER]);
+    check_clock(node, ret_alarms);
+    check_certificate(node, ret_alarms->text[ALARM_CERTIFICATE]);
+    check_other_cluster(node, ret_alarms->text[ALARM_OTHER_CLUSTER]);
     if (!cluster_stays_out(node->cluster))
-        look_at_cluster(node, ret_alarms);
+        check_cluster(node, ret_alarms);
 }
 
 /* Replica count, clock and certificate alarms are logged only once: a node may well be alone on
  * purpose. The disk and moves have their own log messages. */
-static void tell(struct logged_alarm *told, enum alarm_kind kind, const char *text, uint64_t now_us)
+static void log_alarm(struct logged_alarm *logged, enum alarm_kind kind, const char *text,
+                      uint64_t now_us)
 {
-    const bool is_there = *text != '\0';
+    const bool active = *text != '\0';
     const bool repeats = kind != ALARM_COPIES && kind != ALARM_UNSYNCHRONISED &&
                          kind != ALARM_CLOCK_SET && kind != ALARM_CERTIFICATE;
-    if (kind == ALARM_DISK || kind == ALARM_MOVES || (!is_there && told->since_us == 0))
+    if (kind == ALARM_DISK || kind == ALARM_MOVES || (!active && logged->since_us == 0))
         return;
-    if (!is_there) {
-        log_write(LOG_LEVEL_INFO, "this is over", LOG_FIELDS(log_text("what", told->text)));
-        *told = (struct logged_alarm){0};
+    if (!active) {
+        log_write(LOG_LEVEL_INFO, "this is over", LOG_FIELDS(log_text("what", logged->text)));
+        *logged = (struct logged_alarm){0};
         return;
     }
-    if (told->since_us != 0 && !(repeats && now_us - told->since_us >= AGAIN_US))
+    if (logged->since_us != 0 && !(repeats && now_us - logged->since_us >= REPEAT_US))
         return;
-    told->since_us = now_us;
-    (void)snprintf(told->text, sizeof told->text, "%s", text);
+    logged->since_us = now_us;
+    (void)snprintf(logged->text, sizeof logged->text, "%s", text);
     log_write(LOG_LEVEL_WARNING, "this needs somebody", LOG_FIELDS(log_text("what", text)));
 }
 
@@ -158,9 +159,9 @@ void node_log_alarms(struct node *node)
     const uint64_t now_us = clock_monotonic_us();
     if (now_us < node->alarms_due_us)
         return;
-    node->alarms_due_us = now_us + LOOK_US;
+    node->alarms_due_us = now_us + CHECK_INTERVAL_US;
     struct alarms alarms;
     node_alarms(node, &alarms);
     for (int kind = 0; kind < ALARM_COUNT; kind++)
-        tell(&node->told[kind], (enum alarm_kind)kind, alarms.text[kind], now_us);
+        log_alarm(&node->logged[kind], (enum alarm_kind)kind, alarms.text[kind], now_us);
 }

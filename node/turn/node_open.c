@@ -107,7 +107,7 @@ static enum status load_identity(struct node *node, int *ret_exit_code)
     if (status == STATUS_OK || any)
         status = identity_load(&node->identity, node->store, any, node_now(node).physical_us);
     if (status == STATUS_OK)
-        status = identity_random(&node->stranger);
+        status = identity_random(&node->anonymous_id);
     if (status == STATUS_OK)
         status = contacts_load(&node->remembered, node->store);
     if (status == STATUS_OK)
@@ -234,10 +234,10 @@ void node_refuse(const struct node *node, uint64_t cluster)
 
 /* Starts a node without replicas: it founds, joins or reconnects, or logs what it is waiting
  * for. */
-static void come_in(struct node *node)
+static void start_without_replicas(struct node *node)
 {
     const bool member = node->identity.cluster != 0;
-    node->living = true;
+    node->running = true;
     if (!node_peers_join(node) && (member || !node->config->cluster.found))
         log_write(LOG_LEVEL_WARNING,
                   member ? "this node belongs to a cluster, holds none of its data and knows no "
@@ -317,11 +317,11 @@ static enum status begin(struct node *node, bool allow_clock_jump, int *ret_exit
     if (status != STATUS_OK)
         return status;
     if (groups == 0) {
-        come_in(node);
+        start_without_replicas(node);
         return STATUS_OK;
     }
     const struct cluster_event event = {.kind = EVENT_START};
-    node->living = true;
+    node->running = true;
     turn_step(node, &event);
     /* Without a replica of the system group, the node must fetch the cluster's state from peers. */
     if (system_state_settings(cluster_system(node->cluster)) == NULL)

@@ -67,7 +67,7 @@ struct logged_alarm {
 };
 
 /* The handler for one kind of non-core frame. */
-struct frame_taker {
+struct frame_handler {
     node_frame_fn *fn; /* NULL: such frames are dropped */
     void *context;
 };
@@ -76,7 +76,7 @@ struct frame_taker {
 struct node {
     const struct config *config;
     struct peers *peers;
-    struct frame_taker takers[FRAME_KINDS];
+    struct frame_handler handlers[FRAME_KINDS];
     struct arena outgoing, incoming; /* for encoding and for decoding one message */
     struct seeds *seeds;             /* cluster.join, while contacts are needed; else NULL */
     uint64_t contacts[CONTACTS_MAX]; /* links to seed addresses, for joining */
@@ -84,10 +84,10 @@ struct node {
     uint64_t contacts_us;       /* when the join started */
     struct contacts remembered; /* the members' last known addresses */
     struct event_base *base;
-    struct loop_event *ticks; /* EVENT_TICK and periodic work */
-    struct loop_event *news;  /* the inbox has updates */
-    struct loop_event *work;  /* runs after the current round of requests */
-    struct loop_event *hurry; /* flushes a batch that has waited long enough */
+    struct loop_event *ticks;       /* EVENT_TICK and periodic work */
+    struct loop_event *news;        /* the inbox has updates */
+    struct loop_event *work;        /* runs after the current round of requests */
+    struct loop_event *batch_timer; /* flushes a batch that has waited long enough */
     struct store *store;
     struct snapshots *snapshots;
     struct archive *archive; /* NULL: archiving is off */
@@ -96,7 +96,7 @@ struct node {
     struct inbox inbox;
     struct clock clock;
     struct identity identity;
-    uint64_t stranger; /* random sender id, used while the core is inactive */
+    uint64_t anonymous_id; /* random sender id, used while the core is inactive */
     struct member self;
     struct cluster *cluster;
     struct effects *effects;
@@ -106,18 +106,18 @@ struct node {
     struct drop_log drops; /* of incoming messages */
     struct admission admission;
 
-    bool living;          /* the core has started and may be stepped */
+    bool running;         /* the core has started and may be stepped */
     bool open;            /* the current turn has at least one step */
     bool more;            /* EVENT_CONTINUE must precede any other event */
     bool wrote;           /* this turn has writes */
     bool gathers;         /* a batch of actions is open */
     bool calling;         /* a request's callback is running */
-    bool work_waits;      /* `work` is scheduled */
+    bool work_scheduled;  /* `work` is scheduled */
     bool disk_full;       /* below the reserve: reject requests that grow the log */
     uint64_t unsubmitted; /* ticket of a turn that the store could not queue yet; 0: none */
     uint64_t submitted, durable;
     uint64_t submitted_us;
-    uint64_t gathers_since_us;
+    uint64_t batching_since_us;
     uint64_t flushed_us; /* when the last batch was proposed */
     uint32_t flushed;    /* actions in that batch */
     uint64_t queue_us;   /* time that the last request waited for the event loop */
@@ -125,7 +125,7 @@ struct node {
     uint64_t alarms_due_us;
     uint64_t oversized_due_us; /* earliest time to log another oversized message */
     uint64_t certificate_end_s;
-    struct logged_alarm told[ALARM_COUNT];
+    struct logged_alarm logged[ALARM_COUNT];
 
     /* Events to step as soon as the turn allows. */
     bool persisted_due, tick_due, flush_due, stop_due;
@@ -197,10 +197,10 @@ void turn_run(struct node *node);
 void turn_gather(struct node *node, uint64_t now_us);
 
 /* Schedules turn_run(), with a flush, for the end of this round of requests. */
-void turn_put_off(struct node *node);
+void turn_schedule(struct node *node);
 
 /* Processes the inbox. A failed write ends the process. */
-void turn_take_news(struct node *node);
+void turn_drain_inbox(struct node *node);
 
 /* Calls the callbacks of answered requests. */
 void turn_deliver(struct node *node);
@@ -217,7 +217,7 @@ void node_snapshots_effect(struct node *node, const struct effect *effect);
 snapshot_report_fn node_snapshots_report;
 
 /* Processes the snapshot thread's reports. A disk error ends the process. */
-void node_snapshots_take(struct node *node, const struct inbox_news *news);
+void node_snapshots_take(struct node *node, const struct inbox_updates *news);
 
 /* Returns the next event that results from those reports; false if there is none. */
 bool node_snapshots_event(struct node *node, struct cluster_event *ret_event);
@@ -232,7 +232,7 @@ void node_snapshots_restored(struct node *node, const struct store_group *group)
 void node_snapshots_clean(struct node *node);
 
 /* Updates `disk_full`. */
-void node_watch_capacity(struct node *node);
+void node_watch_disk_space(struct node *node);
 
 /* node_alarms.c */
 

@@ -30,7 +30,7 @@ static bool is_bulk(const struct message *message)
 }
 
 /* Returns a log field with the node's name, or its id if it is not a known member. */
-static struct log_field whom(const struct node *node, uint64_t id)
+static struct log_field node_field(const struct node *node, uint64_t id)
 {
     const struct member *member = system_state_find_member(cluster_system(node->cluster), id);
     return member != NULL ? log_text("node", member->name.text) : log_id("node", id);
@@ -50,7 +50,7 @@ static void drop_oversized(struct node *node, const struct effect *effect, size_
                   ? "a summary is too large for a node before level 6: upgrade all nodes, or "
                     "boards stay partial and limited treasures pending"
                   : "a message is too large for a peer and was dropped",
-              LOG_FIELDS(whom(node, effect->send.node), log_number("kind", kind),
+              LOG_FIELDS(node_field(node, effect->send.node), log_number("kind", kind),
                          log_number("bytes", bytes), log_number("limit", ENVELOPE_BODY_MAX)));
 }
 
@@ -98,7 +98,7 @@ void node_peers_dial(struct node *node, const struct effect *effect)
     const enum status status = peers_link(node->peers, effect->dial.node, effect->dial.address);
     if (status != STATUS_OK)
         log_write(LOG_LEVEL_WARNING, "cannot connect to a peer",
-                  LOG_FIELDS(whom(node, effect->dial.node),
+                  LOG_FIELDS(node_field(node, effect->dial.node),
                              log_text("address", effect->dial.address),
                              log_text("status", status_name(status))));
 }
@@ -141,12 +141,12 @@ static void drop_incoming(struct node *node, uint64_t from, enum drop_reason rea
         node->metrics.messages_malformed++;
     else
         node->metrics.messages_dropped++;
-    drop_log_note(&node->drops, reason, whom(node, from), 1, clock_monotonic_us() / 1000);
+    drop_log_note(&node->drops, reason, node_field(node, from), 1, clock_monotonic_us() / 1000);
 }
 
 /* Returns the reason to drop the message, or DROP_REASONS to step it. */
-static enum drop_reason find_obstacle(struct node *node, const struct peer_delivery *from,
-                                      const struct message *message)
+static enum drop_reason drop_reason_of(struct node *node, const struct peer_delivery *from,
+                                       const struct message *message)
 {
     if (!from->to_us && !message_is_first_contact(message->kind))
         return DROP_MISADDRESSED;
@@ -160,9 +160,9 @@ static enum drop_reason find_obstacle(struct node *node, const struct peer_deliv
 static void step_message(struct node *node, const struct peer_delivery *from,
                          const struct message *message)
 {
-    const enum drop_reason obstacle = find_obstacle(node, from, message);
-    if (obstacle != DROP_REASONS) {
-        drop_incoming(node, from->node, obstacle);
+    const enum drop_reason reason = drop_reason_of(node, from, message);
+    if (reason != DROP_REASONS) {
+        drop_incoming(node, from->node, reason);
         return;
     }
     const struct cluster_event event = {
@@ -179,14 +179,14 @@ void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *
 {
     CHECK(kind >= PEER_FRAME_NODE);
     CHECK(kind - PEER_FRAME_NODE < FRAME_KINDS);
-    node->takers[kind - PEER_FRAME_NODE] = (struct frame_taker){.fn = fn, .context = context};
+    node->handlers[kind - PEER_FRAME_NODE] = (struct frame_handler){.fn = fn, .context = context};
 }
 
-static void hand_over(struct node *node, const struct peer_delivery *from,
-                      const struct peer_frame *frame)
+static void dispatch_frame(struct node *node, const struct peer_delivery *from,
+                           const struct peer_frame *frame)
 {
     const uint32_t at = frame->kind - PEER_FRAME_NODE;
-    if (at >= FRAME_KINDS || node->takers[at].fn == NULL) {
+    if (at >= FRAME_KINDS || node->handlers[at].fn == NULL) {
         drop_incoming(node, from->node, DROP_UNKNOWN_KIND);
         return;
     }
@@ -202,7 +202,7 @@ static void hand_over(struct node *node, const struct peer_delivery *from,
         .data = frame->data,
         .bytes = frame->bytes,
     };
-    node->takers[at].fn(node->takers[at].context, &handed);
+    node->handlers[at].fn(node->handlers[at].context, &handed);
 }
 
 static void on_message(void *context, const struct peer_delivery *from)
@@ -213,7 +213,7 @@ static void on_message(void *context, const struct peer_delivery *from)
     reader_init(&body, from->body, from->body_bytes);
     while (peer_frame_next(&body, &frame)) {
         if (frame.kind >= PEER_FRAME_NODE) {
-            hand_over(node, from, &frame);
+            dispatch_frame(node, from, &frame);
             continue;
         }
         struct message message;
@@ -229,9 +229,9 @@ static void on_message(void *context, const struct peer_delivery *from)
         drop_incoming(node, from->node, DROP_MALFORMED);
     /* Heartbeats gain nothing from batching, so they are answered in this round. */
     if (cluster_quiescent(node->cluster))
-        loop_timer_now(node->hurry);
+        loop_timer_now(node->batch_timer);
     else
-        turn_put_off(node);
+        turn_schedule(node);
 }
 
 /* A refused or lost connection is the earliest sign that a node was killed. */
@@ -246,7 +246,7 @@ static void on_news(void *context, uint64_t peer, enum peer_news news)
     if (news == PEER_WORKS || news == PEER_LOST) {
         log_write(LOG_LEVEL_INFO,
                   news == PEER_WORKS ? "connected to a peer" : "lost the connection to a peer",
-                  LOG_FIELDS(whom(node, peer)));
+                  LOG_FIELDS(node_field(node, peer)));
         return;
     }
     if (!turn_ready(node))
@@ -254,7 +254,7 @@ static void on_news(void *context, uint64_t peer, enum peer_news news)
     const struct cluster_event event = {.kind = EVENT_LINK,
                                         .link = {.node = peer, .what = links[news]}};
     turn_step(node, &event);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 /* Evidence for the startup checks: the directory was lost, or members know only the node's previous
@@ -271,7 +271,7 @@ static void on_overheard(void *context, const struct envelope *envelope)
         .overheard = {.node = envelope->node, .cluster = envelope->cluster},
     };
     turn_step(node, &event);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 /* Returns the address of a node of the former cluster, or "" if unknown. A starting node includes
@@ -309,7 +309,7 @@ static void on_former(void *context, const struct envelope *envelope, const uint
     event.former.address = former_address(node, envelope->node, body, body_bytes);
     turn_step(node, &event);
     arena_reset(&node->incoming, ARENA_KEPT);
-    turn_put_off(node);
+    turn_schedule(node);
 }
 
 static void on_stuck(void *context)
@@ -482,7 +482,8 @@ static bool is_hidden(const struct node *node)
 
 void node_peers_follow(struct node *node)
 {
-    peers_speak_as(node->peers, cluster_acts(node->cluster) ? node->identity.node : node->stranger);
+    peers_speak_as(node->peers,
+                   cluster_acts(node->cluster) ? node->identity.node : node->anonymous_id);
     peers_overhear(node->peers, cluster_listens(node->cluster));
 }
 

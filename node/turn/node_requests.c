@@ -6,8 +6,8 @@
 #include "cluster/base/check.h"
 
 /* A token is the slot's index in the low bits, and its generation above them. */
-#define PLACE_BITS 20
-#define PLACE_MASK ((UINT64_C(1) << PLACE_BITS) - 1)
+#define INDEX_BITS 20
+#define INDEX_MASK ((UINT64_C(1) << INDEX_BITS) - 1)
 
 enum request_kind {
     REQUEST_FREE,
@@ -21,7 +21,7 @@ struct request {
     bool answered;
     uint64_t token;
     uint64_t since_us;
-    struct request *before, *behind; /* waiting list, oldest first; other lists use only `next` */
+    struct request *previous, *next; /* waiting list, oldest first; other lists use only `next` */
     void *context;
     node_results_fn *results_fn;
     struct result *results;
@@ -63,7 +63,7 @@ struct result result_unavailable(const struct action *action)
 struct requests *requests_new(uint32_t capacity)
 {
     CHECK(capacity > 0);
-    CHECK(capacity <= PLACE_MASK);
+    CHECK(capacity <= INDEX_MASK);
     struct requests *requests = calloc(1, sizeof *requests);
     if (requests == NULL)
         return NULL;
@@ -79,7 +79,7 @@ struct requests *requests_new(uint32_t capacity)
     for (uint32_t i = capacity; i > 0; i--) {
         struct request *slot = &requests->slots[i - 1];
         slot->token = i - 1;
-        slot->behind = requests->free;
+        slot->next = requests->free;
         requests->free = slot;
     }
     return requests;
@@ -107,15 +107,15 @@ uint64_t requests_add(struct requests *requests, uint64_t now_us)
     struct request *request = requests->free;
     if (request == NULL)
         return 0;
-    requests->free = request->behind;
+    requests->free = request->next;
     *request = (struct request){
-        .token = request->token + PLACE_MASK + 1,
+        .token = request->token + INDEX_MASK + 1,
         .kind = REQUEST_ANSWER,
         .since_us = now_us,
-        .before = requests->newest,
+        .previous = requests->newest,
     };
     if (requests->newest != NULL)
-        requests->newest->behind = request;
+        requests->newest->next = request;
     else
         requests->oldest = request;
     requests->newest = request;
@@ -126,7 +126,7 @@ uint64_t requests_add(struct requests *requests, uint64_t now_us)
 /* Returns NULL if the request was freed or is already answered. */
 static struct request *find(struct requests *requests, uint64_t token)
 {
-    const uint64_t place = token & PLACE_MASK;
+    const uint64_t place = token & INDEX_MASK;
     if (place >= requests->capacity)
         return NULL;
     struct request *request = &requests->slots[place];
@@ -135,26 +135,26 @@ static struct request *find(struct requests *requests, uint64_t token)
     return request;
 }
 
-static void take_out(struct requests *requests, struct request *request)
+static void unlink_request(struct requests *requests, struct request *request)
 {
-    if (request->before != NULL)
-        request->before->behind = request->behind;
+    if (request->previous != NULL)
+        request->previous->next = request->next;
     else
-        requests->oldest = request->behind;
-    if (request->behind != NULL)
-        request->behind->before = request->before;
+        requests->oldest = request->next;
+    if (request->next != NULL)
+        request->next->previous = request->previous;
     else
-        requests->newest = request->before;
-    request->before = NULL;
-    request->behind = NULL;
+        requests->newest = request->previous;
+    request->previous = NULL;
+    request->next = NULL;
 }
 
 static void answer(struct requests *requests, struct request *request)
 {
-    take_out(requests, request);
+    unlink_request(requests, request);
     request->answered = true;
     *requests->answered_end = request;
-    requests->answered_end = &request->behind;
+    requests->answered_end = &request->next;
 }
 
 static void release(struct requests *requests, struct request *request)
@@ -164,15 +164,15 @@ static void release(struct requests *requests, struct request *request)
     requests->count--;
     requests->actions -= request->count;
     free_results(request);
-    *request = (struct request){.token = request->token, .behind = requests->free};
+    *request = (struct request){.token = request->token, .next = requests->free};
     requests->free = request;
 }
 
 /* Allocates the results, followed by the names. Returns false if out of memory. */
-static bool take_capacity(struct requests *requests, struct request *request, uint32_t count)
+static bool allocate_results(struct requests *requests, struct request *request, uint32_t count)
 {
     if (count == 1) {
-        struct single *single = &requests->singles[request->token & PLACE_MASK];
+        struct single *single = &requests->singles[request->token & INDEX_MASK];
         request->results = &single->result;
         request->names = &single->name;
         return true;
@@ -193,8 +193,8 @@ uint64_t requests_add_actions(struct requests *requests, uint64_t now_us,
     struct request *request = token != 0 ? find(requests, token) : NULL;
     if (request == NULL)
         return 0;
-    if (!take_capacity(requests, request, count)) {
-        take_out(requests, request);
+    if (!allocate_results(requests, request, count)) {
+        unlink_request(requests, request);
         release(requests, request);
         return 0;
     }
@@ -279,7 +279,7 @@ void requests_defined(struct requests *requests, const struct effect *defined)
     answer(requests, request);
 }
 
-static void give_up(struct requests *requests, struct request *request)
+static void time_out(struct requests *requests, struct request *request)
 {
     for (uint32_t i = 0; i < request->count; i++) {
         if (request->results[i].outcome == OUTCOME_NONE)
@@ -297,7 +297,7 @@ uint32_t requests_expire(struct requests *requests, uint64_t before_us)
 {
     uint32_t expired = 0;
     while (requests->oldest != NULL && requests->oldest->since_us < before_us) {
-        give_up(requests, requests->oldest);
+        time_out(requests, requests->oldest);
         expired++;
     }
     return expired;
@@ -338,7 +338,7 @@ void requests_deliver(struct requests *requests, uint64_t now_us, struct metrics
 {
     while (requests->answered != NULL) {
         struct request *request = requests->answered;
-        requests->answered = request->behind;
+        requests->answered = request->next;
         if (requests->answered == NULL)
             requests->answered_end = &requests->answered;
         if (request->kind == REQUEST_RESULTS)

@@ -90,22 +90,11 @@ static enum status restore_snapshot(struct node_restore *restoring)
     struct node *node = restoring->node;
     if (group->snapshot.index == 0)
         return STATUS_OK;
-    const struct snapshot_id id = {
-        .cluster = node->identity.cluster,
-        .node = node->identity.node,
-        .group = group->group,
-        .index = group->snapshot.index,
-        .term = group->snapshot.term,
-    };
-    const struct snapshot_sum sum = {
-        .file_bytes = group->snapshot.bytes,
-        .digest = group->snapshot.digest,
-    };
     restoring->snapshots++;
     restoring->snapshot_bytes += group->snapshot.bytes;
     node_snapshots_restored(node, group);
-    return snapshots_read(node->snapshots, &id, &sum, &restoring->snapshot_error, restore_chunk,
-                          restoring);
+    return identity_read_snapshot(&node->identity, node->snapshots, group,
+                                  &restoring->snapshot_error, restore_chunk, restoring);
 }
 
 /* A group without entries is restored too, for its term and vote. */

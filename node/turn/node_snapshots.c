@@ -216,7 +216,7 @@ static void take_stored(struct node *node, const struct snapshot_report *report)
     node->held.stored_due = true;
 }
 
-void node_snapshots_take(struct node *node, const struct inbox_news *news)
+void node_snapshots_take(struct node *node, const struct inbox_updates *news)
 {
     if (news->written_any && snapshots_is_current(node->snapshots, &news->written)) {
         node->held.written = news->written;
@@ -284,7 +284,7 @@ bool node_backup(const struct node *node, uint32_t group, uint64_t epoch,
 
 /* --- Disk space ------------------------------------------------------------------------------- */
 
-void node_watch_capacity(struct node *node)
+void node_watch_disk_space(struct node *node)
 {
     const uint64_t free_bytes = disk_space_left(node->disk_space);
     const uint64_t reserve_bytes = reserve(node);

@@ -106,7 +106,7 @@ static void mark_directory(struct node *node, uint32_t level)
     node->wrote = true;
 }
 
-static void carry_out(struct node *node, const struct effect *effect)
+static void execute(struct node *node, const struct effect *effect)
 {
     switch (effect->kind) {
     case EFFECT_SEND:
@@ -251,7 +251,7 @@ void turn_deliver(struct node *node)
 void turn_step(struct node *node, const struct cluster_event *event)
 {
     CHECK(!node->calling);
-    CHECK(node->living);
+    CHECK(node->running);
     CHECK(node->unsubmitted == 0);
     CHECK(!node->more || event->kind == EVENT_CONTINUE);
     const struct now now = read_now(node);
@@ -265,7 +265,7 @@ void turn_step(struct node *node, const struct cluster_event *event)
         histogram_add(&node->metrics.apply, clock_monotonic_us() - now.monotonic_us, 1);
     node_peers_follow(node);
     for (uint32_t i = 0; i < node->effects->count; i++)
-        carry_out(node, &node->effects->list[i]);
+        execute(node, &node->effects->list[i]);
     node->more = node->effects->more;
     if (node->seeds != NULL)
         watch_joining(node);
@@ -280,7 +280,7 @@ void turn_step(struct node *node, const struct cluster_event *event)
 
 /* Continues work that overflowed the effect list, until `until_us`. Returns true if the core can
  * take a new event. */
-static bool settle(struct node *node, uint64_t until_us)
+static bool continue_steps(struct node *node, uint64_t until_us)
 {
     const struct cluster_event event = {.kind = EVENT_CONTINUE};
     while (node->more && node->unsubmitted == 0 && clock_monotonic_us() < until_us)
@@ -296,9 +296,9 @@ static bool disk_idle(const struct node *node)
 
 bool turn_ready(struct node *node)
 {
-    if (!node->living)
+    if (!node->running)
         return false;
-    return settle(node, node->more ? clock_monotonic_us() + RUN_US : 0);
+    return continue_steps(node, node->more ? clock_monotonic_us() + RUN_US : 0);
 }
 
 /* Executes the oldest EFFECT_READ_LOG. Entries that were truncated in the meantime are left out of
@@ -355,7 +355,7 @@ static bool may_flush(struct node *node, uint64_t now_us)
     };
     const uint64_t wait_us = pace_wait_us(&pace);
     if (wait_us > 0 && wait_us != PACE_DISK)
-        loop_timer_after(node->hurry, wait_us);
+        loop_timer_after(node->batch_timer, wait_us);
     return wait_us == 0;
 }
 
@@ -416,30 +416,30 @@ static bool step_due(struct node *node)
 
 void turn_gather(struct node *node, uint64_t now_us)
 {
-    turn_put_off(node);
+    turn_schedule(node);
     if (!node->gathers) {
         node->gathers = true;
-        node->gathers_since_us = now_us;
-    } else if (now_us - node->gathers_since_us >= GATHER_US) {
-        loop_timer_now(node->hurry);
+        node->batching_since_us = now_us;
+    } else if (now_us - node->batching_since_us >= GATHER_US) {
+        loop_timer_now(node->batch_timer);
     }
 }
 
-void turn_put_off(struct node *node)
+void turn_schedule(struct node *node)
 {
-    if (node->work_waits)
+    if (node->work_scheduled)
         return;
-    node->work_waits = true;
+    node->work_scheduled = true;
     loop_timer_now(node->work);
 }
 
 void turn_run(struct node *node)
 {
-    if (!node->living)
+    if (!node->running)
         return;
     const uint64_t until_us = clock_monotonic_us() + RUN_US;
     bool due = true;
-    while (due && settle(node, until_us)) {
+    while (due && continue_steps(node, until_us)) {
         due = step_due(node);
         if (clock_monotonic_us() >= until_us)
             break;
@@ -448,12 +448,12 @@ void turn_run(struct node *node)
     node_peers_flush(node);
     /* A turn that waits for the disk resumes when a write completes. */
     if (due && node->unsubmitted == 0)
-        turn_put_off(node);
+        turn_schedule(node);
 }
 
-void turn_take_news(struct node *node)
+void turn_drain_inbox(struct node *node)
 {
-    struct inbox_news news;
+    struct inbox_updates news;
     if (!inbox_take(&node->inbox, &news))
         return;
     if (news.status != STATUS_OK)

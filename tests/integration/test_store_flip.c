@@ -118,7 +118,7 @@ static struct store_settings settings_for(const char *path)
     struct store_settings settings = scratch_settings(path);
     settings.backlog_bytes_max = 1 << 20;
     settings.memtable_bytes = 1 << 20;
-    settings.level = STORE_FILL_LEVEL;
+    settings.level = LEVEL_WAL_PREALLOCATION;
     return settings;
 }
 
@@ -330,7 +330,7 @@ static void mark_level(const char *live)
     store_put_meta(store, STORE_START_NAME, &start, sizeof start);
     EXPECT(store_submit(store, 1) == STATUS_OK);
     EXPECT(store_drain(store) == STATUS_OK);
-    EXPECT(store_put_level(store, STORE_FILL_LEVEL) == STATUS_OK);
+    EXPECT(store_put_level(store, LEVEL_WAL_PREALLOCATION) == STATUS_OK);
     EXPECT(store_submit(store, 2) == STATUS_OK);
     EXPECT(store_drain(store) == STATUS_OK);
     store_close(store);

@@ -231,10 +231,10 @@ static void other_files_are_named_as_such(void **state)
     assert_refused(fixture, STATUS_IO, strerror(ENOENT));
     const int fd = open(fixture->path, O_WRONLY | O_CREAT, 0600);
     assert_true(fd >= 0);
-    assert_refused(fixture, STATUS_INVALID, "no file of an archive");
+    assert_refused(fixture, STATUS_INVALID, "not an archive file");
     assert_int_equal(snapshot_file_writer_init(&writer, fd, &id), STATUS_OK);
     snapshot_file_writer_fini(&writer);
-    assert_refused(fixture, STATUS_INVALID, "no file of an archive");
+    assert_refused(fixture, STATUS_INVALID, "not an archive file");
     assert_int_equal(close(fd), 0);
 }
 

@@ -173,7 +173,7 @@ static void one_that_ends_anywhere_is_not_whole(void **state)
     while (bytes-- > 8) {
         assert_int_equal(0, ftruncate(fd, (off_t)bytes));
         assert_int_equal(STATUS_CORRUPT, read_all(fd, &reader, &seen));
-        assert_non_null(strstr(reader.fault, "ends too early"));
+        assert_non_null(strstr(reader.fault, "is truncated"));
     }
     assert_int_equal(0, close(fd));
 }

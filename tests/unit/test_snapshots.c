@@ -423,7 +423,7 @@ static void an_older_snapshot_is_refused(void **state)
     char from[200];
     (void)snprintf(from, sizeof from, "%s", path_of(fixture, "00000003-00000000000003e7.snapshot"));
     assert_int_equal(rename(from, path_of(fixture, "00000003-00000000000003e8.snapshot")), 0);
-    assert_refused(fixture, &some, &sum, "another place in the log");
+    assert_refused(fixture, &some, &sum, "another log position");
 }
 
 static void whose_it_is_counts(void **state)
@@ -438,7 +438,7 @@ static void whose_it_is_counts(void **state)
     assert_refused(fixture, &id, &sum, "another node's");
     id = some;
     id.term++;
-    assert_refused(fixture, &id, &sum, "another place in the log");
+    assert_refused(fixture, &id, &sum, "another log position");
 }
 
 /* A whole and valid file of the same place with other content. */

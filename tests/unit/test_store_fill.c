@@ -142,7 +142,7 @@ static int setup(void **state)
     static struct scratch scratch;
     scratch_init(&scratch, "fill");
     scratch.settings.memtable_bytes = MEMTABLE_BYTES;
-    scratch.settings.level = STORE_FILL_LEVEL;
+    scratch.settings.level = LEVEL_WAL_PREALLOCATION;
     scratch_open(&scratch);
     *state = &scratch;
     return 0;
@@ -158,7 +158,7 @@ static void older_directories_have_none(void **state)
 {
     struct scratch *scratch = *state;
     struct log_file logs[16];
-    mark_level(scratch, STORE_FILL_LEVEL - 1);
+    mark_level(scratch, LEVEL_WAL_PREALLOCATION - 1);
     put_turns(scratch, 3);
     const size_t count = find_logs(scratch, logs);
     assert_true(count > 0);
@@ -171,7 +171,7 @@ static void each_new_log_is_filled_and_ends_without(void **state)
     struct log_file logs[16];
     uint64_t filled = 0;
     unsigned changes = 0;
-    mark_level(scratch, STORE_FILL_LEVEL);
+    mark_level(scratch, LEVEL_WAL_PREALLOCATION);
     for (size_t turn = 0; turn < TURNS; turn++) {
         put_turns(scratch, 1);
         const size_t count = find_logs(scratch, logs);
@@ -197,7 +197,7 @@ static void the_fill_stays_ahead_in_every_new_log(void **state)
     uint64_t first = 0, last = 0;
     scratch->settings.memtable_bytes = 3 * STORE_FILL_BYTES; /* several steps in each log */
     scratch_open(scratch);
-    mark_level(scratch, STORE_FILL_LEVEL);
+    mark_level(scratch, LEVEL_WAL_PREALLOCATION);
     for (size_t turn = 0; turn < 3 * TURNS; turn++) {
         put_turns(scratch, 1);
         const struct log_file *newest = &logs[find_logs(scratch, logs) - 1];
@@ -212,7 +212,7 @@ static int setup_with_one_log(void **state)
 {
     static struct scratch scratch;
     scratch_init(&scratch, "fill");
-    scratch.settings.level = STORE_FILL_LEVEL;
+    scratch.settings.level = LEVEL_WAL_PREALLOCATION;
     scratch_open(&scratch);
     *state = &scratch;
     return 0;
@@ -225,7 +225,7 @@ static void small_writes_make_no_file_longer(void **state)
     struct log_file logs[16];
     char path[sizeof scratch->path + 32];
     struct stat about;
-    mark_level(scratch, STORE_FILL_LEVEL);
+    mark_level(scratch, LEVEL_WAL_PREALLOCATION);
     const size_t count = find_logs(scratch, logs);
     (void)snprintf(path, sizeof path, "%s/%06u.log", scratch->path,
                    (unsigned)logs[count - 1].number);

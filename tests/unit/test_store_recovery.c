@@ -151,7 +151,7 @@ static void whole_writes_behind_a_torn_log_are_damage(void **state)
     const struct fixture *fixture = *state;
     put_writes(fixture, 0, 1, 2, 20);
     put_writes(fixture, 1, 4, TURNS, 0);
-    assert_refused(fixture, "a whole write behind an unfinished one");
+    assert_refused(fixture, "a complete write follows an unfinished one");
 }
 
 /* A log that was made and never written to does not make the torn one before it whole. */
@@ -162,7 +162,7 @@ static void a_log_of_zeros_between_them_changes_nothing(void **state)
     put_writes(fixture, 0, 1, 2, 20);
     put_log(fixture, 1, zeros, sizeof zeros);
     put_writes(fixture, 2, 4, TURNS, 0);
-    assert_refused(fixture, "a whole write behind an unfinished one");
+    assert_refused(fixture, "a complete write follows an unfinished one");
 }
 
 static void put_fill(uint8_t *log, size_t begin, size_t end)
@@ -209,7 +209,7 @@ static void lost_sectors_that_held_whole_writes_are_damage(void **state)
     const struct fixture *fixture = *state;
     for (size_t lost = 1; lost < TURNS; lost++) {
         put_with_lost_sectors(fixture, 0, 1, lost, TURNS);
-        assert_refused(fixture, "whole writes are missing");
+        assert_refused(fixture, "complete writes are missing");
     }
 }
 
@@ -218,7 +218,7 @@ static void the_tables_tell_whether_the_first_write_of_a_log_is_the_torn_one(voi
     const struct fixture *fixture = *state;
     const unsigned nth = flush_writes(fixture, 2);
     put_with_lost_sectors(fixture, nth, 3, 3, 4);
-    assert_refused(fixture, "whole writes are missing");
+    assert_refused(fixture, "complete writes are missing");
     put_with_lost_sectors(fixture, nth, 3, 3, 3);
     assert_holds(fixture, 2);
 }
@@ -228,7 +228,7 @@ static void an_older_log_that_lost_whole_writes_at_its_end_is_damage(void **stat
     const struct fixture *fixture = *state;
     put_writes(fixture, 0, 1, 2, 0);
     put_writes(fixture, 1, 4, TURNS, 0);
-    assert_refused(fixture, "whole writes are missing");
+    assert_refused(fixture, "complete writes are missing");
 }
 
 static void writes_that_are_in_tables_may_be_missing_between_logs(void **state)
@@ -289,7 +289,7 @@ static void assert_cut_at(const struct fixture *fixture, const uint8_t file[FILE
     struct stat about;
     char path[128];
     put_log(fixture, 0, file, FILE_BYTES);
-    if (store_recovery_judge(fixture->scratch.path, NULL, &verdict, &error) != STATUS_OK)
+    if (store_recovery_verify(fixture->scratch.path, NULL, &verdict, &error) != STATUS_OK)
         fail_msg("%s", error.text);
     log_path(path, fixture, LOGS_FROM);
     assert_int_equal(stat(path, &about), 0);
@@ -338,7 +338,7 @@ static void lost_whole_writes_are_damage_before_zeros_too(void **state)
     make_file(file, fixture, 2000);
     put_fill(file, sector_end(fixture->ends[TURNS - 2]), sector_end(fixture->ends[TURNS - 1]));
     put_log(fixture, 0, file, sizeof file);
-    assert_refused(fixture, "whole writes are missing");
+    assert_refused(fixture, "complete writes are missing");
 }
 
 static void a_missing_first_sector_may_hold_a_few_bytes_of_the_write(void **state)
