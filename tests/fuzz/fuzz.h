@@ -1,13 +1,13 @@
-/* tests/fuzz/fuzz.h -- What the fuzz targets share.
+/* tests/fuzz/fuzz.h -- Helpers shared by the fuzz targets.
  *
  * A target is one file, fuzz_NAME.c, that defines LLVMFuzzerTestOneInput, and one line of
- * tests/CMakeLists.txt. It takes bytes from anywhere, and beyond not crashing it CHECKs what must
- * hold: what was read can be written and read again, canonical forms have one form, limits are
- * kept. In the preset `fuzz` libFuzzer makes the bytes; in every other build replay.c gives it the
- * seeds and whatever was ever found, so that no finding comes back.
+ * tests/fuzz/CMakeLists.txt. Besides not crashing on any input, it CHECKs invariants: decoded
+ * values round-trip, canonical encodings are unique, and limits hold. With the `fuzz` preset
+ * libFuzzer generates the inputs. In every other build replay.c runs the seeds and past findings as
+ * regression tests.
  *
- * Seeds: tests/fuzz/corpus/NAME (texts, and inputs that once failed), and what seeds.c writes for
- * binary formats. A dictionary, where it helps: tests/fuzz/NAME.dict. */
+ * Seeds: tests/fuzz/corpus/NAME (text inputs and past failures), and what seeds.c generates for
+ * binary formats. Optional dictionary: tests/fuzz/NAME.dict. */
 #ifndef CAIRN_TESTS_FUZZ_FUZZ_H
 #define CAIRN_TESTS_FUZZ_FUZZ_H
 
@@ -20,7 +20,7 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-/* Numbers off the front of the input; zeros when it is used up. */
+/* Reads numbers from the front of the input; zeros once it is exhausted. */
 struct fuzz_input {
     const uint8_t *data;
     size_t left;
@@ -48,8 +48,8 @@ static inline uint64_t fuzz_u64(struct fuzz_input *input)
     return value;
 }
 
-/* As many of the next `wanted` bytes as there are, in a heap block of just that size, so that a
- * sanitizer sees a read past their end. The caller frees it; never NULL. */
+/* Copies up to `wanted` bytes into a heap block of exactly that size, so that a sanitizer detects
+ * overreads. The caller frees it; never NULL. */
 static inline uint8_t *fuzz_bytes(struct fuzz_input *input, size_t wanted, size_t *ret_bytes)
 {
     const size_t bytes = wanted < input->left ? wanted : input->left;

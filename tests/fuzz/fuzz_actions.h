@@ -1,5 +1,5 @@
-/* tests/fuzz/fuzz_actions.h -- What must hold of actions that were read, whatever they were written
- * in: they keep the contract's limits, and go through the log and through protobuf unchanged. */
+/* tests/fuzz/fuzz_actions.h -- Invariants of parsed actions in any format: they respect the API's
+ * limits, and round-trip through the log and through protobuf. */
 #ifndef CAIRN_TESTS_FUZZ_FUZZ_ACTIONS_H
 #define CAIRN_TESTS_FUZZ_FUZZ_ACTIONS_H
 
@@ -64,7 +64,7 @@ static inline void check_log_form(const struct action *action)
     CHECK(memcmp(bytes, again, used) == 0);
 }
 
-/* Written in protobuf they are read as the same actions, and written again as the same bytes. */
+/* Checks that the actions round-trip through protobuf, and re-encode to the same bytes. */
 static inline void check_protobuf_form(const struct request_actions *actions, enum plane plane)
 {
     struct arena arena;
@@ -108,7 +108,7 @@ static inline void check_fault(const struct request_fault *fault)
     CHECK(memchr(fault->field, 0, sizeof fault->field) != NULL);
     CHECK(memchr(fault->detail, 0, sizeof fault->detail) != NULL);
     CHECK(fault->detail[0] != '\0');
-    /* They stand in the answer as they are. */
+    /* Both are copied into the response verbatim. */
     CHECK(utf8_prefix(fault->field, strlen(fault->field)) == strlen(fault->field));
     CHECK(utf8_prefix(fault->detail, strlen(fault->detail)) == strlen(fault->detail));
 }

@@ -1,6 +1,6 @@
-/* Files of the archive: a byte says how one is made of the rest. As it is: those bytes. Else one
- * whose checksums are right, and whose head and entries are what the bytes say. What our writer
- * wrote is read to its end; else a fault is named. */
+/* Fuzzes the archive file reader. The first byte selects how the rest becomes a file: verbatim,
+ * with valid checksums around an arbitrary header and entries, or through our writer. Our writer's
+ * files must be readable to the end, and every failure must have a description. */
 #include <stdio.h>
 #include <sys/mman.h>
 #include <unistd.h>
@@ -23,7 +23,7 @@ static void put(int fd, const void *data, size_t bytes)
     CHECK(write(fd, data, bytes) == (ssize_t)bytes);
 }
 
-/* The stream of entries is what the bytes are, in chunks of any length. */
+/* Uses the input as the entry stream, split into chunks of arbitrary length. */
 static void make_with_right_sums(int fd, struct fuzz_input *input)
 {
     uint8_t head[ARCHIVE_HEAD_BYTES];
@@ -77,7 +77,7 @@ static void make_by_our_writer(int fd, struct fuzz_input *input)
     archive_writer_fini(&writer);
 }
 
-/* True: it was read to its end. */
+/* Returns true if the file was read to its end. */
 static bool read_it(int fd)
 {
     char path[64];
@@ -94,7 +94,7 @@ static bool read_it(int fd)
         CHECK(index == expected);
         CHECK(entry.bytes <= ENTRY_BYTES_MAX);
         CHECK((uintptr_t)entry.data % 8 == 0);
-        (void)hash_bytes(entry.data, entry.bytes); /* they can all be read */
+        (void)hash_bytes(entry.data, entry.bytes); /* touches every byte */
         expected++;
     }
     CHECK(status == STATUS_NOT_FOUND || reader.fault != NULL);

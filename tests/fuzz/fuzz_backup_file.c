@@ -1,6 +1,6 @@
-/* Backups: a byte says how one is made of the rest. As it is: those bytes. Else a whole one whose
- * checks are right, and whose parts are what the bytes say, so that what stands behind the checks
- * is reached. Whatever is read, a fault is named. */
+/* Fuzzes the backup reader. The first byte selects how the rest becomes a file: verbatim, or with
+ * valid checksums around arbitrary parts, to reach the code behind the checksums. Every failure
+ * must have a description. */
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -54,7 +54,7 @@ static void read_it(int fd)
     CHECK(status == STATUS_OK || reader.fault != NULL);
 }
 
-/* A frame of the entries that the bytes say, or the bytes. */
+/* The payload is either a frame of entries made from the input, or raw input. */
 static void put_part(struct backup_writer *writer, struct fuzz_input *input)
 {
     const uint8_t making = fuzz_u8(input);

@@ -1,7 +1,6 @@
-/* Snapshot files: a byte says how one is made of the rest. As it is: those bytes. Else a whole one
- * whose checksums are right, and whose chunks are what the bytes say, so that what stands behind
- * the checksums is reached. What is read must be what its end says; what our writer wrote is read.
- */
+/* Fuzzes the snapshot file reader. The first byte selects how the rest becomes a file: verbatim,
+ * with valid checksums around arbitrary chunks, or through our writer. Content that is read must
+ * match the trailer, and our writer's files must be readable. */
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -26,7 +25,7 @@ static void put(int fd, const void *data, size_t bytes)
     CHECK(write(fd, data, bytes) == (ssize_t)bytes);
 }
 
-/* A chunk whose head may say anything, and whose data may be no frame. Returns its checksum. */
+/* Writes a chunk with an arbitrary header and a possibly invalid frame. Returns its checksum. */
 static uint64_t put_chunk(int fd, struct fuzz_input *input, uint64_t check)
 {
     uint8_t head[SNAPSHOT_FILE_CHUNK_BYTES];
@@ -47,7 +46,7 @@ static uint64_t put_chunk(int fd, struct fuzz_input *input, uint64_t check)
     return check;
 }
 
-/* Where the head's own checksum stands in the file, it is read back from there. */
+/* Reads the header's checksum back from the file, to seed the others. */
 static void make_with_right_sums(int fd, struct fuzz_input *input)
 {
     struct snapshot_file_writer writer;
@@ -89,7 +88,7 @@ static void make_by_our_writer(int fd, struct fuzz_input *input)
     snapshot_file_writer_fini(&writer);
 }
 
-/* True: it was read to its end. */
+/* Returns true if the file was read to its end. */
 static bool read_it(int fd)
 {
     struct snapshot_file_reader reader;

@@ -1,8 +1,8 @@
-/* Gives a fuzz target every file of some folders, where libFuzzer is not there to do it:
+/* Runs a fuzz target on every file in the given folders, for builds without libFuzzer:
  *
  *   fuzz_NAME FOLDER...
  *
- * A folder that does not exist is passed over; no file at all is a failure. */
+ * Missing folders are skipped; finding no file at all is a failure. */
 #include <dirent.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -20,7 +20,7 @@ static bool replay_file(const char *path)
     }
     const long size = ftell(file);
     rewind(file);
-    /* Of just its size, so that a sanitizer sees a read past the end. */
+    /* Allocate the exact size, so that a sanitizer detects overreads. */
     uint8_t *data = malloc(size > 0 ? (size_t)size : 1);
     CHECK(data != NULL);
     const bool whole = size >= 0 && fread(data, 1, (size_t)size, file) == (size_t)size;
@@ -31,7 +31,7 @@ static bool replay_file(const char *path)
     return whole;
 }
 
-/* How many files there were; -1: one could not be read. */
+/* Returns the number of files, or -1 if one could not be read. */
 static int replay_folder(const char *path)
 {
     int count = 0;

@@ -1,9 +1,9 @@
-/* Writes seeds of the binary formats, made by the code that writes them, so that they are never out
- * of date:
+/* Generates seeds for the binary formats with the real encoders, so that they are never out of
+ * date:
  *
- *   fuzz_seeds FOLDER        FOLDER/TARGET/NAME
+ *   fuzz_seeds FOLDER        writes FOLDER/TARGET/NAME
  *
- * Texts, and inputs that once failed, lie in tests/fuzz/corpus instead. */
+ * Text inputs and past failures are in tests/fuzz/corpus instead. */
 #include <stdio.h>
 #include <sys/stat.h>
 
@@ -22,7 +22,7 @@
 
 static const char *root;
 
-/* A seed that is being written. */
+/* The seed being written. */
 static uint8_t seed[SEED_BYTES_MAX];
 static struct writer out;
 
@@ -45,7 +45,7 @@ static void end(const char *target, const char *name)
     }
 }
 
-/* A part that begins with its length, as the scripts have them. */
+/* Writes a length-prefixed part, as the targets' scripts expect. */
 static void put_part(const void *data, size_t bytes)
 {
     put_u16(&out, (uint16_t)bytes);
@@ -90,7 +90,7 @@ static void write_protobuf(void)
     arena_fini(&arena);
 }
 
-/* A message of each kind, with everything in it that the kind may have, and more. */
+/* One message of each kind, with all fields set, even those that the kind does not use. */
 static void write_gossip(void)
 {
     static const struct member_details details = {
@@ -128,7 +128,7 @@ static void write_gossip(void)
     arena_fini(&arena);
 }
 
-/* Frames with each of the format's options, of a text with repetitions and of none. */
+/* Frames with each of the format's options, for repetitive text and for empty input. */
 static void write_frames(void)
 {
     static char text[600];
@@ -156,7 +156,7 @@ static void write_frames(void)
 
 /* --- Messages --------------------------------------------------------------------------------- */
 
-/* One that is not sealed and one that says where bytes are to be changed. */
+/* One unencrypted message, and one that specifies bytes to corrupt. */
 static void write_messages(void)
 {
     static char text[600];
@@ -180,7 +180,7 @@ static void write_messages(void)
     }
 }
 
-/* Two messages behind the greeting, which the target puts there itself, in portions of 5 bytes. */
+/* Two messages, delivered 5 bytes at a time. The target adds the greeting itself. */
 static void write_stream(void)
 {
     begin();
@@ -208,7 +208,7 @@ static void write_range_script(uint8_t rules)
         put_bytes(&out, (const uint8_t[]){6, 7, 16, 0}, 4);
         for (uint8_t i = 0; i < 8; i++) {
             const uint8_t seq = (uint8_t)(round * 8 + i);
-            /* Kind and hunt, player, seq, place or receiver. */
+            /* Kind and hunt, player, seq, position or receiver. */
             put_bytes(&out, (const uint8_t[]){i == 7 ? 3 : 0, i % 3, seq, i == 7 ? 1 : i}, 4);
         }
         put_bytes(&out, (const uint8_t[]){2, round, 5}, 3);
@@ -223,7 +223,7 @@ struct sample {
     uint64_t index;
 };
 
-/* The first run of epochs that the record closed, with a reference, or NULL. */
+/* Returns a reference to the summary of the first run of epochs that the record closed, or NULL. */
 static struct summary *sample_apply(struct sample *sample, const struct record *record)
 {
     static uint8_t data[4096];
@@ -282,7 +282,7 @@ static void sample_claim(struct sample *sample, uint8_t from)
                                                 .body_bytes = writer.used});
 }
 
-/* What a range with a hunt and three players says when its first epoch is closed. */
+/* Returns the first epoch's summary of a range with one hunt and three players. */
 static struct summary *sample_summary(uint32_t range)
 {
     struct settings settings = fuzz_settings();
@@ -476,9 +476,9 @@ static void write_peer_queries(void)
     end("peer_message", "questions");
 }
 
-/* --- Questions -------------------------------------------------------------------------------- */
+/* --- RPC -------------------------------------------------------------------------------------- */
 
-/* A step of the target's script: a piece with one whole text. */
+/* Writes one step of the target's script: a frame with a complete text. */
 static void put_request(uint8_t kind, uint64_t number, const char *text)
 {
     const size_t bytes = strlen(text);
@@ -502,7 +502,7 @@ static void write_rpc(void)
     put_request(REQUEST, 1, ask);
     put_request(ANSWER, 1, answer);
     put_request(REQUEST, 2, put);
-    put_part(NULL, 0); /* an empty HELLO is none */
+    put_part(NULL, 0); /* an empty HELLO is invalid */
     end("rpc", "texts");
     begin();
     put_u8(&out, REQUEST_ACK);
@@ -513,7 +513,7 @@ static void write_rpc(void)
     put_u16(&out, 8);
     put_u64(&out, 3);
     for (uint8_t index = 0; index < 6; index++) {
-        put_u8(&out, 0x80 + index % 2); /* a full piece of a question, or of an answer */
+        put_u8(&out, 0x80 + index % 2); /* a full-size chunk of a request or a response */
         put_u8(&out, 2);
         put_u8(&out, 2);
         put_u8(&out, index / 2);

@@ -23,7 +23,7 @@ void capture_end(struct capture *capture, char *text, size_t size)
 {
     size_t used = 0;
     ssize_t got = 0;
-    /* The last end to write to is closed with it, so that reading comes to an end. */
+    /* This closes the last write end, so the read reaches EOF. */
     assert_int_equal(dup2(capture->stderr_fd, STDERR_FILENO), STDERR_FILENO);
     (void)close(capture->stderr_fd);
     while ((got = read(capture->out, text + used, size - 1 - used)) > 0)

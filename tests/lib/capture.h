@@ -1,20 +1,19 @@
-/* tests/lib/capture.h -- What this process writes to stderr meanwhile, such as the logger's lines.
+/* tests/lib/capture.h -- Capture of this process's stderr, such as log lines.
  *
- * It goes into a pipe, so it must fit: 64 KB. Whatever goes wrong fails the test that called. */
+ * The output goes into a pipe, so it is limited to 64 KB. Any error fails the calling test. */
 #ifndef CAIRN_TESTS_LIB_CAPTURE_H
 #define CAIRN_TESTS_LIB_CAPTURE_H
 
 #include <stddef.h>
 
 struct capture {
-    int stderr_fd; /* where stderr went before */
-    int out;       /* the pipe's end to read from */
+    int stderr_fd; /* the original stderr */
+    int out;       /* the pipe's read end */
 };
 
 void capture_begin(struct capture *capture);
 
-/* Stderr goes where it went before. `text` gets what was written, up to `size` - 1 bytes, and a
- * zero. */
+/* Restores stderr, and copies up to `size` - 1 bytes of output into `text`, NUL-terminated. */
 void capture_end(struct capture *capture, char *text, size_t size);
 
 #endif

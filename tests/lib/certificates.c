@@ -60,7 +60,7 @@ static X509 *write_down(const struct certificate_order *order, EVP_PKEY *key)
     return certificate;
 }
 
-/* Signs it, and writes it with what its issuer's file has behind it. */
+/* Signs the certificate and writes it, followed by its issuer's chain. */
 static void sign(const struct certificate_order *order, X509 *certificate, EVP_PKEY *own)
 {
     FILE *out = open_file(order, order->name, "pem", "we");

@@ -1,4 +1,4 @@
-/* The digest goes over the state's values in a fixed order, never over memory as it lies. */
+/* The digest covers the state's values in a fixed order, never raw memory. */
 #include "tests/lib/engine_checks.h"
 
 #include <stdlib.h>
@@ -9,7 +9,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* Enough for the longest piece, a player without his chains. */
+/* Fits the largest item: a player without their chains. */
 #define CHUNK_BYTES_MAX 1024
 
 struct chunk {
@@ -192,7 +192,7 @@ static uint64_t digest_player(const struct engine *engine, uint64_t seed,
     return digest_chains(engine, digest, player);
 }
 
-/* What waits to be settled. */
+/* Digests the state that awaits settlement. */
 static uint64_t digest_waiting(const struct engine *engine, uint64_t seed)
 {
     uint64_t digest = seed;
@@ -219,8 +219,8 @@ static uint64_t digest_waiting(const struct engine *engine, uint64_t seed)
     return digest;
 }
 
-/* References count as in the lists: they follow from the log. Where a settlement stands in it makes
- * no other state. */
+/* References are included, as in the lists, because the log determines them. A settlement's
+ * position in the log is not part of the state. */
 static uint64_t digest_decisions(const struct engine *engine, uint64_t seed)
 {
     uint64_t digest = seed;

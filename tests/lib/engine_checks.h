@@ -1,4 +1,4 @@
-/* tests/lib/engine_checks.h -- What only tests ask of an engine. */
+/* tests/lib/engine_checks.h -- Engine helpers that only tests need. */
 #ifndef CAIRN_TESTS_LIB_ENGINE_CHECKS_H
 #define CAIRN_TESTS_LIB_ENGINE_CHECKS_H
 
@@ -6,12 +6,11 @@
 
 #include "cluster/hunt/engine.h"
 
-/* A digest over the whole state in a canonical order (not the tables' order): equal on every
- * replica that applied the same log. Slow: it sorts, in memory of its own, and aborts when there is
- * none. */
+/* Returns a digest of the whole state in canonical order, equal on every replica that applied the
+ * same log. Slow: it allocates and sorts, and aborts if out of memory. */
 uint64_t engine_digest(const struct engine *engine);
 
-/* An entry with one action. */
+/* Applies an entry with one action. */
 static inline void engine_judge(struct engine *engine, const struct action *action,
                                 const struct moment *moment, struct result *ret_result)
 {

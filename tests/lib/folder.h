@@ -1,13 +1,13 @@
-/* tests/lib/folder.h -- A temporary folder of a test. */
+/* tests/lib/folder.h -- Temporary folders for tests. */
 #ifndef CAIRN_TESTS_LIB_FOLDER_H
 #define CAIRN_TESTS_LIB_FOLDER_H
 
 #define FOLDER_BYTES 64
 
-/* Makes /tmp/cairn-NAME-XXXXXX; fails the test that called if it cannot. */
+/* Creates /tmp/cairn-NAME-XXXXXX, or fails the calling test. */
 void folder_make(char folder[FOLDER_BYTES], const char *name);
 
-/* Removes it and all that is in it. Returns 0, or something else when it cannot: as a teardown. */
+/* Removes the folder recursively. Returns 0 on success, like a cmocka teardown. */
 int folder_remove(const char *folder);
 
 #endif

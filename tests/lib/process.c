@@ -57,7 +57,7 @@ const char *process_path(const struct process *process, const char *name)
 
 void process_init(struct process *process)
 {
-    /* Room is reserved for all players that there may be, and sanitizers write to all of it. */
+    /* Memory is reserved for players_max players, and sanitizers touch all of it. */
     process_init_as(process, "n1", "{ found: true, ranges: 8, epoch_ms: 200, players_max: 50000 }");
 }
 
@@ -111,7 +111,7 @@ const char *process_said(const struct process *process)
     said[0] = '\0';
     if (file == NULL)
         return said;
-    /* The end of it tells most. */
+    /* If it is too long, keep the end. */
     if (fseek(file, 0, SEEK_END) == 0 && ftell(file) >= SAID_BYTES)
         (void)fseek(file, 1 - SAID_BYTES, SEEK_END);
     else
@@ -141,7 +141,7 @@ void process_await_said(const struct process *process, const char *part)
 
 /* --- Starting --------------------------------------------------------------------------------- */
 
-/* In the child: nothing of this returns. */
+/* Runs in the child, and never returns. */
 static void become_node(const struct process *process, int out, char *const *arguments)
 {
     const int err = open(process_path(process, "err"), O_WRONLY | O_CREAT | O_APPEND, 0600);
@@ -158,7 +158,7 @@ static void become_node(const struct process *process, int out, char *const *arg
     _exit(98);
 }
 
-/* Copies, up to a NULL; NULL: none. Returns the new count. */
+/* Appends copies of the NULL-terminated `more`, which may be NULL. Returns the new count. */
 static size_t add_all(char **list, size_t count, const char *const *more)
 {
     for (; more != NULL && *more != NULL; more++) {
@@ -201,7 +201,7 @@ void process_launch(struct process *process, const char *const *arguments)
     assert_true(process->end >= 0);
 }
 
-/* One line, or what there was of it when the output ended. */
+/* Reads one line, or the partial line before EOF. */
 static void read_line(const struct process *process, char *line)
 {
     const uint64_t start = process_now_ms();
@@ -213,7 +213,7 @@ static void read_line(const struct process *process, char *line)
             (void)fprintf(stderr, "%s\n", process_said(process)); /* more than fail_msg shows */
             fail_msg("it is not ready");
         }
-        /* One byte at a time: what comes after the line is process_wait()'s to see. */
+        /* Read byte by byte, so that process_wait() sees any later output. */
         if (read(process->out, line + used, 1) != 1)
             break;
         used++;
@@ -230,7 +230,7 @@ void process_wait_ready(struct process *process)
     read_line(process, line);
     const int found =
         sscanf(line, "ready node=%*63s http=%63[0-9.]:%5u peer=%127s", http, &port, process->peer);
-    /* Written again from what was understood, it is the same. */
+    /* Formatting the parsed fields must reproduce the line. */
     (void)snprintf(right, sizeof right, "ready node=%s http=%s:%u peer=%s pid=%ld\n", process->name,
                    http, port, process->peer, (long)process->pid);
     if (found != 3 || port == 0 || strcmp(line, right) != 0 ||

@@ -1,8 +1,8 @@
-/* tests/lib/process.h -- One cairnd under test: a process of its own, with a folder of its
- * own that holds its configuration, its data and what it said. Port 0 everywhere, so that tests run
- * beside each other; every start has another port.
+/* tests/lib/process.h -- A cairnd process under test, with a temporary folder for its
+ * configuration, data and log. It listens on port 0 so that tests can run in parallel, and so has
+ * new ports after every start.
  *
- * Whatever goes wrong here fails the test that called. One thread. */
+ * Any error fails the calling test. Not thread-safe. */
 #ifndef CAIRN_TESTS_LIB_PROCESS_H
 #define CAIRN_TESTS_LIB_PROCESS_H
 
@@ -10,10 +10,10 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-/* A start, or an end that was asked for, may take so long on a slow machine under a sanitizer. */
+/* Timeout for starting and stopping, long enough for a slow machine with sanitizers. */
 #define PROCESS_WAIT_MS 30000
 
-/* Of process_wait(): what killed it is added to this. */
+/* process_wait() returns this plus the signal for a killed process. */
 #define PROCESS_KILLED_BY 1000
 
 #define PROCESS_PATH_BYTES 128
@@ -21,34 +21,32 @@
 struct process {
     char folder[PROCESS_PATH_BYTES];
     const char *name;
-    const char *program; /* what is launched from now on; NULL: this build's cairnd. Borrowed */
-    uint64_t
-        file_bytes_max; /* no file of a process launched from now on grows further; 0: any may */
-    /* What processes launched from now on are started by, up to a NULL: a program, looked for in
-     * the PATH, that becomes what its further arguments say. NULL: nothing. */
+    const char *program;     /* for later launches; NULL: this build's cairnd. Borrowed */
+    uint64_t file_bytes_max; /* file size limit for later launches; 0: none */
+    /* NULL-terminated wrapper command for later launches. It is looked up in PATH and must exec its
+     * remaining arguments. NULL: none. */
     const char *const *before;
-    int network;                   /* the network namespace that it lives in; 0: the test's own */
-    pid_t pid;                     /* 0: none runs */
-    int end;                       /* readable when it has ended (a pidfd) */
+    int network;                   /* its network namespace; 0: the test's own */
+    pid_t pid;                     /* 0: not running */
+    int end;                       /* a pidfd, readable once it has exited */
     int out;                       /* its standard output */
-    uint16_t port;                 /* since it was ready; 0: it is not */
-    char peer[PROCESS_PATH_BYTES]; /* where peers reach it, or reached it last: "tcp://..." */
+    uint16_t port;                 /* the HTTP port; 0 until it is ready */
+    char peer[PROCESS_PATH_BYTES]; /* its latest peer address: "tcp://..." */
 };
 
-/* The number in an environment variable. */
+/* Returns the number in an environment variable, or `otherwise`. */
 uint64_t process_number(const char *variable, uint64_t otherwise);
 
-/* CAIRN_SEED, else the time; prints it. */
+/* Prints and returns the seed: CAIRN_SEED, or else the time. */
 uint64_t process_seed(void);
 
 uint64_t process_now_ms(void);
 
-/* Makes the folder, and in it a configuration that founds: n1, epochs of 200 ms,
- * and no room kept on the disk. */
+/* Creates the folder and a configuration that founds a cluster: node n1, epochs of 200 ms, no disk
+ * reserve. */
 void process_init(struct process *process);
 
-/* The same for a node of this name (which is borrowed), with this as the configuration's section
- * `cluster`. */
+/* The same with the given node name (borrowed) and `cluster` section. */
 void process_init_as(struct process *process, const char *name, const char *cluster);
 
 /* Kills what still runs and removes the folder. Accepts a zeroed struct. */
@@ -57,38 +55,39 @@ void process_fini(struct process *process);
 /* The path of a file in the folder; valid until the next call. */
 const char *process_path(const struct process *process, const char *name);
 
-/* All that was written to standard error since process_init(); valid until the next call. */
+/* Returns all standard error output since process_init(); valid until the next call. */
 const char *process_said(const struct process *process);
 
-/* How often this is in there. */
+/* Counts the occurrences of `part` in that output. */
 uint32_t process_count_said(const struct process *process, const char *part);
 
-/* Waits until it is; fails when it never is. */
+/* Waits until `part` appears in it, or fails. */
 void process_await_said(const struct process *process, const char *part);
 
-/* Starts it with more arguments, up to a NULL; does not wait. */
+/* Starts the process with extra NULL-terminated arguments; does not wait. */
 void process_launch(struct process *process, const char *const *arguments);
 
-/* Waits for the ready line, which is the contract's to the letter and the first it prints. */
+/* Waits for the ready line, which must be the first output and match the documented format
+ * exactly. */
 void process_wait_ready(struct process *process);
 
-/* Both. */
+/* Launches the process and waits until it is ready. */
 void process_start(struct process *process);
 
 void process_signal(const struct process *process, int signal);
 
-/* Has it ended? Does not wait; process_wait() still is to be called. */
+/* Returns true if it has exited. Does not block; process_wait() must still be called. */
 bool process_ended(const struct process *process);
 
-/* Waits for its end and forgets it. Its exit code, or PROCESS_KILLED_BY + the signal. It printed
- * nothing after the ready line. */
+/* Waits for the exit, and checks that nothing was printed after the ready line. Returns the exit
+ * code, or PROCESS_KILLED_BY plus the signal. */
 int process_wait(struct process *process, uint64_t within_ms);
 
-/* Runs another program, looked for in the PATH and where administrators have theirs, with these
- * arguments, up to a NULL, to its end. What process_wait() says; 127: there is no such program. */
+/* Runs another program to completion, looking in PATH and the sbin directories. `arguments` is
+ * NULL-terminated. Returns as process_wait() does; 127 if the program is not found. */
 int process_run(const char *const *arguments);
 
-/* kill -9. Fails when it had ended by itself. */
+/* Sends SIGKILL. Fails if the process had already exited. */
 void process_kill(struct process *process);
 
 #endif

@@ -1,7 +1,7 @@
 /* tests/lib/process_aged.h -- The aged cluster: a fleet of five nodes with the history that
  * chaos/rig/play/ageing.py defines, and the hunt "field" for the fleet's players.
  *
- * Whatever goes wrong here fails the test that called. One thread. */
+ * Any error fails the calling test. Not thread-safe. */
 #ifndef CAIRN_TESTS_LIB_PROCESS_AGED_H
 #define CAIRN_TESTS_LIB_PROCESS_AGED_H
 
@@ -29,10 +29,12 @@ void aged_reset(struct fleet *fleet);
 /* Whether the node has a replica of the system group in the saved copy. Three have one. */
 bool aged_holds_system_group(const struct fleet *fleet, uint32_t number);
 
-/* The last node of which that is `holds`. It is never n1, through which the others join. */
+/* Returns the last node for which that equals `holds`. It is never n1, through which the others
+ * join. */
 uint32_t aged_find_node(const struct fleet *fleet, bool holds);
 
-/* Ends the load. The node shows the whole history and every claim acknowledged since. */
+/* Ends the load, and checks that the node shows the whole history and every claim acknowledged
+ * since. */
 void aged_check(struct fleet *fleet, uint32_t number);
 
 #endif

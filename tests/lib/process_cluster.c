@@ -17,12 +17,12 @@
 #define AGAIN_MS      50
 #define ARGUMENTS_MAX 8
 
-/* Growing, electing, and catching up, however slow the machine. */
+/* Timeout for joining, elections and catching up on a slow machine. */
 #define WHOLE_MS 60000
 
 static const char *const names[CLUSTER_NODES] = {"n1", "n2", "n3"};
 
-/* --- Life ------------------------------------------------------------------------------------- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 void nodes_init(struct nodes *nodes)
 {
@@ -74,7 +74,7 @@ void nodes_grow(struct nodes *nodes)
     nodes_wait_whole(nodes);
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 json_t *nodes_get(struct nodes *nodes, uint32_t number, const char *target, int *ret_status)
 {
@@ -107,7 +107,7 @@ uint32_t nodes_led(struct nodes *nodes, uint32_t number)
     return led;
 }
 
-/* --- Whole ------------------------------------------------------------------------------------ */
+/* --- Health ----------------------------------------------------------------------------------- */
 
 static bool members_right(const struct nodes *nodes, const json_t *cluster)
 {
@@ -129,7 +129,7 @@ static bool members_right(const struct nodes *nodes, const json_t *cluster)
     return right == CLUSTER_NODES && json_array_size(members) == CLUSTER_NODES;
 }
 
-/* The leaders of all ranges, one after the other; false: not all have one and three voters. */
+/* Lists the leaders of all ranges. Returns false unless each has a leader and three voters. */
 static bool leaders_of(const json_t *cluster, char leaders[CLUSTER_RANGES * 4])
 {
     const json_t *ranges = json_object_get(cluster, "ranges");
@@ -147,8 +147,8 @@ static bool leaders_of(const json_t *cluster, char leaders[CLUSTER_RANGES * 4])
     return true;
 }
 
-/* Why the cluster is not whole as this node sees it; NULL: it is. Fills in what it says of leaders.
- */
+/* Returns why this node does not see a healthy cluster, or NULL. Fills in its view of the
+ * leaders. */
 static const char *why_not_whole(struct nodes *nodes, uint32_t number,
                                  char leaders[CLUSTER_RANGES * 4])
 {
@@ -194,7 +194,7 @@ void nodes_wait_whole(struct nodes *nodes)
 
 /* --- Comparing -------------------------------------------------------------------------------- */
 
-/* What a node says of a complete epoch; waits until it is complete there. */
+/* Waits until the epoch is complete on the node, and returns it. */
 static json_t *complete_epoch(struct nodes *nodes, uint32_t number, const char *epoch)
 {
     const uint64_t start = process_now_ms();
@@ -233,7 +233,7 @@ void nodes_compare(struct nodes *nodes, struct players *players)
     char digests[CLUSTER_NODES][DIGEST_BYTES];
     for (uint32_t i = 0; i < CLUSTER_NODES; i++) {
         compare_all(players, &nodes->list[i], digests[i]);
-        /* Nobody claims any more. */
+        /* There are no further claims, so the digests must match. */
         assert_string_equal(digests[i], digests[0]);
     }
     compare_epoch(nodes);

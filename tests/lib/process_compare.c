@@ -14,10 +14,10 @@
 #include "cluster/base/bounds.h"
 #include "tests/lib/process_http.h"
 
-/* Of the receipts that are not kept, one in so many is asked for: all say the same. */
+/* Only one in this many expired receipts is requested, since all give the same response. */
 #define GONE_SAMPLE 16
 
-/* However slow the machine, somebody leads again by then. */
+/* Timeout for a leader election on a slow machine. */
 #define KNOWN_MS 10000
 #define AGAIN_MS 20
 
@@ -28,7 +28,7 @@ struct compare {
     int status; /* of the last answer */
 };
 
-/* Asks until it is not told to come again: with several nodes, leaders may still move. */
+/* Retries on 503 with Retry-After, since leaders may still be moving. */
 static struct answer ask_until_known(struct compare *compare, const char *method,
                                      const char *target, const char *body)
 {
@@ -45,7 +45,7 @@ static struct answer ask_until_known(struct compare *compare, const char *method
     }
 }
 
-/* The answer's body; the caller drops it. */
+/* Returns the response body, which the caller releases. */
 static json_t *ask(struct compare *compare, const char *method, const char *target,
                    const char *body)
 {
@@ -100,7 +100,7 @@ static void compare_pages(struct compare *compare)
 
 /* --- Receipts --------------------------------------------------------------------------------- */
 
-/* Finds are kept for ever, other results while they are in the window. */
+/* Finds are kept for ever, other results only within the retry window. */
 static bool kept(const struct player *player, uint32_t claim)
 {
     return player->claims[claim].verdict == VERDICT_FOUND || player->count - claim <= WINDOW_SEQS;
@@ -131,7 +131,7 @@ static void compare_receipts(struct compare *compare)
     }
 }
 
-/* --- The same claims again -------------------------------------------------------------------- */
+/* --- Retries ---------------------------------------------------------------------------------- */
 
 static void compare_again(struct compare *compare, uint32_t number, uint32_t first, uint32_t count)
 {
@@ -188,7 +188,7 @@ static struct player *find_player(struct players *players, const char *id)
     return NULL;
 }
 
-/* Of the last find: what decides between equal scores. */
+/* Returns the stamp of the last find, which breaks ties. */
 static uint64_t find_stamp(const struct player *player)
 {
     for (uint32_t i = player->count; i > 0; i--) {
@@ -233,7 +233,7 @@ static void compare_entries(struct compare *compare, const json_t *board)
     assert_int_equal(sum, wanted);
 }
 
-/* The first complete board that has every claim. */
+/* Waits for the first complete board that includes every claim. */
 static json_t *wait_board(struct compare *compare)
 {
     const uint64_t start = process_now_ms();
@@ -286,7 +286,7 @@ void compare_all(struct players *players, const struct process *process,
     compare_pages(&compare);
     compare_receipts(&compare);
     compare_all_again(&compare);
-    compare_pages(&compare); /* and that has changed nothing */
+    compare_pages(&compare); /* the retries changed nothing */
     compare_board(&compare, ret_digest);
     link_fini(&compare.link);
 }

@@ -19,7 +19,7 @@
 #define FIRST_PORT 7900
 #define AGAIN_MS   100
 
-/* However slow the machine. */
+/* Long enough for a slow machine. */
 #define AWAIT_MS 180000
 
 int fleet_setup(void **state)
@@ -51,7 +51,7 @@ int fleet_teardown(void **state)
 
 /* --- Load ------------------------------------------------------------------------------------- */
 
-/* The newest nodes; returns how many. */
+/* Selects the newest nodes; returns their number. */
 static uint32_t load_targets(struct fleet *fleet, struct process *ret_nodes[LOAD_NODES_MAX])
 {
     const uint32_t count = fleet->count < LOAD_NODES_MAX ? fleet->count : LOAD_NODES_MAX;
@@ -193,7 +193,7 @@ void fleet_restart_as(struct fleet *fleet, uint32_t number, const char *program)
     fleet_wait_ready(fleet, number);
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 /* A change is retried while it has no leader, or an earlier one is under way. */
 json_t *fleet_ask(struct fleet *fleet, uint32_t number, const char *method, const char *target,

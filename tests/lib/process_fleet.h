@@ -1,8 +1,8 @@
-/* tests/lib/process_fleet.h -- A cluster of any number of real nodes, with the players of the hunt
- * "field", as a cmocka fixture. The first node founds; the others know only its address. Peer ports
- * are fixed, on an address of 127/8 that no other test uses.
+/* tests/lib/process_fleet.h -- A cmocka fixture: a cluster of any number of real nodes, with the
+ * players of the hunt "field". The first node founds it; the others know only its address. Peer
+ * ports are fixed, on an address in 127/8 that no other test uses.
  *
- * Whatever goes wrong here fails the test that called. One thread. */
+ * Any error fails the calling test. Not thread-safe. */
 #ifndef CAIRN_TESTS_LIB_PROCESS_FLEET_H
 #define CAIRN_TESTS_LIB_PROCESS_FLEET_H
 
@@ -55,7 +55,8 @@ void fleet_replace_disk(struct fleet *fleet, uint32_t number);
  * ready. */
 void fleet_restart_as(struct fleet *fleet, uint32_t number, const char *program);
 
-/* The answer as JSON, the caller's; NULL where it is none. The status must be `status`. */
+/* Returns the JSON body, which the caller owns, or NULL if it is not JSON. The status must be
+ * `status`. */
 json_t *fleet_ask(struct fleet *fleet, uint32_t number, const char *method, const char *target,
                   const char *body, int status);
 /* The same for a GET that must succeed. */
@@ -65,14 +66,14 @@ json_t *fleet_get(struct fleet *fleet, uint32_t number, const char *target);
 void fleet_await(struct fleet *fleet, const char *what, bool (*condition)(struct fleet *fleet));
 /* Conditions. No move is under way, and no node has two replicas more than another. */
 bool fleet_is_balanced(struct fleet *fleet);
-/* Every range has a node that says that it leads it. */
+/* Every range has a node that reports itself as leader. */
 bool fleet_is_led(struct fleet *fleet);
 
 /* The players claim at the running nodes, until every claim is acknowledged. */
 void fleet_play(struct fleet *fleet, uint64_t ms);
 /* The same, but requests stay in flight, and `under_load` is set until the next fleet_play(). */
 void fleet_begin_load(struct fleet *fleet, uint64_t ms);
-/* The node tells everything that was acknowledged. */
+/* Checks that the node reports everything that was acknowledged. */
 void fleet_compare(struct fleet *fleet, uint32_t number);
 
 #endif

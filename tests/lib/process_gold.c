@@ -55,7 +55,7 @@ void gold_put(struct gold *gold, uint32_t number)
 
 /* --- Claims ----------------------------------------------------------------------------------- */
 
-/* False: the node is not there. */
+/* Returns false if the node is unreachable. */
 static bool claim_at(struct gold *gold, uint32_t number, uint32_t player)
 {
     const struct process *process = &gold->nodes->list[number];
@@ -81,7 +81,7 @@ static void read_outcome(const struct answer *answer, char outcome[OUTCOME_BYTES
     json_decref(json);
 }
 
-/* Of the claim that was sent; "unavailable": nobody knows. */
+/* Waits for the pending claim's outcome; "unavailable" if it is unknown. */
 static void await_outcome(struct gold *gold, uint32_t player, char outcome[OUTCOME_BYTES])
 {
     struct link *link = &gold->links[player];
@@ -106,7 +106,7 @@ static bool is_judged(const char *outcome)
     return strcmp(outcome, "unavailable") != 0 && strcmp(outcome, "not_open") != 0;
 }
 
-/* Takes the answer to what was sent, and asks at one node after the other until there is one. */
+/* Reads the pending response, then retries at each node in turn until the claim is judged. */
 static void claim_until_judged(struct gold *gold, uint32_t player)
 {
     const uint64_t start = process_now_ms();
@@ -146,9 +146,9 @@ void gold_want(struct gold *gold)
         (void)claim_at(gold, player % CLUSTER_NODES, player);
 }
 
-/* --- What became of them ---------------------------------------------------------------------- */
+/* --- Settlement ------------------------------------------------------------------------------- */
 
-/* As a node tells it. */
+/* Waits for the final outcome, as reported by one node. */
 static void settled_outcome(struct gold *gold, uint32_t number, uint32_t player,
                             char outcome[OUTCOME_BYTES])
 {
@@ -172,7 +172,7 @@ static void settled_outcome(struct gold *gold, uint32_t number, uint32_t player,
     }
 }
 
-/* In the published order. (Claims of one entry have stamps of their own.) */
+/* Compares in the published order. Claims in one entry have distinct stamps. */
 static bool is_before(const json_t *one, const json_t *other)
 {
     static const char *const members[] = {"hlc", "range", "log_index"};
@@ -185,7 +185,8 @@ static bool is_before(const json_t *one, const json_t *other)
     return false;
 }
 
-/* How many treasures have winners: as many as there are, the earliest first. */
+/* Checks that each treasure's winners match its supply and are in order. Returns the number of
+ * treasures with winners. */
 static uint32_t check_awards(const json_t *awards)
 {
     uint32_t treasures = 0;
@@ -205,7 +206,8 @@ static uint32_t check_awards(const json_t *awards)
     return treasures;
 }
 
-/* A node lists awards once it knows that all ranges have settled them. The caller's. */
+/* A node lists awards once it knows that all ranges have settled them. The caller owns the
+ * result. */
 static json_t *await_awards(struct gold *gold, uint32_t number)
 {
     const uint64_t start = process_now_ms();

@@ -1,8 +1,8 @@
-/* tests/lib/process_gold.h -- The hunt "gold": treasures that only three may win each,
- * wanted by many players at all nodes of a cluster at once, whatever becomes of the nodes
- * meanwhile. A claim that got no answer is sent again with the same number at another node.
+/* tests/lib/process_gold.h -- The hunt "gold": treasures with a supply of three, claimed by many
+ * players at all nodes at once while faults are injected. An unanswered claim is retried with the
+ * same seq at another node.
  *
- * Whatever is wrong fails the test that called. One thread. */
+ * Any error fails the calling test. Not thread-safe. */
 #ifndef CAIRN_TESTS_LIB_PROCESS_GOLD_H
 #define CAIRN_TESTS_LIB_PROCESS_GOLD_H
 
@@ -18,25 +18,26 @@
 struct gold {
     struct nodes *nodes;
     struct link links[GOLD_WANTERS];
-    uint32_t treasure; /* the one that is wanted; below it: those that were */
+    uint32_t treasure; /* the one being claimed; lower ones are settled */
 };
 
 void gold_init(struct gold *gold, struct nodes *nodes);
 void gold_fini(struct gold *gold);
 
-/* Grows the cluster and puts the hunt; claims are judged. The other half is gold_fini(). */
+/* Starts the cluster, uploads the hunt and waits until it is active. Pair with gold_fini(). */
 void gold_begin(struct gold *gold, struct nodes *nodes);
 
-/* Puts the hunt at a node, which must listen. */
+/* Uploads the hunt to a node, which must be listening. */
 void gold_put(struct gold *gold, uint32_t number);
 
 /* Waits until claims are judged. */
 void gold_wait_open(struct gold *gold);
 
-/* All ask at once; does not wait. */
+/* All players claim the current treasure at once; does not wait. */
 void gold_want(struct gold *gold);
 
-/* All have an answer, the same at each node; as many have won as may; the next treasure is next. */
+/* Checks that every claim gets the same result at each node and that the whole supply is awarded,
+ * then moves on to the next treasure. */
 void gold_settle(struct gold *gold);
 
 #endif

@@ -43,7 +43,7 @@ void link_close(struct link *link)
     link->used = 0;
 }
 
-/* A socket belongs to the namespace that it was made in, wherever it is used. */
+/* A socket stays in the namespace in which it was created. */
 static int make_socket(int network)
 {
     const int own = network > 0 ? open("/proc/self/ns/net", O_RDONLY | O_CLOEXEC) : -1;
@@ -91,9 +91,9 @@ bool link_send(struct link *link, const char *text, size_t bytes)
     return sent >= 0;
 }
 
-/* --- Answers ---------------------------------------------------------------------------------- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
-/* The value of a header of the answer's head; NULL: it has none. */
+/* Returns a response header's value, or NULL. */
 static const char *header(const char *head, const char *name)
 {
     const size_t length = strlen(name);
@@ -104,7 +104,7 @@ static const char *header(const char *head, const char *name)
     return NULL;
 }
 
-/* The answer at the start of `in`, when it is complete. */
+/* Parses the response at the start of `in`, if it is complete. */
 static bool parse(struct link *link, struct answer *ret_answer)
 {
     link->in[link->used] = '\0';
@@ -135,7 +135,7 @@ static bool parse(struct link *link, struct answer *ret_answer)
     return link->used == whole;
 }
 
-/* Reads what is there. False: there will be no more. */
+/* Reads the available data. Returns false once the connection has ended. */
 static bool fill(struct link *link)
 {
     for (;;) {
@@ -185,12 +185,12 @@ struct answer link_await(struct link *link, const char *what)
     }
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 size_t http_write(char *text, size_t capacity, const char *method, const char *target,
                   const char *body)
 {
-    /* Only hunts are put, and they are YAML. */
+    /* PUT is used only for hunts, which are YAML. */
     const char *type = strcmp(method, "PUT") == 0 ? "application/yaml" : "application/json";
     const int bytes = snprintf(text, capacity,
                                "%s %s HTTP/1.1\r\nHost: localhost\r\nContent-Type: %s\r\n"
@@ -214,7 +214,7 @@ struct answer http_ask(struct link *link, uint16_t port, const char *method, con
     if (!sent)
         fail_msg("cannot send %s", target);
     const struct answer answer = link_await(link, target);
-    /* `link` keeps what the answer points to. */
+    /* The response points into the link's buffer, which must be kept. */
     if (answer.last) {
         (void)close(link->fd);
         link->fd = -1;

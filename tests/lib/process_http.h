@@ -1,8 +1,8 @@
-/* tests/lib/process_http.h -- HTTP as bare as can be: one request at a time on a connection
- * that the test sees break. node/http/http_client.h hides what these tests are about: how a
- * connection ended, and whether an answer was cut.
+/* tests/lib/process_http.h -- A minimal HTTP client, with one request at a time per connection.
+ * Unlike node/http/http_client.h, it exposes how a connection ended and whether a response was
+ * truncated.
  *
- * An answer that is not HTTP as our server speaks it fails the test. One thread. */
+ * A response that our server should not produce fails the test. Not thread-safe. */
 #ifndef CAIRN_TESTS_LIB_PROCESS_HTTP_H
 #define CAIRN_TESTS_LIB_PROCESS_HTTP_H
 
@@ -12,34 +12,34 @@
 
 struct link {
     int fd;   /* -1: none */
-    char *in; /* what was received and is not taken yet */
+    char *in; /* received and not yet consumed */
     size_t used, capacity;
 };
 
 struct answer {
     int status;
-    uint32_t retry_after_s; /* 0: it does not say */
+    uint32_t retry_after_s; /* 0: no Retry-After header */
     bool problem;           /* it is application/problem+json */
     bool last;              /* the server closes the connection after it */
     const char *body;
-    size_t bytes; /* followed by a zero that is not counted */
+    size_t bytes; /* excludes the terminating NUL */
 };
 
 void link_init(struct link *link);
 
-/* Closes too. */
+/* Also closes the connection. */
 void link_fini(struct link *link);
 
-/* False: nobody listens on the port of this machine. */
+/* Connects to a loopback port. Returns false if nothing listens there. */
 bool link_open(struct link *link, uint16_t port);
 
 /* The same in another network namespace; 0: in the test's own. */
 bool link_open_in(struct link *link, int network, uint16_t port);
 
-/* What was received is dropped. */
+/* Discards any received data. */
 void link_close(struct link *link);
 
-/* False: the connection is broken. `text` is a whole request. */
+/* Sends a complete request. Returns false if the connection is broken. */
 bool link_send(struct link *link, const char *text, size_t bytes);
 
 enum link_state {
@@ -49,18 +49,17 @@ enum link_state {
     LINK_CUT,    /* closed or reset in the middle of one */
 };
 
-/* Takes what is there, without waiting. */
+/* Reads the available data without blocking. */
 enum link_state link_receive(struct link *link, struct answer *ret_answer);
 
-/* Waits for the answer; fails the test, naming `what` was asked, when there is none. */
+/* Waits for the response. If none comes, fails the test with `what` in the message. */
 struct answer link_await(struct link *link, const char *what);
 
-/* Writes a request; how long it is. */
+/* Formats a request and returns its length. */
 size_t http_write(char *text, size_t capacity, const char *method, const char *target,
                   const char *body);
 
-/* Opens the link when it is closed, asks, and waits for the answer; fails the test when there is
- * none. */
+/* Connects if needed, sends a request and waits for the response. Fails the test if none comes. */
 struct answer http_ask(struct link *link, uint16_t port, const char *method, const char *target,
                        const char *body);
 

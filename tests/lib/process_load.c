@@ -15,13 +15,13 @@
 #define POLL_MS  5
 #define PUT_MS   PROCESS_WAIT_MS
 
-/* With several nodes: an election takes less, and whoever stands still is given up. */
+/* Request timeout with several nodes: longer than an election, and gives up on a stalled node. */
 #define PATIENCE_MS 1500
 
-/* Between two requests of a client at most, so that the disk is now idle, now busy. */
+/* Maximum pause between a client's requests, so that the disk alternates between idle and busy. */
 #define PAUSE_MS 8
 
-/* The same with several nodes, each of which is asked about every claim in the end. */
+/* Longer with several nodes, because each is queried about every claim at the end. */
 #define PAUSE_AT_SEVERAL_MS 120
 
 void load_init(struct load *load, struct players *players)
@@ -64,7 +64,7 @@ void load_put_hunt(struct process *process)
     const uint64_t begun = process_now_ms();
     struct answer answer = {0};
     link_init(&link);
-    /* In a cluster, leaders may be about to move, and what an attempt began be decided on still. */
+    /* In a cluster, leaders may be moving, and an earlier attempt may still be pending. */
     do {
         answer = ask_once(&link, process, "PUT", "/v1/hunts/field", yaml);
     } while ((answer.status == 503 || answer.status == 504 || answer.status == 409) &&
@@ -116,7 +116,7 @@ static void make_request(struct load *load, struct client *client)
     client->made_at_ms = process_now_ms();
 }
 
-/* The connection is over; the request, if there is one, is asked again. */
+/* Closes the connection. A pending request will be retried. */
 static void hang_up(struct load *load, struct client *client)
 {
     load->unanswered += client->waits;
@@ -156,14 +156,14 @@ static void ask(struct load *load, struct client *client)
     }
     client->waits = true;
     client->sent_at_ms = process_now_ms();
-    /* Too impatient to hear the answer. */
+    /* Sometimes disconnect before the response. */
     if (rng_chance(load->players->rng, 1, 24))
         hang_up(load, client);
 }
 
-/* --- Answers ---------------------------------------------------------------------------------- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
-/* False: the request has to be asked again. */
+/* Returns false if the request must be retried. */
 static bool take_results(struct load *load, const struct client *client,
                          const struct answer *answer)
 {
@@ -210,7 +210,7 @@ static void take_answer(struct load *load, struct client *client, const struct a
         link_close(&client->link);
 }
 
-/* What there is on the client's connection. */
+/* Processes the data available on the client's connection. */
 static void receive(struct load *load, struct client *client)
 {
     struct answer answer = {0};

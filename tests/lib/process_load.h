@@ -1,10 +1,10 @@
-/* tests/lib/process_load.h -- Clients that claim with hardly a pause, and ask again with
- * the same numbers and content when they got no answer, whatever became of the node meanwhile. Now
- * and then one asks again although it was answered, or hangs up right after sending and asks anew,
- * so that the node has the same request twice at once.
+/* tests/lib/process_load.h -- Load generator: clients that claim almost continuously, and retry
+ * unanswered requests with the same seq and content. Occasionally a client repeats an answered
+ * request, or disconnects right after sending and retries, so that the node has the same request
+ * twice at once.
  *
- * Each client has a connection, kept alive, and players of its own. One thread: everything happens
- * in load_run(). */
+ * Each client has a keep-alive connection and its own players. Single-threaded: all work happens in
+ * load_run(). */
 #ifndef CAIRN_TESTS_LIB_PROCESS_LOAD_H
 #define CAIRN_TESTS_LIB_PROCESS_LOAD_H
 
@@ -24,12 +24,12 @@
 struct client {
     struct link link;
     uint32_t first_player;
-    uint64_t again_at_ms; /* not to be sent before */
+    uint64_t again_at_ms; /* earliest time of the next attempt */
     uint64_t sent_at_ms;
-    uint64_t made_at_ms; /* the request under way */
+    uint64_t made_at_ms; /* when the current request was created */
     bool waits;          /* sent, and not answered */
-    bool repeat;         /* was answered, and is asked once more */
-    /* The request under way: count 0: none. */
+    bool repeat;         /* answered, and being sent again */
+    /* The current request; none if `count` is 0. */
     uint32_t count;
     uint32_t player[LOAD_CLAIMS_MAX], claim[LOAD_CLAIMS_MAX];
     char text[512 + LOAD_CLAIMS_MAX * FIELD_CLAIM_BYTES];
@@ -40,35 +40,35 @@ struct load {
     struct players *players;
     struct client clients[LOAD_CLIENTS];
     bool finishing; /* no new requests */
-    /* Where requests go, at random. */
+    /* Each request goes to a random one of these. */
     struct process *const *nodes;
     uint32_t node_count;
-    uint64_t patience_ms; /* a request that takes longer is asked again, elsewhere; 0: none does */
-    /* So far. */
+    uint64_t patience_ms; /* timeout before retrying at another node; 0: none */
+    /* Statistics. */
     uint64_t answers, refused; /* 200; 503 and `unavailable` */
-    uint64_t unanswered;       /* connections that ended under a request */
+    uint64_t unanswered;       /* connections that ended during a request */
     uint64_t cut;              /* ... in the middle of its answer */
-    uint64_t slowest_ms;       /* from a request that was taken to its answer */
-    uint64_t longest_ms;       /* from when it was made to its last result, over all attempts */
+    uint64_t slowest_ms;       /* longest successful attempt */
+    uint64_t longest_ms;       /* longest request, including all retries */
 };
 
 void load_init(struct load *load, struct players *players);
 void load_fini(struct load *load);
 
-/* Puts the hunt and waits until it is active. */
+/* Uploads the hunt and waits until it is active. */
 void load_put_hunt(struct process *process);
 
-/* Runs for so long, or until the node has ended. */
+/* Runs for `run_ms`, or until the node has exited. */
 void load_run(struct load *load, struct process *process, uint64_t run_ms);
 
-/* The node is gone: takes the answers that are on their way, and then the connections' ends. */
+/* After the node has exited, reads the remaining responses until every connection has ended. */
 void load_take_rest(struct load *load);
 
 /* Runs until every claim made is acknowledged. */
 void load_finish(struct load *load, struct process *process);
 
-/* Both for several nodes, which may end and start meanwhile: a request goes to any that is ready,
- * and to another when it got no answer. */
+/* The same for several nodes, which may stop and start meanwhile. A request goes to any ready node,
+ * and is retried at another. */
 void load_run_at(struct load *load, struct process *const *nodes, uint32_t count, uint64_t run_ms);
 void load_finish_at(struct load *load, struct process *const *nodes, uint32_t count);
 

@@ -1,19 +1,19 @@
-/* tests/lib/process_network.h -- Network namespaces for nodes (process.h, `network`), so
- * that a test decides who reaches whom. They end with the test. Needs root and ip(8).
+/* tests/lib/process_network.h -- Network namespaces for nodes (process.h, `network`), so that a
+ * test can control connectivity. They end with the test. Needs root and ip(8).
  *
- * A socket belongs to the namespace that it was made in, wherever it is used. One thread. */
+ * A socket stays in the namespace in which it was created. Not thread-safe. */
 #ifndef CAIRN_TESTS_LIB_PROCESS_NETWORK_H
 #define CAIRN_TESTS_LIB_PROCESS_NETWORK_H
 
 #include <stdbool.h>
 
-/* A new one with its loopback up, which this process is in from now on; -1: it may not. */
+/* Creates a namespace with loopback up, and enters it. Returns -1 if that is not permitted. */
 int network_new(void);
 
-/* Goes to another one; fails the test when that is not possible. */
+/* Enters a namespace, or fails the test. */
 void network_enter(int network);
 
-/* Runs ip(8) in the present one, with arguments up to a NULL. */
+/* Runs ip(8) in the current namespace, with NULL-terminated arguments. */
 bool network_run_ip(const char *const *arguments);
 #define IP(...) network_run_ip((const char *const[]){__VA_ARGS__, NULL})
 

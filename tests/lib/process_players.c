@@ -80,7 +80,7 @@ static enum verdict judge(const struct player *player, uint32_t place)
     return player->found[place] ? VERDICT_ALREADY : VERDICT_FOUND;
 }
 
-/* Everybody begins with a find, so that who has played has a score. */
+/* The first claim is always a find, so that every active player has a score. */
 static uint32_t choose_place(const struct players *players, const struct player *player)
 {
     if (player->count == 0)
@@ -132,7 +132,7 @@ size_t players_write_claim(const struct player *player, const struct claim *clai
     return (size_t)bytes;
 }
 
-/* --- Answers ---------------------------------------------------------------------------------- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
 _Noreturn void players_fail(const struct player *player, uint32_t seq, const char *what,
                             const json_t *got)
@@ -140,7 +140,7 @@ _Noreturn void players_fail(const struct player *player, uint32_t seq, const cha
     char *text = got != NULL ? json_dumps(got, JSON_ENCODE_ANY | JSON_COMPACT) : NULL;
     fail_msg("player %s, seq %u: %s; got %s", player->id, seq, what,
              text != NULL ? text : "nothing");
-    abort(); /* fail_msg has jumped away */
+    abort(); /* not reached */
 }
 
 uint64_t json_u64(const json_t *object, const char *name)
@@ -162,7 +162,7 @@ const char *json_text_of(const json_t *object, const char *name)
     return text != NULL ? text : "";
 }
 
-/* What the rules say of it, whether it was acknowledged before or not. */
+/* Compares the result with the model's prediction. */
 static void compare_with_rules(const struct player *player, const struct claim *claim,
                                const json_t *result)
 {
@@ -180,7 +180,7 @@ static void compare_with_rules(const struct player *player, const struct claim *
     if (strcmp(json_text_of(result, "treasure"), treasure) != 0 ||
         json_u64(result, "points") != (found ? field_points(claim->place) : 0))
         players_fail(player, claim->seq, "another treasure, or other points", result);
-    /* In a replay it is the present score, perhaps after later claims of the same request. */
+    /* A replay has the current score, which may include later claims of the same request. */
     if (replayed ? score < claim->score || score > player->score : score != claim->score)
         players_fail(player, claim->seq, "the score is not the sum of the finds", result);
 }
@@ -220,7 +220,7 @@ bool players_take(struct players *players, uint32_t number, uint32_t at, const j
         claim->log_index = json_u64(result, "log_index");
     if (claim->epoch > players->last_epoch)
         players->last_epoch = claim->epoch;
-    /* The log's clock never runs backwards, not over a restart either. */
+    /* Stamps never decrease, even across a restart. */
     if (at > 0 && player->claims[at - 1].acknowledged && player->claims[at - 1].hlc >= claim->hlc)
         players_fail(player, claim->seq, "its stamp is not above that of the one before", result);
     return true;

@@ -1,12 +1,12 @@
-/* tests/lib/process_players.h -- What the players of a test did, and what must come of it.
+/* tests/lib/process_players.h -- Model of a test's players, which predicts the result of every
+ * claim.
  *
- * The hunt "field" is 1024 unlimited treasures in a square; the second half needs the first. What a
- * claim brings depends on the player's earlier ones only, and each claim is judged once however
- * often it is sent: so its outcome, points and score are known when it is made, and every answer is
- * compared with them. A claim that got an answer is acknowledged; whatever is asked about it later
- * must say the same.
+ * The hunt "field" has 1024 unlimited treasures in a square; the second half requires the first. A
+ * claim's result depends only on the player's earlier claims, and retries are idempotent. So its
+ * outcome, points and score are known when it is created, and every response is compared with them.
+ * An answered claim is acknowledged, and all later reads of it must agree.
  *
- * Whatever differs fails the test. One thread. */
+ * Any difference fails the test. Not thread-safe. */
 #ifndef CAIRN_TESTS_LIB_PROCESS_PLAYERS_H
 #define CAIRN_TESTS_LIB_PROCESS_PLAYERS_H
 
@@ -18,7 +18,7 @@
 #include "cluster/base/rng.h"
 
 #define FIELD_TREASURES   1024
-#define FIELD_NOWHERE     FIELD_TREASURES /* the place of a claim that is far from all */
+#define FIELD_NOWHERE     FIELD_TREASURES /* a position far from all treasures */
 #define FIELD_PLAYERS     64
 #define FIELD_CLAIM_BYTES 128 /* of JSON */
 
@@ -32,8 +32,8 @@ struct claim {
     uint32_t seq;
     uint32_t place; /* a treasure's number, or FIELD_NOWHERE */
     enum verdict verdict;
-    uint64_t score; /* the player's, after it */
-    /* As it was acknowledged. */
+    uint64_t score; /* the player's score after the claim */
+    /* Values from the acknowledgement. */
     bool acknowledged;
     uint32_t range;
     uint64_t hlc, epoch;
@@ -43,7 +43,7 @@ struct claim {
 struct player {
     char id[37];
     uint32_t count, capacity;
-    struct claim *claims; /* seq rising */
+    struct claim *claims; /* in order of seq */
     uint64_t score;
     bool found[FIELD_TREASURES];
 };
@@ -51,10 +51,10 @@ struct player {
 struct players {
     struct rng *rng;
     struct player list[FIELD_PLAYERS];
-    /* So far, by answers taken. */
+    /* Statistics of the responses so far. */
     uint64_t acknowledged, finds;
     uint64_t replays; /* answers that repeated an earlier one */
-    uint64_t unheard; /* replays whose first answer nobody got */
+    uint64_t unheard; /* replays whose first response was lost */
     uint64_t last_epoch;
 };
 
@@ -66,25 +66,25 @@ char *field_yaml(void);
 
 uint32_t field_points(uint32_t treasure);
 
-/* The player's next claim: its number in `claims`. */
+/* Creates the player's next claim, and returns its index in `claims`. */
 uint32_t players_make_claim(struct players *players, uint32_t player);
 
-/* The claim as a member of `claims`; how long it is. */
+/* Formats the claim as an element of `claims`, and returns its length. */
 size_t players_write_claim(const struct player *player, const struct claim *claim, char *text,
                            size_t capacity);
 
-/* Compares a result, or a receipt, with the claim, and with what was acknowledged; takes it for the
- * acknowledgement when there was none. False: it is `unavailable`. */
+/* Compares a result or receipt with the prediction and any earlier acknowledgement. The first one
+ * becomes the acknowledgement. Returns false if it is `unavailable`. */
 bool players_take(struct players *players, uint32_t player, uint32_t claim, const json_t *result);
 
-/* Fails, showing `got`; `seq` 0: it is about no single claim. */
+/* Fails the test and prints `got`. `seq` is 0 if no single claim is at fault. */
 _Noreturn void players_fail(const struct player *player, uint32_t seq, const char *what,
                             const json_t *got);
 
-/* A member that is a number, or the digits of one; fails when it is not there. */
+/* Returns a member that is a number or a string of digits; fails if it is missing. */
 uint64_t json_u64(const json_t *object, const char *name);
 
-/* A member that is a string; "" when there is none. */
+/* Returns a string member, or "" if it is missing. */
 const char *json_text_of(const json_t *object, const char *name);
 
 #endif

@@ -1,7 +1,7 @@
-/* tests/lib/process_single.h -- What tests of one node under load stand on: a process, the
- * players of the hunt "field", and their clients. As a cmocka fixture.
+/* tests/lib/process_single.h -- A cmocka fixture for one node under load: a process, the players of
+ * the hunt "field", and their clients.
  *
- * CAIRN_SEED: of moments and claims (the machine's timing stays its own). */
+ * CAIRN_SEED determines delays and claims, but not the machine's timing. */
 #ifndef CAIRN_TESTS_LIB_PROCESS_SINGLE_H
 #define CAIRN_TESTS_LIB_PROCESS_SINGLE_H
 
@@ -17,9 +17,9 @@ struct single {
     struct load load;
 };
 
-/* Prints the seed. `single` must stay where it is. */
+/* Prints the seed. `single` must not be moved afterwards. */
 void single_init(struct single *single);
-/* Kills what runs, removes the folder. */
+/* Kills the node and removes the folder. */
 void single_fini(struct single *single);
 
 int single_setup(void **state);

@@ -99,7 +99,7 @@ double state_metric(struct link *link, const struct process *process, const char
     return sum;
 }
 
-/* A file of /proc about the process. */
+/* Reads one of the process's files in /proc. */
 static void read_about(const struct process *process, const char *name, char *text, size_t capacity)
 {
     char path[64];

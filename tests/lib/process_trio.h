@@ -1,7 +1,7 @@
-/* tests/lib/process_trio.h -- What tests of a cluster under load stand on: three nodes, the
- * players of the hunt "field", and their clients at all three. As a cmocka fixture.
+/* tests/lib/process_trio.h -- A cmocka fixture for a cluster under load: three nodes, the players
+ * of the hunt "field", and their clients.
  *
- * CAIRN_SEED: of moments and claims (the machine's timing stays its own). */
+ * CAIRN_SEED determines delays and claims, but not the machine's timing. */
 #ifndef CAIRN_TESTS_LIB_PROCESS_TRIO_H
 #define CAIRN_TESTS_LIB_PROCESS_TRIO_H
 
@@ -21,16 +21,16 @@ struct trio {
 int trio_setup(void **state);
 int trio_teardown(void **state);
 
-/* Grows the cluster and puts the hunt at any node. */
+/* Starts the cluster and uploads the hunt to any node. */
 void trio_begin(struct trio *trio);
 
-/* Claims at all nodes for so long. */
+/* Sends claims to all nodes for `ms`. */
 void trio_run(struct trio *trio, uint64_t ms);
 
-/* The same until so many more requests are answered; fails when that takes too long. */
+/* The same until `more` further requests are answered; fails on timeout. */
 void trio_run_until_answered(struct trio *trio, uint64_t more);
 
-/* Has every claim acknowledged, waits for a whole cluster, compares, and prints what there was. */
+/* Gets every claim acknowledged, waits for a healthy cluster, checks it and prints statistics. */
 void trio_compare(struct trio *trio);
 
 #endif

@@ -1,4 +1,4 @@
-/* tests/unit/test_admission.c -- The rule for shedding, with made-up loads. */
+/* tests/unit/test_admission.c -- Admission control, with synthetic loads. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -22,7 +22,7 @@ static void an_idle_node_admits(void **state)
     assert_true(admits(&admission, (struct node_load){0}));
 }
 
-/* The measures one by one, each just below its bound, at it, and above. */
+/* Each measure separately: just below its limit, at it, and above. */
 static void each_measure_sheds_from_its_bound_on(void **state)
 {
     (void)state;
@@ -43,15 +43,15 @@ static void each_measure_sheds_from_its_bound_on(void **state)
         {{.queue_us = ADMISSION_WAIT_US - 1}, true},
         {{.queue_us = ADMISSION_WAIT_US}, false},
         {{.queue_us = ADMISSION_WAIT_US + 1}, false},
-        /* One waits for the loop first, and for the disk then. */
+        /* The waits for the event loop and for the disk add up. */
         {{.queue_us = ADMISSION_WAIT_US / 2, .write_us = ADMISSION_WAIT_US / 2 - 1}, true},
         {{.queue_us = ADMISSION_WAIT_US / 2, .write_us = ADMISSION_WAIT_US / 2}, false},
-        /* Below all bounds at once. */
+        /* Just below all limits at once. */
         {{.actions = ACTIONS_MAX - 1,
           .write_backlog = ADMISSION_BYTES - 1,
           .queue_us = ADMISSION_WAIT_US - 1},
          true},
-        /* Requests alone are bounded by connections. */
+        /* The number of requests is limited only by connections. */
         {{.requests = UINT32_MAX}, true},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -74,7 +74,7 @@ static void shedding_ends_when_all_measures_are_down_to_half(void **state)
     assert_true(admits(&admission, (struct node_load){.actions = ACTIONS_MAX / 2,
                                                       .write_backlog = ADMISSION_BYTES / 2,
                                                       .queue_us = ADMISSION_WAIT_US / 2}));
-    /* And it is as patient as before. */
+    /* The full limits apply again. */
     assert_true(admits(&admission, (struct node_load){.actions = ACTIONS_MAX - 1}));
 }
 
@@ -86,7 +86,7 @@ static void the_smallest_bound_admits_when_nothing_waits(void **state)
     assert_true(admission_admits(&admission, &(struct node_load){.actions = 0}, 1));
 }
 
-static void the_store_has_room_for_a_whole_turn_more_than_is_admitted(void **state)
+static void the_store_fits_the_admitted_backlog_plus_one_turn(void **state)
 {
     (void)state;
     assert_true(ADMISSION_BYTES + (UINT64_C(8) << 20) <= STORE_BACKLOG_BYTES);
@@ -99,7 +99,7 @@ int main(void)
         cmocka_unit_test(each_measure_sheds_from_its_bound_on),
         cmocka_unit_test(shedding_ends_when_all_measures_are_down_to_half),
         cmocka_unit_test(the_smallest_bound_admits_when_nothing_waits),
-        cmocka_unit_test(the_store_has_room_for_a_whole_turn_more_than_is_admitted),
+        cmocka_unit_test(the_store_fits_the_admitted_backlog_plus_one_turn),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/unit/test_archive.c -- The log that snapshots replace lies in the archive without a gap, or
- * the gap is counted and a snapshot stands behind it; and nothing is kept longer than promised. */
+/* tests/unit/test_archive.c -- The archive holds the compacted log without gaps, or counts a gap
+ * and adds a snapshot after it. Nothing outlives its retention. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -38,13 +38,13 @@ struct fixture {
     char snapshots[FOLDER_BYTES + 16], directory[FOLDER_BYTES + 16];
     struct archive *archive;
     struct archive_settings settings;
-    uint64_t last;     /* entry of the log */
-    uint64_t later_us; /* than else the next ones are made */
+    uint64_t last;     /* the log's last entry */
+    uint64_t later_us; /* added to the stamps of later entries */
 };
 
 /* --- A log, and its snapshots ----------------------------------------------------------------- */
 
-/* Entry n is of term n / 10 + 1, and was made n seconds after the beginning. */
+/* Entry n has term n / 10 + 1, and is stamped n seconds after the start. */
 static uint64_t term_of(uint64_t index)
 {
     return index / 10 + 1;
@@ -88,7 +88,7 @@ static void put_snapshot(const struct fixture *fixture, uint64_t index)
     write_text(fixture->snapshots, text, "the state");
 }
 
-/* The snapshot at this entry is on the disk, and the one before it is at another. */
+/* Archives the segment between the snapshots at `before` and `index`. */
 static void add(struct fixture *fixture, uint64_t index, uint64_t before)
 {
     log_through(fixture, index);
@@ -106,7 +106,7 @@ static void add(struct fixture *fixture, uint64_t index, uint64_t before)
     archive_add(fixture->archive, &segment);
 }
 
-/* The log store drops the log. */
+/* Compacts the log. */
 static void drop_through(struct fixture *fixture, uint64_t index)
 {
     const struct store_compaction compaction = {
@@ -123,7 +123,7 @@ static void close_archive(struct fixture *fixture)
     fixture->archive = NULL;
 }
 
-/* As a node starts whose log is so long. */
+/* Opens the archive like a node whose newest stamp is `after_us` after the start. */
 static void open_archive(struct fixture *fixture, uint64_t after_us)
 {
     close_archive(fixture);
@@ -164,7 +164,7 @@ static int teardown(void **state)
     return result;
 }
 
-/* What is there of the group, in order: "1-10 base 20 21-30". */
+/* Checks the group's files, in order: "1-10 base 20 21-30". */
 static void assert_holds(const struct fixture *fixture, const char *expected)
 {
     struct archive_list list = {0};
@@ -196,7 +196,7 @@ static void assert_measures(const struct fixture *fixture, uint64_t files, uint6
     assert_int_equal(measures.failing, failing);
 }
 
-/* Who was late comes to an end after all. */
+/* Waits for a write that timed out to finish. */
 static void await_measures(const struct fixture *fixture, uint64_t files, uint64_t gaps)
 {
     struct archive_measures measures;
@@ -210,7 +210,8 @@ static void await_measures(const struct fixture *fixture, uint64_t files, uint64
     assert_int_equal(measures.gaps, gaps);
 }
 
-/* Waits for who is blocked at the other end of this pipe, which goes, if he has not removed it. */
+/* Waits for the thread at the other end of this FIFO, unblocks it, and removes the FIFO if it still
+ * exists. */
 static void release(const char *path, int flags)
 {
     const int fd = open(path, flags);
@@ -219,7 +220,7 @@ static void release(const char *path, int flags)
     assert_int_equal(close(fd), 0);
 }
 
-/* --- Pieces ----------------------------------------------------------------------------------- */
+/* --- Segments --------------------------------------------------------------------------------- */
 
 static void assert_mode(const char *path, mode_t mode)
 {
@@ -262,7 +263,7 @@ static void every_entry_is_there_as_it_was(void **state)
 }
 
 /* The log is read, and the file written out, a mebibyte at a time. */
-static void a_piece_of_several_mebibytes_is_complete(void **state)
+static void a_segment_of_several_mebibytes_is_complete(void **state)
 {
     enum { ENTRIES = 56, WORDS = 8192 };
     static uint64_t data[ENTRIES][WORDS]; /* random, so that it does not compress */
@@ -301,8 +302,8 @@ static void a_piece_of_several_mebibytes_is_complete(void **state)
     archive_reader_close(&reader);
 }
 
-/* Nothing but the directory says what was archived last. */
-static void each_piece_goes_on_behind_the_last_over_restarts_too(void **state)
+/* The directory is the only record of what was archived last. */
+static void segments_are_contiguous_across_restarts(void **state)
 {
     struct fixture *fixture = *state;
     add(fixture, 10, 0);
@@ -311,8 +312,8 @@ static void each_piece_goes_on_behind_the_last_over_restarts_too(void **state)
     drop_through(fixture, 20);
     add(fixture, 30, 20);
     assert_holds(fixture, "1-10 11-20 21-30");
-    add(fixture, 30, 20); /* the log store did not come to refer to it */
-    add(fixture, 25, 20); /* or is an older copy */
+    add(fixture, 30, 20); /* the log store never recorded that snapshot */
+    add(fixture, 25, 20); /* or the store is an older copy */
     assert_holds(fixture, "1-10 11-20 21-30");
 }
 
@@ -342,11 +343,11 @@ static void a_run_is_as_long_as_a_day(void **state)
     fixture->later_us = ARCHIVE_DAY_US;
     add(fixture, 30, 20);
     assert_holds(fixture, "1-10 11-20 base 20 21-30");
-    add(fixture, 40, 30); /* 21 is young */
+    add(fixture, 40, 30); /* the run from entry 21 is still short */
     assert_holds(fixture, "1-10 11-20 base 20 21-30 31-40");
 }
 
-/* Other file systems take no link. */
+/* Hard links do not work across file systems. */
 static void a_snapshot_that_cannot_be_linked_is_copied(void **state)
 {
     struct fixture *fixture = *state;
@@ -377,7 +378,7 @@ static void a_snapshot_that_cannot_be_linked_is_copied(void **state)
 
 /* --- Gaps ------------------------------------------------------------------------------------- */
 
-static void what_a_missing_directory_missed_is_made_up_for(void **state)
+static void a_gap_is_filled_once_the_directory_exists(void **state)
 {
     struct fixture *fixture = *state;
     char away[300];
@@ -392,7 +393,7 @@ static void what_a_missing_directory_missed_is_made_up_for(void **state)
     assert_measures(fixture, 2, 1, false);
 }
 
-static void behind_a_gap_stands_a_snapshot(void **state)
+static void a_snapshot_follows_a_gap(void **state)
 {
     struct fixture *fixture = *state;
     char away[300];
@@ -407,7 +408,7 @@ static void behind_a_gap_stands_a_snapshot(void **state)
     assert_measures(fixture, 2, 1, false);
 }
 
-/* Where the next piece is to be written. */
+/* Returns the temporary path of the next segment. */
 static void path_of_partial(const struct fixture *fixture, char path[300], int first, int last)
 {
     (void)snprintf(path, 300, "%s/" OURS "/00000003-%016x-%016x.log.partial", fixture->directory,
@@ -427,8 +428,8 @@ static void a_full_disk_leaves_nothing_behind(void **state)
     assert_holds(fixture, "1-10");
 }
 
-/* What is free belongs to the log, whose end would be the node's. */
-static void the_last_room_is_left_to_the_log(void **state)
+/* The remaining space is reserved for the log, without which the node stops. */
+static void the_disk_reserve_is_left_to_the_log(void **state)
 {
     struct fixture *fixture = *state;
     log_through(fixture, 10);
@@ -442,7 +443,7 @@ static void the_last_room_is_left_to_the_log(void **state)
     assert_holds(fixture, "base 20 21-30");
 }
 
-/* Nobody may make a folder there, the superuser included. */
+/* Not even root can create a folder there. */
 static void a_directory_without_rights_is_a_gap(void **state)
 {
     struct fixture *fixture = *state;
@@ -454,7 +455,7 @@ static void a_directory_without_rights_is_a_gap(void **state)
     assert_measures(fixture, 0, 2, true);
 }
 
-/* A pipe that nobody reads blocks whoever opens it. */
+/* Opening a FIFO that has no reader blocks. */
 static void a_disk_that_blocks_holds_nobody_up(void **state)
 {
     struct fixture *fixture = *state;
@@ -465,19 +466,19 @@ static void a_disk_that_blocks_holds_nobody_up(void **state)
     fixture->settings.patience_ms = 20;
     open_archive(fixture, 60 * SECOND_US);
     add(fixture, 20, 10);
-    assert_measures(fixture, 0, 0, true); /* it may still come to a good end */
+    assert_measures(fixture, 0, 0, true); /* the write may still succeed */
     add(fixture, 30, 20);
     assert_measures(fixture, 0, 1, true);
     assert_holds(fixture, "1-10");
-    const int fd = open(path, O_RDONLY); /* it goes on, and fails */
+    const int fd = open(path, O_RDONLY); /* the write resumes, and fails */
     assert_true(fd >= 0);
     assert_int_equal(close(fd), 0);
     await_measures(fixture, 0, 2);
     assert_int_equal(access(path, F_OK), -1);
 }
 
-/* Or each snapshot would wait as long, and the log grow meanwhile. */
-static void after_a_late_piece_nobody_waits_until_one_is_written(void **state)
+/* Otherwise every snapshot would wait for the timeout while the log grows. */
+static void waits_are_short_after_a_timeout(void **state)
 {
     struct fixture *fixture = *state;
     char first[300];
@@ -491,13 +492,13 @@ static void after_a_late_piece_nobody_waits_until_one_is_written(void **state)
     add(fixture, 20, 10);
     release(first, O_RDONLY);
     await_measures(fixture, 1, 1);
-    fixture->archive->patience_ms = 3600000; /* whoever waits now does so until the test is ended */
+    fixture->archive->patience_ms = 3600000; /* a full wait would outlast the test */
     add(fixture, 30, 20);
     release(second, O_RDONLY);
     await_measures(fixture, 1, 2);
 }
 
-/* The log is gone then, though not because its replica has left the node. */
+/* The log is gone by then, although its replica has not left the node. */
 static void a_disk_that_blocks_before_the_log_is_read_makes_a_gap(void **state)
 {
     struct fixture *fixture = *state;
@@ -523,8 +524,8 @@ static void a_replica_that_has_left_makes_no_gap(void **state)
     assert_measures(fixture, 0, 0, false);
 }
 
-/* The node removes its own one when the snapshot after it is referred to. */
-static void a_late_piece_has_its_snapshot(void **state)
+/* The node deletes its own copy once the log store refers to the next snapshot. */
+static void a_late_segment_keeps_its_base(void **state)
 {
     struct fixture *fixture = *state;
     char path[300];
@@ -546,10 +547,10 @@ static void a_late_piece_has_its_snapshot(void **state)
     }
     release(path, O_RDONLY);
     await_measures(fixture, 0, 1);
-    assert_holds(fixture, ""); /* of what failed nothing stays */
+    assert_holds(fixture, ""); /* the failed write leaves no files */
 }
 
-/* --- What goes -------------------------------------------------------------------------------- */
+/* --- Retention -------------------------------------------------------------------------------- */
 
 static uint32_t remove_by(const struct fixture *fixture, uint64_t now_us)
 {
@@ -583,8 +584,8 @@ static void a_run_goes_when_its_oldest_claim_is_old(void **state)
     assert_holds(fixture, "");
 }
 
-/* Their writer may be gone, or of another cluster, which keeps its files for longer. */
-static void what_others_wrote_goes_when_they_have_promised(void **state)
+/* Their writer may be gone, or belong to a cluster with a longer retention. */
+static void foreign_files_expire_by_their_own_retention(void **state)
 {
     struct fixture *fixture = *state;
     char others[300];
@@ -599,7 +600,7 @@ static void what_others_wrote_goes_when_they_have_promised(void **state)
     assert_int_equal(remove_at(fixture, KEEP_DAYS * ARCHIVE_DAY_US + SECOND_US), 1);
 }
 
-static void our_own_go_as_we_are_told_now(void **state)
+static void own_files_expire_by_the_current_retention(void **state)
 {
     struct fixture *fixture = *state;
     add(fixture, 10, 0);
@@ -609,7 +610,7 @@ static void our_own_go_as_we_are_told_now(void **state)
     assert_int_equal(remove_at(fixture, 2 * ARCHIVE_DAY_US), 1);
 }
 
-/* A newer program may have written it, and promised another time. */
+/* A newer release may have written it, with another retention. */
 static void what_others_wrote_and_we_cannot_read_stays(void **state)
 {
     struct fixture *fixture = *state;
@@ -633,19 +634,19 @@ static void the_time_is_that_of_the_logs(void **state)
     fixture->settings.newest_us = 0;
     close_archive(fixture);
     assert_int_equal(archive_open(&fixture->archive, &fixture->settings), STATUS_OK);
-    assert_true(archive_now_us(fixture->archive) == 0); /* so nothing is old */
+    assert_true(archive_now_us(fixture->archive) == 0); /* so nothing expires */
     add(fixture, 10, 0);
     assert_true(archive_now_us(fixture->archive) >= BEGIN_US + 10 * SECOND_US);
     assert_true(archive_now_us(fixture->archive) < BEGIN_US + ARCHIVE_DAY_US);
 }
 
-/* There may be thousands of logs to be opened, on a slow share. */
-static void a_piece_does_not_wait_until_all_is_looked_at(void **state)
+/* A scan may open thousands of files on a slow network share. */
+static void a_segment_does_not_wait_for_the_expiry_scan(void **state)
 {
     struct fixture *fixture = *state;
     char folder[300];
     char path[3][360];
-    close_archive(fixture); /* or it might look at them, too */
+    close_archive(fixture); /* or its thread might scan them too */
     (void)snprintf(folder, sizeof folder, "%s/000000000000004d-0000000000000006",
                    fixture->directory);
     assert_int_equal(mkdir(folder, 0700), 0);
@@ -656,7 +657,7 @@ static void a_piece_does_not_wait_until_all_is_looked_at(void **state)
     }
     fixture->settings.patience_ms = 20;
     open_archive(fixture, 60 * SECOND_US);
-    release(path[0], O_WRONLY); /* it has begun */
+    release(path[0], O_WRONLY); /* the scan has started */
     add(fixture, 10, 0);
     release(path[1], O_WRONLY);
     await_measures(fixture, 1, 0);
@@ -689,39 +690,39 @@ static void a_log_that_is_too_old_is_not_written(void **state)
     assert_measures(fixture, 0, 0, false);
 }
 
-/* --- Beside the snapshots --------------------------------------------------------------------- */
+/* --- With the snapshot store ------------------------------------------------------------------ */
 
-struct watermark {
+struct observer {
     const struct fixture *fixture;
     bool archived; /* when the snapshot was reported */
 };
 
 static void look(void *context, const struct snapshot_report *report)
 {
-    struct watermark *watermark = context;
+    struct observer *observer = context;
     struct archive_measures measures;
-    archive_measure(watermark->fixture->archive, &measures);
+    archive_measure(observer->fixture->archive, &measures);
     if (report->news == SNAPSHOT_NEWS_STORED && report->status == STATUS_OK)
-        watermark->archived = measures.files == 1;
+        observer->archived = measures.files == 1;
 }
 
 static void a_snapshot_is_stored_when_its_log_is_archived(void **state)
 {
     struct fixture *fixture = *state;
-    struct watermark watermark = {.fixture = fixture};
+    struct observer observer = {.fixture = fixture};
     struct snapshots *snapshots = NULL;
     struct snapshots_error error;
     const struct snapshot_id id = {
         .cluster = CLUSTER, .node = NODE, .group = GROUP, .index = 10, .term = term_of(10)};
     log_through(fixture, 20);
-    assert_int_equal(snapshots_open(&snapshots, fixture->snapshots, look, &watermark, &error),
+    assert_int_equal(snapshots_open(&snapshots, fixture->snapshots, look, &observer, &error),
                      STATUS_OK);
     snapshots_begin(snapshots, &id);
     snapshots_archive(snapshots, fixture->archive, 0, 0);
     snapshots_chunk(snapshots, "x", 1);
     snapshots_commit(snapshots);
     snapshots_close(snapshots); /* finishes it */
-    assert_true(watermark.archived);
+    assert_true(observer.archived);
     assert_holds(fixture, "1-10");
 }
 
@@ -731,27 +732,27 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(every_entry_is_there_as_it_was),
-        TEST(a_piece_of_several_mebibytes_is_complete),
-        TEST(each_piece_goes_on_behind_the_last_over_restarts_too),
+        TEST(a_segment_of_several_mebibytes_is_complete),
+        TEST(segments_are_contiguous_across_restarts),
         TEST(an_archive_that_begins_late_begins_with_a_snapshot),
         TEST(a_run_is_as_long_as_a_day),
         TEST(a_snapshot_that_cannot_be_linked_is_copied),
-        TEST(what_a_missing_directory_missed_is_made_up_for),
-        TEST(behind_a_gap_stands_a_snapshot),
+        TEST(a_gap_is_filled_once_the_directory_exists),
+        TEST(a_snapshot_follows_a_gap),
         TEST(a_full_disk_leaves_nothing_behind),
-        TEST(the_last_room_is_left_to_the_log),
+        TEST(the_disk_reserve_is_left_to_the_log),
         TEST(a_directory_without_rights_is_a_gap),
         TEST(a_disk_that_blocks_holds_nobody_up),
-        TEST(after_a_late_piece_nobody_waits_until_one_is_written),
+        TEST(waits_are_short_after_a_timeout),
         TEST(a_disk_that_blocks_before_the_log_is_read_makes_a_gap),
         TEST(a_replica_that_has_left_makes_no_gap),
-        TEST(a_late_piece_has_its_snapshot),
+        TEST(a_late_segment_keeps_its_base),
         TEST(a_run_goes_when_its_oldest_claim_is_old),
-        TEST(what_others_wrote_goes_when_they_have_promised),
-        TEST(our_own_go_as_we_are_told_now),
+        TEST(foreign_files_expire_by_their_own_retention),
+        TEST(own_files_expire_by_the_current_retention),
         TEST(what_others_wrote_and_we_cannot_read_stays),
         TEST(the_time_is_that_of_the_logs),
-        TEST(a_piece_does_not_wait_until_all_is_looked_at),
+        TEST(a_segment_does_not_wait_for_the_expiry_scan),
         TEST(what_was_left_unfinished_goes_after_a_day),
         TEST(a_log_that_is_too_old_is_not_written),
         TEST(a_snapshot_is_stored_when_its_log_is_archived),

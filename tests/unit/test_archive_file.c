@@ -1,5 +1,5 @@
-/* tests/unit/test_archive_file.c -- What the archive's files hold comes back to the byte, or what
- * is wrong with them is named; and their names say where they belong. */
+/* tests/unit/test_archive_file.c -- Archive files round-trip exactly, damage is described, and file
+ * names identify their content. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,7 +26,7 @@
 
 struct fixture {
     char folder[FOLDER_BYTES], path[FOLDER_BYTES + 16];
-    uint8_t *noise; /* that LZ4 makes no smaller */
+    uint8_t *noise; /* incompressible */
     struct archive_reader reader;
     struct archive_error error;
 };
@@ -68,7 +68,7 @@ static int teardown(void **state)
     return 0;
 }
 
-/* Entries of these lengths, of the last term from the second on. */
+/* Writes entries of these lengths. All but the first have the last term. */
 static void write_file(struct fixture *fixture, const struct archive_head *head,
                        const uint32_t *lengths)
 {
@@ -118,7 +118,7 @@ static void assert_entries(struct fixture *fixture, const struct archive_head *h
     archive_reader_close(reader);
 }
 
-/* --- What is written is read ------------------------------------------------------------------ */
+/* --- Round trips ------------------------------------------------------------------------------ */
 
 static void entries_of_every_length_come_back(void **state)
 {
@@ -127,9 +127,9 @@ static void entries_of_every_length_come_back(void **state)
     const uint32_t lengths[][3] = {
         {0, 0, 0},
         {1, 7, 8},
-        {capacity - 8, 8, 16}, /* the next head lies in two chunks */
+        {capacity - 8, 8, 16}, /* the next header spans two chunks */
         {capacity, 0, 8},      /* the first chunk is full */
-        {capacity + 1, 3, 0},  /* the data lie in two */
+        {capacity + 1, 3, 0},  /* the data spans two chunks */
         {8, ENTRY_BYTES_MAX, 24},
         {ENTRY_BYTES_MAX - 1, 4 * capacity, 5 * capacity},
     };
@@ -148,7 +148,7 @@ static void a_log_may_begin_with_its_first_entry(void **state)
     assert_entries(fixture, &head, (const uint32_t[]){24});
 }
 
-/* One of the longest entries is looked at, and then its memory is free again. */
+/* The buffer for a maximum-size entry is released afterwards. */
 static void a_reader_takes_little_memory_behind_a_long_entry(void **state)
 {
     struct fixture *fixture = *state;
@@ -164,9 +164,9 @@ static void a_reader_takes_little_memory_behind_a_long_entry(void **state)
     archive_reader_close(reader);
 }
 
-/* --- What is wrong is named ------------------------------------------------------------------- */
+/* --- Errors ----------------------------------------------------------------------------------- */
 
-/* Opens it and reads to its end. */
+/* Opens the file and reads it to the end. */
 static enum status read_all(struct fixture *fixture)
 {
     struct archive_reader *reader = &fixture->reader;

@@ -1,5 +1,5 @@
-/* tests/unit/test_backup_file.c -- The file of a backup: what is written is read, and whatever is
- * wrong with it is found and named. */
+/* tests/unit/test_backup_file.c -- Backup files round-trip, and any damage is detected and
+ * described. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -29,7 +29,7 @@ static const struct store_entry entries[] = {
 
 #define ENTRIES (sizeof entries / sizeof entries[0])
 
-/* A snapshot, as it lies on a node's disk. */
+/* Writes a snapshot in the format of a node's snapshot file. */
 static void write_snapshot(struct backup_writer *writer)
 {
     const struct snapshot_id id = {
@@ -69,7 +69,7 @@ static void write_log(struct backup_writer *writer)
     free(frame);
 }
 
-/* *ret_bytes: how long it is. */
+/* *ret_bytes is the file's size. */
 static int write_all(uint64_t *ret_bytes)
 {
     struct backup_writer writer;
@@ -108,7 +108,7 @@ static enum status take_entry(void *context, const struct log_entry *entry)
     return STATUS_OK;
 }
 
-/* Reads to the end, or the first fault. */
+/* Reads to the end or to the first error. */
 static enum status read_all(int fd, struct backup_reader *reader, uint32_t *seen)
 {
     struct backup_part part = {0};
@@ -138,7 +138,7 @@ static void what_is_written_is_read(void **state)
     assert_int_equal(0, close(fd));
 }
 
-static void each_byte_that_is_another_is_noticed(void **state)
+static void every_changed_byte_is_detected(void **state)
 {
     (void)state;
     struct backup_reader reader;
@@ -163,7 +163,7 @@ static void each_byte_that_is_another_is_noticed(void **state)
     assert_int_equal(0, close(fd));
 }
 
-static void one_that_ends_anywhere_is_not_whole(void **state)
+static void every_truncation_is_detected(void **state)
 {
     (void)state;
     struct backup_reader reader;
@@ -186,7 +186,7 @@ static enum status count_one(void *context, const struct log_entry *entry)
     return STATUS_OK;
 }
 
-/* A node gives out as many as fit, and is asked for the rest. */
+/* A node returns as many entries as fit, and the rest is requested separately. */
 static void the_largest_entry_fits_and_two_do_not(void **state)
 {
     (void)state;
@@ -209,8 +209,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_is_written_is_read),
-        cmocka_unit_test(each_byte_that_is_another_is_noticed),
-        cmocka_unit_test(one_that_ends_anywhere_is_not_whole),
+        cmocka_unit_test(every_changed_byte_is_detected),
+        cmocka_unit_test(every_truncation_is_detected),
         cmocka_unit_test(the_largest_entry_fits_and_two_do_not),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,4 +1,4 @@
-/* tests/unit/test_contacts.c -- What a node remembers of where the others were. */
+/* tests/unit/test_contacts.c -- Persistence of the other members' addresses. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -24,7 +24,7 @@ static int teardown(void **state)
     return scratch_fini(*state);
 }
 
-/* What the directory holds after this. */
+/* Stores the contacts and loads them again. */
 static void put_and_load(struct scratch *scratch, struct contacts *contacts)
 {
     contacts_put(contacts, scratch->store);
@@ -58,7 +58,7 @@ static void whoever_moved_last_comes_first_after_a_restart(void **state)
     assert_string_equal(contacts.list[1].address, "tcp://10.0.0.2:7901");
 }
 
-/* Links are made again and again; each would cost a write. */
+/* Links are re-established often, and each time would cost a write. */
 static void the_same_address_again_changes_nothing(void **state)
 {
     struct scratch *scratch = *state;
@@ -84,7 +84,7 @@ static void the_oldest_are_forgotten_when_there_are_too_many(void **state)
     assert_int_equal(contacts.list[CONTACTS_REMEMBERED - 1].node, 3);
 }
 
-/* A value in the store has 1024 bytes. */
+/* A metadata value holds at most 1024 bytes. */
 static void all_of_the_longest_addresses_are_kept(void **state)
 {
     struct scratch *scratch = *state;
@@ -104,9 +104,9 @@ static void what_is_malformed_is_corruption(void **state)
 {
     struct scratch *scratch = *state;
     static const uint8_t lengths[][10] = {
-        {1, 0, 0, 0, 0, 0, 0, 0, 2, 'a'}, /* cut short */
+        {1, 0, 0, 0, 0, 0, 0, 0, 2, 'a'}, /* truncated */
         {1, 0, 0, 0, 0, 0, 0, 0, 1, 0},   /* a zero inside */
-        {0, 0, 0, 0, 0, 0, 0, 0, 1, 'a'}, /* of nobody */
+        {0, 0, 0, 0, 0, 0, 0, 0, 1, 'a'}, /* node id 0 */
     };
     for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
         struct contacts contacts = {.count = 0};

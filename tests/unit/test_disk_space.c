@@ -1,4 +1,4 @@
-/* tests/unit/test_disk_space.c -- When a disk counts as full, and when it does not any more. */
+/* tests/unit/test_disk_space.c -- The disk-full threshold and its hysteresis. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

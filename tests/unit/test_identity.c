@@ -1,5 +1,5 @@
-/* tests/unit/test_identity.c -- Numbers of starts, and what a directory remembers for the next one.
- */
+/* tests/unit/test_identity.c -- Boot numbers, and the state that a directory keeps across
+ * restarts. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,13 +21,13 @@ static void a_start_has_a_number_above_the_time_and_the_last_one(void **state)
     const uint64_t first = identity_next_boot(0, NOW_US, 5);
     assert_int_equal(((NOW_US / 1000) << 20) + 6, first);
     assert_true(identity_next_boot(first, NOW_US + 1000, 0) > first);
-    /* The clock was set back, or the last number came from one that ran ahead. */
+    /* The clock was set back, or was ahead at the previous boot. */
     assert_int_equal(first + 1, identity_next_boot(first, NOW_US - 5000000, 0));
-    /* Programs before this one counted from 1. */
+    /* Older releases counted from 1. */
     assert_true(identity_next_boot(3, NOW_US, 0) > UINT64_C(1) << 60);
 }
 
-/* A directory that is put back has the number of an earlier start. */
+/* A rolled-back directory has the number of an earlier boot. */
 static void starts_from_one_directory_differ(void **state)
 {
     (void)state;
@@ -38,7 +38,7 @@ static void starts_from_one_directory_differ(void **state)
     assert_true(identity_next_boot(old, NOW_US + 60000000, 0) > once);
 }
 
-static void there_is_an_end_and_no_overflow(void **state)
+static void boot_numbers_do_not_overflow(void **state)
 {
     (void)state;
     assert_int_equal(0, identity_next_boot(UINT64_MAX, NOW_US, 0));
@@ -46,7 +46,7 @@ static void there_is_an_end_and_no_overflow(void **state)
     assert_true(identity_next_boot(1, UINT64_MAX, 0) > UINT64_MAX >> 1);
 }
 
-/* --- What is remembered ----------------------------------------------------------------------- */
+/* --- Persistent state ------------------------------------------------------------------------- */
 
 static void open_again(struct scratch *scratch, struct identity *identity)
 {
@@ -77,12 +77,12 @@ static void belong_to_a_cluster(struct scratch *scratch)
 {
     struct identity identity;
     open_again(scratch, &identity);
-    assert_int_equal(0, identity.directory.write); /* nobody counts on it */
+    assert_int_equal(0, identity.directory.write); /* no cluster depends on it yet */
     identity_put_cluster(scratch->store, 7);
     scratch_submit(scratch);
 }
 
-static void starts_that_nobody_checked_compare_with_what_the_first_found(void **state)
+static void unchecked_boots_keep_the_first_watermark(void **state)
 {
     struct scratch *scratch = *state;
     struct identity first, second, third;
@@ -118,7 +118,7 @@ static void what_was_heard_and_found_old_is_there_at_the_next_start(void **state
     assert_true(identity.directory.old);
 }
 
-/* What was known of the old cluster is no matter of the new one. */
+/* State about the old cluster does not carry over to the new one. */
 static void a_recovered_directory_is_another_clusters(void **state)
 {
     struct scratch *scratch = *state;
@@ -145,9 +145,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_start_has_a_number_above_the_time_and_the_last_one),
         cmocka_unit_test(starts_from_one_directory_differ),
-        cmocka_unit_test(there_is_an_end_and_no_overflow),
-        cmocka_unit_test_setup_teardown(
-            starts_that_nobody_checked_compare_with_what_the_first_found, begin, end),
+        cmocka_unit_test(boot_numbers_do_not_overflow),
+        cmocka_unit_test_setup_teardown(unchecked_boots_keep_the_first_watermark, begin, end),
         cmocka_unit_test_setup_teardown(a_recovered_directory_is_another_clusters, begin, end),
         cmocka_unit_test_setup_teardown(what_was_heard_and_found_old_is_there_at_the_next_start,
                                         begin, end),

@@ -191,20 +191,20 @@ static bool has_received(void)
     return stage.node.metrics.messages_malformed > 0;
 }
 
-static void incoming_pieces_that_are_not_stepped_are_logged(void **state)
+static void dropped_incoming_frames_are_logged(void **state)
 {
     (void)state;
     uint8_t body[256];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
-    /* It goes to an address, and so names no start of the node. */
+    /* It is sent to an address, so it names no boot of the node. */
     peer_message_write(&(struct message){.kind = MESSAGE_PULL}, &writer);
     peer_frame_write(&(struct peer_frame){.kind = PEER_FRAME_NODE - 1, .data = body}, &writer);
     peer_frame_write(&(struct peer_frame){.kind = PEER_FRAME_NODE, .data = body}, &writer);
     peer_frame_write(&(struct peer_frame){.kind = MESSAGE_PULL, .data = body}, &writer);
     capture_begin(&stage.capture);
     const uint64_t begin_us = clock_monotonic_us();
-    do { /* a loaded machine may take longer to connect than a piece waits */
+    do { /* under load, a frame may expire before the connection is up */
         (void)peers_send_to(stage.theirs, stage.address, false, body, writer.used);
         loop_timer_after(stage.timer, 20000);
         loop_run(stage.node.base);
@@ -263,7 +263,7 @@ int main(void)
         STAGE_TEST(oversized_messages_are_all_counted_and_logged_once),
         STAGE_TEST(a_message_without_a_link_is_logged),
         STAGE_TEST(what_overflows_expires_or_loses_its_link_is_logged),
-        STAGE_TEST(incoming_pieces_that_are_not_stepped_are_logged),
+        STAGE_TEST(dropped_incoming_frames_are_logged),
         STAGE_TEST(a_connection_that_breaks_the_protocol_is_logged),
         cmocka_unit_test(a_reason_is_logged_again_after_a_minute_with_the_drops_since),
     };

@@ -1,4 +1,4 @@
-/* Requests that wait: every one is answered once, whatever comes late or not at all. */
+/* Every pending request is answered exactly once, even if replies are late or missing. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -17,7 +17,7 @@
 struct fixture {
     struct requests *requests;
     struct metrics metrics;
-    char story[512]; /* what was called back */
+    char story[512]; /* a trace of the callbacks */
 };
 
 static int setup(void **state)
@@ -35,7 +35,7 @@ static int teardown(void **state)
     return 0;
 }
 
-static void tell(struct fixture *fixture, const char *word)
+static void trace(struct fixture *fixture, const char *word)
 {
     const size_t used = strlen(fixture->story);
     (void)snprintf(fixture->story + used, sizeof fixture->story - used, "%s ", word);
@@ -43,21 +43,21 @@ static void tell(struct fixture *fixture, const char *word)
 
 static void on_results(void *context, const struct result *results, uint32_t count)
 {
-    tell(context, "results");
+    trace(context, "results");
     for (uint32_t i = 0; i < count; i++)
-        tell(context, outcome_name(results[i].outcome));
+        trace(context, outcome_name(results[i].outcome));
 }
 
 static void on_answer(void *context, const struct query_reply *reply)
 {
-    tell(context, "answer");
-    tell(context, status_name(reply->status));
+    trace(context, "answer");
+    trace(context, status_name(reply->status));
 }
 
 static void on_defined(void *context, const struct effect *defined)
 {
-    tell(context, "defined");
-    tell(context, status_name(defined->defined.status));
+    trace(context, "defined");
+    trace(context, status_name(defined->defined.status));
 }
 
 static uint64_t ask(struct fixture *fixture, uint64_t now_us, uint32_t count)
@@ -102,7 +102,7 @@ static void results_are_given_in_their_places_when_all_are_in(void **state)
 static void on_named(void *context, const struct result *results, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        tell(context, results[i].treasure_id);
+        trace(context, results[i].treasure_id);
 }
 
 static void a_treasures_name_outlives_the_definition_it_came_from(void **state)
@@ -160,7 +160,7 @@ static void a_token_is_not_used_again(void **state)
     assert_string_equal(fixture->story, "results unavailable results found ");
 }
 
-static void there_is_room_for_so_many_and_no_more(void **state)
+static void a_full_table_rejects_requests(void **state)
 {
     struct fixture *fixture = *state;
     for (int round = 0; round < 3; round++) {
@@ -194,7 +194,7 @@ static void only_the_old_ones_expire(void **state)
     assert_int_equal(requests_count(fixture->requests), 1);
 }
 
-static void questions_and_definitions_are_answered_or_given_up(void **state)
+static void queries_and_definitions_are_answered_or_time_out(void **state)
 {
     struct fixture *fixture = *state;
     const struct query_reply yes = {.status = STATUS_OK};
@@ -254,9 +254,9 @@ int main(void)
         REQUESTS_TEST(a_treasures_name_outlives_the_definition_it_came_from),
         REQUESTS_TEST(what_is_late_is_unavailable_and_what_comes_later_is_ignored),
         REQUESTS_TEST(a_token_is_not_used_again),
-        REQUESTS_TEST(there_is_room_for_so_many_and_no_more),
+        REQUESTS_TEST(a_full_table_rejects_requests),
         REQUESTS_TEST(only_the_old_ones_expire),
-        REQUESTS_TEST(questions_and_definitions_are_answered_or_given_up),
+        REQUESTS_TEST(queries_and_definitions_are_answered_or_time_out),
         REQUESTS_TEST(strange_tokens_are_ignored),
         REQUESTS_TEST(what_is_answered_is_counted_with_the_time_it_took),
     };

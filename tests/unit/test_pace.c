@@ -1,4 +1,4 @@
-/* tests/unit/test_pace.c -- Who waits until his claim is put into the log. */
+/* tests/unit/test_pace.c -- Pacing of proposals. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -15,7 +15,7 @@ static void a_few_claims_never_wait(void **state)
     assert_int_equal(0, pace_wait_us(&(struct pace){.alone = true, .disk_idle = true}));
 }
 
-static void a_crowd_goes_at_a_pace(void **state)
+static void high_load_is_paced(void **state)
 {
     (void)state;
     assert_int_equal(PACE_HIGH_LOAD_US, pace_wait_us(&(struct pace){.in_flight = PACE_HIGH_LOAD}));
@@ -34,7 +34,7 @@ static void only_a_node_that_is_alone_waits_for_its_disk(void **state)
     assert_int_equal(0, pace_wait_us(&(struct pace){.in_flight = 9, .since_us = UINT64_MAX}));
 }
 
-static void a_node_that_is_alone_gathers_only_behind_several(void **state)
+static void a_single_node_waits_only_after_a_batch_of_several(void **state)
 {
     (void)state;
     struct pace pace = {.alone = true, .disk_idle = true, .last = 1};
@@ -53,9 +53,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_few_claims_never_wait),
-        cmocka_unit_test(a_crowd_goes_at_a_pace),
+        cmocka_unit_test(high_load_is_paced),
         cmocka_unit_test(only_a_node_that_is_alone_waits_for_its_disk),
-        cmocka_unit_test(a_node_that_is_alone_gathers_only_behind_several),
+        cmocka_unit_test(a_single_node_waits_only_after_a_batch_of_several),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/unit/test_snapshots.c -- What is stored of a snapshot comes back to the byte, or is
- * refused; and of what is not finished or not wanted any more nothing stays. */
+/* tests/unit/test_snapshots.c -- A stored snapshot is read back exactly or rejected, and unfinished
+ * or obsolete files are deleted. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -24,13 +24,13 @@
 
 #define CONTENT_BYTES_MAX (4 * SNAPSHOT_CHUNK_BYTES_MAX)
 
-/* What the worker reported. */
-struct watermark {
+/* The worker's reports. */
+struct observer {
     pthread_mutex_t mutex;
     pthread_cond_t changed;
     struct snapshot_report written, stored, kept;
     unsigned stored_calls, kept_calls;
-    bool held; /* keeps the worker in its report */
+    bool held; /* blocks the worker in its callback */
     bool waiting;
 };
 
@@ -38,8 +38,8 @@ struct fixture {
     char folder[FOLDER_BYTES], path[80];
     struct snapshots *snapshots;
     struct snapshots_error error;
-    struct watermark watermark;
-    /* What snapshots_read gave. */
+    struct observer observer;
+    /* The output of snapshots_read(). */
     uint8_t *content;
     size_t bytes;
     uint32_t chunks;
@@ -51,84 +51,84 @@ static const struct snapshot_id some = {
 
 static void note(void *context, const struct snapshot_report *report)
 {
-    struct watermark *watermark = context;
-    (void)pthread_mutex_lock(&watermark->mutex);
+    struct observer *observer = context;
+    (void)pthread_mutex_lock(&observer->mutex);
     if (report->news == SNAPSHOT_NEWS_WRITTEN)
-        watermark->written = *report;
+        observer->written = *report;
     if (report->news == SNAPSHOT_NEWS_STORED) {
-        watermark->stored = *report;
-        watermark->stored_calls++;
+        observer->stored = *report;
+        observer->stored_calls++;
     }
     if (report->news == SNAPSHOT_NEWS_KEPT) {
-        watermark->kept = *report;
-        watermark->kept_calls++;
+        observer->kept = *report;
+        observer->kept_calls++;
     }
-    (void)pthread_cond_broadcast(&watermark->changed);
-    while (watermark->held) {
-        watermark->waiting = true;
-        (void)pthread_cond_broadcast(&watermark->changed);
-        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
+    (void)pthread_cond_broadcast(&observer->changed);
+    while (observer->held) {
+        observer->waiting = true;
+        (void)pthread_cond_broadcast(&observer->changed);
+        (void)pthread_cond_wait(&observer->changed, &observer->mutex);
     }
-    watermark->waiting = false;
-    (void)pthread_mutex_unlock(&watermark->mutex);
+    observer->waiting = false;
+    (void)pthread_mutex_unlock(&observer->mutex);
 }
 
 static struct snapshot_report wait_stored(struct fixture *fixture, unsigned calls)
 {
-    struct watermark *watermark = &fixture->watermark;
-    (void)pthread_mutex_lock(&watermark->mutex);
-    while (watermark->stored_calls < calls)
-        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
-    const struct snapshot_report report = watermark->stored;
-    (void)pthread_mutex_unlock(&watermark->mutex);
+    struct observer *observer = &fixture->observer;
+    (void)pthread_mutex_lock(&observer->mutex);
+    while (observer->stored_calls < calls)
+        (void)pthread_cond_wait(&observer->changed, &observer->mutex);
+    const struct snapshot_report report = observer->stored;
+    (void)pthread_mutex_unlock(&observer->mutex);
     return report;
 }
 
 static struct snapshot_report wait_kept(struct fixture *fixture, unsigned calls)
 {
-    struct watermark *watermark = &fixture->watermark;
-    (void)pthread_mutex_lock(&watermark->mutex);
-    while (watermark->kept_calls < calls)
-        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
-    const struct snapshot_report report = watermark->kept;
-    (void)pthread_mutex_unlock(&watermark->mutex);
+    struct observer *observer = &fixture->observer;
+    (void)pthread_mutex_lock(&observer->mutex);
+    while (observer->kept_calls < calls)
+        (void)pthread_cond_wait(&observer->changed, &observer->mutex);
+    const struct snapshot_report report = observer->kept;
+    (void)pthread_mutex_unlock(&observer->mutex);
     return report;
 }
 
-/* Of the writing that was begun last. */
+/* Waits for chunks of the current snapshot. */
 static void wait_written(struct fixture *fixture, uint32_t chunks)
 {
-    struct watermark *watermark = &fixture->watermark;
-    (void)pthread_mutex_lock(&watermark->mutex);
-    while (!snapshots_is_current(fixture->snapshots, &watermark->written) ||
-           watermark->written.sum.chunks < chunks)
-        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
-    (void)pthread_mutex_unlock(&watermark->mutex);
+    struct observer *observer = &fixture->observer;
+    (void)pthread_mutex_lock(&observer->mutex);
+    while (!snapshots_is_current(fixture->snapshots, &observer->written) ||
+           observer->written.sum.chunks < chunks)
+        (void)pthread_cond_wait(&observer->changed, &observer->mutex);
+    (void)pthread_mutex_unlock(&observer->mutex);
 }
 
 static void hold(struct fixture *fixture, bool held)
 {
-    struct watermark *watermark = &fixture->watermark;
-    (void)pthread_mutex_lock(&watermark->mutex);
-    watermark->held = held;
-    (void)pthread_cond_broadcast(&watermark->changed);
-    (void)pthread_mutex_unlock(&watermark->mutex);
+    struct observer *observer = &fixture->observer;
+    (void)pthread_mutex_lock(&observer->mutex);
+    observer->held = held;
+    (void)pthread_cond_broadcast(&observer->changed);
+    (void)pthread_mutex_unlock(&observer->mutex);
 }
 
 static void wait_until_held(struct fixture *fixture)
 {
-    struct watermark *watermark = &fixture->watermark;
-    (void)pthread_mutex_lock(&watermark->mutex);
-    while (!watermark->waiting)
-        (void)pthread_cond_wait(&watermark->changed, &watermark->mutex);
-    (void)pthread_mutex_unlock(&watermark->mutex);
+    struct observer *observer = &fixture->observer;
+    (void)pthread_mutex_lock(&observer->mutex);
+    while (!observer->waiting)
+        (void)pthread_cond_wait(&observer->changed, &observer->mutex);
+    (void)pthread_mutex_unlock(&observer->mutex);
 }
 
 static void reopen(struct fixture *fixture)
 {
     snapshots_close(fixture->snapshots);
     fixture->snapshots = NULL;
-    assert_int_equal(snapshots_open(&fixture->snapshots, fixture->path, note, &fixture->watermark,
+    assert_int_equal(snapshots_open(&fixture->snapshots, fixture->path, note, &fixture->observer,
                                     &fixture->error),
                      STATUS_OK);
 }
@@ -139,8 +139,8 @@ static int setup(void **state)
     assert_non_null(fixture);
     folder_make(fixture->folder, "snapshots");
     (void)snprintf(fixture->path, sizeof fixture->path, "%s/snapshots", fixture->folder);
-    (void)pthread_mutex_init(&fixture->watermark.mutex, NULL);
-    (void)pthread_cond_init(&fixture->watermark.changed, NULL);
+    (void)pthread_mutex_init(&fixture->observer.mutex, NULL);
+    (void)pthread_cond_init(&fixture->observer.changed, NULL);
     fixture->content = malloc(CONTENT_BYTES_MAX);
     assert_non_null(fixture->content);
     reopen(fixture);
@@ -153,8 +153,8 @@ static int teardown(void **state)
     struct fixture *fixture = *state;
     snapshots_close(fixture->snapshots);
     (void)folder_remove(fixture->folder);
-    (void)pthread_cond_destroy(&fixture->watermark.changed);
-    (void)pthread_mutex_destroy(&fixture->watermark.mutex);
+    (void)pthread_cond_destroy(&fixture->observer.changed);
+    (void)pthread_mutex_destroy(&fixture->observer.mutex);
     free(fixture->content);
     free(fixture);
     return 0;
@@ -167,7 +167,7 @@ static int compare_names(const void *a, const void *b)
     return strcmp(a, b);
 }
 
-/* Everything in the directory, sorted, one behind the other with a space. */
+/* Checks the directory's file names, sorted and separated by spaces. */
 static void assert_files(const struct fixture *fixture, const char *expected)
 {
     char names[16][64];
@@ -227,11 +227,11 @@ static void begin(struct fixture *fixture, uint32_t group, uint64_t index)
     snapshots_begin(fixture->snapshots, &id);
 }
 
-/* Stores one whose content is these texts, a chunk each. */
+/* Stores a snapshot with one chunk per text. */
 static struct snapshot_sum store_texts(struct fixture *fixture, uint32_t group, uint64_t index,
                                        const char *const *texts)
 {
-    const unsigned calls = fixture->watermark.stored_calls;
+    const unsigned calls = fixture->observer.stored_calls;
     begin(fixture, group, index);
     for (uint32_t i = 0; texts[i] != NULL; i++)
         snapshots_chunk(fixture->snapshots, texts[i], (uint32_t)strlen(texts[i]));
@@ -296,7 +296,7 @@ static void chunks_come_back_as_they_were(void **state)
                         fixture->bytes);
 }
 
-/* One byte, and the most there may be, of what LZ4 makes small and of what it does not. */
+/* Minimum and maximum sizes, compressible and incompressible. */
 static void chunks_of_every_size_come_back(void **state)
 {
     struct fixture *fixture = *state;
@@ -426,7 +426,7 @@ static void an_older_snapshot_is_refused(void **state)
     assert_refused(fixture, &some, &sum, "another log position");
 }
 
-static void whose_it_is_counts(void **state)
+static void another_cluster_node_or_term_is_rejected(void **state)
 {
     struct fixture *fixture = *state;
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
@@ -441,7 +441,7 @@ static void whose_it_is_counts(void **state)
     assert_refused(fixture, &id, &sum, "another log position");
 }
 
-/* A whole and valid file of the same place with other content. */
+/* A valid file for the same log position, with other content. */
 static void a_file_that_the_log_does_not_refer_to_is_refused(void **state)
 {
     struct fixture *fixture = *state;
@@ -453,7 +453,7 @@ static void a_file_that_the_log_does_not_refer_to_is_refused(void **state)
     assert_int_equal(read_back(fixture, &some, &others), STATUS_OK);
 }
 
-/* --- What stays and what goes ----------------------------------------------------------------- */
+/* --- Cleanup ---------------------------------------------------------------------------------- */
 
 static void an_abort_before_the_commit_leaves_nothing(void **state)
 {
@@ -465,7 +465,7 @@ static void an_abort_before_the_commit_leaves_nothing(void **state)
     snapshots_abort(fixture->snapshots, 1, 10);
     (void)store_texts(fixture, 2, 1, three); /* the worker is past the abort */
     assert_files(fixture, "00000002-0000000000000001.snapshot");
-    assert_int_equal(fixture->watermark.stored_calls, 1);
+    assert_int_equal(fixture->observer.stored_calls, 1);
 }
 
 static void an_abort_behind_the_commit_leaves_nothing(void **state)
@@ -483,7 +483,7 @@ static void an_aborted_writing_is_not_current_even_where_the_next_has_its_place(
     begin(fixture, 1, 10);
     snapshots_chunk(fixture->snapshots, "x", 1);
     wait_written(fixture, 1);
-    const struct snapshot_report report = fixture->watermark.written;
+    const struct snapshot_report report = fixture->observer.written;
     assert_true(snapshots_is_current(fixture->snapshots, &report));
     snapshots_abort(fixture->snapshots, 1, 10);
     assert_false(snapshots_is_current(fixture->snapshots, &report));
@@ -491,8 +491,8 @@ static void an_aborted_writing_is_not_current_even_where_the_next_has_its_place(
     assert_false(snapshots_is_current(fixture->snapshots, &report));
 }
 
-/* While the worker is stuck, what was begun and aborted takes no room, and neither do keeps. */
-static void aborts_and_keeps_without_end_find_room(void **state)
+/* While the worker is blocked, aborted snapshots and repeated keeps do not fill the queue. */
+static void repeated_aborts_and_keeps_do_not_fill_the_queue(void **state)
 {
     struct fixture *fixture = *state;
     hold(fixture, true);
@@ -558,7 +558,7 @@ static void closing_finishes_what_is_committed(void **state)
     snapshots_commit(fixture->snapshots);
     reopen(fixture);
     assert_files(fixture, "00000001-000000000000000a.snapshot");
-    assert_int_equal(fixture->watermark.stored_calls, 1);
+    assert_int_equal(fixture->observer.stored_calls, 1);
 }
 
 static void closing_drops_what_is_not_committed(void **state)
@@ -568,10 +568,10 @@ static void closing_drops_what_is_not_committed(void **state)
     snapshots_chunk(fixture->snapshots, "x", 1);
     reopen(fixture);
     assert_files(fixture, "");
-    assert_int_equal(fixture->watermark.stored_calls, 0);
+    assert_int_equal(fixture->observer.stored_calls, 0);
 }
 
-/* A limit on the size of files stands for a disk that refuses (EFBIG, not ENOSPC). */
+/* A file size limit simulates a disk error (EFBIG, not ENOSPC). */
 static void what_the_disk_refuses_is_reported_once_and_removed(void **state)
 {
     struct fixture *fixture = *state;
@@ -590,10 +590,10 @@ static void what_the_disk_refuses_is_reported_once_and_removed(void **state)
     assert_int_equal(report.status, STATUS_IO);
     (void)store_texts(fixture, 2, 1, three);
     assert_files(fixture, "00000002-0000000000000001.snapshot");
-    assert_int_equal(fixture->watermark.stored_calls, 2);
+    assert_int_equal(fixture->observer.stored_calls, 2);
 }
 
-/* The disk has refused nothing, so the node need not stop: it is tried again later. */
+/* This is not a disk error, so the node keeps running and retries later. */
 static void without_a_descriptor_a_snapshot_waits(void **state)
 {
     struct fixture *fixture = *state;
@@ -607,11 +607,11 @@ static void without_a_descriptor_a_snapshot_waits(void **state)
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &before), 0);
     assert_int_equal(report.status, STATUS_NO_MEMORY);
     (void)store_texts(fixture, 1, 10, three);
-    assert_int_equal(fixture->watermark.stored.status, STATUS_OK);
+    assert_int_equal(fixture->observer.stored.status, STATUS_OK);
 }
 
-/* The window of chunks is there for the next one while those of the one that failed still wait. */
-static void what_failed_leaves_its_room_to_the_next(void **state)
+/* The next snapshot gets all chunk buffers, even while chunks of the failed one are queued. */
+static void a_failed_snapshot_releases_its_buffers(void **state)
 {
     struct fixture *fixture = *state;
     char name[200];
@@ -638,9 +638,9 @@ static void a_directory_that_cannot_be_made_is_an_io_error(void **state)
 {
     struct fixture *fixture = *state;
     struct snapshots *none = NULL;
-    assert_int_equal(snapshots_open(&none, "/proc/nowhere/snapshots", note, &fixture->watermark,
-                                    &fixture->error),
-                     STATUS_IO);
+    assert_int_equal(
+        snapshots_open(&none, "/proc/nowhere/snapshots", note, &fixture->observer, &fixture->error),
+        STATUS_IO);
     assert_non_null(strstr(fixture->error.text, "/proc/nowhere/snapshots"));
 }
 
@@ -657,19 +657,19 @@ int main(void)
         SNAPSHOT_TEST(a_missing_file_is_named),
         SNAPSHOT_TEST(another_groups_file_is_refused),
         SNAPSHOT_TEST(an_older_snapshot_is_refused),
-        SNAPSHOT_TEST(whose_it_is_counts),
+        SNAPSHOT_TEST(another_cluster_node_or_term_is_rejected),
         SNAPSHOT_TEST(a_file_that_the_log_does_not_refer_to_is_refused),
         SNAPSHOT_TEST(an_abort_before_the_commit_leaves_nothing),
         SNAPSHOT_TEST(an_abort_behind_the_commit_leaves_nothing),
         SNAPSHOT_TEST(an_aborted_writing_is_not_current_even_where_the_next_has_its_place),
-        SNAPSHOT_TEST(aborts_and_keeps_without_end_find_room),
+        SNAPSHOT_TEST(repeated_aborts_and_keeps_do_not_fill_the_queue),
         SNAPSHOT_TEST(a_keep_removes_what_is_older_of_its_group_only),
         SNAPSHOT_TEST(what_nothing_refers_to_is_removed_at_the_start),
         SNAPSHOT_TEST(closing_finishes_what_is_committed),
         SNAPSHOT_TEST(closing_drops_what_is_not_committed),
         SNAPSHOT_TEST(what_the_disk_refuses_is_reported_once_and_removed),
         SNAPSHOT_TEST(without_a_descriptor_a_snapshot_waits),
-        SNAPSHOT_TEST(what_failed_leaves_its_room_to_the_next),
+        SNAPSHOT_TEST(a_failed_snapshot_releases_its_buffers),
         SNAPSHOT_TEST(a_directory_that_cannot_be_made_is_an_io_error),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* tests/unit/test_store.c -- What the log store promises while its disk behaves, and that it stops
- * when the disk does not. Damage is the matter of tests/integration/test_store_flip.c. */
+/* tests/unit/test_store.c -- The log store's guarantees on a healthy disk, and that it stops after
+ * a disk error. Corruption is tested in tests/integration/test_store_flip.c. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -23,7 +23,7 @@
 #include "node/store/store_parts.h"
 #include "tests/lib/folder.h"
 
-/* What the log thread reported; `held` keeps it inside its callback. */
+/* The log thread's reports; `held` blocks it in its callback. */
 struct observer {
     pthread_mutex_t mutex;
     pthread_cond_t changed;
@@ -145,7 +145,7 @@ static void append_text(struct store *store, uint32_t group, uint64_t index, uin
     store_append(store, group, index, &entry, 1);
 }
 
-/* Drops the log through there, for a snapshot taken there. */
+/* Compacts the log for a snapshot at `through`. */
 static void compact(struct store *store, uint32_t group, uint64_t through)
 {
     const struct store_compaction compaction = {
@@ -215,8 +215,7 @@ static enum status restore(struct fixture *fixture, uint32_t group, uint64_t com
     return store_restore(fixture->store, &about, &fixture->error, no_entry, NULL);
 }
 
-/* --- Turns -------------------------------------------------------------------------------------
- */
+/* --- Turns ------------------------------------------------------------------------------------ */
 
 static void a_new_store_is_empty(void **state)
 {
@@ -347,7 +346,7 @@ static void a_reference_to_a_snapshot_comes_back(void **state)
     assert_int_equal(group.snapshot.index, 0);
     assert_int_equal(group.compacted_through, 0);
 
-    /* It may leave the whole log. */
+    /* A compaction may keep the whole log. */
     store_compact(fixture->store, 1, &first);
     submit_and_wait(fixture, 2);
     fixture_reopen(fixture);
@@ -364,7 +363,7 @@ static void a_reference_to_a_snapshot_comes_back(void **state)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 1: 2:1=a 3:1=a\n");
 }
 
-static void a_group_that_is_dropped_may_begin_anew(void **state)
+static void a_dropped_group_can_be_recreated(void **state)
 {
     struct fixture *fixture = *state;
     for (uint32_t group = 0; group < 3; group++) {
@@ -374,7 +373,7 @@ static void a_group_that_is_dropped_may_begin_anew(void **state)
     }
     compact(fixture->store, 1, 1);
     submit_and_wait(fixture, 1);
-    /* In the same turn something may still have been written for it. */
+    /* The same turn may already have writes for the group. */
     append_text(fixture->store, 1, 3, 1, "c");
     store_drop(fixture->store, 1);
     submit_and_wait(fixture, 2);
@@ -384,7 +383,7 @@ static void a_group_that_is_dropped_may_begin_anew(void **state)
 
     store_hard_state(fixture->store, 1, 7, 0, 12);
     append_text(fixture->store, 1, 1, 7, "d");
-    store_drop(fixture->store, UINT32_MAX); /* was never there */
+    store_drop(fixture->store, UINT32_MAX); /* never existed */
     submit_and_wait(fixture, 3);
     fixture_reopen(fixture);
     assert_holds(fixture, "0: term 1 vote 1 replica 11 after 0: 1:1=a 2:1=b\n"
@@ -402,7 +401,7 @@ static void what_is_submitted_counts_as_taken(void **state)
     assert_in_range(store_taken(fixture->store), before + strlen("some text"), before + 100);
 }
 
-/* Only what the compaction dropped. */
+/* Only compacted entries are reclaimed. */
 static void reclaiming_leaves_everything_else(void **state)
 {
     struct fixture *fixture = *state;
@@ -412,7 +411,7 @@ static void reclaiming_leaves_everything_else(void **state)
         append_text(fixture->store, group, 2, 1, "b");
     }
     submit_and_wait(fixture, 1);
-    fixture_reopen(fixture); /* what is recovered goes into tables */
+    fixture_reopen(fixture); /* recovery flushes the log into tables */
     compact(fixture->store, 1, 1);
     submit_and_wait(fixture, 2);
     fixture_reopen(fixture);
@@ -492,8 +491,7 @@ static void the_callers_memory_is_free_after_the_call(void **state)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0: 1:1=before\n");
 }
 
-/* --- Bounds ------------------------------------------------------------------------------------
- */
+/* --- Bounds ----------------------------------------------------------------------------------- */
 
 static void append_zeros(struct store *store, uint64_t index, size_t bytes)
 {
@@ -545,8 +543,7 @@ static void a_turn_over_the_bound_is_never_written_in_part(void **state)
     assert_holds(fixture, "");
 }
 
-/* --- Reading -----------------------------------------------------------------------------------
- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 static void a_read_gives_what_fits_and_aligns_it(void **state)
 {
@@ -623,8 +620,7 @@ static void meta_values_come_back(void **state)
     assert_int_equal(bytes, 0);
 }
 
-/* --- Faults ------------------------------------------------------------------------------------
- */
+/* --- Faults ----------------------------------------------------------------------------------- */
 
 static void a_second_opening_is_a_conflict(void **state)
 {
@@ -700,7 +696,7 @@ static void a_readers_own_status_ends_the_reading(void **state)
     assert_int_equal(calls, 1);
 }
 
-/* Changes one byte of the value under `key`, behind the store's back. */
+/* Changes one byte of the value under `key`, bypassing the store. */
 static void damage_value(const char *path, const char *key, size_t key_bytes, size_t at)
 {
     char *message = NULL;
@@ -764,7 +760,7 @@ static void a_damaged_hard_state_is_corruption(void **state)
     assert_non_null(strstr(fixture->error.text, "group 4: its hard state"));
 }
 
-static void a_database_without_its_manifest_is_not_founded_anew(void **state)
+static void a_database_without_its_manifest_is_not_recreated(void **state)
 {
     struct fixture *fixture = *state;
     char current[PATH_MAX];
@@ -801,7 +797,7 @@ static void a_failed_write_kills_the_store_and_loses_nothing_acknowledged(void *
     assert_int_equal(fixture->observer.calls, 4);
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
 
-    /* The disk is well again; the store stays dead. */
+    /* The disk works again, but the store stays dead. */
     assert_int_equal(store_submit(fixture->store, 11), STATUS_IO);
     assert_int_equal(store_drain(fixture->store), STATUS_IO);
     assert_int_equal(fixture->observer.calls, 4);
@@ -869,7 +865,7 @@ int main(void)
         STORE_TEST(a_compaction_drops_what_is_before_it),
         STORE_TEST(a_compaction_may_lie_behind_the_last_entry),
         STORE_TEST(a_reference_to_a_snapshot_comes_back),
-        STORE_TEST(a_group_that_is_dropped_may_begin_anew),
+        STORE_TEST(a_dropped_group_can_be_recreated),
         STORE_TEST(what_is_submitted_counts_as_taken),
         STORE_TEST(reclaiming_leaves_everything_else),
         STORE_TEST(turns_that_wait_together_are_one_write),
@@ -888,7 +884,7 @@ int main(void)
         STORE_TEST(a_readers_own_status_ends_the_reading),
         STORE_TEST(a_damaged_entry_is_named),
         STORE_TEST(a_damaged_hard_state_is_corruption),
-        STORE_TEST(a_database_without_its_manifest_is_not_founded_anew),
+        STORE_TEST(a_database_without_its_manifest_is_not_recreated),
         STORE_TEST(a_failed_write_kills_the_store_and_loses_nothing_acknowledged),
         STORE_TEST(a_path_that_cannot_be_made_is_an_io_error),
         STORE_TEST(tables_have_the_format_that_rocksdb_7_reads),

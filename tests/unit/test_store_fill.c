@@ -1,6 +1,5 @@
-/* tests/unit/test_store_fill.c -- The log's file is longer than the log, and what is behind it is
- * never taken for a part of it. What that says after a power loss is the matter of
- * tests/integration/test_store_flip.c. */
+/* tests/unit/test_store_fill.c -- The write-ahead log is preallocated, and the fill is never
+ * mistaken for records. Power loss is tested in tests/integration/test_store_flip.c. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,7 +20,7 @@
 #define MEMTABLE_BYTES (128 << 10) /* RocksDB begins a new log when it is full */
 #define VALUE_BYTES    4000
 #define TURNS          200
-#define SMALL_TURNS    4000 /* more than one step has room for */
+#define SMALL_TURNS    4000 /* more than fit in one step */
 
 /* --- Bytes ------------------------------------------------------------------------------------ */
 
@@ -57,7 +56,7 @@ static void a_file_may_end_within_a_sector(void **state)
     assert_int_equal(300, store_fill_begin(data, 300));
 }
 
-static void a_sector_that_was_passed_over_is_found(void **state)
+static void an_unwritten_sector_is_detected(void **state)
 {
     (void)state;
     uint8_t data[4 * SECTOR_BYTES];
@@ -69,7 +68,7 @@ static void a_sector_that_was_passed_over_is_found(void **state)
     put_fill(data, SECTOR_BYTES, 2 * SECTOR_BYTES);
     assert_true(store_fill_between(data, 0, sizeof data));
     assert_true(store_fill_between(data, 2 * SECTOR_BYTES - 4, sizeof data));
-    /* So few bytes may be like that by chance. */
+    /* So few bytes may match by chance. */
     assert_false(store_fill_between(data, 2 * SECTOR_BYTES - 3, sizeof data));
     assert_false(store_fill_between(data, 2 * SECTOR_BYTES, sizeof data));
 }
@@ -153,7 +152,7 @@ static int teardown(void **state)
     return scratch_fini(*state);
 }
 
-/* Programs that may still come back would take the fill for damage. */
+/* After a downgrade, an older program would mistake the fill for corruption. */
 static void older_directories_have_none(void **state)
 {
     struct scratch *scratch = *state;
@@ -218,7 +217,7 @@ static int setup_with_one_log(void **state)
     return 0;
 }
 
-/* Else their syncs would have its new length to write down. */
+/* Otherwise each fsync would also have to write the file's new length. */
 static void small_writes_make_no_file_longer(void **state)
 {
     struct scratch *scratch = *state;
@@ -247,7 +246,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_fill_begins_where_the_log_ends),
         cmocka_unit_test(a_file_may_end_within_a_sector),
-        cmocka_unit_test(a_sector_that_was_passed_over_is_found),
+        cmocka_unit_test(an_unwritten_sector_is_detected),
         FILE_TEST(older_directories_have_none),
         FILE_TEST(each_new_log_is_filled_and_ends_without),
         FILE_TEST(the_fill_stays_ahead_in_every_new_log),

@@ -1,5 +1,4 @@
-/* tests/unit/test_store_marks.c -- What a data directory tells of itself: how far it is, and what a
- * program must know to use it. */
+/* tests/unit/test_store_marks.c -- A data directory's watermark and level. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -39,7 +38,7 @@ static void write_times(struct scratch *scratch, uint32_t times)
     }
 }
 
-/* --- How far it is ---------------------------------------------------------------------------- */
+/* --- Watermark -------------------------------------------------------------------------------- */
 
 static void each_durable_write_counts_one_over_restarts(void **state)
 {
@@ -102,7 +101,7 @@ static void a_copy_that_is_put_back_is_behind(void **state)
     assert_int_equal(store_durable_write(scratch->store), 2);
 }
 
-/* --- What a program must know ----------------------------------------------------------------- */
+/* --- Level ------------------------------------------------------------------------------------ */
 
 static void restart(struct scratch *scratch, struct identity *identity)
 {
@@ -119,7 +118,7 @@ static void a_directory_needs_level_1_until_it_is_marked(void **state)
     assert_int_equal(store_level(scratch->store), 1);
     assert_int_equal(store_put_level(scratch->store, 1), STATUS_OK);
     scratch_submit(scratch);
-    assert_int_equal(store_durable_write(scratch->store), 1); /* that of the identity */
+    assert_int_equal(store_durable_write(scratch->store), 1); /* the identity's write */
 }
 
 static void a_mark_counts_when_it_is_durable_and_stays(void **state)
@@ -131,19 +130,19 @@ static void a_mark_counts_when_it_is_durable_and_stays(void **state)
     assert_int_equal(store_level(scratch->store), 1);
     scratch_submit(scratch);
     assert_int_equal(store_level(scratch->store), 2);
-    restart(scratch, &second); /* which writes the start number again */
+    restart(scratch, &second); /* rewrites the boot number */
     assert_int_equal(store_level(scratch->store), 2);
     assert_int_equal(second.node, first.node);
     assert_true(second.boot > first.boot);
     scratch_open(scratch);
     assert_int_equal(store_level(scratch->store), 2);
-    assert_int_equal(store_put_level(scratch->store, 1), STATUS_OK); /* it never goes back */
+    assert_int_equal(store_put_level(scratch->store, 1), STATUS_OK); /* it never decreases */
     scratch_submit(scratch);
     scratch_open(scratch);
     assert_int_equal(store_level(scratch->store), 2);
 }
 
-static void a_program_that_knows_less_is_told_what_is_needed(void **state)
+static void an_older_program_reports_the_required_level(void **state)
 {
     struct scratch *scratch = *state;
     struct store_error error;
@@ -162,7 +161,7 @@ static void a_program_that_knows_less_is_told_what_is_needed(void **state)
     restart(scratch, &identity);
 }
 
-/* Programs that know no levels read the start number first, and refuse any version but 1. */
+/* Programs that predate levels read the boot number first, and reject any version but 1. */
 static void the_level_is_the_start_numbers_version(void **state)
 {
     (void)state;
@@ -189,7 +188,7 @@ int main(void)
         MARKS_TEST(a_copy_that_is_put_back_is_behind),
         MARKS_TEST(a_directory_needs_level_1_until_it_is_marked),
         MARKS_TEST(a_mark_counts_when_it_is_durable_and_stays),
-        MARKS_TEST(a_program_that_knows_less_is_told_what_is_needed),
+        MARKS_TEST(an_older_program_reports_the_required_level),
         cmocka_unit_test(the_level_is_the_start_numbers_version),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

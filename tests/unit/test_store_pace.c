@@ -1,4 +1,4 @@
-/* tests/unit/test_store_pace.c -- When the log thread begins its next write. */
+/* tests/unit/test_store_pace.c -- Pacing of log writes. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

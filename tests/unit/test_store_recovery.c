@@ -1,5 +1,5 @@
-/* tests/unit/test_store_recovery.c -- What several logs say together: an end that was torn off is
- * the end of everything. Single logs are the matter of tests/integration/test_store_flip.c. */
+/* tests/unit/test_store_recovery.c -- Recovery across several log files: no write may follow a torn
+ * tail. Single files are tested in tests/integration/test_store_flip.c. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,9 +18,9 @@
 #define TURNS        5
 #define SECTOR_BYTES 512
 #define LOG_BYTES    8192
-#define LOGS_FROM    100 /* behind what the store has made */
+#define LOGS_FROM    100 /* above the store's own file numbers */
 
-/* A store that was closed with some writes in its only log, and where each ends there. */
+/* A closed store with several writes in its only log, and the offset at which each ends. */
 struct fixture {
     struct scratch scratch;
     uint8_t log[LOG_BYTES];
@@ -59,7 +59,7 @@ static void take_log(struct fixture *fixture)
     assert_int_equal(framing_next(&framing, &record), FRAMING_CLEAN);
 }
 
-/* The first write is `shorter` by so many bytes than the others. */
+/* The first write is `shorter` bytes shorter than the others. */
 static void fixture_init(struct fixture *fixture, size_t shorter)
 {
     struct scratch *scratch = &fixture->scratch;
@@ -154,7 +154,7 @@ static void whole_writes_behind_a_torn_log_are_damage(void **state)
     assert_refused(fixture, "a complete write follows an unfinished one");
 }
 
-/* A log that was made and never written to does not make the torn one before it whole. */
+/* An empty log does not excuse the torn one before it. */
 static void a_log_of_zeros_between_them_changes_nothing(void **state)
 {
     const struct fixture *fixture = *state;
@@ -280,7 +280,7 @@ static void align_last_write(struct fixture *fixture, size_t bytes)
     assert_int_equal(sector_end(fixture->ends[TURNS - 1]) - fixture->ends[TURNS - 1], bytes);
 }
 
-/* Without RocksDB, so the same directory serves again. */
+/* Does not open RocksDB, so the directory can be reused. */
 static void assert_cut_at(const struct fixture *fixture, const uint8_t file[FILE_BYTES],
                           size_t turns)
 {
