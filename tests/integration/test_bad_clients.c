@@ -1,5 +1,5 @@
-/* Clients that are slow, silent, gone, or too many, over real sockets to a real node: each costs it
- * a bounded time and a descriptor, and a good client is served meanwhile. */
+/* Slow, silent, vanished and excess clients of a real node. Each costs only a descriptor for a
+ * bounded time, and a well-behaved client is served meanwhile. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -65,7 +65,7 @@ static void start(struct test *test, const char *setting)
     process_wait_ready(&test->process);
 }
 
-/* A good client, on a connection of its own that stays open. */
+/* Sends a request on the well-behaved client's keep-alive connection. */
 static void ask(struct test *test)
 {
     const struct answer answer =
@@ -85,7 +85,7 @@ static void expect_problem(const struct answer *answer, int status, const char *
     json_decref(problem);
 }
 
-/* Until the connection has ended. */
+/* Waits for the connection to close. */
 static void expect_end(struct link *link)
 {
     struct answer answer;
@@ -99,7 +99,7 @@ static void expect_end(struct link *link)
     link_close(link);
 }
 
-/* Until the metric is at most, or at least, so much. */
+/* Waits until the metric is within these bounds. */
 static void wait_metric(struct test *test, const char *name, double least, double most)
 {
     const uint64_t from = process_now_ms();
@@ -123,7 +123,7 @@ static const char *const slow[] = {
 };
 #define SLOW (sizeof slow / sizeof slow[0])
 
-/* All but the last bytes, so that some are left to be sent one by one. */
+/* Sends all but the last bytes, which are then sent one at a time. */
 static size_t open_slow(struct test *test, size_t at)
 {
     const size_t first = at == 4 ? 1 : strlen(slow[at]) - 30;
@@ -132,8 +132,7 @@ static size_t open_slow(struct test *test, size_t at)
     return first;
 }
 
-/* Whoever sends a byte now and then is told after `request_ms` that it took too long, and not
- * before; every read restarts no clock. */
+/* A slow request times out after `request_ms` and not before; reads do not reset the timer. */
 static void a_request_that_is_sent_byte_by_byte_is_408(void **state)
 {
     struct test *test = *state;
@@ -167,7 +166,7 @@ static void a_request_that_is_sent_byte_by_byte_is_408(void **state)
     assert_int_equal((int)timeouts, SLOW);
 }
 
-/* Who says nothing at all is let go without a word. */
+/* A client that sends nothing is disconnected without a response. */
 static void a_client_that_says_nothing_is_let_go(void **state)
 {
     struct test *test = *state;
@@ -184,8 +183,8 @@ static void a_client_that_says_nothing_is_let_go(void **state)
     wait_metric(test, CONNECTIONS, 1, 1);
 }
 
-/* Closes a connection as a pulled cable does: the other side hears nothing. False: this needs a
- * right that we do not have. */
+/* Drops a connection without notifying the peer, like a pulled cable. Returns false if we lack the
+ * privilege. */
 static bool vanish(struct link *link)
 {
     if (setsockopt(link->fd, IPPROTO_TCP, TCP_REPAIR, &(int){1}, sizeof(int)) != 0) {
@@ -216,7 +215,7 @@ static void a_client_that_vanished_is_let_go(void **state)
 
 /* --- Too many --------------------------------------------------------------------------------- */
 
-static void connections_beyond_the_limit_are_told_so(void **state)
+static void connections_beyond_the_limit_get_an_error(void **state)
 {
     struct test *test = *state;
     start(test, "limits.connections=8");
@@ -258,7 +257,7 @@ static unsigned descriptors_of(const struct process *process)
     return count;
 }
 
-/* The most descriptors that the node may have from now on; returns what it was. */
+/* Sets the node's descriptor limit, and returns the old one. */
 static rlim_t set_descriptors(const struct process *process, rlim_t most)
 {
     struct rlimit limit;
@@ -275,7 +274,7 @@ static void send_get(struct link *link)
     assert_true(link_send(link, text, sizeof text - 1));
 }
 
-/* A good client goes on for so long; returns the CPU time that the node took meanwhile. */
+/* Runs the well-behaved client for `for_ms`, and returns the node's CPU time meanwhile. */
 static uint64_t go_on(struct test *test, uint64_t for_ms)
 {
     const uint64_t from = process_now_ms();
@@ -302,7 +301,7 @@ static void without_descriptors_old_clients_go_on_and_new_ones_wait(void **state
         send_get(&test->links[i]);
     }
     wait_metric(test, "cairn_http_accept_failures_total", 3, 1e9);
-    /* It does not spin: a loop that tries again and again would take a whole core. */
+    /* A busy loop on accept would use a whole core. */
     const uint64_t cpu_ms = go_on(test, 1000);
     assert_in_range(cpu_ms, 0, 600);
     for (size_t i = 0; i < 16; i++) {
@@ -322,14 +321,14 @@ static void without_descriptors_old_clients_go_on_and_new_ones_wait(void **state
 
 /* --- All at once ------------------------------------------------------------------------------ */
 
-/* cairn-attack, as fast as it goes: everything is refused as it must be. */
+/* Runs cairn-attack at full speed: every request must be rejected correctly. */
 static void an_attack_is_refused_altogether(void **state)
 {
     struct test *test = *state;
     char command[512];
     char line[512] = "";
     const char *folder = getenv("CAIRN_BIN");
-    /* Enough for the largest body on a busy machine, and over before the attack is. */
+    /* Long enough for the largest body on a busy machine, but shorter than the attack. */
     start(test, "limits.request_ms=8000");
     (void)snprintf(command, sizeof command,
                    "'%s/cairn-attack' --target http://127.0.0.1:%u --seconds 11 --rate 0 --json",
@@ -355,7 +354,7 @@ int main(void)
         ON_NODE(a_request_that_is_sent_byte_by_byte_is_408),
         ON_NODE(a_client_that_says_nothing_is_let_go),
         ON_NODE(a_client_that_vanished_is_let_go),
-        ON_NODE(connections_beyond_the_limit_are_told_so),
+        ON_NODE(connections_beyond_the_limit_get_an_error),
         ON_NODE(without_descriptors_old_clients_go_on_and_new_ones_wait),
         ON_NODE(an_attack_is_refused_altogether),
     };

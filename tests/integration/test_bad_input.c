@@ -1,6 +1,5 @@
-/* Every request of chaos/bad_requests, over real sockets, to a real node: each gets the answer that
- * the contract names, in its form; a good client is served meanwhile; nothing changes, and the
- * node's memory does not grow. */
+/* Sends every request of chaos/bad_requests to a real node. Each gets the documented error, a
+ * well-behaved client is served meanwhile, no state changes, and memory does not grow. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -27,7 +26,7 @@
 #define PLAYER "4be0643f-1d98-573b-97cd-ca98a65347dd"
 #define OTHER  "0b7a2f6e-93e1-4f6e-9d8e-0c4f5a1b2c3d"
 
-/* What grew for good would grow each time. */
+/* A leak would grow with each round. */
 #define ROUNDS 2
 
 #define BODY_BYTES_MAX   ((size_t)1 << 20)
@@ -78,7 +77,7 @@ static void put_hunts(struct test *test)
     }
 }
 
-/* The outcome of the first action; the caller frees it. */
+/* Returns the first action's outcome, which the caller frees. */
 static char *act(struct test *test, const char *body)
 {
     const struct answer answer = http_ask(&test->good, test->process.port, "POST", "/hunt", body);
@@ -91,7 +90,7 @@ static char *act(struct test *test, const char *body)
     return outcome;
 }
 
-/* Acts until the outcome is the one that is waited for. */
+/* Repeats the action until it has the wanted outcome. */
 static void act_until(struct test *test, const char *body, const char *wanted)
 {
     const uint64_t start = process_now_ms();
@@ -128,8 +127,8 @@ static void play(struct test *test)
               "reacted");
 }
 
-/* A claim once more in the largest body there may be, as an LZ4 frame: the memory that the node
- * keeps for bodies has been used by a good client before the bad one comes. */
+/* Retries a claim in an LZ4 body of the maximum size, so that the node's body buffers are in use
+ * before memory is measured. */
 static void play_large(struct test *test)
 {
     static const char claim[] = "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"claims\":[{\"player\":\"" PLAYER
@@ -171,7 +170,7 @@ static uint64_t number_at(struct test *test, const char *target, const char *nam
     return number;
 }
 
-/* Until what was played is settled, and on a board that counts the awards. */
+/* Waits until the claims are settled and a board includes their awards. */
 static void wait_settled(struct test *test)
 {
     const uint64_t start = process_now_ms();
@@ -189,7 +188,7 @@ static void wait_settled(struct test *test)
 
 /* --- The bad requests ------------------------------------------------------------------------- */
 
-/* The fault of that field, with its line, among a hunt file's. */
+/* Returns true if a hunt file's errors include this field, with a line number. */
 static bool names_field(const json_t *errors, const char *field)
 {
     size_t i;
@@ -233,7 +232,7 @@ static void expect_end(struct link *link, const struct bad_request *request)
     link_close(link);
 }
 
-/* Sends it, and returns how many of such answers are wrong: 0 or 1. */
+/* Sends the request. Returns 1 if the response is wrong, else 0. */
 static unsigned send_bad(struct test *test, const struct bad_request *request)
 {
     struct link *link = &test->bad;
@@ -257,7 +256,7 @@ static unsigned send_bad(struct test *test, const struct bad_request *request)
     return right ? 0 : 1;
 }
 
-/* A good client asks after each, on its own connection. */
+/* After each, the well-behaved client sends a request on its own connection. */
 static void send_all(struct test *test)
 {
     unsigned wrong = 0;
@@ -293,14 +292,14 @@ static void every_bad_request_is_refused_and_changes_nothing(void **state)
     state_compare(before, state_take(&test->good, &test->process, &all));
     print_message("%zu requests refused; memory grew by %lld KiB\n", ROUNDS * test->requests.count,
                   ((long long)grown - (long long)resident) / 1024);
-    if (!SANITIZED) /* a sanitizer keeps what was freed */
+    if (!SANITIZED) /* sanitizers quarantine freed memory */
         assert_true(grown < resident + GROWTH_BYTES_MAX);
     process_signal(&test->process, SIGTERM);
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 0);
 }
 
-/* The entries of a range once two hunts were put: the first leader's own, then LEARN and RESOLVE of
- * each, of which the last is logged while the PUT is answered. */
+/* A range's entries after two hunt uploads: the first leader's own, then LEARN and RESOLVE for
+ * each. The last is logged while the PUT is being answered. */
 #define ENTRIES_OF_TWO_HUNTS 5
 
 static void wait_resolved(struct test *test)
@@ -322,7 +321,7 @@ static void wait_resolved(struct test *test)
     }
 }
 
-/* No epoch ends while this runs, so whatever reaches a range's log would show. */
+/* No epoch ends during this test, so any new log entry would be noticed. */
 static void no_bad_request_reaches_a_log(void **state)
 {
     struct test *test = *state;

@@ -54,7 +54,7 @@ static void all_nodes_are_killed_and_restarted(void **state)
     aged_check(fleet, aged_find_node(fleet, false));
 }
 
-/* Runs cairnd on n1's directory, to its end. */
+/* Runs cairnd on n1's directory to completion. */
 static void run_on_first(struct fleet *fleet, const char *const *arguments)
 {
     process_launch(&fleet->list[0], arguments);

@@ -1,5 +1,5 @@
-/* A node that was away until the others had dropped the log it lacks: its leaders send it
- * snapshots, under claims, and kill -9 in the middle of that, of whoever, loses nothing. */
+/* A node that was down until the others compacted the log catches up from snapshots, under load.
+ * Killing any node during the transfer loses nothing. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -13,15 +13,13 @@
 
 #include "tests/lib/process_trio.h"
 
-/* Every group's log moves on by this much, and by as much as its last snapshot was long, twice in
- * some seconds. */
+/* With this threshold, every group takes two snapshots within a few seconds. */
 static const char *const snapping[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
-/* One of the groups has had two of them: behind the snapshot before the last one nothing is kept.
- */
+/* With this many, some group has taken two, and keeps no log before the earlier one. */
 #define SNAPSHOTS (CLUSTER_RANGES + 2)
 
-/* However slow the machine. */
+/* Long enough for a slow machine. */
 #define DROPPED_MS 120000
 
 #define KILLS       6
@@ -43,7 +41,7 @@ static uint64_t snapshots_stored(const struct trio *trio, uint32_t number)
     return count;
 }
 
-/* The node has been killed: until what it lacks is gone at both others. */
+/* Runs until both other nodes have compacted the entries that the killed node lacks. */
 static void run_until_dropped(struct trio *trio, uint32_t away)
 {
     const uint64_t start = process_now_ms();
@@ -71,7 +69,7 @@ static void a_node_that_was_away_for_too_long_goes_on_from_its_leaders_snapshots
     assert_int_equal(process_count_said(process, adopts), 0);
     nodes_start(&trio->nodes, away, CLUSTER_PEER_PORT);
     for (uint32_t i = 0; i < KILLS; i++) {
-        /* Him, and those who send to him. */
+        /* Alternate between the receiver and the senders. */
         const uint32_t victim = i % 2 == 0 ? away : (away + 1 + i / 2 % 2) % CLUSTER_NODES;
         trio_run(trio, rng_below(&trio->rng, KILL_MAX_MS));
         process_kill(&trio->nodes.list[victim]);

@@ -1,4 +1,4 @@
-/* Hunts of a cluster are changed at any node, and a change begins at one epoch for everybody. */
+/* A hunt can be changed at any node, and the change takes effect in the same epoch everywhere. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -17,13 +17,13 @@
 static const char turns[] = "hunt: turns\nplane: flat\ntreasures:\n"
                             "  - { id: well, at: { x: 0, y: 0 }, radius: 9, points: %u }\n";
 
-/* Of each version: from which epoch it judges. */
+/* The epoch in which each version becomes active. */
 struct versions {
     uint32_t count;
     uint64_t newest; /* number */
     uint64_t number[VERSIONS];
     uint64_t from[VERSIONS];
-    bool again[VERSIONS]; /* it took more than one attempt, and an earlier one may have begun it */
+    bool again[VERSIONS]; /* it was retried, so an earlier attempt may have activated it */
 };
 
 static json_t *ask(struct trio *trio, uint32_t number, const char *method, const char *target,
@@ -66,7 +66,8 @@ static void put_next(struct trio *trio, uint32_t number, struct versions *versio
     json_decref(json);
 }
 
-/* A new player finds the well: the epoch in which he does says by which version. Returns it. */
+/* A new player finds the well, and the claim's epoch must determine the version. Returns that
+ * epoch. */
 static uint64_t find_well(struct trio *trio, const struct versions *versions)
 {
     char body[256];
@@ -83,7 +84,7 @@ static uint64_t find_well(struct trio *trio, const struct versions *versions)
     uint32_t put = 0;
     while (put < versions->count && versions->from[put] <= epoch)
         put++;
-    /* One that may have begun earlier, by an attempt that nobody heard the end of. */
+    /* An attempt with an unknown result may have activated the next version earlier. */
     const bool sure = put == versions->count || !versions->again[put];
     if (put == 0 && sure)
         assert_string_equal(json_text_of(result, "outcome"), "not_open");
@@ -131,7 +132,7 @@ static void a_version_put_at_any_node_judges_from_one_epoch_on_everywhere(void *
     wait_until_all_say_the_same_of_hunts(trio);
 }
 
-/* Pages, receipts, boards and the same claims once more, at each node, without any fault. */
+/* Checks pages, receipts, boards and retries at each node, without faults. */
 static void every_node_tells_of_every_claim(void **state)
 {
     struct trio *trio = *state;

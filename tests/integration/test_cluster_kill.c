@@ -1,7 +1,7 @@
-/* Three nodes, kill -9 of any of them, under claims at all of them that are retried anywhere: none
- * that was acknowledged is lost, and none counts twice, as each node tells it.
+/* Three nodes are killed at random under load with retries. Every node must show each acknowledged
+ * claim exactly once.
  *
- * CAIRN_KILLS: how often one or two are killed. */
+ * CAIRN_KILLS: the number of rounds, each of which kills one or two nodes. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,19 +18,19 @@
 #include "tests/lib/process_trio.h"
 
 #define ROUNDS_DEFAULT 16
-#define ROUNDS_MIN     8 /* however slow the machine */
+#define ROUNDS_MIN     8 /* even on a slow machine */
 #define QUICK_MS       60000
 
 #define BEFORE_MAX_MS 1200
 #define DOWN_MAX_MS   1500
-#define WANTED_MAX_MS 30 /* some of the claims are logged, some are on their way */
+#define WANTED_MAX_MS 30 /* some claims are logged, some in flight */
 
-/* From when a claim is made to its answer, while a quorum lives: elections and a slow machine. */
+/* Limit on a claim's latency while a quorum is alive; allows for elections and a slow machine. */
 #define ANSWERED_MS 10000
 
 #define CLOCK_OFF_US 1000000
 
-/* Where it was, or, as after a new lease of its address, elsewhere. */
+/* Restarts the node at its old address or at a new one. */
 static void start_again(struct trio *trio, uint32_t number)
 {
     nodes_launch(&trio->nodes, number, rng_chance(&trio->rng, 1, 2) ? 0 : CLUSTER_PEER_PORT);
@@ -45,7 +45,7 @@ static void kill_and_start_one(struct trio *trio)
     process_wait_ready(&trio->nodes.list[number]);
 }
 
-/* The one that is left has no quorum: nothing is answered until another is back. */
+/* The remaining node has no quorum, so nothing is answered until another returns. */
 static void kill_and_start_two(struct trio *trio)
 {
     const uint32_t left = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
@@ -61,7 +61,7 @@ static void kill_and_start_two(struct trio *trio)
     process_wait_ready(&trio->nodes.list[second]);
 }
 
-/* The longest that a claim went without an answer while only one node was down. */
+/* Returns the longest claim latency while only one node was down. */
 static uint64_t kill_again_and_again(struct trio *trio, uint32_t *ret_kills)
 {
     const uint64_t wanted = process_number("CAIRN_KILLS", ROUNDS_DEFAULT);
@@ -93,12 +93,12 @@ static void kill_9_of_any_nodes_loses_no_acknowledged_claim_and_counts_none_twic
     const uint64_t longest_ms = kill_again_and_again(trio, &kills);
     print_message("kills=%u longest_ms=%llu\n", kills, (unsigned long long)longest_ms);
     trio_compare(trio);
-    /* Without this it was no test of what it says. */
+    /* The test is meaningful only if some responses were lost. */
     assert_true(trio->players.unheard > 0);
     assert_true(longest_ms < ANSWERED_MS);
 }
 
-/* Whoever dies, dies while all want the treasure. */
+/* The node is killed while all players are claiming the treasure. */
 static void three_win_a_treasure_for_three_though_a_node_is_killed(void **state)
 {
     struct trio *trio = *state;
@@ -137,8 +137,9 @@ static void kill_9_of_all_nodes_at_once_loses_nothing(void **state)
     trio_compare(trio);
 }
 
-/* What node `at` tells of a member; the caller's page. */
-static const json_t *told_member(struct trio *trio, uint32_t at, uint32_t number, json_t **ret_page)
+/* Returns node `at`'s view of a member. The caller owns *ret_page. */
+static const json_t *reported_member(struct trio *trio, uint32_t at, uint32_t number,
+                                     json_t **ret_page)
 {
     *ret_page = nodes_get(&trio->nodes, at, "/v1/cluster", NULL);
     size_t i;
@@ -152,13 +153,13 @@ static const json_t *told_member(struct trio *trio, uint32_t at, uint32_t number
     return NULL;
 }
 
-static void wait_told(struct trio *trio, uint32_t at, uint32_t number, const char *state)
+static void wait_for_state(struct trio *trio, uint32_t at, uint32_t number, const char *state)
 {
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
     bool told = false;
     while (!told) {
         json_t *page;
-        const json_t *member = told_member(trio, at, number, &page);
+        const json_t *member = reported_member(trio, at, number, &page);
         told = strcmp(json_text_of(member, "state"), state) == 0;
         if (told && strcmp(state, "failed") == 0)
             assert_int_equal(json_integer_value(json_object_get(member, "leads")), 0);
@@ -167,15 +168,15 @@ static void wait_told(struct trio *trio, uint32_t at, uint32_t number, const cha
     }
 }
 
-/* All on one machine, so on one clock. */
-static void wait_clock_told(struct trio *trio, uint32_t at, uint32_t number)
+/* All nodes share this machine's clock. */
+static void wait_for_clock_offset(struct trio *trio, uint32_t at, uint32_t number)
 {
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
     bool told = false;
     while (!told) {
         json_t *page;
         const json_t *offset =
-            json_object_get(told_member(trio, at, number, &page), "clock_offset_us");
+            json_object_get(reported_member(trio, at, number, &page), "clock_offset_us");
         told = json_is_integer(offset);
         if (told)
             assert_in_range(json_integer_value(offset) + CLOCK_OFF_US, 0, 2 * CLOCK_OFF_US);
@@ -189,18 +190,18 @@ static void a_killed_node_has_failed_for_the_others_until_it_is_back(void **stat
     struct trio *trio = *state;
     trio_begin(trio);
     for (uint32_t number = 0; number < CLUSTER_NODES; number++)
-        wait_clock_told(trio, 0, number);
+        wait_for_clock_offset(trio, 0, number);
     process_kill(&trio->nodes.list[2]);
-    wait_told(trio, 0, 2, "failed");
-    wait_told(trio, 1, 2, "failed");
-    wait_told(trio, 0, 1, "alive");
+    wait_for_state(trio, 0, 2, "failed");
+    wait_for_state(trio, 1, 2, "failed");
+    wait_for_state(trio, 0, 1, "alive");
     start_again(trio, 2);
     process_wait_ready(&trio->nodes.list[2]);
     for (uint32_t at = 0; at < CLUSTER_NODES; at++)
-        wait_told(trio, at, 2, "alive");
+        wait_for_state(trio, at, 2, "alive");
 }
 
-/* What wakes an operator. */
+/* Waits for the metric that operators alert on. */
 static void await_leaderless(const struct process *process, double ranges)
 {
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
@@ -211,7 +212,7 @@ static void await_leaderless(const struct process *process, double ranges)
     link_fini(&link);
 }
 
-/* On the page that an operator looks at, in the log, and in the metrics. */
+/* The warning appears in /readyz, the log and the metrics. */
 static void a_node_that_is_left_alone_says_whom_its_ranges_wait_for(void **state)
 {
     static const char text[] = "ranges 0-7 have no majority: their claims are refused until n2 or "

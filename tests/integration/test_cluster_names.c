@@ -1,7 +1,7 @@
-/* Clusters whose nodes know each other by host names: one name for all that gains addresses while
- * they start, and addresses that change hands.
+/* Clusters whose nodes use host names: a shared name that gains addresses during startup, and nodes
+ * that swap addresses.
  *
- * The test has a network namespace and an /etc/hosts of its own. Needs root and ip(8); skipped (77)
+ * The test has its own network namespace and /etc/hosts. Needs root and ip(8); skipped (77)
  * without. */
 #include <stdarg.h>
 #include <stddef.h>
@@ -24,7 +24,7 @@
 #define SETTINGS "ranges: 8, epoch_ms: 400, players_max: 20000"
 
 static struct nodes nodes;
-static int hosts = -1; /* what is mounted on /etc/hosts */
+static int hosts = -1; /* the file mounted on /etc/hosts */
 
 static bool mount_hosts(void)
 {

@@ -1,8 +1,8 @@
-/* An old leader that is cut off from the other nodes, while its clients still reach it: what it
- * acknowledged is there, what it could not is not, and no treasure is given twice.
+/* A leader is partitioned from the other nodes while its clients still reach it. Its acknowledged
+ * claims survive, the others are not applied, and no treasure is awarded twice.
  *
- * The first node lives in a network namespace of its own, with a cable to the others' that is
- * pulled; the test's clients have sockets in both. Needs root and ip(8); skipped (77) without. */
+ * The first node runs in its own network namespace, whose link to the others is taken down. Clients
+ * have sockets in both. Needs root and ip(8); skipped (77) without. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -20,7 +20,7 @@
 #define SKIPPED 77
 #define ROUNDS  3
 
-/* Longer than any election, and than claims wait for a leader. */
+/* Longer than any election, and than the time that claims wait for a leader. */
 #define CUT_MS 4500
 
 /* Ours, and the first node's. */
@@ -28,7 +28,7 @@ static int own_network = -1, first_network = -1;
 
 /* --- The networks ----------------------------------------------------------------------------- */
 
-/* Two namespaces and a cable: 10.77.0.1 and .2 here, 10.77.0.9 there. */
+/* Creates two linked namespaces: 10.77.0.1 and .2 here, 10.77.0.9 in the other. */
 static bool lay_cable(void)
 {
     first_network = network_new();
@@ -56,8 +56,7 @@ static void set_cable(const char *state)
 
 /* --- The cluster ------------------------------------------------------------------------------ */
 
-/* The nodes' settings; the first node's folder holds the key that addresses beyond loopback need.
- */
+/* Configures the nodes. Non-loopback addresses need a key, which is in the first node's folder. */
 static void place_nodes(struct trio *trio, char *keys, size_t keys_bytes)
 {
     static const char *const hosts[CLUSTER_NODES] = {"tcp://10.77.0.9", "tcp://10.77.0.1",
@@ -92,7 +91,7 @@ static void an_old_leader_that_its_clients_still_reach_loses_and_doubles_nothing
     trio->nodes.arguments = arguments;
     nodes_start(&trio->nodes, 0, CLUSTER_PEER_PORT);
     gold_init(&gold, &trio->nodes);
-    /* While it is alone: it is for us to change hunts only. */
+    /* Upload the hunts while the first node is still alone. */
     load_put_hunt(&trio->nodes.list[0]);
     gold_put(&gold, 0);
     nodes_start(&trio->nodes, 1, CLUSTER_PEER_PORT);
@@ -116,7 +115,7 @@ static void an_old_leader_that_its_clients_still_reach_loses_and_doubles_nothing
     }
     gold_fini(&gold);
     trio_compare(trio);
-    /* Its clients were told that it does not know. */
+    /* Its clients saw errors or timeouts. */
     assert_true(trio->load.refused + trio->load.unanswered > 0);
 }
 

@@ -1,5 +1,5 @@
-/* Three nodes, one of which stands still for a while, or stops on request, under claims at all of
- * them; and a treasure that only three may win, wanted by many at all nodes at once. */
+/* One of three nodes is suspended or stopped gracefully under load, also while many players at all
+ * nodes claim a treasure with a supply of three. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -16,10 +16,10 @@
 
 #define ROUNDS 3
 
-/* Longer than any election, and than a link without news is trusted. */
+/* Longer than any election, and than the timeout of a silent link. */
 #define PAUSED_MS 4000
 
-/* Generous: a stop takes a transfer of each range, and a quiet moment. */
+/* Generous: a stop transfers each range's leadership, then waits until the node is idle. */
 #define STOP_MS     20000
 #define ANSWERED_MS 10000
 

@@ -1,5 +1,5 @@
-/* Who may speak to a cluster: nodes with its key, and of its id. Three nodes under claims, and
- * strangers at their peer ports. */
+/* A cluster accepts only peers with its key and its id. Three nodes run under load while strangers
+ * connect to their peer ports. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -19,7 +19,7 @@
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_trio.h"
 
-/* So long nothing may happen. */
+/* Time during which nothing must happen. */
 #define QUIET_MS 2000
 
 static void wait_until_said(struct trio *trio, const struct process *process, const char *part)
@@ -32,7 +32,7 @@ static void wait_until_said(struct trio *trio, const struct process *process, co
     }
 }
 
-/* What the node has counted. */
+/* Returns the node's count of messages rejected for this reason. */
 static uint64_t refused_for(const struct trio *trio, uint32_t number, const char *reason)
 {
     struct link link;
@@ -59,7 +59,8 @@ static bool is_ready(const struct process *process)
 
 /* --- Keys ------------------------------------------------------------------------------------- */
 
-/* A setting that names key files in the first node's folder, which are made: each letter is one. */
+/* Creates one key file per letter in the first node's folder, and returns the setting that names
+ * them. */
 static const char *keys_setting(const struct trio *trio, const char *letters)
 {
     static char setting[3 * PROCESS_PATH_BYTES];
@@ -108,8 +109,8 @@ static void a_node_with_another_key_stays_out_and_disturbs_nobody(void **state)
     trio_compare(trio);
 }
 
-/* Keys change while the cluster works: first all can open the new one, then all seal with it, then
- * the old one goes; one node after the other. */
+/* Rolling key rotation: all nodes accept the new key, then all encrypt with it, then the old one is
+ * removed. */
 static void keys_are_exchanged_node_by_node(void **state)
 {
     struct trio *trio = *state;
@@ -129,7 +130,7 @@ static void keys_are_exchanged_node_by_node(void **state)
             nodes_wait_whole(&trio->nodes);
         }
     }
-    /* (What was sent to a node's former start is refused too.) */
+    /* Messages to a node's previous boot are rejected too, so check only these reasons. */
     for (uint32_t i = 0; i < CLUSTER_NODES; i++) {
         assert_int_equal(process_count_said(&trio->nodes.list[i], "why=other_key"), 0);
         assert_int_equal(process_count_said(&trio->nodes.list[i], "why=forged"), 0);
@@ -170,7 +171,7 @@ static void a_peer_port_for_other_machines_needs_keys(void **state)
 
 /* --- Strangers -------------------------------------------------------------------------------- */
 
-/* Two nodes of another cluster; the first dies, and one of ours gets its address. */
+/* Another cluster has two nodes. The first dies, and one of ours takes its address. */
 static void a_node_of_another_cluster_that_calls_is_refused(void **state)
 {
     struct trio *trio = *state;
@@ -213,10 +214,10 @@ static void a_node_of_another_cluster_that_calls_is_refused(void **state)
     trio_compare(trio);
 }
 
-/* Connects to a node's peer port and sends what no peer sends. */
+/* Sends invalid data to a node's peer port. */
 static void send_garbage(struct trio *trio, const struct process *process)
 {
-    /* nng's greeting: half of the strangers begin as a peer does. */
+    /* Half of the connections start with nng's valid greeting. */
     static const uint8_t greeting[8] = {0, 'S', 'P', 0, 0, 0x50, 0, 0};
     uint8_t bytes[512];
     char host[32] = "";
@@ -231,7 +232,7 @@ static void send_garbage(struct trio *trio, const struct process *process)
     if (rng_chance(&trio->rng, 1, 2)) {
         memcpy(bytes, greeting, sizeof greeting);
         used = sizeof greeting;
-        /* A length that is plausible, of a message that is none. */
+        /* A plausible length, followed by an invalid message. */
         const uint8_t length[8] = {[7] = (uint8_t)rng_below(&trio->rng, 256)};
         memcpy(bytes + used, length, sizeof length);
         used += sizeof length;

@@ -1,6 +1,6 @@
-/* Questions to all ranges, on six nodes with three replicas of each range: who has won, and who
- * stands near a player. Every node says the same, also while a dead one's replicas come to others;
- * and where ranges have lost their majority, that is told. */
+/* Scatter queries (awards, and a player's neighbours) on six nodes with three replicas per range.
+ * All nodes give the same response, also while a dead node's replicas move, and report ranges that
+ * have lost their quorum. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,7 +21,7 @@
 #define REPLICAS 3
 #define AGAIN_MS 50
 
-/* More winners than a page has room for. */
+/* More winners than fit on one page. */
 #define PLAYERS 1200
 #define WINNERS 1100
 #define PAGE    1000
@@ -40,10 +40,10 @@ static const char park[] = "hunt: park\nplane: flat\ntreasures:\n"
 struct stage {
     struct process nodes[NODES];
     struct link links[NODES];
-    char epoch[24];            /* all that anybody has won was settled by then */
-    uint64_t counted;          /* boards from this epoch on count it */
+    char epoch[24];            /* all awards are settled by this epoch */
+    uint64_t counted;          /* boards include them from this epoch on */
     json_t *first, *rest;      /* the pages of awards as of that epoch */
-    json_t *around[NODES];     /* neighbours of a player each */
+    json_t *around[NODES];     /* one player's neighbours each */
     char cursor[TARGET_BYTES]; /* of the second page */
 };
 
@@ -88,9 +88,9 @@ static void kill_node(struct stage *stage, uint32_t node)
     link_close(&stage->links[node]);
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
-/* One request; the answer as JSON is the caller's. */
+/* Sends one request. The caller owns the JSON body. */
 static json_t *ask(struct stage *stage, uint32_t node, const char *method, const char *target,
                    const char *body, struct answer *ret_answer)
 {
@@ -104,7 +104,7 @@ static json_t *ask(struct stage *stage, uint32_t node, const char *method, const
     return json;
 }
 
-/* While leaders change, one may be asked again, and is told why. */
+/* During a leader change, a request may fail with a retryable error that gives the reason. */
 static void check_refusal(const struct stage *stage, uint32_t node, const char *target,
                           const struct answer *answer, const json_t *problem)
 {
@@ -117,7 +117,7 @@ static void check_refusal(const struct stage *stage, uint32_t node, const char *
                  answer->status, json_dumps(problem, 0), process_said(&stage->nodes[node]));
 }
 
-/* The same until it is answered. */
+/* Retries a GET until it succeeds. */
 static json_t *get(struct stage *stage, uint32_t node, const char *target)
 {
     const uint64_t begun = process_now_ms();
@@ -180,7 +180,7 @@ static bool are_judged(const json_t *results)
     return judged;
 }
 
-/* All of these players claim at x, again where it is not known whether they did. */
+/* These players claim at x, retrying while the outcome is unknown. */
 static void claim(struct stage *stage, uint32_t from, uint32_t count, uint32_t seq, int x)
 {
     char *body = write_claims(from, count, seq, x);
@@ -210,7 +210,7 @@ static void put_hunt(struct stage *stage)
     }
 }
 
-/* --- What all must say ------------------------------------------------------------------------ */
+/* --- Expected responses ----------------------------------------------------------------------- */
 
 static uint32_t awarded(const json_t *awards)
 {
@@ -218,7 +218,7 @@ static uint32_t awarded(const json_t *awards)
     return treasure != NULL ? (uint32_t)json_u64(treasure, "awarded") : 0;
 }
 
-/* Waits until all is given away, and notes who has won. */
+/* Waits until the whole supply is awarded, and records the winners. */
 static void note_awards(struct stage *stage)
 {
     char target[TARGET_BYTES];
@@ -244,8 +244,8 @@ static void note_awards(struct stage *stage)
     assert_int_equal(json_array_size(json_object_get(rest, "winners")), WINNERS - PAGE);
 }
 
-/* Neighbours at a node, as soon as its board counts all that was won; of the epoch nothing is kept,
- * since that goes on. */
+/* Returns a player's neighbours once the node's board includes all awards. The epoch is removed,
+ * since it keeps advancing. */
 static json_t *neighbours(struct stage *stage, uint32_t node, uint32_t player)
 {
     char target[TARGET_BYTES];
@@ -282,7 +282,7 @@ static void assert_same(const struct stage *stage, uint32_t node, json_t *said,
     json_decref(said);
 }
 
-/* One node, one of the questions, another one with each turn. */
+/* Checks one query at one node; `turn` selects the query. */
 static void check(struct stage *stage, uint32_t node, uint32_t turn)
 {
     char target[TARGET_BYTES];
@@ -312,8 +312,8 @@ static bool names(const json_t *list, const char *name)
     return false;
 }
 
-/* Counts for each range whether the asked node is one of its voters, and this one is none. Who does
- * not hold a range only knows where its replicas are to be. */
+/* Counts each range in which `asked` is a voter and `node` is not. A node without a replica knows
+ * only the planned placement. */
 static void count_moved(struct stage *stage, uint32_t node, uint32_t asked, uint32_t moved[RANGES])
 {
     json_t *cluster = get(stage, asked, "/v1/cluster");
@@ -329,7 +329,7 @@ static void count_moved(struct stage *stage, uint32_t node, uint32_t asked, uint
     json_decref(cluster);
 }
 
-/* All voters of each range say so. */
+/* Returns true if all voters of every range agree that `node` has left. */
 static bool has_moved_from(struct stage *stage, uint32_t node)
 {
     uint32_t moved[RANGES] = {0};
@@ -344,7 +344,7 @@ static bool has_moved_from(struct stage *stage, uint32_t node)
     return true;
 }
 
-/* All who are left answer all along. */
+/* The remaining nodes must answer throughout. */
 static void lose_one(struct stage *stage, uint32_t lost)
 {
     const uint32_t asked = NODES / 2;
@@ -363,7 +363,7 @@ static void lose_one(struct stage *stage, uint32_t lost)
     print_message("%u times asked while replicas moved\n", turn);
 }
 
-/* --- Silence ---------------------------------------------------------------------------------- */
+/* --- Quorum loss ------------------------------------------------------------------------------ */
 
 /* Two of the first range's three voters. */
 static void choose_two(struct stage *stage, uint32_t asked, uint32_t two[2])
@@ -380,8 +380,7 @@ static void choose_two(struct stage *stage, uint32_t asked, uint32_t two[2])
     json_decref(cluster);
 }
 
-/* Waits until the loss is told: the ranges are named, or what is left of them answers, and says
- * since when it may lack something. */
+/* Waits until the node reports the loss, by naming the ranges or by marking a stale read. */
 static void await_loss(struct stage *stage, uint32_t node, const char *target)
 {
     const uint64_t begun = process_now_ms();

@@ -1,5 +1,5 @@
-/* Members that hold no replica, or none of the system group's: they come back like any other, also
- * when their configuration names nobody any more. */
+/* Members without any replica, or without one of the system group, restart like any other, even if
+ * their configuration names no live node. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -17,7 +17,7 @@
 
 #define JOINED "in the cluster now"
 
-/* How many members it counts. */
+/* Returns the number of members that the node knows. */
 static size_t count_members(const struct process *process)
 {
     struct link link;
@@ -33,7 +33,7 @@ static size_t count_members(const struct process *process)
     return count;
 }
 
-/* Starts it, at another address than before, and waits until it is one of so many. */
+/* Starts the node at a new address, and waits until it sees `members` members. */
 static void comes_back(struct process *process, const char *const *arguments, size_t members)
 {
     process_launch(process, arguments);
@@ -68,11 +68,11 @@ static void a_fourth_node_comes_back(void **state)
     comes_back(&fourth, NULL, 4);
     process_kill(&fourth);
     comes_back(&fourth, nobody_named, 4);
-    /* Whoever it joined by is gone. */
+    /* The node that it joined through is down. */
     process_kill(&nodes.list[0]);
     process_kill(&fourth);
     comes_back(&fourth, NULL, 4);
-    /* It had to ask what the cluster is, each time: it holds nothing. */
+    /* It holds no replica, so it fetched the cluster's state at every start. */
     assert_int_equal(process_count_said(&fourth, JOINED), 4);
     process_fini(&fourth);
     nodes_fini(&nodes);
@@ -94,7 +94,7 @@ static void the_second_of_two_comes_back(void **state)
     process_fini(&first);
 }
 
-/* The others may have put hunts that it has not heard of. */
+/* The others may have created hunts that it does not know. */
 static void one_that_hears_from_nobody_denies_no_hunt(void **state)
 {
     (void)state;
@@ -107,7 +107,7 @@ static void one_that_hears_from_nobody_denies_no_hunt(void **state)
         process_kill(&nodes.list[i]);
     const struct process *left = &nodes.list[0];
     const uint64_t start = process_now_ms();
-    /* As long as it leads, it knows. */
+    /* While it is the leader, it knows all hunts. */
     struct answer answer = http_ask(&link, left->port, "GET", "/v1/hunts/unheard-of", "");
     while (answer.status == 404) {
         if (process_now_ms() - start > PROCESS_WAIT_MS)
@@ -120,7 +120,7 @@ static void one_that_hears_from_nobody_denies_no_hunt(void **state)
     nodes_fini(&nodes);
 }
 
-/* Each group takes a snapshot for so much of its log: the definition below alone is more. */
+/* The snapshot threshold is smaller than the definition below. */
 static const char *const often[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
 static void put_long_hunt(const struct process *process)
@@ -136,7 +136,7 @@ static void put_long_hunt(const struct process *process)
     assert_true(used < sizeof text);
     link_init(&link);
     int status = 0;
-    /* Leaders may change, and the answer be lost; then it is being decided on, or is there. */
+    /* A leader change may lose the response; the upload is then pending or complete. */
     while (status != 200) {
         status = http_ask(&link, process->port, "PUT", "/v1/hunts/long", text).status;
         assert_true(status == 200 || status == 503 || status == 504 || status == 409);
@@ -147,7 +147,7 @@ static void put_long_hunt(const struct process *process)
     link_fini(&link);
 }
 
-/* Where it listens since its last start, as its log has it: it is not ready. */
+/* Reads the current HTTP port from the log, since the node prints no ready line. */
 static uint16_t port_said(const struct process *process)
 {
     static const char before[] = "serving HTTP http=127.0.0.1:";
@@ -158,8 +158,7 @@ static uint16_t port_said(const struct process *process)
     return (uint16_t)strtoul(last, NULL, 10);
 }
 
-/* Its snapshot is of the moment when the hunt was defined, and it hears from nobody what came of
- * that. */
+/* Its snapshot was taken when the hunt was proposed, and no peer is there to report the result. */
 static void one_that_has_not_read_all_takes_no_hunt_for_a_new_one(void **state)
 {
     (void)state;
@@ -200,7 +199,7 @@ static bool is_listed(const json_t *names, const char *name)
     return false;
 }
 
-/* Each range has three voters, and the one that is gone is none of them. */
+/* Returns true if every range has three voters, none of which is `gone`. */
 static bool is_replaced(struct nodes *nodes, const char *gone)
 {
     json_t *cluster = nodes_get(nodes, 0, "/v1/cluster", NULL);
@@ -249,8 +248,8 @@ static void one_that_was_replaced_deletes_what_it_held_and_gets_its_share(void *
         (void)poll(NULL, 0, 50);
     }
     nodes_start(&nodes, 2, CLUSTER_PEER_PORT);
-    /* What it made was dropped, before it was killed or now; then others come, under new numbers.
-     */
+    /* Its old replicas were dropped, before or after the kill. New ones follow, with new
+     * numbers. */
     wait_until_said(third, DROPPED, CLUSTER_RANGES + 1);
     wait_until_said(third, MADE, CLUSTER_RANGES + 2);
     stops(third);

@@ -1,6 +1,6 @@
-/* Every node answers everything, also what only another one knows, although none of them reaches
- * another's HTTP: each listens on the loopback of a network of its own, as a node does behind a
- * proxy on its machine. One of them holds no range at all.
+/* Every node answers every request, forwarding it by RPC where needed. No node can reach another's
+ * HTTP port: each listens on the loopback of its own network namespace, as if behind a local proxy.
+ * One node holds no range.
  *
  * Needs root and ip(8); skipped (77) without. */
 #include <stdarg.h>
@@ -28,7 +28,7 @@
 #define JUST_PUT     8 /* hunts */
 #define TARGET_BYTES 160
 
-/* With each treasure as long as this, the file takes more pieces than may be on their way. */
+/* With these sizes, the file needs more chunks than may be in flight. */
 #define LARGE_TREASURES 1000
 #define LARGE_BYTES     (LARGE_TREASURES * 320)
 
@@ -46,7 +46,7 @@ struct stage {
 
 /* --- The networks ----------------------------------------------------------------------------- */
 
-/* Each node's has an address of 10.78.0.0/24, on a bridge in ours. */
+/* Each namespace has an address in 10.78.0.0/24, on a bridge in ours. */
 static bool lay_cables(void)
 {
     for (uint32_t i = 0; i < NODES; i++) {
@@ -123,9 +123,9 @@ static int close_cluster(void **state)
     return 0;
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
-/* One request; the body as JSON is the caller's. */
+/* Sends one request. The caller owns *ret_json. */
 static int ask(const struct process *process, const char *method, const char *target,
                const char *body, json_t **ret_json)
 {
@@ -142,8 +142,8 @@ static int ask(const struct process *process, const char *method, const char *ta
     return answer.status;
 }
 
-/* The same until it is 200. Meanwhile leaders may be about to move, and nothing but that, or that
- * another version is being decided on, or that nobody knows, may be said. */
+/* Retries until 200. The only errors allowed meanwhile are a leader change, another pending version
+ * and an unknown result. */
 static json_t *ask_until_good(const struct process *process, const char *method, const char *target,
                               const char *body)
 {
@@ -169,7 +169,7 @@ static const char *player_id(uint32_t player)
     return text;
 }
 
-/* A page of a player: "/v1/hunts/park/" and what stands around his id. */
+/* Gets "/v1/hunts/park/", followed by `before`, the player's id and `behind`. */
 static json_t *get_of_player(const struct process *process, const char *before, uint32_t player,
                              const char *behind)
 {
@@ -191,8 +191,8 @@ static uint64_t put_hunt(const struct process *process, const char *hunt, const 
 
 /* --- Playing ---------------------------------------------------------------------------------- */
 
-/* Claims the treasure at x with this seq; waits while the hunt is not open yet. Whoever comes after
- * the epoch that gave the last one away is told so. */
+/* Claims the treasure at x with this seq, retrying until the hunt is open. A claim after the epoch
+ * that exhausted the supply gets a final outcome. */
 static void claim(const struct process *process, uint32_t player, uint32_t seq, int x)
 {
     char body[256];
@@ -224,7 +224,7 @@ static void play(struct stage *stage)
     }
 }
 
-/* --- What all must tell ----------------------------------------------------------------------- */
+/* --- Checks at every node --------------------------------------------------------------------- */
 
 static void check_player(const struct process *process, uint32_t player)
 {
@@ -240,7 +240,7 @@ static void check_player(const struct process *process, uint32_t player)
     json_decref(receipt);
 }
 
-/* He stands among his neighbours as soon as an epoch with his claim is complete. */
+/* The player appears among their neighbours once an epoch with their claim is complete. */
 static void check_around(const struct process *process, uint32_t player)
 {
     const uint64_t begun = process_now_ms();
@@ -256,7 +256,7 @@ static void check_around(const struct process *process, uint32_t player)
     }
 }
 
-/* Who has won, once that is settled; the caller's. */
+/* Returns the winners once they are settled. The caller owns the result. */
 static json_t *winners_at(const struct process *process)
 {
     const uint64_t begun = process_now_ms();
@@ -319,7 +319,7 @@ static void put_at_each_node(struct stage *stage, uint32_t from)
     }
 }
 
-/* A faulty one is refused by whoever decides, and every fault comes back. */
+/* The leader rejects an invalid hunt, and all its errors are returned. */
 static void check_faults(const struct process *process)
 {
     json_t *problem;
@@ -337,8 +337,8 @@ static void check_faults(const struct process *process)
     json_decref(problem);
 }
 
-/* A node hears of a new hunt a moment after the one that decided on it. A claim in between is no
- * claim for an unknown hunt. */
+/* A node learns of a new hunt slightly after the leader. A claim in between must not fail as one
+ * for an unknown hunt. */
 static void claim_what_was_just_put(struct stage *stage)
 {
     for (uint32_t i = 0; i < JUST_PUT; i++) {
@@ -370,7 +370,7 @@ static void every_node_answers_everything(void **state)
         check_faults(&stage->nodes[i]);
 }
 
-/* Whoever it led or was asked, the others find another one. */
+/* The others find new leaders for its ranges and for the requests that it served. */
 static void the_others_answer_when_one_is_killed(void **state)
 {
     struct stage *stage = *state;

@@ -42,7 +42,7 @@ static const struct request requests[] = {
 #define REQUESTS (sizeof requests / sizeof requests[0])
 enum { ERASURE, FIND, NAMING, ADJUSTMENT, JOIN, BENS_PAGE, WITH_TOKEN };
 
-/* Of a player of the re-created hunt, as a header line. */
+/* The token of a player of the re-created hunt, as a header line. */
 static char token[256];
 
 static void send_request(struct link *link, const struct request *request)

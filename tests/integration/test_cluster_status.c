@@ -1,4 +1,4 @@
-/* What nodes report about ranges that they hold no replica of. */
+/* Status reports about ranges of which a node holds no replica. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
-/* tests/integration/test_directories.c -- Data directories that are lost, put back or copied, and
- * the processes that start with them. */
+/* tests/integration/test_directories.c -- Starting nodes with lost, rolled-back or copied data
+ * directories. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -39,7 +39,7 @@ static void run(const char *program, const char *option, const char *from, const
     assert_int_equal(0, process_run((const char *const[]){program, option, from, to, NULL}));
 }
 
-/* "data" in a node's folder is what it stores. */
+/* Renames within a node's folder, where "data" is the data directory. */
 static void move(const struct process *process, const char *from, const char *to)
 {
     char source[PROCESS_PATH_BYTES];
@@ -76,7 +76,8 @@ static void a_founder_without_its_directory_founds_no_second_cluster(void **stat
     nodes_wait_whole(&nodes);
 }
 
-/* It comes back by itself, as a new member under its old name, and the others bring it all. */
+/* The node rejoins by itself, as a new member under its old name, and catches up from the
+ * others. */
 static void a_directory_that_is_put_back_is_moved_aside(void **state)
 {
     (void)state;
@@ -120,7 +121,7 @@ static void a_copy_of_a_running_node_stays_out(void **state)
     process_fini(&twin);
 }
 
-/* Its replica has a number and no entry yet, so no stamp that the clock could be compared with. */
+/* Its replica has a number but no entry yet, so there is no stamp to compare the clock with. */
 static void a_node_that_was_killed_while_it_joined_starts_again(void **state)
 {
     (void)state;

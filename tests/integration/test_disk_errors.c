@@ -1,9 +1,9 @@
-/* A disk that refuses: system calls of the real process fail as they do when a device is dying. A
- * node whose log or snapshot could not be made durable stops with 74, never tries the sync again,
- * and nothing that it acknowledged is lost; a snapshot that finds no room only fails.
+/* Disk errors, injected into a real process's system calls. A node that cannot make its log or a
+ * snapshot durable exits with 74, never retries the fsync, and loses nothing that it acknowledged.
+ * A snapshot that runs out of space only fails.
  *
- * strace makes the calls fail (its counts are each thread's own); 77 where it is not to be had, or
- * may not trace. CAIRN_SEED: of moments and claims. */
+ * strace injects the errors, counting calls per thread; skipped (77) if it is missing or may not
+ * trace. CAIRN_SEED determines delays and claims. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -33,7 +33,7 @@
 #define WRITE_LOG   "--write-log"
 #define OPEN_LOG    "--open-log"
 #define FAILURES    5
-#define SYNCS_MIN   8 /* those of the start aside */
+#define SYNCS_MIN   8 /* not counting those at startup */
 #define SYNCS_MAX   80
 #define WITHIN_MS   30000
 
@@ -63,7 +63,7 @@ static void note(void *context, const struct snapshot_report *report)
     (void)pthread_mutex_unlock(&outcome->mutex);
 }
 
-/* Waits until the worker has room for this chunk. False: it has given up. */
+/* Waits until the worker can take this chunk. Returns false if the snapshot has failed. */
 static bool wait_for_capacity(struct storing *outcome, uint32_t chunk)
 {
     (void)pthread_mutex_lock(&outcome->mutex);
@@ -74,8 +74,7 @@ static bool wait_for_capacity(struct storing *outcome, uint32_t chunk)
     return !stored;
 }
 
-/* Five small chunks are one write each; sixteen that cannot be compressed are written out in
- * portions. */
+/* Five small chunks take one write each; sixteen incompressible ones trigger paced writeback. */
 static void put_chunks(struct snapshots *snapshots, struct storing *outcome, bool large)
 {
     static uint8_t content[SNAPSHOT_CHUNK_BYTES_MAX];
@@ -88,8 +87,8 @@ static void put_chunks(struct snapshots *snapshots, struct storing *outcome, boo
         snapshots_chunk(snapshots, content, large ? sizeof content : 12);
 }
 
-/* Stores one and ends with the status it came to. Nothing runs at the exit: the sanitizers' last
- * checks do not work while they are traced. */
+/* Stores one snapshot and exits with its status. Exit handlers are skipped, because the sanitizers'
+ * final checks do not work under strace. */
 static _Noreturn void store_one(const char *path, bool large)
 {
     static struct storing outcome = {.mutex = PTHREAD_MUTEX_INITIALIZER,
@@ -122,7 +121,7 @@ static uint32_t count_files(const char *path)
     return count;
 }
 
-/* Runs this program with calls that fail: those on one path, or all. Returns what it came to. */
+/* Runs this program with failing calls, on one path or on all. Returns its exit code. */
 static int run_failing(const char *inject, const char *at, const char *what, const char *path)
 {
     char injection[96];
@@ -175,13 +174,13 @@ static void a_snapshot_that_the_disk_refuses_leaves_nothing(void **state)
     assert_stores("fdatasync:error=EIO:when=2", STATUS_OK, 1); /* there is no second one */
     assert_stores("fdatasync:error=EIO:when=1", STATUS_IO, 0);
     assert_stores("renameat,renameat2:error=EIO:when=1", STATUS_IO, 0);
-    /* Of its directory: the main thread's first one is that of the directory above. */
+    /* Directory fsyncs: the main thread's first one is for the parent directory. */
     assert_stores("fsync:error=EIO:when=1", 100, 0);
     assert_stores("fsync:error=EIO:when=2", STATUS_OK, 1);
 }
 
-/* The log may refer to a snapshot only when no power cut can take its name away. */
-static void a_snapshot_whose_name_is_not_durable_is_none(void **state)
+/* The log may refer to a snapshot only once its name is durable. */
+static void a_snapshot_fails_if_its_name_is_not_durable(void **state)
 {
     (void)state;
     const struct stores stores = {
@@ -189,10 +188,10 @@ static void a_snapshot_whose_name_is_not_durable_is_none(void **state)
     assert_comes_to(&stores, STATUS_IO, 0);
 }
 
-static void a_snapshot_that_finds_no_room_leaves_nothing(void **state)
+static void a_snapshot_on_a_full_disk_leaves_nothing(void **state)
 {
     (void)state;
-    for (int call = 1; call <= 7; call++) { /* head, chunks, end */
+    for (int call = 1; call <= 7; call++) { /* header, chunks, trailer */
         char inject[64];
         (void)snprintf(inject, sizeof inject, "write:error=ENOSPC:when=%d", call);
         assert_stores(inject, STATUS_FULL, 0);
@@ -203,8 +202,8 @@ static void a_snapshot_that_finds_no_room_leaves_nothing(void **state)
     assert_stores("fdatasync:error=ENOSPC:when=1", STATUS_FULL, 0);
 }
 
-/* What fails while a portion is written out is told once: the sync behind it finds nothing wrong.
- * The first call starts a portion; then one starts the next, and one waits. */
+/* A writeback error is reported only once, so the final fsync would succeed. The first call starts
+ * a portion; after that, calls alternate between starting and waiting. */
 static void a_portion_that_was_not_written_out_fails_the_snapshot(void **state)
 {
     (void)state;
@@ -229,7 +228,7 @@ static void a_file_system_that_writes_out_no_portions_is_no_failure(void **state
 
 /* --- A log with a torn end -------------------------------------------------------------------- */
 
-/* Opens the store, writes some turns, and ends with the status it came to. */
+/* Opens the store, writes some turns, and exits with the status. */
 static _Noreturn void write_log(const char *path, uint64_t turns)
 {
     struct store *store = NULL;
@@ -260,9 +259,8 @@ static void find_log(char *path, size_t bytes, const char *folder)
     assert_string_not_equal(path, "");
 }
 
-/* What was cut off could be back after a power cut, in front of writes that were acknowledged
- * since. So nothing is written before the cut is durable, however often the node is started
- * meanwhile. */
+/* A truncated tail could reappear after a power loss, in front of later acknowledged writes. So
+ * nothing is written until the truncation is durable, however often the node restarts. */
 static void a_torn_end_is_gone_for_good_before_the_store_opens(void **state)
 {
     (void)state;
@@ -287,12 +285,12 @@ static void a_torn_end_is_gone_for_good_before_the_store_opens(void **state)
 
 static const char *const snapping[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
-/* Runs it under load with a call that fails, until it has stopped for that. */
+/* Runs the node under load with a failing call, until it exits. */
 static void run_until_it_stops(struct single *test, const char *inject, const char *says)
 {
     char injection[96];
     (void)snprintf(injection, sizeof injection, "inject=%s", inject);
-    /* -D: it is our own child that is traced. */
+    /* With -D, the traced process stays our child. */
     const char *const strace[] = {"strace", "-D", "-f", "-o", "/dev/null", "-e", injection, NULL};
     test->process.before = strace;
     process_launch(&test->process, snapping);
@@ -317,7 +315,7 @@ static void check_that_nothing_is_lost(struct single *test)
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 0);
 }
 
-/* A power cut would take it away, with everything in it. */
+/* A power loss would remove the directory and everything in it. */
 static void a_data_directory_whose_name_is_not_durable_is_not_used(void **state)
 {
     struct single *test = *state;
@@ -339,7 +337,7 @@ static void a_data_directory_whose_name_is_not_durable_is_not_used(void **state)
     process_start(&test->process);
 }
 
-/* One sync fails, and the next would succeed: whoever tried again would lose what the kernel had
+/* One fsync fails and the next would succeed, so a retry would lose the pages that the kernel
  * dropped. */
 static void a_log_that_cannot_be_synced_stops_the_node_and_loses_nothing(void **state)
 {
@@ -357,7 +355,7 @@ static void a_log_that_cannot_be_synced_stops_the_node_and_loses_nothing(void **
     assert_true(test->players.finds > 0);
 }
 
-/* The calls of the snapshots' thread alone: nobody else renames in this way. */
+/* Only the snapshot thread uses these rename calls. */
 static void a_snapshot_that_cannot_be_stored_stops_the_node_and_loses_nothing(void **state)
 {
     struct single *test = *state;
@@ -373,8 +371,8 @@ static void a_snapshot_that_cannot_be_stored_stops_the_node_and_loses_nothing(vo
     assert_true(test->players.finds > 0);
 }
 
-/* It is dropped, and another one is written when some time has passed; the log is kept. */
-static void a_snapshot_without_room_is_tried_again(void **state)
+/* The snapshot is discarded and retried later; the log is kept. */
+static void a_snapshot_on_a_full_disk_is_retried(void **state)
 {
     struct single *test = *state;
     const char *const strace[] = {"strace",
@@ -409,7 +407,7 @@ static bool may_trace(void)
     return process_run(arguments) == 0;
 }
 
-/* This program, run by itself under strace. */
+/* The entry point when this program runs itself under strace. */
 static _Noreturn void be_child(const char *what, const char *path)
 {
     if (strcmp(what, WRITE_LOG) == 0)
@@ -426,8 +424,8 @@ int main(int argument_count, char **arguments)
     own_path = arguments[0];
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_snapshot_that_the_disk_refuses_leaves_nothing),
-        cmocka_unit_test(a_snapshot_whose_name_is_not_durable_is_none),
-        cmocka_unit_test(a_snapshot_that_finds_no_room_leaves_nothing),
+        cmocka_unit_test(a_snapshot_fails_if_its_name_is_not_durable),
+        cmocka_unit_test(a_snapshot_on_a_full_disk_leaves_nothing),
         cmocka_unit_test(a_portion_that_was_not_written_out_fails_the_snapshot),
         cmocka_unit_test(a_file_system_that_writes_out_no_portions_is_no_failure),
         cmocka_unit_test(a_torn_end_is_gone_for_good_before_the_store_opens),
@@ -439,7 +437,7 @@ int main(int argument_count, char **arguments)
         cmocka_unit_test_setup_teardown(
             a_snapshot_that_cannot_be_stored_stops_the_node_and_loses_nothing, single_setup,
             single_teardown),
-        cmocka_unit_test_setup_teardown(a_snapshot_without_room_is_tried_again, single_setup,
+        cmocka_unit_test_setup_teardown(a_snapshot_on_a_full_disk_is_retried, single_setup,
                                         single_teardown),
     };
     if (!may_trace()) {

@@ -1,9 +1,9 @@
-/* A disk that fills up, for real: a small file system of its own under the data directory. Claims
- * are refused while there is room left, everything else goes on, and when there is room again they
- * are taken; nothing is lost on the way.
+/* A disk that really fills up: the data directory is on a small file system. Claims are rejected
+ * while some space is left, everything else continues, and they are accepted again once space is
+ * freed. Nothing is lost.
  *
- * Needs the right to mount (77 without). The mounts are in a namespace of this process, so that
- * they go with it, however it ends. */
+ * Needs permission to mount; skipped (77) without. The mounts are in a private namespace, so they
+ * end with the process. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -69,7 +69,7 @@ static uint64_t free_bytes(const struct test *test)
     return (uint64_t)space.f_bavail * space.f_frsize;
 }
 
-/* A file of ours grows or shrinks until so much is free. */
+/* Resizes a filler file until `bytes` are free. */
 static void leave_free(const struct test *test, uint64_t bytes)
 {
     const int fd =
@@ -119,7 +119,7 @@ static void assert_refused(struct test *test, const char *method, const char *ta
     assert_non_null(strstr(answer.body, "\"code\":\"disk_full\""));
 }
 
-/* What people and load balancers look at: the node is ready, and says what it does not do. */
+/* Checks what operators and load balancers see: the node is ready, and shows a warning. */
 static void check_that_it_says_so(struct test *test, bool full)
 {
     static const char words[] = "the disk is nearly full";
@@ -142,7 +142,7 @@ static void start(struct test *test)
     process_wait_ready(&test->single.process);
 }
 
-/* Until each client has asked anew since. */
+/* Runs until every client has sent a new request. */
 static void take_what_was_sent_before(struct test *test)
 {
     const uint64_t now_ms = process_now_ms();
@@ -161,7 +161,7 @@ static void check_that_reading_goes_on(struct test *test)
                    test->single.players.list[0].id);
     assert_int_equal(ask(test, "GET", target, "").status, 200);
     assert_int_equal(ask(test, "GET", "/v1/hunts/field/leaderboard", "").status, 200);
-    /* Epochs close: the log's own entries have their room. */
+    /* Epochs still close, because space is reserved for the log's own entries. */
     const double lag = metric(test, "cairn_epoch_lag_seconds");
     const double epoch = metric(test, "cairn_epoch");
     const uint64_t start_ms = process_now_ms();
@@ -197,10 +197,10 @@ static void claims_are_refused_before_the_disk_is_full_and_taken_again(void **st
     assert_int_equal(test->single.load.answers, answers);
     assert_true(test->single.load.refused > 0);
     check_that_reading_goes_on(test);
-    /* Those who are refused cost the disk nothing; the log's own entries little. */
+    /* Rejected claims use no space, and the log's own entries little. */
     assert_true(free_bytes(test) + (UINT64_C(4) << 20) >= left);
 
-    /* A little more than the reserve is not enough: the next file of the log would take it. */
+    /* Slightly more than the reserve is not enough: the next log file would use it up. */
     leave_free(test, RESERVE_BYTES + (UINT64_C(2) << 20));
     const double free_then = (double)free_bytes(test);
     wait_for_metric(test, "cairn_disk_free_bytes", free_then);
@@ -216,7 +216,7 @@ static void claims_are_refused_before_the_disk_is_full_and_taken_again(void **st
     compare_all(&test->single.players, &test->single.process, digest);
 }
 
-/* Restarted by its operator before he made room. */
+/* The operator restarts the node before freeing space. */
 static void a_node_starts_on_a_disk_that_is_nearly_full(void **state)
 {
     struct test *test = *state;
@@ -242,7 +242,7 @@ static void a_node_starts_on_a_disk_that_is_nearly_full(void **state)
 #define LARGE_TREASURES 1000
 #define LARGE_BYTES     (LARGE_TREASURES * 512)
 
-/* A hunt that takes half a megabyte in the log of each range, and is another one each time. */
+/* Returns a hunt that takes half a megabyte in each range's log; `points` makes it distinct. */
 static char *write_large_hunt(uint32_t points)
 {
     char *text = malloc(LARGE_BYTES + 512);
@@ -256,7 +256,7 @@ static char *write_large_hunt(uint32_t points)
     return text;
 }
 
-/* Puts one hunt after the other, and hears no answer where the node dies of it. */
+/* Uploads hunts until the node exits without responding. */
 static void put_until_it_ends(struct test *test)
 {
     const uint64_t start_ms = process_now_ms();
@@ -285,12 +285,12 @@ static void put_until_it_ends(struct test *test)
     link_close(&test->link);
 }
 
-/* Nothing was left in time: somebody else took the last byte. */
-static void a_log_that_finds_no_room_stops_the_node_and_loses_nothing(void **state)
+/* Another process fills the disk before the node can react. */
+static void a_full_log_disk_stops_the_node_and_loses_nothing(void **state)
 {
     struct test *test = *state;
     char digest[DIGEST_BYTES];
-    process_start(&test->single.process); /* it keeps no room */
+    process_start(&test->single.process); /* without a reserve */
     load_put_hunt(&test->single.process);
     load_run(&test->single.load, &test->single.process, 300);
     leave_free(test, 0);
@@ -299,7 +299,7 @@ static void a_log_that_finds_no_room_stops_the_node_and_loses_nothing(void **sta
     load_take_rest(&test->single.load);
     assert_non_null(strstr(process_said(&test->single.process), "the disk refused a write"));
 
-    /* Started again before there is room, it says what it lacks. */
+    /* Restarted on the full disk, it reports the lack of space. */
     leave_free(test, 0);
     process_launch(&test->single.process, settings);
     assert_int_equal(process_wait(&test->single.process, PROCESS_WAIT_MS), 74);
@@ -311,7 +311,7 @@ static void a_log_that_finds_no_room_stops_the_node_and_loses_nothing(void **sta
     compare_all(&test->single.players, &test->single.process, digest);
 }
 
-/* False: this process may not mount. */
+/* Returns false if this process may not mount. */
 static bool may_mount(void)
 {
     return unshare(CLONE_NEWNS) == 0 && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
@@ -324,8 +324,8 @@ int main(void)
                                         setup, teardown),
         cmocka_unit_test_setup_teardown(a_node_starts_on_a_disk_that_is_nearly_full, setup,
                                         teardown),
-        cmocka_unit_test_setup_teardown(a_log_that_finds_no_room_stops_the_node_and_loses_nothing,
-                                        setup, teardown),
+        cmocka_unit_test_setup_teardown(a_full_log_disk_stops_the_node_and_loses_nothing, setup,
+                                        teardown),
     };
     if (!may_mount()) {
         (void)fprintf(stderr, "skipped: no right to mount here: %s\n", strerror(errno));

@@ -1,5 +1,5 @@
-/* tests/integration/test_engine_bench.c -- cairn-bench as its users run it. What it measures is not
- * judged here, for it is the machine's; what follows from the rules is. */
+/* tests/integration/test_engine_bench.c -- End-to-end tests of cairn-bench. They check its
+ * deterministic results, and not its timings. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -13,7 +13,7 @@
 
 #include <jansson.h>
 
-/* Runs the program with these words; its exit code, and what it wrote to stdout. */
+/* Runs the program with these arguments, captures stdout and returns the exit code. */
 static int run(const char *words, char *output, size_t capacity)
 {
     char command[1024];
@@ -140,7 +140,7 @@ static void people_get_a_table(void **state)
     assert_non_null(strstr(output, "closing an epoch"));
 }
 
-static void version_and_help_are_told_and_wrong_usage_exits_with_2(void **state)
+static void version_and_help_are_printed_and_wrong_usage_exits_with_2(void **state)
 {
     (void)state;
     static char output[65536];
@@ -166,7 +166,7 @@ int main(void)
         cmocka_unit_test(two_runs_play_the_same_game),
         cmocka_unit_test(the_smallest_and_the_largest_hunts_are_measured),
         cmocka_unit_test(people_get_a_table),
-        cmocka_unit_test(version_and_help_are_told_and_wrong_usage_exits_with_2),
+        cmocka_unit_test(version_and_help_are_printed_and_wrong_usage_exits_with_2),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,7 +1,8 @@
-/* kill -9, many times, at random moments, under claims that are retried: none that was acknowledged
- * is lost, and none counts twice.
+/* A node is killed many times at random, under load with retries. No acknowledged claim is lost or
+ * counted twice.
  *
- * CAIRN_KILLS: how many; CAIRN_SEED: of moments and claims (the machine's timing stays its own). */
+ * CAIRN_KILLS: the number of kills. CAIRN_SEED determines delays and claims, but not the machine's
+ * timing. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -17,7 +18,7 @@
 #include "tests/lib/process_single.h"
 
 #define KILLS_DEFAULT 40
-#define KILLS_MIN     25 /* however slow the machine */
+#define KILLS_MIN     25 /* even on a slow machine */
 #define QUICK_MS      40000
 
 #define FOUNDING_KILLS 3
@@ -25,7 +26,7 @@
 #define KILL_AFTER_MIN_MS 10
 #define KILL_AFTER_MAX_MS 400
 
-/* Somewhere in its start: while it founds, reads its log, or begins to serve. */
+/* Kills the node while it founds, loads its log or starts serving. */
 static void kill_while_it_starts(struct single *test)
 {
     const int after_ms = (int)rng_below(&test->rng, 60);
@@ -76,7 +77,7 @@ static void kill_9_loses_no_acknowledged_claim_and_counts_none_twice(void **stat
     load_finish(&test->load, &test->process);
     compare_all(&test->players, &test->process, digest);
 
-    /* The same from the disk alone. */
+    /* The same after a restart. */
     process_kill(&test->process);
     process_start(&test->process);
     compare_all(&test->players, &test->process, digest_again);
@@ -91,7 +92,7 @@ static void kill_9_loses_no_acknowledged_claim_and_counts_none_twice(void **stat
                   (unsigned long long)players->finds, (unsigned long long)players->replays,
                   (unsigned long long)players->unheard, (unsigned long long)test->load.unanswered,
                   (unsigned long long)test->load.cut, (unsigned long long)test->load.refused);
-    /* Without these it was no test of what it says. */
+    /* The test is meaningful only if these occurred. */
     assert_true(players->finds > 0);
     assert_true(players->unheard > 0);
     assert_true(test->load.unanswered >= kills);

@@ -1,8 +1,7 @@
-/* Each limit of the contract, where it is met over a socket: what lies at it is taken. What lies
- * beyond is refused in test_bad_input.c, by chaos/bad_requests; where a limit is decided, unit
- * tests hold it at, below and above:
+/* Values exactly at each documented limit are accepted over a socket. test_bad_input.c checks, with
+ * chaos/bad_requests, that larger ones are rejected. Unit tests cover each boundary:
  *
- *   limit                                 at and beyond it, besides here and in bad_requests
+ *   limit                                 unit and other tests
  *   body, headers, time, connections      unit/test_http.c, test_bad_clients.c
  *   actions per request, per player       unit/test_json_actions.c, unit/test_actions.c
  *   seq, x, y, lat, lon, emoji bytes      unit/test_json_actions.c, unit/test_actions.c
@@ -71,7 +70,7 @@ static void put(struct test *test, const char *hunt, const char *yaml, int statu
         fail_msg("%s: %d %s", hunt, answer.status, answer.body);
 }
 
-/* No epoch ends, so no version becomes active: what is taken is judged `not_open`. */
+/* No epoch ends, so no version becomes active and accepted claims get `not_open`. */
 static void start(struct test *test, const char *setting)
 {
     process_launch(&test->process, (const char *const[]){"--set", "cluster.epoch_ms=600000",
@@ -81,7 +80,7 @@ static void start(struct test *test, const char *setting)
     put(test, BAD_GEO_HUNT, bad_geo_hunt, 200);
 }
 
-/* How many results of the answer have the outcome; all others are fewer. */
+/* Counts the results with this outcome; *ret_all is the total. */
 static size_t count_outcomes(const struct answer *answer, const char *outcome, size_t *ret_all)
 {
     size_t i;
@@ -108,8 +107,8 @@ static void expect_taken(struct test *test, const char *body, size_t actions)
     assert_int_equal(all, actions);
 }
 
-/* Claims of so many players, so many of each; the caller frees it. */
-static char *crowd(size_t players, size_t each)
+/* Returns a body with `each` claims for each of `players` players. The caller frees it. */
+static char *many_claims(size_t players, size_t each)
 {
     const size_t capacity = players * each * 128 + 128;
     char *text = malloc(capacity);
@@ -155,10 +154,10 @@ static void requests_at_their_limits_are_taken(void **state)
     struct test *test = *state;
     start(test, "cluster.ranges=8");
 
-    char *text = crowd(1000, 1);
+    char *text = many_claims(1000, 1);
     expect_taken(test, text, 1000);
     free(text);
-    text = crowd(1, 16);
+    text = many_claims(1, 16);
     expect_taken(test, text, 16);
     free(text);
 
@@ -185,7 +184,7 @@ static void a_cluster_holds_64_hunts_and_no_more(void **state)
     char yaml[256];
     start(test, "cluster.ranges=8");
     for (int i = 2; i <= HUNTS; i++) {
-        /* The first of them with the longest name that there may be. */
+        /* The first of them has a name of the maximum length. */
         (void)snprintf(hunt, sizeof hunt, "h%0*d", i == 2 ? NAME_LENGTH_MAX - 1 : 1, i);
         (void)snprintf(yaml, sizeof yaml,
                        "hunt: %s\nplane: flat\ntreasures:\n"
@@ -199,7 +198,7 @@ static void a_cluster_holds_64_hunts_and_no_more(void **state)
     json_decref(json);
 }
 
-/* players_max 8 in 8 ranges: each holds one, who goes on; all others are told that it is full. */
+/* With players_max 8 and 8 ranges, each range accepts one player; all others get `full`. */
 static void players_beyond_the_share_of_a_range_get_full(void **state)
 {
     struct test *test = *state;
@@ -207,7 +206,7 @@ static void players_beyond_the_share_of_a_range_get_full(void **state)
     process_launch(&test->process, (const char *const[]){"--set", "cluster.players_max=8", NULL});
     process_wait_ready(&test->process);
     put(test, BAD_FLAT_HUNT, bad_flat_hunt, 200);
-    char *text = crowd(200, 1);
+    char *text = many_claims(200, 1);
     const uint64_t start_ms = process_now_ms();
     size_t full = 0;
     while (full == 0 && process_now_ms() - start_ms < PROCESS_WAIT_MS) {

@@ -1,4 +1,4 @@
-/* The metrics of a real node: they grow with what is asked, and add up to it. */
+/* A real node's metrics match the requests that it was sent. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -56,7 +56,7 @@ static char *scrape(struct test *test)
     return page;
 }
 
-/* Sends the claim, and compares the answer with what must come of it. */
+/* Sends the claim, and checks the response against the model. */
 static void send_claim(struct test *test, uint32_t player, uint32_t claim)
 {
     char body[512];
@@ -73,7 +73,7 @@ static void send_claim(struct test *test, uint32_t player, uint32_t claim)
     json_decref(json);
 }
 
-/* How many claims of each kind were made. */
+/* Counts the claims by expected outcome. */
 static void count_verdicts(const struct players *players, double counts[3])
 {
     for (uint32_t i = 0; i < FIELD_PLAYERS; i++) {
@@ -103,7 +103,7 @@ static void the_counters_add_up_to_what_was_sent(void **state)
     char *before = scrape(test);
     for (uint32_t i = 0; i < CLAIMS * ASKING; i++)
         send_claim(test, i % ASKING, players_make_claim(&test->players, i % ASKING));
-    /* Once more: it is answered again, and so counts again. */
+    /* A retry is answered again, and so counted again. */
     send_claim(test, 0, test->players.list[0].count - 1);
     char *after = scrape(test);
 

@@ -1,5 +1,5 @@
-/* One cairnd as its operator meets it: its words, its exit codes, and what it still knows after it
- * was killed. Real processes, sockets and files; port 0 everywhere. */
+/* One cairnd from the operator's side: its messages, its exit codes and its durability after a
+ * kill. Uses real processes, sockets and files, and port 0 throughout. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -48,7 +48,7 @@ static void configure(const struct node *node, const char *text)
     assert_int_equal(fclose(file), 0);
 }
 
-/* The folder above the data directory is not there yet. */
+/* The data directory's parent does not exist yet. */
 static void configure_well(const struct node *node, const char *more)
 {
     char text[1024];
@@ -103,7 +103,7 @@ static int run_to_end(struct node *node, const char *const *arguments)
     return wait_end(node);
 }
 
-/* All that it still prints until its end. */
+/* Reads its remaining output until it exits. */
 static const char *read_out(const struct node *node)
 {
     static char out[OUT_BYTES];
@@ -115,7 +115,7 @@ static const char *read_out(const struct node *node)
     return out;
 }
 
-/* What it prints, when it ends well. */
+/* Runs it, expects success and returns its output. */
 static const char *print(struct node *node, const char *const *arguments)
 {
     process_launch(&node->process, arguments);
@@ -124,7 +124,7 @@ static const char *print(struct node *node, const char *const *arguments)
     return out;
 }
 
-/* Another process with the same configuration, which must end with this code. */
+/* Runs a second process with the same configuration, which must exit with this code. */
 static void assert_second_ends_with(const struct node *node, const char *const *arguments, int code)
 {
     struct process second = node->process;
@@ -163,7 +163,7 @@ static void claim(struct node *node, uint32_t seq, int x, uint64_t time_ms)
     assert_int_equal(request(node, "POST", "/hunt", body), 200);
 }
 
-/* The node ends instead of answering. */
+/* The node exits instead of answering. */
 static void claim_in_vain(struct node *node, uint32_t seq, int x, uint64_t time_ms)
 {
     char body[512], text[1024];
@@ -178,7 +178,7 @@ static void claim_in_vain(struct node *node, uint32_t seq, int x, uint64_t time_
     assert_int_equal(link_receive(&node->link, &answer), LINK_ENDED);
 }
 
-/* The value of a member of the answer, as it is written. */
+/* Copies the raw value of a member of the response. */
 static void member(const struct node *node, char *value, size_t capacity, const char *name)
 {
     char key[64];
@@ -200,8 +200,7 @@ static void put_hunt(struct node *node)
     assert_says(node->body, "\"version\":1");
 }
 
-/* Until the hunt is active its claims are not_open; seq 1 is used again and again, since those take
- * no place. */
+/* Claims are not_open until the hunt is active. They do not consume a seq, so 1 is reused. */
 static void wait_until_open(struct node *node)
 {
     const uint64_t begin = process_now_ms();
@@ -252,7 +251,7 @@ static void sigterm_finishes_and_ends_with_0(void **state)
     process_signal(&node->process, SIGTERM);
     assert_int_equal(wait_end(node), 0);
     assert_says(process_said(&node->process), "stopped");
-    start(node, NULL); /* and what it left can be started from */
+    start(node, NULL); /* it can restart from that directory */
 }
 
 static void a_second_sigterm_stops_at_once(void **state)
@@ -261,7 +260,7 @@ static void a_second_sigterm_stops_at_once(void **state)
     struct link half;
     link_init(&half);
     start(node, NULL);
-    /* A request that is not finished keeps the first stop waiting. */
+    /* An incomplete request delays the graceful stop. */
     assert_true(link_open(&half, node->process.port));
     assert_true(link_send(&half, "POST /hunt HTTP/1.1\r\nHost: x\r\n", 31));
     assert_int_equal(get(node, "/healthz"), 200); /* by now that was read */
@@ -434,7 +433,7 @@ struct ageing {
     bool any;
 };
 
-/* Makes an entry a month older than it was: its stamp stands at 8 in a record (record.h). */
+/* Backdates an entry by a month. A record's stamp is at offset 8 (record.h). */
 static enum status age_entry(void *context, uint64_t index, const struct store_entry *entry)
 {
     struct ageing *ageing = context;
@@ -499,7 +498,7 @@ static void a_clock_a_month_ahead_of_the_log_needs_a_flag(void **state)
     start(node, NULL); /* by now there are newer entries */
 }
 
-/* Somebody went back to an older program after the cluster had moved on. */
+/* A downgrade after the cluster's level has risen. */
 static void a_directory_that_needs_a_newer_program_ends_with_78(void **state)
 {
     struct node *node = *state;

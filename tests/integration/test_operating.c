@@ -15,7 +15,7 @@
 
 #define NODES "/v1/cluster/nodes/"
 
-/* Repeats the order until it is answered with this status and text. */
+/* Repeats the request until the response has this status and text. */
 static void await_answer(const struct process *process, const char *method, const char *target,
                          int status, const char *part)
 {

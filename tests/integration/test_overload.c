@@ -1,8 +1,7 @@
-/* A node that is asked for more than it may take: what is too much is turned away with 503 and
- * Retry-After, what was accepted is answered and kept, and when the crowd has gone the node is as
- * it was.
+/* An overloaded node rejects the excess with 503 and Retry-After, answers and keeps what it
+ * accepted, and recovers when the load ends.
  *
- * CAIRN_SEED: of claims (the machine's timing stays its own). */
+ * CAIRN_SEED determines the claims, but not the machine's timing. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -18,14 +17,14 @@
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_single.h"
 
-/* Far below what the clients bring: each of the sixteen has up to six claims under way. */
+/* Far below the load: each of sixteen clients has up to six claims in flight. */
 #define WAITING_ACTIONS "limits.waiting_actions=4"
 
 #define REFUSED_MIN  200
 #define ANSWERED_MIN 200
 #define SLICE_MS     50
 
-/* What was admitted is answered in milliseconds, were it not for what else this machine does. */
+/* Admitted requests take milliseconds; the rest is slack for a busy machine. */
 #define ANSWER_WITHIN_MS 5000
 
 static void assert_served(const struct single *test, struct link *link)
@@ -44,8 +43,8 @@ static uint64_t shed_total(const struct single *test, struct link *link)
     return strtoull(line + strlen(name), NULL, 10);
 }
 
-/* Many more clients than the node takes, until enough was answered and enough turned away. */
-static void crowd(struct single *test, struct link *link)
+/* Overloads the node until enough requests were answered and enough rejected. */
+static void overload(struct single *test, struct link *link)
 {
     const uint64_t start = process_now_ms();
     while (test->load.refused < REFUSED_MIN || test->load.answers < ANSWERED_MIN) {
@@ -70,12 +69,12 @@ static void too_much_is_turned_away_and_nothing_accepted_is_lost(void **state)
     process_wait_ready(&test->process);
     load_put_hunt(&test->process);
 
-    crowd(test, &link);
+    overload(test, &link);
     const uint64_t shed = shed_total(test, &link);
     assert_true(shed > 0);
     assert_true(test->load.slowest_ms < ANSWER_WITHIN_MS);
 
-    /* The crowd goes: whoever was turned away is served in the end, and then all is quiet. */
+    /* The load ends: every rejected request eventually succeeds, and the node becomes idle. */
     load_finish(&test->load, &test->process);
     assert_served(test, &link);
     const uint64_t shed_in_the_end = shed_total(test, &link);
@@ -83,7 +82,7 @@ static void too_much_is_turned_away_and_nothing_accepted_is_lost(void **state)
     assert_int_equal(shed_total(test, &link), shed_in_the_end);
     link_close(&link);
 
-    /* From the disk alone, and with room for all. */
+    /* Check again after a restart, without the low limit. */
     process_kill(&test->process);
     process_start(&test->process);
     compare_all(&test->players, &test->process, digest_again);

@@ -1,7 +1,7 @@
-/* Links between processes: a peer that is killed a hundred times is there again each time within
- * five seconds, whatever was on its way; and what a link may not do with strangers.
+/* Peer links between processes. A link recovers within five seconds from each of a hundred kills,
+ * whatever was in flight, and rejects strangers.
  *
- * The peer is this program once more, with arguments: it sends back what it gets. */
+ * The peer is this program, run with arguments as an echo server. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -32,7 +32,7 @@
 #define THEM  UINT64_C(2002)
 #define KILLS 100
 
-/* After a start, a link must be back so soon. */
+/* Time in which a link must recover after a restart. */
 #define BACK_MS 5000
 
 static char program[4096];
@@ -71,7 +71,8 @@ static struct envelope_keys test_ring(bool encrypted)
     return ring;
 }
 
-/* Arguments: its address, our address, its boot, sealed. Prints its port when it listens. */
+/* Arguments: its address, our address, its boot number, and whether to encrypt. Prints its port
+ * once it listens. */
 static int run_echo(char **arguments)
 {
     struct echo echo = {0};
@@ -104,9 +105,9 @@ struct side {
     struct loop_event *timer;
     bool encrypted;
     size_t frame_bytes; /* of what is sent at each tick */
-    uint64_t count;     /* put into each piece */
+    uint64_t count;     /* written into each frame */
     uint64_t echoed;    /* the highest that came back */
-    uint64_t wanted;    /* stop the loop when this came back */
+    uint64_t wanted;    /* the loop stops when this is echoed */
     uint64_t until_ms;
     uint32_t refused, ups;
     bool timed_out;
@@ -120,7 +121,7 @@ static void on_echo(void *context, const struct peer_delivery *message)
     struct side *side = context;
     assert_true(message->node == THEM);
     assert_true(message->to_us);
-    /* Bodies are pieces one behind the other. */
+    /* A body is a sequence of frames. */
     for (size_t at = 0; at + side->frame_bytes <= message->body_bytes; at += side->frame_bytes) {
         uint64_t count;
         memcpy(&count, message->body + at, sizeof count);
@@ -196,7 +197,7 @@ static void start_child(struct side *side)
     side->child = fork();
     assert_true(side->child >= 0);
     if (side->child == 0) {
-        /* A test that fails leaves nobody behind. */
+        /* Do not outlive a failed test. */
         (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (getppid() != test)
             _exit(127);
@@ -230,7 +231,7 @@ static void link_child(struct side *side)
     assert_int_equal(STATUS_OK, peers_link(side->peers, THEM, address));
 }
 
-/* Runs until what is sent from now on has come back; returns how long that took. */
+/* Runs until a newly sent frame is echoed, and returns the time taken. */
 static uint64_t run_until_echo(struct side *side, uint64_t within_ms)
 {
     const uint64_t begin_ms = peers_now_ms();
@@ -243,7 +244,7 @@ static uint64_t run_until_echo(struct side *side, uint64_t within_ms)
     return peers_now_ms() - begin_ms;
 }
 
-/* Runs for a while, whatever comes. */
+/* Runs the loop for a fixed time. */
 static void run_for(struct side *side, uint64_t ms)
 {
     side->until_ms = peers_now_ms() + ms;
@@ -263,9 +264,9 @@ static void survives_kills(bool encrypted, size_t frame_bytes, uint32_t kills)
         assert_false(side.timed_out);
         if (i > 0 && back_ms > worst_ms)
             worst_ms = back_ms;
-        run_for(&side, i % 7 * 3); /* killed with more or less on its way */
+        run_for(&side, i % 7 * 3); /* vary the data in flight */
         kill_child(&side);
-        run_for(&side, i % 5 * 40); /* down for more or less time */
+        run_for(&side, i % 5 * 40); /* vary the downtime */
         start_child(&side);
     }
     kill_child(&side);
@@ -284,7 +285,7 @@ static void a_link_is_back_after_each_of_a_hundred_kills(void **state)
     survives_kills(false, 200, KILLS);
 }
 
-static void so_is_one_that_is_sealed_and_full(void **state)
+static void a_saturated_encrypted_link_is_back_after_each_kill(void **state)
 {
     (void)state;
     survives_kills(true, (size_t)64 << 10, KILLS);
@@ -308,8 +309,9 @@ static void a_peer_that_is_gone_is_reported_as_refusing(void **state)
     close_side(&side);
 }
 
-/* Membership takes a node for dead when two have been refused, and seconds earlier than else. */
-static void a_refusal_is_told_at_once_also_after_other_news(void **state)
+/* After two refused connections membership declares a node dead, seconds earlier than by
+ * timeout. */
+static void a_refused_connection_is_reported_at_once(void **state)
 {
     (void)state;
     struct link link = {0};
@@ -321,7 +323,7 @@ static void a_refusal_is_told_at_once_also_after_other_news(void **state)
     assert_true(peers_may_tell(&link, PEER_REFUSED, 2020));
 }
 
-/* Whoever has no key, or another one, gets nothing through. */
+/* Messages from a node with no key or a wrong key are not delivered. */
 static void a_stranger_is_counted_and_not_heard(void **state)
 {
     (void)state;
@@ -344,7 +346,7 @@ static void a_stranger_is_counted_and_not_heard(void **state)
     close_side(&side);
 }
 
-/* A process that stands still is still connected to; only that nothing is confirmed tells. */
+/* A suspended process stays connected, so only the missing acknowledgements reveal it. */
 static void a_link_on_which_nothing_is_confirmed_is_replaced(void **state)
 {
     (void)state;
@@ -394,7 +396,7 @@ static void what_waits_for_a_peer_is_bounded_and_grows_stale(void **state)
     close_side(&side);
 }
 
-static void as_many_peers_as_there_is_room_for_are_linked(void **state)
+static void peers_are_linked_up_to_the_limit(void **state)
 {
     (void)state;
     struct side side;
@@ -409,7 +411,7 @@ static void as_many_peers_as_there_is_room_for_are_linked(void **state)
     close_side(&side);
 }
 
-/* Bytes that are no message of nng's, and an announcement of 16 GiB. */
+/* Sends raw bytes, such as an invalid nng message or a length of 16 GiB. */
 static void poke(uint16_t port, const void *bytes, size_t count)
 {
     const struct sockaddr_in address = {
@@ -442,7 +444,7 @@ static void garbage_on_the_port_disturbs_nobody(void **state)
     close_side(&side);
 }
 
-static void temporary_links_leave_room_for_members(void **state)
+static void temporary_links_do_not_displace_members(void **state)
 {
     (void)state;
     struct side side;
@@ -463,7 +465,7 @@ static void note_arrival(void *context, const struct peer_delivery *message)
     side->echoed += !message->to_us;
 }
 
-/* It has no link of its own, so nothing but the connection tells of its new start. */
+/* It has no outbound link, so only the connection reveals its new boot. */
 static void a_peer_that_has_restarted_can_be_sent_a_first_contact(void **state)
 {
     (void)state;
@@ -510,15 +512,15 @@ int main(int argc, char **argv)
         return 1;
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_link_is_back_after_each_of_a_hundred_kills),
-        cmocka_unit_test(so_is_one_that_is_sealed_and_full),
+        cmocka_unit_test(a_saturated_encrypted_link_is_back_after_each_kill),
         cmocka_unit_test(a_peer_that_is_gone_is_reported_as_refusing),
-        cmocka_unit_test(a_refusal_is_told_at_once_also_after_other_news),
+        cmocka_unit_test(a_refused_connection_is_reported_at_once),
         cmocka_unit_test(a_stranger_is_counted_and_not_heard),
         cmocka_unit_test(a_link_on_which_nothing_is_confirmed_is_replaced),
         cmocka_unit_test(what_waits_for_a_peer_is_bounded_and_grows_stale),
-        cmocka_unit_test(as_many_peers_as_there_is_room_for_are_linked),
+        cmocka_unit_test(peers_are_linked_up_to_the_limit),
         cmocka_unit_test(garbage_on_the_port_disturbs_nobody),
-        cmocka_unit_test(temporary_links_leave_room_for_members),
+        cmocka_unit_test(temporary_links_do_not_displace_members),
         cmocka_unit_test(a_peer_that_has_restarted_can_be_sent_a_first_contact),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

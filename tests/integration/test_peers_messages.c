@@ -1,5 +1,5 @@
-/* What becomes of each message between nodes: which are taken, when, and as whose. The other node
- * is a bare line and a bare reception here, which send exactly what a test says. */
+/* Delivery rules for peer messages: which are accepted, when, and from whom. The other node is a
+ * bare connection and listener, which send exactly what a test specifies. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -32,10 +32,10 @@
 #define CLUSTER  UINT64_C(77)
 #define OUR_BOOT 5
 
-/* Whatever is waited for takes milliseconds; a busy machine may take longer. */
+/* Waits take milliseconds, but a busy machine may need longer. */
 #define WAIT_US UINT64_C(10000000)
 
-/* A message that came to the other node. */
+/* A message that the other node received. */
 struct letter {
     struct letter *next;
     size_t bytes;
@@ -49,10 +49,10 @@ struct side {
     struct peer_listener *other;
     struct letter *letters, **letters_end;
     struct peer_conn *to_us;
-    uint32_t refusals; /* `ready` says no so often */
+    uint32_t refusals; /* number of times that `ready` returns false */
     uint32_t asked;
     uint32_t taken, taken_to_us;
-    uint32_t ups, works; /* news */
+    uint32_t ups, works; /* link notifications */
     uint32_t third_ups, third_downs;
     bool late;
 };
@@ -76,7 +76,7 @@ static void on_message(void *context, const struct peer_delivery *message)
     loop_stop(side->base);
 }
 
-/* Whoever is told that a node is gone links to another one, after some work. */
+/* Reacts to a lost link by linking to a third node, after a delay. */
 static void link_third(const struct side *side)
 {
     char address[64];
@@ -128,7 +128,7 @@ static bool keep_letter(void *context, const struct parcel *parcel)
     return true;
 }
 
-/* Whoever waits looks for himself. */
+/* The tests poll instead. */
 static void ignore_change(void *context)
 {
     (void)context;
@@ -158,7 +158,7 @@ static void open_other(struct side *side, uint64_t boot)
     assert_int_equal(STATUS_OK, peer_listener_open(&side->other, &settings, side->base));
 }
 
-/* The other node takes bulk as the first release does. */
+/* The other node receives bulk traffic as the first release does. */
 static int set_up(void **state)
 {
     static struct side side;
@@ -215,7 +215,7 @@ static void send_as(struct side *side, const struct envelope *envelope)
     peer_conn_send(side->to_us, envelope_close(envelope, &no_keys, "hello", 5, capacity));
 }
 
-/* Runs the loop until a message was taken. */
+/* Runs the loop until a message has been delivered. */
 static void run_until_taken(struct side *side)
 {
     side->late = false;
@@ -224,7 +224,7 @@ static void run_until_taken(struct side *side)
     assert_false(side->late);
 }
 
-/* Runs it until so many have come, taken or not. */
+/* Runs the loop until `count` messages have arrived, delivered or not. */
 static void run_until_come(struct side *side, uint64_t count)
 {
     struct peers_measures measures;
@@ -289,7 +289,7 @@ static void a_message_is_taken_once_and_never_one_of_an_older_boot(void **state)
     assert_int_equal(fresh, side->taken);
 }
 
-/* Bulk comes on a connection of its own, and is counted apart. */
+/* Bulk traffic has its own connection and its own sequence numbers. */
 static void bulk_may_overtake_the_rest_and_is_taken_once_too(void **state)
 {
     struct side *side = *state;
@@ -316,9 +316,8 @@ static int knock(const struct side *side)
     return fd;
 }
 
-/* Whoever has listened to a node can say the same again, and is a stranger for all that: strangers
- * make room for others. */
-static void who_repeats_a_node_is_none(void **state)
+/* Replaying a node's messages does not authenticate a connection, so it can still be evicted. */
+static void a_replayed_message_does_not_authenticate(void **state)
 {
     struct side *side = *state;
     static const struct envelope envelope = {
@@ -350,7 +349,7 @@ static void who_repeats_a_node_is_none(void **state)
         (void)close(guests[i]);
 }
 
-/* Whether each connection that this process has accepted at the port ends when nobody is there. */
+/* Counts the accepted connections on this port that have keepalive enabled. */
 static uint32_t count_kept_alive(uint16_t port)
 {
     uint32_t count = 0;
@@ -395,8 +394,7 @@ static void a_port_that_is_taken_is_said_to_be(void **state)
 #define BULK_FRAME_BYTES ((size_t)32 << 10)
 #define BULK_FRAMES      64
 
-/* What came in one message to the other node: the first byte of each piece, one behind the other.
- */
+/* One message received by the other node, as the first byte of each frame. */
 struct came {
     uint64_t number;
     size_t bytes;
@@ -417,7 +415,7 @@ static struct letter *await_letter(struct side *side)
     return letter;
 }
 
-/* Runs our loop until the other node has the next message that does not only confirm. */
+/* Runs our loop until the other node receives a message that is more than an acknowledgement. */
 static struct came take_next(struct side *side)
 {
     static uint8_t body[ENVELOPE_OVERHEAD_BYTES];
@@ -454,7 +452,7 @@ static void send_much_bulk(struct side *side)
     }
 }
 
-/* The other node says what it has received. */
+/* The other node acknowledges messages up to `number`. */
 static void confirm(struct side *side, uint64_t number)
 {
     static uint64_t own;
@@ -483,19 +481,19 @@ static void bulk_leaves_in_order_and_in_portions(void **state)
     assert_int_equal(BULK_FRAMES * BULK_FRAME_BYTES, bytes);
 }
 
-/* Who joins has no link yet on which it could confirm anything. */
-static void bulk_does_not_wait_for_who_never_confirms(void **state)
+/* A joining node has no link on which to send acknowledgements. */
+static void bulk_does_not_wait_for_a_peer_that_never_acknowledges(void **state)
 {
     struct side *side = *state;
     link_other(side);
     send_much_bulk(side);
-    /* If each portion waited until the one before counts as lost, the last ones would be stale. */
+    /* If each portion waited for the previous one to time out, the last ones would expire. */
     size_t bytes = 0;
     while (bytes < BULK_FRAMES * BULK_FRAME_BYTES)
         bytes += take_next(side).bytes;
 }
 
-/* No more is confirmed: two messages with bulk are on their way, and the next one is free. */
+/* Without acknowledgements, two bulk messages are in flight and the next has no bulk. */
 static void a_heartbeat_does_not_wait_behind_bulk(void **state)
 {
     struct side *side = *state;
@@ -514,7 +512,7 @@ static void a_heartbeat_does_not_wait_behind_bulk(void **state)
     assert_true(peers_send(side->peers, THEM, &heartbeat, 1));
     peers_flush(side->peers, 1);
     const struct came third = take_next(side);
-    /* What is not confirmed in a second counts as lost: a machine that stood still sends more. */
+    /* Unacknowledged data counts as lost after a second, so a stalled machine sends more. */
     if (peers_now_ms() - begin_ms < PEERS_SILENT_MS)
         assert_int_equal(heartbeat, third.first);
     assert_true(third.bytes <= PEERS_BULK_BYTES + 1);
@@ -540,8 +538,8 @@ static void a_confirmation_lets_the_next_bulk_go(void **state)
     assert_true(take_next(side).number > first);
 }
 
-/* Nothing is confirmed: neither waits for the other. */
-static void bulk_goes_apart_to_whoever_takes_it_so(void **state)
+/* Nothing is acknowledged, and neither kind of traffic waits for the other. */
+static void bulk_uses_its_own_connection_if_supported(void **state)
 {
     struct side *side = *state;
     static const uint8_t heartbeat = 0xbe;
@@ -575,11 +573,9 @@ static void bulk_goes_apart_to_whoever_takes_it_so(void **state)
     assert_int_equal(BULK_FRAMES * BULK_FRAME_BYTES, bytes);
 }
 
-/* --- Somebody else at the address --------------------------------------------------------------
- */
+/* --- Another node at the address -------------------------------------------------------------- */
 
-/* As when a new node has the address of a dead one: connections are made, and nothing is confirmed.
- */
+/* As when a new node has a dead one's address: connections succeed, but nothing is acknowledged. */
 static void a_link_that_nobody_confirms_never_works(void **state)
 {
     struct side *side = *state;
@@ -597,7 +593,7 @@ static void a_link_that_nobody_confirms_never_works(void **state)
     assert_int_equal(0, side->works);
 }
 
-/* Nobody greets at the first one's address, and what comes of that takes a while. */
+/* No greeting comes from the first address, and handling that takes a while. */
 static void a_link_made_while_another_is_given_up_has_its_time(void **state)
 {
     struct side *side = *state;
@@ -629,14 +625,14 @@ int main(void)
         SIDE_TEST(a_message_that_names_no_start_of_this_node_is_not_to_us),
         SIDE_TEST(a_message_is_taken_once_and_never_one_of_an_older_boot),
         SIDE_TEST(bulk_may_overtake_the_rest_and_is_taken_once_too),
-        SIDE_TEST(who_repeats_a_node_is_none),
+        SIDE_TEST(a_replayed_message_does_not_authenticate),
         SIDE_TEST(a_connection_whose_other_end_is_gone_does_not_stay),
         SIDE_TEST(a_port_that_is_taken_is_said_to_be),
         SIDE_TEST(bulk_leaves_in_order_and_in_portions),
-        SIDE_TEST(bulk_does_not_wait_for_who_never_confirms),
+        SIDE_TEST(bulk_does_not_wait_for_a_peer_that_never_acknowledges),
         SIDE_TEST(a_heartbeat_does_not_wait_behind_bulk),
         SIDE_TEST(a_confirmation_lets_the_next_bulk_go),
-        SIDE_TEST(bulk_goes_apart_to_whoever_takes_it_so),
+        SIDE_TEST(bulk_uses_its_own_connection_if_supported),
         SIDE_TEST(a_link_that_nobody_confirms_never_works),
         SIDE_TEST(a_link_made_while_another_is_given_up_has_its_time),
     };

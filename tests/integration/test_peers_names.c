@@ -1,5 +1,5 @@
-/* Peers whose addresses are names: what a name stands for is tried one after the other, and looked
- * up again when nobody is there. The test answers for the name service itself. */
+/* Peers with host names: each address is tried in turn, and the name is resolved again if none
+ * works. The test replaces the resolver. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -25,18 +25,18 @@
 #define THIRD   UINT64_C(3003)
 #define WAIT_MS UINT64_C(20000)
 
-/* --- The name service ------------------------------------------------------------------------- */
+/* --- The resolver ----------------------------------------------------------------------------- */
 
 #define NAME "peer.test"
 
-/* What the name stands for now; NULL: nobody knows it. */
+/* The name's current addresses; NULL: it does not resolve. */
 static const char *_Atomic answer[2];
 static atomic_uint asked;
 
 typedef int getaddrinfo_fn(const char *host, const char *service, const struct addrinfo *hints,
                            struct addrinfo **ret_list);
 
-/* Stands before the C library's, for everything in this program. */
+/* Overrides the C library's function for the whole program. */
 int getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
                 struct addrinfo **ret_list)
 {
@@ -59,7 +59,7 @@ struct side {
     struct loop_event *timer;
     struct peers *ours, *theirs;
     struct peers *third;         /* may be NULL */
-    struct peer_listener *older; /* a port that does not say whose it is; may be NULL */
+    struct peer_listener *older; /* a listener that does not identify itself; may be NULL */
     uint32_t heard, works, lost, refused, up, overheard, taken_by_older;
 };
 
@@ -114,7 +114,7 @@ static struct peers *open_peers(struct side *side, uint64_t node, const char *li
     return peers;
 }
 
-/* The other node, which can confirm what it hears. */
+/* Opens the other node, with a link back for acknowledgements. */
 static void open_theirs(struct side *side, const char *listen)
 {
     char ours[64];
@@ -208,7 +208,7 @@ static void a_name_that_nobody_knows_yet_is_looked_up_again(void **state)
     assert_true(asked >= 2);
 }
 
-/* As when a container is started anew and has another address. */
+/* As when a container restarts with a new address. */
 static void a_peer_that_moved_is_found_by_its_name(void **state)
 {
     struct side *side = *state;
@@ -302,7 +302,7 @@ static void the_next_address_is_tried_after_a_node_that_does_not_say_who_it_is(v
     assert_true(side->taken_by_older > 0);
 }
 
-/* Answers to a starting node go over such a link, on which nothing is ever confirmed. */
+/* Replies to a starting node use such a link, on which nothing is ever acknowledged. */
 static void a_link_to_an_address_follows_its_name(void **state)
 {
     struct side *side = *state;
@@ -321,7 +321,7 @@ static void a_link_to_an_address_follows_its_name(void **state)
     }
 }
 
-/* Many nodes may miss the same one, and the name service answers all of them. */
+/* Many nodes may be looking for the same dead peer, which would load the resolver. */
 static void a_name_where_nobody_is_is_looked_up_once_a_second(void **state)
 {
     struct side *side = *state;
@@ -334,7 +334,7 @@ static void a_name_where_nobody_is_is_looked_up_once_a_second(void **state)
     assert_true(times <= 1 + (peers_now_ms() - begin_ms) / 1000);
 }
 
-/* The loop goes on while somebody waits for the name service. */
+/* The loop keeps running during a lookup. */
 static void a_link_may_end_while_its_name_is_looked_up(void **state)
 {
     struct side *side = *state;

@@ -1,13 +1,12 @@
-/* Power cuts of the real thing: the node's data are on a file system of their own (ext4 in a file),
- * which is shut down in the middle of it all, so that everything vanishes that no sync has made
- * durable; kill -9 never does that. Whatever was acknowledged before is there afterwards, snapshots
- * and all.
+/* Power loss on a real file system. The node's data is on ext4 in a loop file, which is shut down
+ * under load so that all unsynced data vanishes, unlike after kill -9. Everything acknowledged must
+ * survive, including snapshots.
  *
- * The process is stopped first, as it is by a real cut: a sync that is under way while the file
- * system is shut down may return success although nothing is durable, and nobody must hear of that.
+ * The process is suspended first, as in a real power cut: an fsync in progress during the shutdown
+ * may report success although nothing is durable, and must not be acknowledged.
  *
- * Needs the right to mount, a loop device and mkfs.ext4 (77 without). The mounts are in a namespace
- * of this process, so that they go with it, however it ends. CAIRN_CUTS: how many; CAIRN_SEED. */
+ * Needs permission to mount, a loop device and mkfs.ext4; skipped (77) without. The mounts are in a
+ * private namespace, so they end with the process. CAIRN_CUTS: the number of cuts; CAIRN_SEED. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -52,7 +51,7 @@ static struct disk disk_of(const struct single *test)
     return disk;
 }
 
-/* False: that cannot be done here. */
+/* Returns false if that is not possible here. */
 static bool disk_make(struct disk *disk)
 {
     const int fd = open(disk->image, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
@@ -74,7 +73,7 @@ static void disk_unmount(struct disk *disk)
     assert_int_equal(umount2(disk->mount, 0), 0);
 }
 
-/* All that is in memory only is lost. */
+/* Discards everything that is only in memory. */
 static void disk_cut(struct disk *disk)
 {
     uint32_t how = SHUTDOWN_NO_JOURNAL;
@@ -84,7 +83,7 @@ static void disk_cut(struct disk *disk)
     assert_int_equal(close(fd), 0);
 }
 
-/* Its thinking thread stands still; others may be inside of a sync. */
+/* Suspends the event-loop thread; other threads may still be in an fsync. */
 static void stand_still(const struct process *process)
 {
     char path[64];
@@ -173,7 +172,7 @@ static void a_power_cut_loses_nothing_acknowledged(void **state)
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 0);
 }
 
-/* False: no such disk can be made, or cut, here. */
+/* Returns false if such a disk cannot be created or shut down here. */
 static bool may_cut(void)
 {
     struct single test = {.process = {.folder = "/tmp/cairn-test-power-XXXXXX"}};

@@ -1,5 +1,5 @@
-/* Prometheus' own judgement of the page. promtool is where ./dev test has put it (build/tools), or
- * is installed; without it this is skipped, which ./dev test never does. */
+/* Validates /metrics with promtool, from build/tools or the PATH. Skipped without it, but ./dev
+ * test always provides it. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,7 +21,7 @@
 
 static char tool[COMMAND_BYTES / 2];
 
-/* False: there is none. */
+/* Returns false if promtool is not found. */
 static bool find_tool(void)
 {
     const char *source = getenv("CAIRN_SOURCE");

@@ -1,6 +1,6 @@
-/* tests/integration/test_record.c -- cairn-load --record against a real node: every action of a run
- * is in the file once, with the answer that the node gave, whatever happened in between. What the
- * file says was sent is sent again: the node must know it, and answer the same. */
+/* tests/integration/test_record.c -- cairn-load --record against a real node. Despite faults, the
+ * file has every action once, with the node's result. Each recorded action is then resent, and the
+ * node must return the same result. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -25,15 +25,14 @@
 #include "tests/lib/process_players.h"
 #include "tests/unit/metrics_page.h"
 
-/* So many players that hardly one has more actions than his window (16) keeps: all can be asked for
- * again. */
+/* Enough players that hardly any exceeds the retry window (16), so all actions can be resent. */
 #define PLAYERS      "300"
 #define RATE         "400"
 #define SECONDS      "2"
 #define CLAIMS       800
 #define BEGUN        100 /* of these, before the node is disturbed */
 #define LOAD_WAIT_MS 40000
-/* Above the two seconds after which the same claims are sent again. */
+/* Longer than the two seconds after which claims are retried. */
 #define SILENCE_MS   2500
 #define REPORT_BYTES 8192
 
@@ -97,7 +96,7 @@ static void start_load(struct test *test, const char *format)
     test->out = ends[0];
 }
 
-/* Waits for its end; what it reports. */
+/* Waits for it to exit, and returns its report. */
 static json_t *finish_load(struct test *test)
 {
     char text[REPORT_BYTES];
@@ -139,12 +138,12 @@ static void wait_until_begun(struct test *test)
 
 struct counts {
     uint64_t lines, answered;
-    uint64_t replayed; /* of these: judged before, by an earlier sending */
-    uint64_t fresh;    /* without an answer, and not judged when they were sent again */
+    uint64_t replayed; /* of these, judged by an earlier attempt */
+    uint64_t fresh;    /* unanswered, and not yet judged when resent */
     json_t *outcomes;
 };
 
-/* The claim of a line as the node is sent it; the caller frees it. */
+/* Returns the request body for a recorded action. The caller frees it. */
 static char *claim_text(const json_t *action)
 {
     json_t *claim = json_object();
@@ -158,7 +157,7 @@ static char *claim_text(const json_t *action)
     return text;
 }
 
-/* Sends it again, as often as the node is too busy for it; the result. */
+/* Resends the action, retrying while the node is busy, and returns the result. */
 static json_t *send_again(struct test *test, const json_t *action)
 {
     char *text = claim_text(action);
@@ -179,7 +178,7 @@ static json_t *send_again(struct test *test, const json_t *action)
 
 static void assert_same(const json_t *result, const json_t *again)
 {
-    /* What was not accepted keeps no more than this. */
+    /* Only these members are kept for an action that was not accepted. */
     static const char *const always[] = {"player", "seq", "outcome", "treasure", "hlc", "points"};
     static const char *const accepted[] = {"epoch", "range", "log_index", "definition_version"};
     const bool found = strcmp(json_text_of(result, "outcome"), "found") == 0;
@@ -213,7 +212,7 @@ static void check_answered(struct test *test, const json_t *action, struct count
     assert_true(json_u64(action, "invoked_us") <= json_u64(action, "returned_us"));
 }
 
-/* Of an action without an answer nothing is known; but its number has no other content. */
+/* An unanswered action's outcome is unknown, but its seq must not conflict with other content. */
 static void check_unknown(struct test *test, const json_t *action, struct counts *counts)
 {
     assert_null(json_object_get(action, "returned_us"));
@@ -244,7 +243,7 @@ static void check_line(struct test *test, const char *line, const char *node, js
     json_decref(action);
 }
 
-/* All lines; `node` is where they were sent. The caller releases the outcomes. */
+/* Checks all lines; `node` is their target. The caller releases the outcomes. */
 static struct counts check_record(struct test *test, const char *node)
 {
     char line[4096];
@@ -268,8 +267,8 @@ static void format_node(const struct test *test, char *text, size_t bytes)
 
 /* --- Tests ------------------------------------------------------------------------------------ */
 
-/* The node falls silent for longer than the clients wait: they send the same again, and what it had
- * judged already is answered as a replay. */
+/* The node stalls past the clients' timeout. They retry, and claims that were already judged are
+ * answered as replays. */
 static void record_through_a_silence(struct test *test, const char *format)
 {
     char node[32];

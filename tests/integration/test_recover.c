@@ -1,5 +1,5 @@
-/* Five nodes play, three are lost for good under load: the two that are left go on answering
- * questions, a new cluster is made of them, and those that come back later stay out. */
+/* Three of five nodes are permanently lost under load. The other two keep serving stale reads, a
+ * new cluster is recovered from them, and lost nodes that return stay out of it. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -72,7 +72,7 @@ static int end(void **state)
     return 0;
 }
 
-/* With one more argument, or NULL; does not wait. */
+/* Starts a node with an optional extra argument; does not wait. */
 static void launch(uint32_t number, const char *more)
 {
     char listen[64];
@@ -80,7 +80,7 @@ static void launch(uint32_t number, const char *more)
     process_launch(&five.list[number], (const char *const[]){listen, more, NULL});
 }
 
-/* --- Asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 static json_t *get(const struct process *process, const char *target, int *ret_status)
 {
@@ -95,7 +95,7 @@ static json_t *get(const struct process *process, const char *target, int *ret_s
     return json;
 }
 
-/* Every range has five voters and a leader, says this node. */
+/* Returns true if this node sees five voters and a leader for every range. */
 static bool is_whole(const struct process *process)
 {
     int status;
@@ -131,7 +131,7 @@ static uint64_t wall_ms(void)
     return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
 }
 
-/* Waits until the node answers without a majority, and says since when. */
+/* Waits for a stale read, and checks its `behind_since_ms`. */
 static json_t *get_behind(const struct process *process, const char *target, uint64_t killed_ms)
 {
     const uint64_t start = process_now_ms();
@@ -153,7 +153,7 @@ static json_t *get_behind(const struct process *process, const char *target, uin
     }
 }
 
-/* --- The story -------------------------------------------------------------------------------- */
+/* --- The scenario ----------------------------------------------------------------------------- */
 
 static uint64_t lose_three(void)
 {
@@ -170,7 +170,7 @@ static uint64_t last_seq(const json_t *page)
     return strtoull(json_string_value(json_object_get(page, "last_seq")), NULL, 10);
 }
 
-/* What the survivors know of each player: the higher of both. */
+/* Collects each player's highest seq among the survivors. */
 static void ask_survivors(const struct players *players, uint64_t killed_ms,
                           uint64_t seqs[FIELD_PLAYERS])
 {
@@ -206,7 +206,8 @@ static void assert_nothing_is_missing(const struct players *players,
     }
 }
 
-/* Runs cairnd --recover on the first survivor's directory; killed after so long, 0: it may end. */
+/* Runs cairnd --recover on the first survivor's directory. Kills it after `kill_after_ms`, unless
+ * that is 0. */
 static int recover(const char *lost, int kill_after_ms)
 {
     char with[PROCESS_PATH_BYTES + 16];
@@ -219,7 +220,7 @@ static int recover(const char *lost, int kill_after_ms)
     return process_wait(left, PROCESS_WAIT_MS);
 }
 
-/* As root the node's user would be shut out of what is written. */
+/* Files written by root would be unreadable for the node's user. */
 static void assert_only_its_user_recovers(void)
 {
     char log[PROCESS_PATH_BYTES + 8];
@@ -234,7 +235,7 @@ static void assert_only_its_user_recovers(void)
 static void make_a_new_cluster(void)
 {
     assert_only_its_user_recovers();
-    /* Not without a word, nor with a wrong one. */
+    /* It needs the correct confirmation. */
     assert_int_equal(EXIT_USAGE, recover(NULL, 0));
     assert_int_equal(EXIT_USAGE, recover("--lost=n1,n2", 0));
     assert_int_equal(EXIT_USAGE, recover("--lost=n1,n2,n3,n5", 0));
@@ -253,7 +254,7 @@ static void stop(struct process *process)
     (void)process_wait(process, PROCESS_WAIT_MS);
 }
 
-/* It is never ready, and says so where it listens all the same. */
+/* The node never becomes ready, but serves the reason over HTTP. */
 static void assert_tells_why(const struct process *process, const char *why)
 {
     static const char words[] = "serving HTTP http=";
@@ -291,7 +292,7 @@ static void those_that_come_back_stay_out(void)
     process_kill(other);
 }
 
-/* A survivor's old directory is of no use any more: it comes as a new member. */
+/* A survivor's old directory is obsolete, so it joins as a new member. */
 static void the_other_joins(void)
 {
     char joins[96];
@@ -317,13 +318,13 @@ static void two_of_five_go_on_as_a_new_cluster(void **state)
     wait_whole();
     load_put_hunt(&five.list[0]);
 
-    /* All that these claim is answered long before. */
+    /* These players' claims are all acknowledged before the failure. */
     players_init(before, &five.rng);
     load_init(load, before);
     load_run_at(load, five.all, NODES, 1000);
     load_finish_at(load, five.all, NODES);
     load_fini(load);
-    /* These claim while the nodes die. */
+    /* These players claim while the nodes die. */
     players_init(during, &five.rng);
     load_init(load, during);
     load_run_at(load, five.all, NODES, 2000);
@@ -332,7 +333,7 @@ static void two_of_five_go_on_as_a_new_cluster(void **state)
 
     ask_survivors(during, killed_ms, seqs);
     stop(left);
-    /* One that runs is not lost. */
+    /* A running node must not be declared lost. */
     process_launch(left, (const char *const[]){"--recover", NULL});
     assert_int_equal(EXIT_USAGE, process_wait(left, PROCESS_WAIT_MS));
     assert_int_equal(1, process_count_said(left, "is it lost?"));
@@ -341,7 +342,7 @@ static void two_of_five_go_on_as_a_new_cluster(void **state)
     launch(LOST, NULL);
     process_wait_ready(left);
     assert_nothing_is_missing(during, seqs);
-    /* Each answer is compared with all that its player did before. */
+    /* Each response is checked against the player's earlier claims. */
     load_init(load, before);
     load_run(load, left, 1000);
     load_finish(load, left);

@@ -45,7 +45,7 @@ static bool holds(struct fleet *fleet, uint32_t node, const char *group)
     return found;
 }
 
-/* Nothing is left of replicas that have moved away. */
+/* Returns true once replicas that have moved away are deleted. */
 static bool has_three_copies(struct fleet *fleet)
 {
     static const char *const groups[] = {"system", "0", "1", "2", "3"};
@@ -93,7 +93,7 @@ static void claim_until(struct fleet *fleet, uint32_t node, const struct player_
     }
 }
 
-/* 0: no epoch is settled yet. */
+/* Returns 0 if no epoch is settled yet. */
 static uint64_t settled_through(const struct process *process)
 {
     struct link link;
@@ -107,7 +107,7 @@ static uint64_t settled_through(const struct process *process)
     return number;
 }
 
-/* Until all that was logged so far is settled. */
+/* Waits until everything logged so far is settled. */
 static void await_settled(struct fleet *fleet, uint32_t node)
 {
     struct timespec now;
@@ -168,7 +168,7 @@ static void a_lost_void_is_reported_before_anything_is_written(void **state)
             process_kill(&fleet->list[i]);
     }
 
-    /* Only the directory itself tells the settings. */
+    /* Only the directory's metadata has the cluster's settings. */
     struct process *process = &fleet->list[fresh];
     assert_non_null(strstr(recover(process, NULL, NULL, EXIT_USAGE), "To go on, add --lost="));
 

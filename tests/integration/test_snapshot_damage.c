@@ -1,9 +1,8 @@
-/* A snapshot that is not what was written: changed bytes, a lost end, no file at all, another
- * group's, an older one. The node refuses to start with 74, names the file, and leaves everything
- * as it is; with the right file back it starts, and nothing is lost. What nothing refers to is no
- * fault, and is removed.
+/* Snapshot files that are corrupted, truncated, missing, outdated or another group's. The node
+ * exits with 74, names the file and changes nothing. With the right file back it starts and has
+ * lost nothing. Unreferenced files are not an error, and are deleted.
  *
- * CAIRN_SEED: of claims, and of what is damaged. */
+ * CAIRN_SEED determines the claims and the damage. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -117,7 +116,7 @@ static bool has_file(const struct test *test, const char *name)
 
 static const char *const snapping[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
-/* It leaves the snapshots as they are. */
+/* With this threshold, no new snapshots are taken. */
 static const char *const resting[] = {"--set=disk.snapshot_bytes=1073741824", NULL};
 
 /* Plays until some groups have snapshots, and stops. */
@@ -134,7 +133,7 @@ static void make_snapshots(struct test *test)
     } while (test->count < 6);
     load_finish(&test->single.load, &test->single.process);
     process_kill(&test->single.process);
-    /* What was under way is removed by this start, so that all that is there counts. */
+    /* This start deletes unfinished snapshots, so that every remaining file is referenced. */
     process_launch(&test->single.process, resting);
     process_wait_ready(&test->single.process);
     process_signal(&test->single.process, SIGTERM);
@@ -148,7 +147,7 @@ static void assert_refused(struct test *test, const char *name, const char *why)
     const size_t before = strlen(process_said(&test->single.process));
     process_launch(&test->single.process, resting);
     assert_int_equal(process_wait(&test->single.process, PROCESS_WAIT_MS), EXIT_DISK);
-    /* The last that it said, as there were starts before. */
+    /* Search only the output of the latest start. */
     const char *said = strstr(process_said(&test->single.process) + before, "cannot be restored");
     if (said == NULL || strstr(said, name) == NULL || strstr(said, why) == NULL)
         fail_msg("not '%s' and '%s' in: %s", name, why,
@@ -222,7 +221,8 @@ static void two_groups_snapshots_do_not_stand_for_each_other(void **state)
     start_and_compare(test);
 }
 
-/* Of an old backup: whole, of this node and group, but the log goes on from a later place. */
+/* As from an old backup: intact, and of this node and group, but the log continues from a later
+ * index. */
 static void an_older_snapshot_does_not_stand_for_the_one_referred_to(void **state)
 {
     struct test *test = *state;
@@ -241,7 +241,7 @@ static void an_older_snapshot_does_not_stand_for_the_one_referred_to(void **stat
     }
     load_finish(&test->single.load, &test->single.process);
     process_kill(&test->single.process);
-    process_launch(&test->single.process, resting); /* removes what is left over */
+    process_launch(&test->single.process, resting); /* deletes unreferenced files */
     process_wait_ready(&test->single.process);
     process_kill(&test->single.process);
     list_files(test);

@@ -1,10 +1,9 @@
-/* kill -9 at the moments that matter to a snapshot, under claims that are retried: when its file
- * appears, grows, gets its name, and when the one before it is removed; each at once or shortly
- * after. Nothing acknowledged is lost, nothing counts twice, what is left over is removed by the
- * next start, and the archive has every entry that a snapshot has replaced. A thread that is told
- * of such moments by the kernel does the killing.
+/* Kills the node under load at or just after each critical moment of a snapshot: when its file is
+ * created, grows or is renamed, and when the previous one is deleted. Nothing acknowledged is lost
+ * or counted twice, the next start deletes stray files, and the archive has every compacted entry.
+ * A thread detects these moments with inotify.
  *
- * CAIRN_KILLS: of each moment; CAIRN_SEED: of the rest. */
+ * CAIRN_KILLS: kills per moment. CAIRN_SEED determines the rest. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -30,7 +29,7 @@
 #define KILLS_DEFAULT 5 /* of each moment */
 #define COMES_MS      30000
 #define LATER_US_MAX  4000
-#define START_MS_MAX  10000 /* however slow the machine: all but nothing is to be read */
+#define START_MS_MAX  10000 /* ample, since there is almost nothing to load */
 
 struct moment {
     uint32_t mask;
@@ -64,7 +63,7 @@ static bool ends_with(const char *name, const char *ending)
     return length >= strlen(ending) && strcmp(name + length - strlen(ending), ending) == 0;
 }
 
-/* Reads what has happened; true: the moment is among it. */
+/* Reads the pending inotify events. Returns true if one is the awaited moment. */
 static bool has_come(const struct killer *killer)
 {
     _Alignas(struct inotify_event) char bytes[4096];
@@ -143,7 +142,7 @@ static uint32_t count_files(struct single *test)
     return count;
 }
 
-/* Reads all that is there of a group from its first entry on; the last entry. */
+/* Reads a group's archive from its first entry, and returns the last index. */
 static uint64_t read_archive(const struct archive_list *list, uint32_t group)
 {
     uint64_t last = 0;
@@ -180,7 +179,7 @@ static void assert_archived(struct single *test)
                    entry->d_name);
     (void)closedir(directory);
     assert_int_equal(archive_list_add(&list, path, 0), STATUS_OK);
-    /* They are called alike. */
+    /* Snapshots are named like the archive's bases. */
     assert_int_equal(
         archive_list_add(&snapshots, process_path(&test->process, "data/snapshots"), 0), STATUS_OK);
     assert_true(snapshots.count > 0);
@@ -224,7 +223,7 @@ static void kill_9_around_a_snapshot_loses_nothing(void **state)
     load_finish(&test->load, &test->process);
     compare_all(&test->players, &test->process, digest);
 
-    /* The same from the disk alone; and the groups are nine. */
+    /* The same after a restart; there are nine groups. */
     process_kill(&test->process);
     process_start(&test->process);
     assert_in_range(count_files(test), 1, 9);

@@ -1,8 +1,7 @@
-/* Stopping under load, whether asked for or forced by the disk: nobody gets half an answer, nothing
- * that was acknowledged is lost, and the exit code says how it was. Also what a node refuses to
- * start on.
+/* Stopping under load, by a signal or a disk error: no response is truncated, nothing acknowledged
+ * is lost, and the exit code gives the cause. Also covers conditions that prevent a start.
  *
- * CAIRN_SEED: of moments and claims (the machine's timing stays its own). */
+ * CAIRN_SEED determines delays and claims, but not the machine's timing. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -30,8 +29,8 @@
 #include "tests/lib/process_players.h"
 
 #define STOPS          6
-#define STOP_WITHIN_MS 8000 /* below the node's own patience: nothing hung */
-#define AT_ONCE_MS     5000 /* likewise, and on a busy machine */
+#define STOP_WITHIN_MS 8000 /* below the node's own shutdown timeout */
+#define AT_ONCE_MS     5000 /* likewise, with slack for a busy machine */
 #define LARGE_LINKS    24
 #define LARGE_BYTES    (1000 << 10)
 #define FULL_DISKS     4
@@ -81,7 +80,7 @@ static void assert_says(const char *text, const char *part)
         fail_msg("no '%s' in: %s", part, text);
 }
 
-/* Whoever binds it again is not refused: nobody listens there. */
+/* Checks that the port can be bound again. */
 static void assert_port_is_free(uint16_t port)
 {
     const struct sockaddr_in address = {
@@ -100,7 +99,7 @@ static void assert_port_is_free(uint16_t port)
     (void)close(fd);
 }
 
-/* Everything acknowledged is there in a node started from what is on the disk. */
+/* Restarts the node, and checks that everything acknowledged is there. */
 static void start_and_compare(struct test *test)
 {
     char digest[DIGEST_BYTES];
@@ -111,7 +110,7 @@ static void start_and_compare(struct test *test)
 
 /* --- SIGTERM ---------------------------------------------------------------------------------- */
 
-/* How many answers came after the signal. */
+/* Returns the number of responses after the signal. */
 static uint64_t run_and_stop(struct test *test)
 {
     process_start(&test->process);
@@ -125,7 +124,7 @@ static uint64_t run_and_stop(struct test *test)
     if (code != 0)
         fail_msg("SIGTERM ends it with %d; it said: %s", code, process_said(&test->process));
     load_take_rest(&test->load);
-    /* An answer or none, but not half of one. */
+    /* A response is complete or absent. */
     assert_int_equal(test->load.cut, cut);
     assert_port_is_free(port);
     return test->load.answers - answers;
@@ -147,7 +146,7 @@ static void sigterm_under_load_finishes_what_was_accepted(void **state)
     assert_true(test->players.finds > 0);
 }
 
-/* One claim of the first player, as a body; its number. */
+/* Formats a body with one claim of the first player, and returns the claim's index. */
 static uint32_t make_body(struct test *test, char *body, size_t capacity)
 {
     const uint32_t claim = players_make_claim(&test->players, 0);
@@ -164,8 +163,8 @@ static void wait_readable(const struct link *link)
     assert_int_equal(poll(&wait, 1, PROCESS_WAIT_MS), 1);
 }
 
-/* What was not whole at the signal is not accepted any more; but whoever sends it is told so, and
- * idle connections do not wait. */
+/* A request that is incomplete at the signal is rejected with an error, and idle connections do not
+ * delay the stop. */
 static void a_request_half_sent_at_sigterm_is_answered_with_503(void **state)
 {
     struct test *test = *state;
@@ -208,7 +207,7 @@ static void a_request_half_sent_at_sigterm_is_answered_with_503(void **state)
     link_fini(&idle);
 }
 
-/* A claim in a body that takes long to be read. */
+/* Sends a claim in a body that is slow to parse. */
 static uint32_t send_large(struct test *test, struct link *link)
 {
     const size_t capacity = LARGE_BYTES + 512;
@@ -228,7 +227,7 @@ static uint32_t send_large(struct test *test, struct link *link)
     return claim;
 }
 
-/* Requests that came whole; this one too. */
+/* Returns the number of complete requests received, including this one. */
 static uint64_t requests_total(const struct test *test, struct link *link)
 {
     static const char name[] = "\ncairn_http_requests_total ";
@@ -239,7 +238,7 @@ static uint64_t requests_total(const struct test *test, struct link *link)
     return strtoull(line + sizeof name - 1, NULL, 10);
 }
 
-/* So many, without those that ask. */
+/* Waits for `wanted` requests, not counting the polls. */
 static void wait_for_requests(const struct test *test, struct link *link, uint64_t wanted)
 {
     const uint64_t start = process_now_ms();
@@ -288,7 +287,7 @@ static void a_second_sigterm_under_load_stops_at_once(void **state)
     process_start(&test->process);
     load_put_hunt(&test->process);
     load_run(&test->load, &test->process, 200);
-    /* It would wait for the end of this request. */
+    /* A graceful stop would wait for the rest of this request. */
     assert_true(link_open(&link, test->process.port));
     assert_true(link_send(&link, half, sizeof half - 1));
     load_run(&test->load, &test->process, 200);
@@ -314,8 +313,8 @@ static void assert_ends_with_74(struct process *process)
         fail_msg("it ends with %d; it said: %s", code, process_said(process));
 }
 
-/* No file grows over a limit, and so the log does not, sooner or later: a full disk. A start writes
- * the last log to a table file, which has to fit: so the limit rises. */
+/* A file size limit simulates a full disk. The limit rises, because each start flushes the last log
+ * into a table file, which must fit. */
 static void a_full_disk_ends_it_with_74_and_loses_no_acknowledged_claim(void **state)
 {
     struct test *test = *state;
@@ -344,7 +343,7 @@ static void a_full_disk_ends_it_with_74_and_loses_no_acknowledged_claim(void **s
     start_and_compare(test);
 }
 
-/* --- Two of them ------------------------------------------------------------------------------ */
+/* --- Two processes ---------------------------------------------------------------------------- */
 
 static void a_second_node_on_the_same_data_is_refused_and_disturbs_nothing(void **state)
 {

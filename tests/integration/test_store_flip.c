@@ -1,9 +1,9 @@
-/* tests/integration/test_store_flip.c -- Acknowledged writes come back whole, or the store refuses
- * to open: flipped bits, smashed pages, cut ends, kill -9.
+/* tests/integration/test_store_flip.c -- After flipped bits, overwritten pages, truncation or kill
+ * -9, the store either has every acknowledged write or fails to open.
  *
- * A child process fills a store, turn by turn, each acknowledged, and copies its directory while it
- * is open. Other children damage copies of that and open them. The test program itself never opens
- * a store, since RocksDB's threads do not survive a fork. */
+ * A child process fills a store with acknowledged turns, and copies its directory while it is open.
+ * Other children damage copies of that and open them. The test program itself never opens a store,
+ * since RocksDB's threads do not survive a fork. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -37,14 +37,14 @@
 #define SECTOR_BYTES  512
 #define LOSSES        200
 
-/* Every byte, but with a sanitizer, which is slow: some of each kind. */
+/* Every byte is flipped; sanitizers are slow, so with them only a sample is. */
 #if SANITIZED
 #define FLIP_STEP 97
 #else
 #define FLIP_STEP 1
 #endif
 
-/* A failed expectation ends the child, with its place; cmocka's own are for the test program. */
+/* Assertion for child processes, where cmocka's do not work. Prints the location and exits. */
 #define EXPECT(condition)                                                                          \
     do {                                                                                           \
         if (!(condition)) {                                                                        \
@@ -54,14 +54,13 @@
         }                                                                                          \
     } while (0)
 
-/* --- What the turns hold: all of it follows from their numbers ----------------------------------
- */
+/* --- Content of the turns, derived from their numbers ----------------------------------------- */
 
 struct story {
     uint64_t first_turns; /* written before the store is closed and opened once */
     uint64_t turns;       /* in all */
     uint64_t large_turn;  /* one whose entry spans blocks; 0: none */
-    bool filled;          /* its log lies in a file that is longer (store_fill.h) */
+    bool filled;          /* its log is preallocated (store_fill.h) */
 };
 
 static uint32_t group_of(uint64_t turn)
@@ -168,7 +167,7 @@ static enum status check_group(void *context, const struct store_group *group)
     return STATUS_OK;
 }
 
-/* The store holds the turns 1 to n, whole and unchanged, and nothing else; n is returned. */
+/* Checks that the store holds exactly the turns 1 to n, unchanged, and returns n. */
 static uint64_t check_store(struct store *store, const struct story *story)
 {
     struct checking checking = {.story = story, .store = store};
@@ -180,16 +179,15 @@ static uint64_t check_store(struct store *store, const struct story *story)
     return checking.turns;
 }
 
-/* --- Files --------------------------------------------------------------------------------------
- */
+/* --- Files ------------------------------------------------------------------------------------ */
 
 struct place {
     char root[PATH_MAX / 2];
-    char golden[PATH_MAX]; /* the copy that is damaged in further copies */
+    char golden[PATH_MAX]; /* the intact copy, from which damaged ones are made */
     char log[64];          /* its newest write-ahead log */
     struct story story;
     uint8_t *bytes; /* of that log's file */
-    size_t size;    /* of the log, without the fill behind it */
+    size_t size;    /* of the log, without its trailing fill */
     size_t file_size;
 };
 
@@ -243,7 +241,7 @@ static void copy_directory(const char *from, const char *to)
     (void)closedir(directory);
 }
 
-/* The name that begins and ends so; of several, the greatest. */
+/* Finds the greatest file name with this prefix and suffix. */
 static void find_name(char name[64], const char *directory, const char *begin, const char *end)
 {
     DIR *listing = opendir(directory);
@@ -262,8 +260,7 @@ static void find_name(char name[64], const char *directory, const char *begin, c
     EXPECT(name[0] != '\0');
 }
 
-/* --- Children -----------------------------------------------------------------------------------
- */
+/* --- Children --------------------------------------------------------------------------------- */
 
 static pid_t start_child(void (*fn)(struct place *place, unsigned worker), struct place *place,
                          unsigned worker)
@@ -278,7 +275,7 @@ static pid_t start_child(void (*fn)(struct place *place, unsigned worker), struc
     return pid;
 }
 
-/* In `workers` processes at once; fails unless all end well. */
+/* Runs `fn` in `workers` parallel processes, which must all succeed. */
 static void run_children(void (*fn)(struct place *place, unsigned worker), struct place *place,
                          unsigned workers)
 {
@@ -322,7 +319,7 @@ static void write_turns(struct store *store, const struct story *story, uint64_t
     }
 }
 
-/* From here on its logs are filled. */
+/* Raises the level, so that later logs are preallocated. */
 static void mark_level(const char *live)
 {
     const uint64_t start = 1;
@@ -385,10 +382,9 @@ static void place_free(struct place *place)
     free(place);
 }
 
-/* --- Damage -------------------------------------------------------------------------------------
- */
+/* --- Damage ----------------------------------------------------------------------------------- */
 
-/* A worker's own copy, damaged in place again and again: refusing leaves the files as they are. */
+/* A worker's own copy, damaged in place repeatedly. A failed open leaves the files unchanged. */
 struct patient {
     struct place *place;
     char directory[PATH_MAX];
@@ -415,7 +411,7 @@ static void put_bytes_at(const struct patient *patient, size_t at, const void *b
     (void)close(fd);
 }
 
-/* All acknowledged turns, or no store. */
+/* Checks that the store has all acknowledged turns, or fails to open. */
 static void all_or_refused(struct patient *patient, size_t at, const void *bytes, size_t size)
 {
     put_bytes_at(patient, at, bytes, size);
@@ -436,7 +432,7 @@ static void all_or_refused(struct patient *patient, size_t at, const void *bytes
     }
 }
 
-/* Nearly every byte matters, and the copy that was refused so often is still as it was. */
+/* Checks that nearly all damage was detected, and that the failed opens changed nothing. */
 static void patient_dismiss(struct patient *patient)
 {
     size_t size = 0;
@@ -458,8 +454,7 @@ static void flip_each_byte(struct place *place, unsigned worker)
 {
     struct patient patient;
     patient_init(&patient, place, worker);
-    /* Most bytes of a large write are the inside of one fragment, where none differs from the next.
-     */
+    /* Most bytes of a large write are equivalent payload of one fragment, so sample them. */
     const size_t step = place->story.large_turn != 0 ? 7 * FLIP_STEP : FLIP_STEP;
     for (size_t at = first_flipped(place) + worker; at < place->size; at += WORKERS * step) {
         const uint8_t byte = (uint8_t)(place->bytes[at] ^ 1U << (at / WORKERS + at) % 8);
@@ -561,10 +556,9 @@ static void a_smashed_page_loses_nothing_silently(void **state)
     on_each_story(smash_pages);
 }
 
-/* --- Torn ends ----------------------------------------------------------------------------------
- */
+/* --- Torn ends -------------------------------------------------------------------------------- */
 
-/* How many of the turns are whole in the first `size` bytes of the log. */
+/* Returns the number of complete turns in the first `size` bytes of the log. */
 static uint64_t whole_turns(const struct place *place, size_t size)
 {
     static struct framing_crc crc;
@@ -582,8 +576,8 @@ static void tear_at(struct place *place, const char *directory, size_t size, siz
 {
     char log[PATH_MAX];
     const uint64_t expected = whole_turns(place, size);
-    /* When only the last byte of a write is missing and reads as zero, it may as well have been
-     * changed, and the store refuses. */
+    /* A missing last byte that reads as zero is indistinguishable from corruption, so the store
+     * fails to open. */
     if (zeros > 0 && whole_turns(place, size + 1) != expected)
         return;
     copy_directory(place->golden, directory);
@@ -597,7 +591,7 @@ static void tear_at(struct place *place, const char *directory, size_t size, siz
                       place->size, zeros, (unsigned long long)turns, (unsigned long long)expected);
     EXPECT(turns == expected);
 
-    /* And life goes on. */
+    /* The store accepts further writes. */
     write_turns(store, &place->story, turns + 1, turns + 2);
     store_close(store);
     store = open_well(directory);
@@ -634,8 +628,7 @@ static void a_torn_end_leaves_every_whole_turn(void **state)
     place_free(place);
 }
 
-/* --- Sectors that a write did not reach ---------------------------------------------------------
- */
+/* --- Sectors that a write did not reach ------------------------------------------------------- */
 
 /* A power loss may leave any of the last write's sectors as they were. */
 static void lose_sectors(uint8_t *bytes, const struct place *place, size_t from, struct rng *rng)
@@ -755,8 +748,7 @@ static void garbage_behind_the_end_costs_no_turn(void **state)
     place_free(place);
 }
 
-/* --- The files that say which files count -------------------------------------------------------
- */
+/* --- The manifest and CURRENT ----------------------------------------------------------------- */
 
 static void flip_file(struct place *place, const char *name)
 {
@@ -805,8 +797,7 @@ static void a_flipped_bit_in_the_manifest_loses_nothing_silently(void **state)
     place_free(place);
 }
 
-/* --- kill -9 ------------------------------------------------------------------------------------
- */
+/* --- kill -9 ---------------------------------------------------------------------------------- */
 
 static int acknowledged_to = -1; /* the pipe that the writing child reports to */
 
@@ -817,7 +808,7 @@ static void report_completed(void *context, uint64_t ticket, enum status status)
     EXPECT(write(acknowledged_to, &ticket, sizeof ticket) == (ssize_t)sizeof ticket);
 }
 
-/* Goes on where the store ends, as fast as it takes turns, until it is killed. */
+/* Appends turns as fast as possible, until it is killed. */
 static void write_until_killed(struct place *place, unsigned worker)
 {
     (void)worker;
@@ -825,7 +816,7 @@ static void write_until_killed(struct place *place, unsigned worker)
     join(live, place->root, "live");
     struct store_settings settings = settings_for(live);
     settings.completed = report_completed;
-    /* Small, so that kills meet full queues, flushes and changes of the log too. */
+    /* Small limits, so that kills also hit full queues, flushes and log switches. */
     settings.backlog_bytes_max = 16 << 10;
     settings.memtable_bytes = 128 << 10;
     struct store *store = NULL;
@@ -846,7 +837,7 @@ static void write_until_killed(struct place *place, unsigned worker)
     }
 }
 
-static uint64_t acknowledged; /* what the checking child must find at least */
+static uint64_t acknowledged; /* the minimum that the checking child must find */
 
 static void check_after_kill(struct place *place, unsigned worker)
 {
@@ -855,7 +846,7 @@ static void check_after_kill(struct place *place, unsigned worker)
     join(live, place->root, "live");
     struct store *store = open_well(live);
     EXPECT(check_store(store, &place->story) >= acknowledged);
-    _exit(0); /* without closing: one more way to end */
+    _exit(0); /* exit without closing, as another kind of crash */
 }
 
 static void kill_while_writing(struct place *place, struct rng *rng)

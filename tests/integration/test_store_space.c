@@ -1,8 +1,7 @@
-/* tests/integration/test_store_space.c -- What is dropped from the log gives its room on the disk
- * back. RocksDB marks a dropped range and deletes it where it merges tables that hold it; that
- * alone lets the directory grow with everything ever written, because groups write behind what they
- * dropped and never over it. Everything here is a 64th of what a node has: memtables, levels, and
- * how much of its log a group keeps. */
+/* tests/integration/test_store_space.c -- Compacting the log frees disk space. RocksDB only marks a
+ * deleted range, and removes it when it merges the tables that hold it. Groups append after their
+ * deleted ranges and never overwrite them, so that alone would let the directory grow without
+ * limit. Memtables, levels and the retained log are scaled to 1/64 of a node's. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -24,7 +23,8 @@
 #define WRITTEN_BYTES  (UINT64_C(300) << 20)
 #define ENTRY_BYTES    8192
 
-/* Merging needs as much again as it merges, for a while; the logs ahead are four memtables. */
+/* A merge temporarily doubles the space of its input, and the write-ahead logs take four
+ * memtables. */
 #define BOUND_BYTES (3 * GROUPS * KEPT_BYTES + 16 * (uint64_t)MEMTABLE_BYTES)
 
 struct group {
@@ -39,7 +39,7 @@ struct fixture {
     uint64_t written, largest;
 };
 
-/* What the files of the directory take. */
+/* Returns the disk usage of the directory's files. */
 static uint64_t used_bytes(const char *path)
 {
     uint64_t used = 0;
@@ -71,7 +71,8 @@ static void append_random(struct fixture *fixture, uint32_t number)
     fixture->written += entry.bytes;
 }
 
-/* The first group that has kept its share drops its log, but for the last entry; GROUPS: none. */
+/* Compacts the first group that has reached its quota, keeping the last entry. Returns it, or
+ * GROUPS if there is none. */
 static uint32_t compact_one(struct fixture *fixture)
 {
     for (uint32_t i = 0; i < GROUPS; i++) {
@@ -123,7 +124,7 @@ static enum status check_group(void *context, const struct store_group *group)
     return STATUS_OK;
 }
 
-static void a_log_that_is_dropped_gives_its_room_back(void **state)
+static void compaction_frees_disk_space(void **state)
 {
     struct fixture *fixture = *state;
     struct store_error error = {.text = ""};
@@ -134,7 +135,7 @@ static void a_log_that_is_dropped_gives_its_room_back(void **state)
         fixture->data[i] = (uint8_t)rng_below(&fixture->rng, 256);
     for (uint32_t i = 0; i < GROUPS; i++) {
         store_hard_state(fixture->scratch.store, i, 1, 1, 1);
-        fixture->groups[i].behind = i * (KEPT_BYTES / GROUPS); /* out of step */
+        fixture->groups[i].behind = i * (KEPT_BYTES / GROUPS); /* staggers the compactions */
     }
     while (fixture->written < WRITTEN_BYTES)
         write_turn(fixture);
@@ -145,7 +146,7 @@ static void a_log_that_is_dropped_gives_its_room_back(void **state)
     assert_true(fixture->largest > KEPT_BYTES);
     assert_true(fixture->largest <= BOUND_BYTES);
 
-    /* And no more than what was dropped. */
+    /* Only compacted entries were deleted. */
     scratch_open(&fixture->scratch);
     assert_int_equal(store_each_group(fixture->scratch.store, &error, check_group, fixture),
                      STATUS_OK);
@@ -168,7 +169,7 @@ static int teardown(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_log_that_is_dropped_gives_its_room_back, setup, teardown),
+        cmocka_unit_test_setup_teardown(compaction_frees_disk_space, setup, teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/integration/test_tls.c -- A node that speaks HTTPS, the tools that call it, and its
- * certificate's renewal while clients are there. */
+/* tests/integration/test_tls.c -- A node that serves HTTPS, the tools that call it, and certificate
+ * renewal with clients connected. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,7 +21,7 @@
 
 #define PATH_BYTES (PROCESS_PATH_BYTES + 64)
 
-/* A client that goes on trusting whom it did. */
+/* A client with a fixed set of trusted certificates. */
 struct caller {
     struct event_base *base;
     struct http_trust *trust;
@@ -72,7 +72,7 @@ static void make(const struct test *test, const char *name, const char *issuer, 
                                                   .end_days = end_days});
 }
 
-/* What a renewal does: the node's files are others now. */
+/* Replaces the node's certificate and key files, as a renewal does. */
 static void put_in_place(const struct test *test, const char *name, const char *key_name)
 {
     const char *folder = test->process.folder;
@@ -118,7 +118,7 @@ static struct caller *call_as(struct test *test, unsigned at, const char *truste
     return caller;
 }
 
-/* The answer's text; NULL: `response` has the failure. */
+/* Returns the body, or NULL with the failure in `response`. */
 static const char *get(struct caller *caller, const char *target)
 {
     http_client_wait(caller->client, &(struct http_call){.method = "GET", .target = target},
@@ -142,7 +142,7 @@ static void expect_distrust(struct caller *caller)
     assert_non_null(strstr(caller->response.problem, "its certificate is not trusted"));
 }
 
-/* Exit code. */
+/* Returns the tool's exit code. */
 static int run_tool(const struct test *test, const char *name, const char *scheme,
                     const char *const *words)
 {
@@ -189,7 +189,7 @@ static void the_tools_speak_https(void **state)
                                     "--players=500", "--connections=16")),
                      0);
 
-    /* It has ten days left, and the node says so everywhere. */
+    /* The certificate expires in ten days, which the node reports everywhere. */
     struct caller *caller = call_as(test, 0, "ca.pem");
     expect_answer(caller, "/readyz", "the certificate of HTTPS ends on ");
     expect_answer(caller, "/v1/cluster", "\"certificate_end_ms\":");
@@ -209,7 +209,7 @@ static void a_certificate_is_renewed_while_clients_are_there(void **state)
     struct caller *old = call_as(test, 0, "ca.pem");
     expect_answer(old, "/healthz", "ok");
 
-    /* Half a renewal, and one that came too late: nothing changes. */
+    /* A mismatched key and an expired certificate are both ignored. */
     put_in_place(test, "other", "ca");
     process_signal(&test->process, SIGHUP);
     process_await_said(&test->process, "has another key than the one that the certificate is for");
@@ -223,13 +223,13 @@ static void a_certificate_is_renewed_while_clients_are_there(void **state)
     process_signal(&test->process, SIGHUP);
     process_await_said(&test->process, "read the certificate again");
     expect_answer(call_as(test, 1, "other.pem"), "/healthz", "ok");
-    expect_answer(old, "/healthz", "ok"); /* its connection is the one that it had */
+    expect_answer(old, "/healthz", "ok"); /* still on its old connection */
     expect_distrust(call_as(test, 1, "ca.pem"));
     process_signal(&test->process, SIGTERM);
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 0);
 }
 
-/* Whoever forgets the s, on either side. */
+/* A wrong scheme, in either direction, gets a clear error. */
 static void plain_http_and_https_tell_each_other(void **state)
 {
     struct test *test = *state;

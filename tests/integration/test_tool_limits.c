@@ -1,5 +1,5 @@
-/* tests/integration/test_tool_limits.c -- The limits of cairnctl and cairn-relay. The test is the
- * node: a server on loopback that answers with as many bytes as a case wants. */
+/* tests/integration/test_tool_limits.c -- The limits of cairnctl and cairn-relay, against a fake
+ * node on loopback that returns responses of any size. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
-/* tests/integration/test_tools.c -- cairnctl and cairn-load as their users run them, against a node
- * that is made up here and may be told to be slow, busy or forgetful. */
+/* tests/integration/test_tools.c -- End-to-end tests of cairnctl and cairn-load, against a fake
+ * node that can be slow, busy or lossy. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -31,8 +31,8 @@
 #define WORDS_MAX    24
 #define PLAYER       "4be0643f-1d98-573b-97cd-ca98a65347dd"
 
-/* A socket at which nobody listens. Its port stays taken, so that nobody else's program can be
- * asked in our place. Port 0: any. */
+/* Binds a socket without listening, so that connections are refused and no other program can take
+ * the port. Port 0 picks any. */
 static int open_closed(uint16_t port, char *ret_url, size_t size)
 {
     struct sockaddr_in address = {
@@ -48,30 +48,30 @@ static int open_closed(uint16_t port, char *ret_url, size_t size)
     return fd;
 }
 
-/* What the node does to requests with claims. */
+/* Faults that the fake node applies to claim requests. */
 struct mood {
-    uint32_t busy;        /* so many are answered 503 */
-    uint32_t unavailable; /* so many first claims get that outcome, after they were judged */
-    uint32_t silent;      /* so many are judged and never answered */
-    int hangs_ms;         /* before the next one it stands still for so long, once */
-    int halts_ms;         /* the tool stands still for so long, once */
-    bool stops;           /* nobody is there after the first one */
+    uint32_t busy;        /* number of requests to answer with 503 */
+    uint32_t unavailable; /* number of first claims to judge but report as such */
+    uint32_t silent;      /* number of requests to judge and never answer */
+    int hangs_ms;         /* stalls this long before the next request, once */
+    int halts_ms;         /* suspends the tool this long, once */
+    bool stops;           /* stops listening after the first request */
     bool forbids;         /* the hunt's page is for administrators */
     bool refuses;         /* 422, always */
-    bool mixes_up;        /* answers with another player's result */
-    const char *cluster;  /* its page of the cluster; NULL: the usual one */
-    const char *later;    /* the same after 50 requests with claims; NULL: no other */
+    bool mixes_up;        /* returns another player's result */
+    const char *cluster;  /* its /v1/cluster body; NULL: the default */
+    const char *later;    /* replaces it after 50 claim requests; may be NULL */
 };
 
 struct fake {
     struct event_base *base;
     struct http_server *server;
     struct mood mood;
-    uint32_t protobuf; /* requests in it */
+    uint32_t protobuf; /* number of protobuf requests */
     json_t *claims;    /* each "player seq" with its content, as first sent */
     json_t *found;     /* each "player treasure" */
     json_t *last_seqs;
-    bool behind;       /* the next page of the cluster is the earlier one */
+    bool behind;       /* the next /v1/cluster response is out of date */
     uint32_t requests; /* with claims */
     uint32_t repeated; /* claims that had been judged before */
     uint32_t changed;  /* of these, with other content */
@@ -91,8 +91,7 @@ struct fake {
     const char *input; /* the file that is the tool's standard input; NULL: ours */
 };
 
-/* --- The made-up node ---------------------------------------------------------------------------
- */
+/* --- The fake node ---------------------------------------------------------------------------- */
 
 static const char hunt_page[] =
     "{\"hunt\":\"harbour\",\"plane\":\"flat\",\"version\":3,\"treasures\":["
@@ -100,7 +99,7 @@ static const char hunt_page[] =
     "{\"id\":\"yard\",\"at\":{\"x\":900,\"y\":0},\"radius\":50,\"points\":20,"
     "\"requires\":[\"gate\"]}]}";
 
-/* After `seconds` a hundred claims more are answered in each, half of them within a millisecond. */
+/* Reports 100 claims per second for `seconds`, half of them answered within a millisecond. */
 static void reply_metrics(struct http_request *request, unsigned seconds)
 {
     char page[1024];
@@ -135,7 +134,7 @@ static const char cluster_page[] =
     "{\"range\":3,\"voters\":[\"n1\",\"n2\"],\"learners\":[],\"term\":4,\"applied\":8},"
     "{\"range\":4,\"leader\":\"n2\",\"voters\":[\"n1\",\"n2\",\"n3\"],\"learners\":[\"n4\"]}]}";
 
-/* As a node tells it that has not heard yet what was decided. */
+/* The view of a node that has not yet applied the change. */
 static const char earlier_page[] =
     "{\"members\":[{\"id\":\"2\",\"name\":\"n2\",\"draining\":false,\"leads\":0,\"replicas\":2}]}";
 
@@ -202,7 +201,7 @@ static const char *judge_place(const json_t *claim)
     return (x - 900) * (x - 900) + y * y <= 50 * 50 ? "yard" : NULL;
 }
 
-/* Whether the claim was there before, and was the same. */
+/* Records whether the claim is a retry, and whether its content changed. */
 static void note_claim(struct fake *fake, const char *player, const json_t *claim)
 {
     char key[64];
@@ -247,7 +246,7 @@ static json_t *judge(struct fake *fake, const json_t *claim)
     return result;
 }
 
-/* The claims of a request in protobuf, as JSON has them. */
+/* Converts a protobuf request's claims to JSON. */
 static json_t *claims_of(const struct request_actions *actions)
 {
     json_t *claims = json_array();
@@ -275,7 +274,7 @@ static enum outcome outcome_of(const json_t *result)
     return (enum outcome)outcome;
 }
 
-/* Answers in protobuf, and in LZ4 when the request came so. */
+/* Replies in protobuf, compressed with LZ4 if the request was. */
 static void reply_protobuf(struct http_request *request, struct arena *arena,
                            const struct result *results, uint32_t count)
 {
@@ -586,8 +585,7 @@ static int tear_down(void **state)
     return 0;
 }
 
-/* --- Running a tool -----------------------------------------------------------------------------
- */
+/* --- Running a tool --------------------------------------------------------------------------- */
 
 struct output {
     struct fake *fake;
@@ -632,7 +630,7 @@ static int open_output(struct fake *fake, struct output *output)
     return ends[1];
 }
 
-/* Runs "PROGRAM words..." until it ends, while the made-up node answers. The caller frees it. */
+/* Runs "PROGRAM words..." to completion while the fake node serves. The caller frees the result. */
 static struct run *run(struct fake *fake, const char *program, const char *const *words)
 {
     char path[512];
@@ -696,10 +694,9 @@ static long long number(const json_t *object, const char *key)
     return (long long)json_integer_value(value);
 }
 
-/* --- cairn-load ---------------------------------------------------------------------------------
- */
+/* --- cairn-load ------------------------------------------------------------------------------- */
 
-/* Runs cairn-load for a second and gives what it printed with --json. */
+/* Runs cairn-load for a second, and returns its --json output. */
 static json_t *load(struct fake *fake, const char *const *more)
 {
     const char *words[WORDS_MAX] = {"--target", fake->url,   "--hunt", "harbour",
@@ -737,7 +734,7 @@ static void claims_come_at_the_rate_asked_for(void **state)
     json_decref(report);
 }
 
-/* Or a busy machine's latencies would be taken for the servers'. */
+/* Otherwise a busy client machine's delays would be blamed on the servers. */
 static void the_load_generator_tells_how_late_it_was_itself(void **state)
 {
     struct fake *fake = *state;
@@ -762,7 +759,7 @@ static void batches_are_due_together(void **state)
     json_decref(report);
 }
 
-/* Or a server looks the better the longer it hangs. */
+/* Avoids coordinated omission, by which a server looks better the longer it hangs. */
 static void a_claim_that_waits_to_be_sent_is_late_all_the_same(void **state)
 {
     struct fake *fake = *state;
@@ -963,7 +960,7 @@ static void a_target_that_is_down_is_left_out(void **state)
     json_decref(report);
 }
 
-/* Of two ranges; how many players in this range claimed at the node. */
+/* Returns the number of players of this range, out of two, that claimed at the node. */
 static uint32_t players_of(const struct fake *fake, uint32_t range)
 {
     uint32_t players = 0;
@@ -1044,7 +1041,7 @@ static void claims_follow_a_new_leader(void **state)
     free_fake(other);
 }
 
-/* Whoever leads, any node takes any claim. */
+/* Any node accepts any claim, whichever node is the leader. */
 static void claims_for_a_leader_that_is_no_target_go_to_another(void **state)
 {
     struct fake *fake = *state;
@@ -1120,8 +1117,7 @@ static void wrong_usage_exits_with_2(void **state)
     }
 }
 
-/* --- cairnctl -----------------------------------------------------------------------------------
- */
+/* --- cairnctl --------------------------------------------------------------------------------- */
 
 static struct run *ctl(struct fake *fake, const char *const *more)
 {
@@ -1131,7 +1127,7 @@ static struct run *ctl(struct fake *fake, const char *const *more)
     return run(fake, "cairnctl", words);
 }
 
-/* Runs cairnctl, which must end with this code, print this among other things, and not complain. */
+/* Runs cairnctl, which must exit with this code, print `part` and write nothing to stderr. */
 static void ctl_prints(struct fake *fake, int code, const char *const *words, const char *part)
 {
     struct run *result = ctl(fake, words);
@@ -1147,13 +1143,13 @@ static void ctl_says(struct fake *fake, const char *const *words, const char *pa
     ctl_prints(fake, 0, words, part);
 }
 
-/* The node that is made up here is not ready. */
+/* The fake node is not ready. */
 static void status_says(struct fake *fake, const char *part)
 {
     ctl_prints(fake, 1, WORDS("status"), part);
 }
 
-/* ... which must fail, and say this. */
+/* Runs cairnctl, which must fail with this code and message. */
 static void ctl_fails(struct fake *fake, int code, const char *const *words, const char *part)
 {
     struct run *result = ctl(fake, words);
@@ -1176,7 +1172,7 @@ static void the_status_says_why_a_node_is_not_ready(void **state)
     status_says(fake, "backup   has all until 1970-01-01 00:16 UTC, 0 hours ago\n");
 }
 
-/* Ranges that are led and held by the same nodes share a row; what is not known is a dash. */
+/* Ranges with the same leader and replicas share a row; unknown values are dashes. */
 static void the_status_shows_members_and_ranges(void **state)
 {
     struct fake *fake = *state;
@@ -1308,8 +1304,8 @@ static void a_hunt_is_put_from_standard_input(void **state)
     remove_file(json);
 }
 
-/* A typing error must not cost somebody his prize. */
-static void who_is_hit_is_shown_and_asked_about(void **state)
+/* A typing error must not cost a player their prize. */
+static void corrections_show_the_player_and_ask_for_confirmation(void **state)
 {
     struct fake *fake = *state;
     const int terminal = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC);
@@ -1371,7 +1367,7 @@ static void the_token_is_sent(void **state)
     ctl_says(fake, WORDS("--token-file", path, "hunts"), "harbour");
     assert_string_equal(fake->last_token, "Bearer s3cret");
 
-    /* A machine's profile may have it all. */
+    /* All of these can come from the environment. */
     fake->last_token[0] = '\0';
     assert_int_equal(setenv("CAIRN_NODE", fake->url, 1), 0);
     assert_int_equal(setenv("CAIRN_TOKEN_FILE", path, 1), 0);
@@ -1516,7 +1512,7 @@ int main(void)
         TEST(options_and_words_reach_the_server),
         TEST(a_hunt_is_put_under_the_id_in_its_file),
         TEST(a_hunt_is_put_from_standard_input),
-        TEST(who_is_hit_is_shown_and_asked_about),
+        TEST(corrections_show_the_player_and_ask_for_confirmation),
         TEST(each_fault_of_a_hunt_has_its_line),
         TEST(a_file_without_an_id_is_checked_here),
         TEST(the_token_is_sent),

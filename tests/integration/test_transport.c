@@ -1,9 +1,9 @@
-/* Connections between nodes: what sends survives peers that end in the middle of anything, and what
- * receives survives strangers.
+/* Peer connections: senders survive peers that disconnect at any point, and receivers survive
+ * strangers.
  *
- * nng's PUSH keeps what it frees in a list when a connection ends while a message has just gone;
- * who then sends on the same socket writes into freed memory. What is freed is overwritten here, so
- * that this is the end of it. */
+ * If a connection ends just after a message was sent, nng's PUSH socket keeps freed memory in a
+ * list, and the next send on it writes there. This test overwrites freed memory, so that such a bug
+ * crashes. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -30,14 +30,13 @@
 #include "node/peers/peer_listener.h"
 #include "node/peers/sp.h"
 
-/* Connections that end. One in a few ends while a message has just gone. */
+/* Number of disconnects. Only some of them happen just after a send. */
 #define ENDS 300
 
 #define MESSAGE_BYTES 200
 
-/* A peer that takes connections, greets as nng's PULL does, and ends each in the middle of what it
- * is sent: what it has not read makes the kernel reset the connection, as for a process that is
- * killed. */
+/* A peer that accepts connections, greets like nng's PULL, and closes each in mid-message. The
+ * unread data makes the kernel reset the connection, as for a killed process. */
 struct peer {
     int listener;
     uint16_t port;
@@ -129,7 +128,7 @@ static void connections_for_bulk_may_end_while_messages_leave(void **state)
     assert_true(bulk_close(bulk));
 }
 
-/* --- Lines ------------------------------------------------------------------------------------ */
+/* --- Outbound connections --------------------------------------------------------------------- */
 
 struct caller {
     struct event_base *base;
@@ -139,7 +138,7 @@ struct caller {
     struct peer *peer;
 };
 
-/* Sends what goes, and dials again when the line has ended. */
+/* Sends as much as possible, and redials when the connection has ended. */
 static void go_on(void *context)
 {
     struct caller *caller = context;
@@ -168,7 +167,7 @@ static void on_timer(void *context)
     go_on(caller);
 }
 
-static void lines_may_end_while_messages_leave(void **state)
+static void connections_may_end_while_messages_leave(void **state)
 {
     (void)state;
     struct peer peer;
@@ -189,18 +188,18 @@ static void lines_may_end_while_messages_leave(void **state)
 
 /* --- Strangers -------------------------------------------------------------------------------- */
 
-/* A reception, and what came to it. A message is a good one when its first byte is 'g'. */
+/* A listener and the messages that it received. A message is valid if its first byte is 'g'. */
 struct host {
     struct event_base *base;
     struct loop_event *timer;
     struct peer_listener *listener;
-    uint32_t refusals; /* it is not ready so often */
-    char came[64];     /* the last byte of each message; of later ones only the number is kept */
+    uint32_t refusals; /* number of times that it reports not ready */
+    char came[64];     /* each message's last byte; later ones are only counted */
     uint32_t count;
-    int feeds; /* each message is followed by another one there; 0: none is */
+    int feeds; /* socket on which to send another message after each; 0: none */
 };
 
-/* What nodes send when a replica is far behind. */
+/* Simulates the traffic to a replica that is far behind. */
 static void say_much(int fd)
 {
     static uint8_t message[SP_LENGTH_BYTES + 60000];
@@ -306,7 +305,7 @@ static void say_message(int fd, const char *text)
     say(fd, text, strlen(text));
 }
 
-/* Whether the host has ended the connection, behind its greeting. */
+/* Returns true if the host has closed the connection after its greeting. */
 static bool is_over(int fd)
 {
     uint8_t bytes[64];
@@ -323,7 +322,7 @@ static void run_until_over(struct host *host, int fd)
     (void)close(fd);
 }
 
-static void who_speaks_otherwise_is_ended(void **state)
+static void another_protocol_is_disconnected(void **state)
 {
     struct host *host = *state;
     uint8_t length[SP_LENGTH_BYTES];
@@ -337,7 +336,7 @@ static void who_speaks_otherwise_is_ended(void **state)
     assert_int_equal(0, host->count);
 }
 
-static void who_stands_still_is_ended_and_who_is_silent_is_not(void **state)
+static void stalled_connections_are_closed_and_idle_ones_are_not(void **state)
 {
     struct host *host = *state;
     const uint64_t now_ms = clock_monotonic_us() / 1000;
@@ -358,7 +357,7 @@ static void who_stands_still_is_ended_and_who_is_silent_is_not(void **state)
     (void)close(silent);
 }
 
-static void strangers_make_room_and_nodes_do_not(void **state)
+static void strangers_are_evicted_and_nodes_are_not(void **state)
 {
     struct host *host = *state;
     int guests[PEER_LISTENER_CONNS_MAX];
@@ -379,8 +378,8 @@ static void strangers_make_room_and_nodes_do_not(void **state)
         (void)close(guests[i]);
 }
 
-/* Else a line would take it for a peer's, lose it, and dial again at once, for ever. */
-static void where_there_is_no_place_nobody_is_greeted(void **state)
+/* Otherwise the dialler would treat it as a peer, lose it and redial at once, for ever. */
+static void a_full_listener_sends_no_greeting(void **state)
 {
     struct host *host = *state;
     int guests[PEER_LISTENER_CONNS_MAX];
@@ -402,7 +401,8 @@ static void where_there_is_no_place_nobody_is_greeted(void **state)
         (void)close(guests[i]);
 }
 
-/* Begins a message of a MiB, and says so much of it. False: the host has ended the connection. */
+/* Starts a 1 MiB message and sends `bytes` of it. Returns false if the host has closed the
+ * connection. */
 static bool begin_long_message(struct host *host, int fd, size_t bytes)
 {
     static const uint8_t zeros[(size_t)16 << 10];
@@ -420,8 +420,8 @@ static bool begin_long_message(struct host *host, int fd, size_t bytes)
     return !is_over(fd);
 }
 
-/* Strangers may begin 16 MiB together. */
-static void who_has_begun_most_makes_room_for_others(void **state)
+/* Unauthenticated connections may have 16 MiB of partial messages in total. */
+static void the_largest_partial_message_is_evicted(void **state)
 {
     struct host *host = *state;
     int large[32], small[8];
@@ -445,7 +445,7 @@ static void who_has_begun_most_makes_room_for_others(void **state)
 /* Messages that fit into the kernel's buffers. */
 #define FLOOD 24
 
-static void who_sends_on_and_on_does_not_hold_requests_up(void **state)
+static void a_flood_does_not_starve_requests(void **state)
 {
     struct host *host = *state;
     static uint8_t message[SP_LENGTH_BYTES + 8000];
@@ -454,7 +454,7 @@ static void who_sends_on_and_on_does_not_hold_requests_up(void **state)
     sp_measure(message, sizeof message - SP_LENGTH_BYTES);
     for (uint32_t i = 0; i < FLOOD; i++)
         say(fd, message, sizeof message);
-    loop_timer_now(host->timer); /* as a request that has come */
+    loop_timer_now(host->timer); /* simulates an incoming request */
     loop_run(host->base);
     assert_true(host->count < FLOOD);
     run_until_came(host, FLOOD);
@@ -462,7 +462,7 @@ static void who_sends_on_and_on_does_not_hold_requests_up(void **state)
 }
 
 /* The timer has the requests' priority: it would never fire. */
-static void nor_does_a_node_that_brings_a_long_log(void **state)
+static void catch_up_traffic_does_not_starve_requests(void **state)
 {
     struct host *host = *state;
     host->feeds = knock_and_greet(host);
@@ -484,7 +484,7 @@ static void connections_wait_while_there_are_no_descriptors(void **state)
     assert_int_equal(0, getrlimit(RLIMIT_NOFILE, &before));
     const struct rlimit none = {.rlim_cur = 0, .rlim_max = before.rlim_max};
     assert_int_equal(0, setrlimit(RLIMIT_NOFILE, &none));
-    run_host(host); /* comes back: the loop does not go round for it */
+    run_host(host); /* returns, so the loop does not spin */
     assert_int_equal(0, setrlimit(RLIMIT_NOFILE, &before));
     assert_int_equal(-1, recv(fd, &byte, 1, MSG_DONTWAIT));
     peer_listener_watch(host->listener, clock_monotonic_us() / 1000);
@@ -516,14 +516,14 @@ int main(void)
     (void)mallopt(M_PERTURB, 0xa5);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(connections_for_bulk_may_end_while_messages_leave),
-        cmocka_unit_test(lines_may_end_while_messages_leave),
-        HOST_TEST(who_speaks_otherwise_is_ended),
-        HOST_TEST(who_stands_still_is_ended_and_who_is_silent_is_not),
-        HOST_TEST(strangers_make_room_and_nodes_do_not),
-        HOST_TEST(where_there_is_no_place_nobody_is_greeted),
-        HOST_TEST(who_has_begun_most_makes_room_for_others),
-        HOST_TEST(who_sends_on_and_on_does_not_hold_requests_up),
-        HOST_TEST(nor_does_a_node_that_brings_a_long_log),
+        cmocka_unit_test(connections_may_end_while_messages_leave),
+        HOST_TEST(another_protocol_is_disconnected),
+        HOST_TEST(stalled_connections_are_closed_and_idle_ones_are_not),
+        HOST_TEST(strangers_are_evicted_and_nodes_are_not),
+        HOST_TEST(a_full_listener_sends_no_greeting),
+        HOST_TEST(the_largest_partial_message_is_evicted),
+        HOST_TEST(a_flood_does_not_starve_requests),
+        HOST_TEST(catch_up_traffic_does_not_starve_requests),
         HOST_TEST(connections_wait_while_there_are_no_descriptors),
         HOST_TEST(what_cannot_be_taken_yet_waits_in_its_order),
     };

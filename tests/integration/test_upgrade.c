@@ -1,9 +1,9 @@
-/* A cluster of the first release's nodes is upgraded node by node while people play: real processes
- * of both, in every mix, with kill -9 and one that is taken back. Nothing acknowledged is lost, all
- * nodes tell the same, and limited treasures go to as many as may win them.
+/* Rolling upgrade from the first release under load, with real processes in every mix of versions,
+ * kills and a downgrade. Nothing acknowledged is lost, all nodes agree, and limited treasures are
+ * awarded exactly to their supply.
  *
- * CAIRN_FIRST_RELEASE: its cairnd, which tests/earlier/build makes; without it there is nothing to
- * upgrade, and the tests are skipped. */
+ * CAIRN_FIRST_RELEASE: that release's cairnd, built by tests/earlier/build. The tests are skipped
+ * without it. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,10 +21,10 @@
 #include "tests/lib/process_single.h"
 #include "tests/lib/process_trio.h"
 
-/* Claims at all nodes, between two changes, for at most this long. */
+/* Maximum duration of the load between two changes. */
 #define BETWEEN_MAX_MS 600
 
-/* NULL: not to be had. */
+/* Returns NULL if it is not available. */
 static const char *first_release(void)
 {
     const char *program = getenv("CAIRN_FIRST_RELEASE");
@@ -40,7 +40,7 @@ static int setup(void **state)
     return status;
 }
 
-/* The node ends as an operator ends it, and goes on as `program`. */
+/* Stops the node gracefully, and restarts it as `program`. */
 static void change_program(struct trio *trio, uint32_t number, const char *program)
 {
     struct process *process = &trio->nodes.list[number];
@@ -63,7 +63,7 @@ static void a_cluster_is_upgraded_node_by_node_while_people_play(void **state)
         trio_run_until_answered(trio, 2 * LOAD_CLIENTS);
         change_program(trio, number, NULL);
         trio_run_until_answered(trio, 2 * LOAD_CLIENTS);
-        /* Of old and new ones, any may die. */
+        /* Kill a random node, old or new. */
         const uint32_t victim = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
         process_kill(&trio->nodes.list[victim]);
         trio_run(trio, rng_below(&trio->rng, BETWEEN_MAX_MS));
@@ -72,7 +72,7 @@ static void a_cluster_is_upgraded_node_by_node_while_people_play(void **state)
     }
 }
 
-/* Asks for it, as every node is upgraded and no operator wants to wait; all tell of it. */
+/* Raises the level without the usual wait, and waits until all nodes report it. */
 static void raise_level(struct trio *trio)
 {
     const struct process *process = &trio->nodes.list[0];
@@ -133,7 +133,7 @@ static void an_upgraded_node_goes_back_to_the_first_release(void **state)
     trio_compare(trio);
 }
 
-/* Two of three are lost for good before anybody has upgraded. */
+/* Two of three nodes are permanently lost before any upgrade. */
 static void what_is_left_of_the_first_release_becomes_a_new_cluster(void **state)
 {
     struct trio *trio = *state;
@@ -151,13 +151,13 @@ static void what_is_left_of_the_first_release_becomes_a_new_cluster(void **state
     process_launch(left, (const char *const[]){"--recover", "--lost=n1,n2", NULL});
     assert_int_equal(process_wait(left, PROCESS_WAIT_MS), 0);
     nodes_start(&trio->nodes, 2, CLUSTER_PEER_PORT);
-    /* Each answer is compared with all that its player did before. */
+    /* Each response is checked against the player's earlier claims. */
     load_init(&trio->load, &trio->players);
     load_run(&trio->load, left, BETWEEN_MAX_MS);
     load_finish(&trio->load, left);
 }
 
-/* The node that goes is one that many want something of. */
+/* The node is replaced while many players are claiming the treasure. */
 static void three_win_a_treasure_for_three_in_every_mix(void **state)
 {
     struct trio *trio = *state;
@@ -179,7 +179,7 @@ static void three_win_a_treasure_for_three_in_every_mix(void **state)
     gold_fini(&gold);
 }
 
-/* --- A player without numbers ----------------------------------------------------------------- */
+/* --- A player whose seq is exhausted ---------------------------------------------------------- */
 
 static json_t *ask(const struct process *process, const char *method, const char *target,
                    const char *body)
@@ -195,8 +195,8 @@ static json_t *ask(const struct process *process, const char *method, const char
     return json;
 }
 
-/* He claims `count` treasures with rising numbers: how many were answered with this outcome. Says
- * where to go on, if that is told. */
+/* Claims `count` treasures with increasing seq, and returns how many got this outcome. Sets
+ * *ret_last_seq if the response has one. */
 static uint32_t claim(struct single *test, uint32_t seq, uint32_t count, const char *outcome,
                       uint64_t *ret_last_seq)
 {
@@ -236,7 +236,7 @@ static void wait_for_level_2(const struct process *process)
     }
 }
 
-static void whom_the_first_release_left_without_numbers_plays_on(void **state)
+static void a_player_with_an_exhausted_seq_can_play_after_the_upgrade(void **state)
 {
     struct single *test = *state;
     struct process *process = &test->process;
@@ -258,7 +258,7 @@ static void whom_the_first_release_left_without_numbers_plays_on(void **state)
     assert_int_equal(claim(test, 1, 1, "stale", &last_seq), 1);
     assert_true(last_seq == SEQ_MAX);
     wait_for_level_2(process);
-    /* From the range's next record on. */
+    /* This takes effect with the range's next record. */
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
     while (last_seq == SEQ_MAX && process_now_ms() < until)
         assert_int_equal(claim(test, 1, 1, "stale", &last_seq), 1);
@@ -280,7 +280,7 @@ int main(void)
                                         trio_teardown),
         cmocka_unit_test_setup_teardown(three_win_a_treasure_for_three_in_every_mix, setup,
                                         trio_teardown),
-        cmocka_unit_test_setup_teardown(whom_the_first_release_left_without_numbers_plays_on,
+        cmocka_unit_test_setup_teardown(a_player_with_an_exhausted_seq_can_play_after_the_upgrade,
                                         single_setup, single_teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
