@@ -66,9 +66,9 @@ static int set_up(void **state)
     node->identity = (struct identity){.node = US, .boot = 1, .cluster = CLUSTER};
     node->cluster = cluster_new(&(struct cluster_config){
         .node = US, .tail_bytes_max = TAIL_BYTES_MAX, .self = {.id = US, .boot = 1}});
-    node->hurry = loop_timer_new(node->base, LOOP_URGENT, do_nothing, NULL);
+    node->batch_timer = loop_timer_new(node->base, LOOP_URGENT, do_nothing, NULL);
     node->work = loop_timer_new(node->base, LOOP_URGENT, do_nothing, NULL);
-    node->living = true;
+    node->running = true;
     arena_init(&node->incoming);
     arena_init(&node->outgoing);
     int exit_code;
@@ -88,7 +88,7 @@ static int tear_down(void **state)
     peers_close(stage.theirs);
     peers_close(node->peers);
     loop_event_free(stage.timer);
-    loop_event_free(node->hurry);
+    loop_event_free(node->batch_timer);
     loop_event_free(node->work);
     loop_free(node->base);
     cluster_free(node->cluster);
