@@ -25,7 +25,7 @@ static const char *const snapping[] = {"--set=disk.snapshot_bytes=4096", NULL};
 #define KILLS       6
 #define KILL_MAX_MS 200
 
-static const char adopts[] = "goes on from its leader's snapshot";
+static const char adopts[] = "installed its leader's snapshot";
 
 static uint64_t snapshots_stored(const struct trio *trio, uint32_t number)
 {

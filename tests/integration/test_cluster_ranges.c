@@ -124,8 +124,11 @@ static json_t *get(struct stage *stage, uint32_t node, const char *target)
     for (;;) {
         struct answer answer;
         json_t *json = ask(stage, node, "GET", target, "", &answer);
-        if (answer.status == 200)
+        if (answer.status == 200) {
+            /* A node may report lag just after a restart; only the data is compared. */
+            (void)json_object_del(json, "behind_since_ms");
             return json;
+        }
         check_refusal(stage, node, target, &answer, json);
         if (process_now_ms() - begun > PROCESS_WAIT_MS)
             fail_msg("%s never answers %s, but: %s", stage->nodes[node].name, target,

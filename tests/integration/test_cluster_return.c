@@ -184,8 +184,8 @@ static void one_that_has_not_read_all_takes_no_hunt_for_a_new_one(void **state)
 
 static const char *const impatient[] = {"--set=cluster.replace_after_ms=1000", NULL};
 
-#define MADE    "this node holds a replica of"
-#define DROPPED "this node holds no replica of"
+#define MADE    "created a replica of"
+#define DROPPED "removed the replica of"
 
 static bool is_listed(const json_t *names, const char *name)
 {

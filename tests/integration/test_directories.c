@@ -68,7 +68,7 @@ static void a_founder_without_its_directory_founds_no_second_cluster(void **stat
     move(founder, "data", "away");
     nodes_launch(&nodes, 0, CLUSTER_PEER_PORT);
     assert_int_equal(EXIT_CONFIGURATION, process_wait(founder, PROCESS_WAIT_MS));
-    assert_int_equal(1, process_count_said(founder, "this would be a second cluster"));
+    assert_int_equal(1, process_count_said(founder, "refusing to found a second cluster"));
     assert_int_equal(1, process_count_said(founder, "founding a cluster"));
     run("rm", "-rf", "--", process_path(founder, "data"));
     move(founder, "away", "data");
@@ -93,7 +93,7 @@ static void a_directory_that_is_put_back_is_moved_aside(void **state)
     nodes_launch(&nodes, 1, CLUSTER_PEER_PORT);
     process_await_said(node,
                        "this directory is older than what the cluster has heard of this node");
-    process_await_said(node, "this node comes back as a new member");
+    process_await_said(node, "rejoining as a new member");
     process_wait_ready(node);
     nodes_wait_whole(&nodes);
 }

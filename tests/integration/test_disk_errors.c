@@ -332,7 +332,7 @@ static void a_data_directory_whose_name_is_not_durable_is_not_used(void **state)
     test->process.before = strace;
     process_launch(&test->process, NULL);
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), EXIT_DISK);
-    assert_non_null(strstr(process_said(&test->process), "cannot make the data directory"));
+    assert_non_null(strstr(process_said(&test->process), "cannot create the data directory"));
     test->process.before = NULL;
     process_start(&test->process);
 }

@@ -303,7 +303,8 @@ static void a_full_log_disk_stops_the_node_and_loses_nothing(void **state)
     leave_free(test, 0);
     process_launch(&test->single.process, settings);
     assert_int_equal(process_wait(&test->single.process, PROCESS_WAIT_MS), 74);
-    assert_non_null(strstr(process_said(&test->single.process), "there is no room to open it"));
+    assert_non_null(
+        strstr(process_said(&test->single.process), "not enough disk space to open it"));
 
     leave_free(test, 2 * RESERVE_BYTES);
     start(test);

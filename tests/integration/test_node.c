@@ -311,9 +311,10 @@ static void a_wrong_configuration_ends_with_78_and_its_place(void **state)
     configure(node,
               "node: { name: n1, data: x }\nhttp:\n  lissten: 1\nlimits: { header_byte: 1 }\n");
     assert_int_equal(run_to_end(node, check), 78);
-    assert_says(process_said(&node->process), "n.yaml:3:3: http.lissten: there is no such key\n");
     assert_says(process_said(&node->process),
-                "n.yaml:4:11: limits.header_byte: there is no such key\n");
+                "n.yaml:3:3: http.lissten: unknown key `lissten`; did you mean `listen`?\n");
+    assert_says(process_said(&node->process), "n.yaml:4:11: limits.header_byte: unknown key "
+                                              "`header_byte`; did you mean `header_bytes`?\n");
 
     assert_int_equal(unlink(process_path(&node->process, "n.yaml")), 0);
     assert_int_equal(run_to_end(node, NULL), 78);
@@ -328,7 +329,7 @@ static void settings_that_only_found_are_noted_when_they_change(void **state)
     kill_hard(node);
     start(node, settings);
     assert_says(process_said(&node->process),
-                "a setting is ignored: it holds for the whole cluster since it was founded "
+                "a setting is ignored: it was fixed for the whole cluster at bootstrap "
                 "key=cluster.epoch_ms configured=5000 valid=100");
 }
 
@@ -366,7 +367,7 @@ static void a_data_directory_that_cannot_be_made_ends_with_74(void **state)
     struct node *node = *state;
     static const char *const settings[] = {"--set=node.data=/dev/null/data", NULL};
     assert_int_equal(run_to_end(node, settings), 74);
-    assert_says(process_said(&node->process), "cannot make the data directory");
+    assert_says(process_said(&node->process), "cannot create the data directory");
 }
 
 static void a_data_directory_has_one_process(void **state)
@@ -386,7 +387,7 @@ static void a_taken_address_is_named(void **state)
     (void)snprintf(setting, sizeof setting, "--set=http.listen=127.0.0.1:%u", node->process.port);
     const char *const settings[] = {setting, NULL};
     assert_second_ends_with(node, settings, 1);
-    assert_says(process_said(&node->process), "why=\"the address is taken\"");
+    assert_says(process_said(&node->process), "why=\"the address is already in use\"");
 }
 
 /* A file-size limit makes the next write fail, as a full or broken disk does. */
@@ -415,10 +416,10 @@ static void sighup_reads_the_level_again(void **state)
     start(node, NULL);
     configure_well(node, "log: { level: info, format: json }\n");
     process_signal(&node->process, SIGHUP);
-    process_await_said(&node->process, "\"message\":\"read the configuration again");
+    process_await_said(&node->process, "\"message\":\"reloaded the configuration");
     configure(node, "nonsense: 1\n");
     process_signal(&node->process, SIGHUP);
-    process_await_said(&node->process, "nonsense: there is no such key");
+    process_await_said(&node->process, "nonsense: unknown section `nonsense`");
     assert_says(process_said(&node->process), "the configuration stays as it was");
     assert_int_equal(get(node, "/healthz"), 200);
 }

@@ -336,7 +336,7 @@ static void two_of_five_go_on_as_a_new_cluster(void **state)
     /* A running node must not be declared lost. */
     process_launch(left, (const char *const[]){"--recover", NULL});
     assert_int_equal(EXIT_USAGE, process_wait(left, PROCESS_WAIT_MS));
-    assert_int_equal(1, process_count_said(left, "is it lost?"));
+    assert_int_equal(1, process_count_said(left, "still accepts connections"));
     stop(other);
     make_a_new_cluster();
     launch(LOST, NULL);

@@ -170,7 +170,7 @@ static void a_lost_void_is_reported_before_anything_is_written(void **state)
 
     /* Only the directory's metadata has the cluster's settings. */
     struct process *process = &fleet->list[fresh];
-    assert_non_null(strstr(recover(process, NULL, NULL, EXIT_USAGE), "To go on, add --lost="));
+    assert_non_null(strstr(recover(process, NULL, NULL, EXIT_USAGE), "To continue, add --lost="));
 
     (void)snprintf(with, sizeof with, "--with=%s", process_path(&fleet->list[stale], "data"));
     const char *report = recover(process, with, NULL, EXIT_USAGE);

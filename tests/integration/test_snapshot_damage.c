@@ -249,7 +249,7 @@ static void an_older_snapshot_does_not_stand_for_the_one_referred_to(void **stat
     assert_int_equal(strncmp(name, older, 8), 0); /* of the same group */
     load_file(test, name, &right);
     save_file(test, name, &old);
-    assert_refused(test, name, "a snapshot of another place in the log");
+    assert_refused(test, name, "a snapshot of another log position");
     save_file(test, older, &old);
     assert_int_equal(unlink(path_of(test, name)), 0);
     assert_refused(test, name, "is missing");

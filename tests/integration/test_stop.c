@@ -380,7 +380,7 @@ static const struct {
 } bad[] = {
     {"node: { name: n1, data: x }\nhttp:\n  lissten: 1\n", "n.yaml:3:3: http.lissten: "},
     {"node: { name: N1, data: x }\n", "n.yaml:1:9: node.name: "},
-    {"node:\n  name: n1\n", "node.data: must be given"},
+    {"node:\n  name: n1\n", "node.data: is required"},
     {"node: { name: n1, data: x }\ncluster:\n  found: true\n  epoch_ms: 99\n",
      "n.yaml:4:3: cluster.epoch_ms: "},
     {"node: { name: n1, data: x }\ncluster:\n  ranges: many\n", "n.yaml:3:3: cluster.ranges: "},

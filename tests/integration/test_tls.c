@@ -191,11 +191,11 @@ static void the_tools_speak_https(void **state)
 
     /* The certificate expires in ten days, which the node reports everywhere. */
     struct caller *caller = call_as(test, 0, "ca.pem");
-    expect_answer(caller, "/readyz", "the certificate of HTTPS ends on ");
+    expect_answer(caller, "/readyz", "the HTTPS certificate expires on ");
     expect_answer(caller, "/v1/cluster", "\"certificate_end_ms\":");
     expect_answer(caller, "/metrics", "\ncairn_http_certificate_end_seconds 1");
     expect_answer(caller, "/metrics", "\ncairn_actions_total{outcome=\"found\"} ");
-    process_await_said(&test->process, "the certificate of HTTPS ends on ");
+    process_await_said(&test->process, "the HTTPS certificate expires on ");
 }
 
 static void a_certificate_is_renewed_while_clients_are_there(void **state)
@@ -212,7 +212,7 @@ static void a_certificate_is_renewed_while_clients_are_there(void **state)
     /* A mismatched key and an expired certificate are both ignored. */
     put_in_place(test, "other", "ca");
     process_signal(&test->process, SIGHUP);
-    process_await_said(&test->process, "has another key than the one that the certificate is for");
+    process_await_said(&test->process, "has a key that does not match the certificate");
     put_in_place(test, "past", "past");
     process_signal(&test->process, SIGHUP);
     process_await_said(&test->process, "the certificate stays as it was");
@@ -221,7 +221,7 @@ static void a_certificate_is_renewed_while_clients_are_there(void **state)
 
     put_in_place(test, "other", "other");
     process_signal(&test->process, SIGHUP);
-    process_await_said(&test->process, "read the certificate again");
+    process_await_said(&test->process, "reloaded the certificate");
     expect_answer(call_as(test, 1, "other.pem"), "/healthz", "ok");
     expect_answer(old, "/healthz", "ok"); /* still on its old connection */
     expect_distrust(call_as(test, 1, "ca.pem"));
@@ -240,7 +240,7 @@ static void plain_http_and_https_tell_each_other(void **state)
     link_init(&link);
     const struct answer answer = http_ask(&link, test->process.port, "GET", "/healthz", "");
     assert_int_equal(answer.status, 400);
-    assert_non_null(strstr(answer.body, "this port speaks HTTPS"));
+    assert_non_null(strstr(answer.body, "this port serves HTTPS"));
     link_fini(&link);
     process_kill(&test->process);
 

@@ -146,7 +146,7 @@ static void the_relay_rejects_arguments_beyond_its_limits(void **state)
                     "more than 16 servers");
     assert_rejected("CAIRN_RELAY_SECRET=$(list 2049 x) "
                     "cairn-relay --hunt park --from http://$NODE --to nats://$NODE",
-                    "more than 4095 bytes");
+                    "longer than 4095 bytes");
 }
 
 int main(void)

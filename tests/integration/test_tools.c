@@ -1083,7 +1083,7 @@ static void a_run_that_cannot_take_place_exits_with_1(void **state)
     struct fake *fake = *state;
     struct run *result = run(fake, "cairn-load", WORDS("--target", fake->url, "--hunt", "other"));
     assert_int_equal(result->code, 1);
-    assert_contains(result->error.text, "answered 404: there is nothing here");
+    assert_contains(result->error.text, "returned 404: there is nothing here");
     free(result);
     result = run(fake, "cairn-load", WORDS("--target", fake->closed_url, "--hunt", "harbour"));
     assert_int_equal(result->code, 1);
@@ -1169,7 +1169,7 @@ static void the_status_says_why_a_node_is_not_ready(void **state)
     status_says(fake, "board    epoch 177, complete (1 epoch behind); settled through "
                       "176 (2 epochs behind)\n");
     status_says(fake, "harbour       42\n");
-    status_says(fake, "backup   has all until 1970-01-01 00:16 UTC, 0 hours ago\n");
+    status_says(fake, "backup   as of 1970-01-01 00:16 UTC, 0 hours ago\n");
 }
 
 /* Ranges with the same leader and replicas share a row; unknown values are dashes. */
@@ -1195,7 +1195,7 @@ static void tables_are_aligned(void **state)
     ctl_says(fake, WORDS("members"),
              "n2    failed  -               -         0         2  -               -  yes");
     ctl_says(fake, WORDS("board", "harbour"),
-             "harbour, epoch 177, partial, 42 players, without the ranges 1\n\n"
+             "harbour, epoch 177, partial, 42 players, missing ranges 1\n\n"
              "RANK  PLAYER                                SCORE\n"
              "   1  " PLAYER "    300\n");
     ctl_says(fake, WORDS("epoch"), "ranges in  2 of 2\nsummaries  1, 100 bytes\n");
@@ -1206,9 +1206,9 @@ static void players_and_awards_are_shown_whole(void **state)
     struct fake *fake = *state;
     ctl_says(fake, WORDS("player", "harbour", PLAYER),
              "pending   -\nwon       chest\nlost      -\nreactions 🔥 2, 👏 1\n\n"
-             "OPEN TO HIM  POINTS  LEFT  REACTIONS MISSING  HINT\n"
-             "gate             10     -                  -  -\n"
-             "yard             20     1                  4  -\n");
+             "OPEN  POINTS  LEFT  REACTIONS MISSING  HINT\n"
+             "gate      10     -                  -  -\n"
+             "yard      20     1                  4  -\n");
     ctl_says(fake, WORDS("awards", "harbour"),
              "harbour, settled through epoch 177\n\n"
              "TREASURE  SUPPLY  AWARDED\n"
@@ -1218,9 +1218,10 @@ static void players_and_awards_are_shown_whole(void **state)
              "CLOCK +- US  VOIDED  BANNED\n"
              "chest         1  " PLAYER "    176      5    991          250  -       -\n"
              "chest         2  " PLAYER "    176      5    991          250  yes     -\n");
-    ctl_says(fake, WORDS("awards", "harbour"), "\nand more than these 2 winners: --limit\n");
+    ctl_says(fake, WORDS("awards", "harbour"),
+             "\nonly the first 2 winners are shown; use --limit for more\n");
     ctl_says(fake, WORDS("board", "harbour", PLAYER),
-             "harbour, around " PLAYER ", who is 7 of 42 in epoch 177\n\n"
+             "harbour, around " PLAYER ", ranked 7 of 42 in epoch 177\n\n"
              "RANK  PLAYER                                SCORE\n"
              "   7  " PLAYER "    300\n"
              "   -  " PLAYER "      0\n");
@@ -1244,8 +1245,8 @@ static void options_and_words_reach_the_server(void **state)
     assert_string_equal(fake->last_target, "GET /v1/hunts/a%2Fb/players/x%20y?");
     ctl_says(fake, WORDS("drain", "n2"), "node: n2\ndraining: yes\n");
     ctl_says(fake, WORDS("drain", "n2", "--force", "--wait"),
-             "n2 leads 0 ranges and holds 2\nn2 leads nothing any more, and can be stopped\n");
-    ctl_fails(fake, 2, WORDS("remove", "n2", "--force"), "--wait and --force are for drain");
+             "n2 leads 0 ranges and holds 2\nn2 leads no ranges, and can be stopped\n");
+    ctl_fails(fake, 2, WORDS("remove", "n2", "--force"), "`remove` does not take --force");
     ctl_fails(fake, 1, WORDS("remove", "n1"), "409: n1 is alive");
     assert_string_equal(fake->last_target, "DELETE /v1/cluster/nodes/n1?");
 }
@@ -1277,7 +1278,7 @@ static void a_hunt_is_put_under_the_id_in_its_file(void **state)
     ctl_says(fake, WORDS("hunts", "put", yaml), "harbour: version 4, active from epoch 181\n");
     assert_string_equal(fake->last_target, "PUT /v1/hunts/harbour?");
     assert_string_equal(fake->last_type, "application/yaml");
-    ctl_says(fake, WORDS("hunts", "put", json, "--dry-run"), "nothing is wrong");
+    ctl_says(fake, WORDS("hunts", "put", json, "--dry-run"), "valid; not published");
     assert_string_equal(fake->last_target, "PUT /v1/hunts/pier?dry_run=true");
     assert_string_equal(fake->last_type, "application/json");
     remove_file(yaml);
@@ -1320,14 +1321,16 @@ static void corrections_show_the_player_and_ask_for_confirmation(void **state)
     assert_int_equal(write(terminal, "y\n", 2), 2);
     struct run *voided = ctl(fake, WORDS("void", "harbour", PLAYER, "12"));
     assert_int_equal(voided->code, 0);
-    assert_contains(voided->error.text, "found gate, 10 points\nVoid this claim, for good? [y/N] ");
-    assert_contains(voided->out.text, "gate does not count any more; the score is 20\n");
+    assert_contains(voided->error.text,
+                    "found gate, 10 points\nVoid this claim permanently? [y/N] ");
+    assert_contains(voided->out.text, "gate is voided; the score is 20\n");
     free(voided);
     assert_string_equal(fake->last_target,
                         "PUT /v1/hunts/harbour/players/" PLAYER "/actions/12/void?");
 
     fake->input = "/dev/null";
-    ctl_fails(fake, 1, WORDS("ban", "harbour", PLAYER), "nobody is there to answer: --yes\n");
+    ctl_fails(fake, 1, WORDS("ban", "harbour", PLAYER),
+              "standard input is not a terminal; use --yes to confirm\n");
     assert_string_equal(fake->last_target, "GET /v1/hunts/harbour/players/" PLAYER "?");
     ctl_says(fake, WORDS("ban", "harbour", PLAYER, "--yes"), PLAYER " is banned\n");
     assert_string_equal(fake->last_target, "PUT /v1/hunts/harbour/players/" PLAYER "/ban?");
@@ -1409,8 +1412,8 @@ static void watching_shows_one_status_after_another(void **state)
     assert_non_null(first);
     assert_non_null(strstr(first + 1, "cluster  c0ffee"));
     assert_contains(result->out.text,
-                    "claims   being counted\nlag      boards 3 s, winners 1 epoch\nnode");
-    assert_contains(first, "\n\nclaims   100/s here, 50 % within 1 ms, 99 % within 1.98 ms\nlag ");
+                    "claims   measuring\nlag      boards 3 s, winners 1 epoch\nnode");
+    assert_contains(first, "\n\nclaims   100/s here, p50 1 ms, p99 1.98 ms\nlag ");
     free(result);
 
     result = ctl(fake, WORDS("--json", "watch", "--count", "1"));
@@ -1452,7 +1455,7 @@ static void wrong_words_exit_with_2(void **state)
     };
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
         ctl_fails(fake, 2, words[i], "cairnctl");
-    ctl_fails(fake, 2, WORDS("--node", "ftp://127.0.0.1:1", "status"), "not like http://HOST:PORT");
+    ctl_fails(fake, 2, WORDS("--node", "ftp://127.0.0.1:1", "status"), "expected http://HOST:PORT");
     ctl_fails(fake, 2, WORDS("--ca", "ca.pem", "status"), "--ca is for https://");
 }
 
