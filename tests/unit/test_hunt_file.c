@@ -537,7 +537,7 @@ static void requirements_are_faults_where_they_stand(void **state)
                     "10 treasures[0].requires[1]: no treasure has the id \"nowhere\"",
                     "11 treasures[0].requires[2]: itself", "12 treasures[0].requires[3]: twice",
                     "13 treasures[0].requires[4]: no treasure has the id \"Not An Id\"",
-                    "24 treasures[2].requires[0]: circle", "25 treasures[3].id: treasures[2].id",
+                    "24 treasures[2].requires[0]: cycle", "25 treasures[3].id: treasures[2].id",
                     "29 treasures[3].requires: 17 items; at most 16",
                     "29 treasures[3].requires[1]: twice", "29 treasures[3].requires[2]: twice",
                     "29 treasures[3].requires[3]: twice", "29 treasures[3].requires[4]: twice",
@@ -796,7 +796,7 @@ static void the_largest_hunt_is_read_and_one_more_treasure_is_a_fault(void **sta
     definition_free(definition);
     free(text);
     text = large_file(TREASURES_MAX + 1);
-    ASSERT_BAD_YAML(text, "3 treasures: are 1025; at most 1024");
+    ASSERT_BAD_YAML(text, "3 treasures: 1025 items; at most 1024");
     free(text);
 }
 
