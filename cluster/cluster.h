@@ -312,7 +312,7 @@ struct cluster_level_view {
     uint32_t known; /* the highest that this program supports */
     uint32_t next;  /* 0: none */
     enum level_waits waits;
-    uint64_t held_until_us; /* end of an operator's hold (wall clock), LEVEL_HELD_FOR_EVER or 0 */
+    uint64_t held_until_us; /* end of an operator's hold (wall clock), LEVEL_HELD_FOREVER or 0 */
     uint64_t rest_until_us; /* WAITS_FOR_REST */
     bool left_out;          /* the level rose without this node, so peers ignore it */
     uint32_t count;

@@ -226,7 +226,7 @@ static void on_ready(void *context)
                  http_server_address(program->http), node_peer_address(program->node),
                  (long)getpid());
     (void)fflush(stdout);
-    supervisor_tell("STATUS=ready");
+    supervisor_notify("STATUS=ready");
 }
 
 static void on_node_stopped(void *context)
@@ -283,7 +283,7 @@ static void on_terminate(void *context)
         return;
     }
     log_write(LOG_LEVEL_INFO, "stopping", NULL);
-    supervisor_tell("STOPPING=1\nSTATUS=stopping");
+    supervisor_notify("STOPPING=1\nSTATUS=stopping");
     begin_to_stop(program);
 }
 
@@ -472,7 +472,7 @@ static void run(struct program *program)
         program->exit_code = EXIT_SUCCESS;
         /* Do not wait for the node to be ready: that may need other nodes, which may start
          * later. */
-        supervisor_tell("READY=1\nSTATUS=serving HTTP, not ready yet");
+        supervisor_notify("READY=1\nSTATUS=serving HTTP, not ready yet");
         loop_run(program->base);
         log_write(LOG_LEVEL_INFO, "stopped", NULL);
     }

@@ -292,7 +292,7 @@ static void write_level(const struct level_message *level, struct writer *writer
            (uint8_t)((level->asks ? LEVEL_ASKS : 0) | (level->left_out ? LEVEL_LEFT_OUT : 0)));
     put_u8(writer, (uint8_t)level->mark);
     put_u64(writer, level->command->stamp);
-    put_u8(writer, (uint8_t)level->command->wish);
+    put_u8(writer, (uint8_t)level->command->mode);
     put_u8(writer, (uint8_t)level->command->level);
     put_u64(writer, level->command->until_us);
     put_u8(writer, (uint8_t)level->command->without_count);
@@ -313,13 +313,13 @@ static bool read_level(struct level_message *level, struct arena *arena, struct 
     level->left_out = (flags & LEVEL_LEFT_OUT) != 0;
     level->mark = take_u8(reader);
     command->stamp = take_u64(reader);
-    const uint8_t wish = take_u8(reader);
-    command->wish = (enum level_wish)wish;
+    const uint8_t mode = take_u8(reader);
+    command->mode = (enum level_mode)mode;
     command->level = take_u8(reader);
     command->until_us = take_u64(reader);
     command->without_count = take_u8(reader);
     if (level->node == 0 || level->known == 0 || flags > (LEVEL_ASKS | LEVEL_LEFT_OUT) ||
-        wish > LEVEL_RAISE || command->without_count > NODES_MAX)
+        mode > LEVEL_RAISE || command->without_count > NODES_MAX)
         return false;
     for (uint32_t i = 0; i < command->without_count; i++)
         command->without[i] = take_u64(reader);

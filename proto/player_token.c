@@ -37,7 +37,7 @@ static void make_mac(uint8_t mac[16], const uint8_t key[32], const struct name *
     (void)crypto_generichash(mac, 16, text, writer.used, key, 32);
 }
 
-bool player_key_is_one(const char *key)
+bool player_key_is_valid(const char *key)
 {
     static const char known[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     const size_t length = strspn(key, known);
@@ -48,7 +48,7 @@ struct player_id player_of_key(const struct player_keys *keys, const struct name
                                const char *key)
 {
     struct player_id player;
-    CHECK(player_key_is_one(key));
+    CHECK(player_key_is_valid(key));
     make_mac(player.bytes, keys->ids, hunt, key, strlen(key));
     player.bytes[6] = (uint8_t)(0x80 | (player.bytes[6] & 0x0f));
     player.bytes[8] = (uint8_t)(0x80 | (player.bytes[8] & 0x3f));
@@ -100,8 +100,8 @@ enum status player_token_read(struct player_token *ret_token, const char *text)
     return STATUS_OK;
 }
 
-bool player_token_holds(const struct player_keys *keys, const struct name *hunt,
-                        const struct player_token *token)
+bool player_token_verify(const struct player_keys *keys, const struct name *hunt,
+                         const struct player_token *token)
 {
     uint8_t head[HEAD_BYTES], mac[16];
     write_head(head, token);

@@ -33,7 +33,7 @@ struct player_keys {
 };
 void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRET_BYTES]);
 
-bool player_key_is_one(const char *key);
+bool player_key_is_valid(const char *key);
 
 /* Returns the player id for this key and hunt: a version 8 UUID (RFC 9562). */
 struct player_id player_of_key(const struct player_keys *keys, const struct name *hunt,
@@ -53,7 +53,7 @@ void player_token_write(char text[PLAYER_TOKEN_BYTES], const struct player_keys 
 MUST_USE enum status player_token_read(struct player_token *ret_token, const char *text);
 /* Returns true if this cluster issued the token. `hunt` is the name for its hunt number. Constant
  * time. */
-MUST_USE bool player_token_holds(const struct player_keys *keys, const struct name *hunt,
-                                 const struct player_token *token);
+MUST_USE bool player_token_verify(const struct player_keys *keys, const struct name *hunt,
+                                  const struct player_token *token);
 
 #endif

@@ -531,7 +531,7 @@ void board_leave(struct board *board, const struct board_change *change)
     drop_candidate(board, change->slot);
 }
 
-bool board_lacks(const struct board *board)
+bool board_needs_refill(const struct board *board)
 {
     return board->was_pruned && board->candidate_count < BOARD_TOP;
 }

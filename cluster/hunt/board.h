@@ -69,7 +69,7 @@ void board_leave(struct board *board, const struct board_change *change);
 
 /* Returns true if the top list has lost too many candidates to be complete. The caller must then
  * empty it, and offer every player who has points, with their current score (`after`) and `hlc`. */
-bool board_lacks(const struct board *board);
+bool board_needs_refill(const struct board *board);
 void board_empty_top(struct board *board);
 void board_offer(struct board *board, const struct board_change *change);
 

@@ -53,7 +53,7 @@ bool corrections_fit(const struct corrections *corrections, const struct correct
            text_bytes(correction) <= corrections->text_capacity - corrections->text_bytes;
 }
 
-bool corrections_crowded(const struct corrections *corrections)
+bool corrections_nearly_full(const struct corrections *corrections)
 {
     return corrections->count >= corrections->capacity / 4 * 3 ||
            corrections->text_bytes >= corrections->text_capacity / 4 * 3;

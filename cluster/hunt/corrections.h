@@ -43,7 +43,7 @@ bool corrections_fit(const struct corrections *corrections, const struct correct
 
 /* Returns true if the remaining space is reserved for bans, voids and withdrawals, since each
  * player can have many adjustments. */
-bool corrections_crowded(const struct corrections *corrections);
+bool corrections_nearly_full(const struct corrections *corrections);
 
 /* Stores a correction with the texts of `request`, which must fit. Returns its reference. */
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,

@@ -98,7 +98,7 @@ uint32_t definition_rules(const struct definition *definition)
 {
     if (code_given(&definition->join.code))
         return LEVEL_TOKENS;
-    if (definition->tells_finds)
+    if (definition->public_finds)
         return LEVEL_EVENTS;
     if (has_code(definition))
         return LEVEL_CODES;
@@ -111,19 +111,19 @@ uint32_t definition_rules(const struct definition *definition)
     return definition->player_timing ? LEVEL_PLAYER_TIMING : RULES_FIRST;
 }
 
-struct definition_news definition_news(const struct definition *definition)
+struct definition_feature definition_feature(const struct definition *definition)
 {
     if (code_given(&definition->join.code))
-        return (struct definition_news){"join", "`join`"};
-    if (definition->tells_finds)
-        return (struct definition_news){"public", "`public`"};
+        return (struct definition_feature){"join", "`join`"};
+    if (definition->public_finds)
+        return (struct definition_feature){"public", "`public`"};
     if (has_code(definition))
-        return (struct definition_news){"treasures", "`code`"};
+        return (struct definition_feature){"treasures", "`code`"};
     if (definition->has_frozen_at)
-        return (struct definition_news){"frozen_at", "`frozen_at`"};
+        return (struct definition_feature){"frozen_at", "`frozen_at`"};
     if (has_delay(definition))
-        return (struct definition_news){"treasures", "`decay.delay_ms`"};
-    return (struct definition_news){"timing", "`timing: player`"};
+        return (struct definition_feature){"treasures", "`decay.delay_ms`"};
+    return (struct definition_feature){"timing", "`timing: player`"};
 }
 
 void definition_fault(struct definition_faults *faults, const char *field, const char *detail, ...)

@@ -87,7 +87,7 @@ struct definition {
     uint32_t rate_claims; /* 0: off */
     uint32_t rate_per_ms;
     struct entrance join;
-    bool tells_finds; /* `public: [finds]`: anyone may see who found what */
+    bool public_finds; /* `public: [finds]`: anyone may see who found what */
     uint16_t emoji_count;
     struct emoji emoji[EMOJI_MAX];
     uint16_t treasure_count;
@@ -107,10 +107,10 @@ uint32_t definition_rules(const struct definition *definition);
 
 /* The feature that requires that level, for error messages: its field in the hunt file, and its
  * name. */
-struct definition_news {
+struct definition_feature {
     const char *field, *what;
 };
-struct definition_news definition_news(const struct definition *definition);
+struct definition_feature definition_feature(const struct definition *definition);
 
 /* Returns true if the hunt has `frozen_at`, and sets *ret_last to the last epoch whose board is
  * public. */

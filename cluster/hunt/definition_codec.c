@@ -65,7 +65,7 @@ static size_t treasure_bytes(const struct treasure *treasure)
 static uint8_t more_flags(const struct definition *definition)
 {
     return (uint8_t)((code_given(&definition->join.code) ? FLAG_JOIN : 0u) |
-                     (definition->tells_finds ? FLAG_FINDS : 0u));
+                     (definition->public_finds ? FLAG_FINDS : 0u));
 }
 
 size_t definition_bytes(const struct definition *definition)
@@ -320,7 +320,7 @@ static uint8_t take_more(struct reader *reader, struct definition *definition, u
         return 0;
     const uint8_t more = take_flags(reader, FLAG_JOIN | FLAG_FINDS);
     reader->failed |= more == 0;
-    definition->tells_finds = (more & FLAG_FINDS) != 0;
+    definition->public_finds = (more & FLAG_FINDS) != 0;
     return more;
 }
 

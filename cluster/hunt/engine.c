@@ -222,7 +222,7 @@ static bool answer_known_seq(const struct engine *engine, const struct player *p
         return false;
     const struct engine_kept kept = find_kept(engine, player, action->seq);
     if (kept.receipt == NULL && kept.entry == NULL) {
-        if (!window_forgot(window, action->seq) || window_begins_again(window, rules, action->seq))
+        if (!window_evicted(window, action->seq) || window_wraps(window, rules, action->seq))
             return false;
         refuse_seq(player, OUTCOME_STALE, rules, result);
         return true;
@@ -247,7 +247,7 @@ void engine_gain(struct engine *engine, struct player *player, const struct gain
 {
     CHECK(gain->points > 0);
     if (player->corrected) {
-        engine_stand(engine, player, gain->from);
+        engine_rescore(engine, player, gain->from);
         return;
     }
     players_touch(&engine->players, player);
@@ -354,8 +354,8 @@ static void record_action(struct engine *engine, struct player *player,
         .treasure = verdict->treasure != NULL ? verdict->treasure->number : TREASURE_NONE,
         .outcome = verdict->outcome,
     };
-    if (window_begins_again(&player->window, judgement->moment->rules, judged.seq))
-        window_begin_again(&player->window);
+    if (window_wraps(&player->window, judgement->moment->rules, judged.seq))
+        window_wrap(&player->window);
     window_enter(&player->window, &judged);
 }
 
@@ -559,8 +559,8 @@ void engine_judge_all(struct engine *engine, const struct action *actions, uint3
             struct moment at = *moment;
             at.hlc += (uint64_t)i;
             struct player *player =
-                players_sought(&engine->players, search_of(&prefetch, (uint32_t)i), actions[i].hunt,
-                               &actions[i].player);
+                players_seek_finish(&engine->players, search_of(&prefetch, (uint32_t)i),
+                                    actions[i].hunt, &actions[i].player);
             judge(engine, player, &actions[i], &at, &results[i]);
         }
     }
@@ -574,7 +574,7 @@ enum status engine_receipt(const struct engine *engine, uint16_t hunt,
         return STATUS_NOT_FOUND;
     const struct engine_kept kept = find_kept(engine, known, seq);
     if (kept.receipt == NULL && kept.entry == NULL)
-        return window_forgot(&known->window, seq) ? STATUS_TRUNCATED : STATUS_NOT_FOUND;
+        return window_evicted(&known->window, seq) ? STATUS_TRUNCATED : STATUS_NOT_FOUND;
     *ret_result = (struct result){
         .player = *player,
         .seq = seq,

@@ -16,7 +16,7 @@ static void add_claims(const struct engine *engine, const struct player *player,
 {
     const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
     for (; receipt != NULL; receipt = receipts_at(&engine->receipts, receipt->next)) {
-        if (!receipt_stands(receipt) || receipt->points == 0)
+        if (!receipt_counts(receipt) || receipt->points == 0)
             continue;
         sum->score += receipt->points;
         if (receipt->hlc > sum->hlc)
@@ -71,7 +71,7 @@ static void note_change(struct engine *engine, struct player *player, uint64_t f
     engine_rank_moved(engine, player);
 }
 
-void engine_stand(struct engine *engine, struct player *player, uint64_t from)
+void engine_rescore(struct engine *engine, struct player *player, uint64_t from)
 {
     const struct engine_total now = engine_add_up(engine, player);
     struct board_change change = change_of(engine, player);
@@ -206,10 +206,10 @@ static enum status adjust(const struct engine_correct_work *work)
         return corrections_at(&work->engine->corrections, known)->points == points
                    ? STATUS_OK
                    : STATUS_CONFLICT;
-    if (count == ADJUSTMENTS_MAX || corrections_crowded(&work->engine->corrections))
+    if (count == ADJUSTMENTS_MAX || corrections_nearly_full(&work->engine->corrections))
         return STATUS_FULL;
     (void)record_correction(work, &(struct corrected){.points = points});
-    engine_stand(work->engine, work->player, work->moment->hlc);
+    engine_rescore(work->engine, work->player, work->moment->hlc);
     return STATUS_OK;
 }
 
@@ -228,7 +228,7 @@ static enum status withdraw(const struct engine_correct_work *work)
         return STATUS_OK;
     const uint32_t by = record_correction(work, &(struct corrected){.of = known});
     corrections_undo(&work->engine->corrections, known, by);
-    engine_stand(work->engine, work->player, work->moment->hlc);
+    engine_rescore(work->engine, work->player, work->moment->hlc);
     return STATUS_OK;
 }
 
@@ -247,12 +247,12 @@ static enum status void_claim(const struct engine_correct_work *work)
     }
     if (receipt->voided != 0)
         return STATUS_OK;
-    if (!receipt_stands(receipt))
+    if (!receipt_counts(receipt))
         return STATUS_CONFLICT;
     (void)record_correction(work, &(struct corrected){.of = reference});
     receipts_open(&engine->receipts, reference)->voided = 1;
     player->own &= ~player_bit(receipt->treasure);
-    engine_stand(engine, player, work->moment->hlc);
+    engine_rescore(engine, player, work->moment->hlc);
     return STATUS_OK;
 }
 

@@ -73,7 +73,7 @@ bool engine_banned_before(const struct engine *engine, const struct player *play
                           uint64_t before);
 
 /* The counterpart of engine_gain for a corrected player: recomputes the score and its stamp. */
-void engine_stand(struct engine *engine, struct player *player, uint64_t from);
+void engine_rescore(struct engine *engine, struct player *player, uint64_t from);
 
 /* Rebuilds a board's top list from all players. */
 void engine_fill_board(struct engine *engine, uint16_t hunt);

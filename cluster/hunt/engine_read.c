@@ -55,7 +55,7 @@ static void list_open(const struct engine *engine, const struct hunt_state *hunt
     for (uint16_t place = 0; place < definition->treasure_count; place++) {
         const struct treasure *treasure = &definition->treasures[place];
         if (!rules_reached(definition, treasure, &holdings) || !rules_in_window(treasure, t_us) ||
-            holdings_player(&holdings, treasure->number) ||
+            holdings_own(&holdings, treasure->number) ||
             holdings_pending(&holdings, treasure->number))
             continue;
         if (rules_unlocked(treasure, player))
@@ -230,7 +230,7 @@ struct board *engine_board(struct engine *engine, uint16_t hunt)
     struct hunt_state *found = engine_hunt(engine, hunt);
     if (found == NULL)
         return NULL;
-    if (board_lacks(found->board))
+    if (board_needs_refill(found->board))
         engine_fill_board(engine, hunt);
     return found->board;
 }

@@ -114,8 +114,8 @@ enum status engine_restore_hunt(struct engine_restore *restore, struct reader *r
     return STATUS_OK;
 }
 
-enum status engine_restore_judging(struct engine_restore *restore, uint16_t hunt, uint32_t version,
-                                   const struct definition *definition)
+enum status engine_restore_active(struct engine_restore *restore, uint16_t hunt, uint32_t version,
+                                  const struct definition *definition)
 {
     struct hunt_state *known = engine_hunt(restore->engine, hunt);
     if (known == NULL || known->definition != NULL || version == 0 ||
@@ -125,8 +125,8 @@ enum status engine_restore_judging(struct engine_restore *restore, uint16_t hunt
     return status == STATUS_INVALID ? STATUS_CORRUPT : status;
 }
 
-enum status engine_restore_coming(struct engine_restore *restore, uint16_t hunt,
-                                  const struct definition *definition)
+enum status engine_restore_upcoming(struct engine_restore *restore, uint16_t hunt,
+                                    const struct definition *definition)
 {
     const struct hunt_state *known = engine_hunt(restore->engine, hunt);
     return known != NULL && hunt_state_knows(known, definition) ? STATUS_OK : STATUS_CORRUPT;

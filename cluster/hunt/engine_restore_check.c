@@ -34,7 +34,7 @@ static bool takes_effect(struct engine *engine, const struct corrected *correcte
                corrections_at(corrections, corrected->of)->player == corrected->player;
     case CORRECTION_VOID:
         if (corrected->of == 0 || corrected->of > engine->receipts.count ||
-            !receipt_stands(receipts_at(&engine->receipts, corrected->of)))
+            !receipt_counts(receipts_at(&engine->receipts, corrected->of)))
             return false;
         receipts_open(&engine->receipts, corrected->of)->voided = 1;
         return true;

@@ -107,10 +107,10 @@ MUST_USE enum status engine_restore_hunt(struct engine_restore *restore, struct 
 
 /* These attach a hunt's active definition, whose version must match the snapshot's, and validate an
  * upcoming one, whose treasures must be known. The caller owns both, as with engine_activate. */
-MUST_USE enum status engine_restore_judging(struct engine_restore *restore, uint16_t hunt,
-                                            uint32_t version, const struct definition *definition);
-MUST_USE enum status engine_restore_coming(struct engine_restore *restore, uint16_t hunt,
-                                           const struct definition *definition);
+MUST_USE enum status engine_restore_active(struct engine_restore *restore, uint16_t hunt,
+                                           uint32_t version, const struct definition *definition);
+MUST_USE enum status engine_restore_upcoming(struct engine_restore *restore, uint16_t hunt,
+                                             const struct definition *definition);
 
 /* Restores one block, consuming the rest of the reader. */
 MUST_USE enum status engine_restore_block(struct engine_restore *restore, enum engine_list list,

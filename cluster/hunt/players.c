@@ -116,8 +116,9 @@ void players_seek_window(const struct players *players, const struct players_sea
         PREFETCH(&player->bucket);
 }
 
-struct player *players_sought(const struct players *players, const struct players_search *search,
-                              uint16_t hunt, const struct player_id *id)
+struct player *players_seek_finish(const struct players *players,
+                                   const struct players_search *search, uint16_t hunt,
+                                   const struct player_id *id)
 {
     if (search->slot != TABLE_NONE && is_player(&players->records[search->slot], hunt, id))
         return &players->records[search->slot];
@@ -177,7 +178,7 @@ void players_forget_taps(struct players *players, struct player *player, uint16_
     taps_forget(set, treasure);
     if (!taps_empty(set))
         return;
-    tap_pool_give_back(&players->taps, player->taps);
+    tap_pool_release(&players->taps, player->taps);
     player->taps = 0;
 }
 
@@ -197,7 +198,7 @@ static void walk_receipts(struct holdings *holdings)
     while (receipt != NULL) {
         CHECK(receipt->treasure < TREASURE_NUMBERS_MAX);
         const uint64_t bit = UINT64_C(1) << receipt->treasure % 64;
-        if (receipt_stands(receipt))
+        if (receipt_counts(receipt))
             holdings->own[receipt->treasure / 64] |= bit;
         else if (receipt->outcome == OUTCOME_PENDING)
             holdings->pending[receipt->treasure / 64] |= bit;
@@ -217,7 +218,7 @@ static bool holds(struct holdings *holdings, uint64_t bits, const uint64_t *walk
     return (walked[treasure / 64] >> treasure % 64 & 1) != 0;
 }
 
-bool holdings_player(struct holdings *holdings, uint16_t treasure)
+bool holdings_own(struct holdings *holdings, uint16_t treasure)
 {
     return holds(holdings, holdings->player->own, holdings->own, treasure);
 }

@@ -99,8 +99,9 @@ void players_seek_record(const struct players *players, struct players_search *s
 void players_seek_window(const struct players *players, const struct players_search *search);
 
 /* Completes a staged lookup, with the result of players_find. */
-struct player *players_sought(const struct players *players, const struct players_search *search,
-                              uint16_t hunt, const struct player_id *id);
+struct player *players_seek_finish(const struct players *players,
+                                   const struct players_search *search, uint16_t hunt,
+                                   const struct player_id *id);
 
 /* Adds a record, zeroed except for id and hunt. The player must be unknown, and the array not
  * full. */
@@ -140,7 +141,7 @@ struct holdings {
 
 void holdings_init(struct holdings *holdings, const struct player *player,
                    const struct receipts *receipts);
-bool holdings_player(struct holdings *holdings, uint16_t treasure); /* found or won */
+bool holdings_own(struct holdings *holdings, uint16_t treasure); /* found or won */
 bool holdings_pending(struct holdings *holdings, uint16_t treasure);
 
 #endif

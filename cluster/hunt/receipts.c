@@ -7,7 +7,7 @@
 
 _Static_assert(sizeof(struct receipt) == 48, "a receipt is small and has no hidden padding");
 
-bool receipt_stands(const struct receipt *receipt)
+bool receipt_counts(const struct receipt *receipt)
 {
     return (receipt->outcome == OUTCOME_FOUND || receipt->outcome == OUTCOME_WON) &&
            receipt->voided == 0;

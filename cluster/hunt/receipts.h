@@ -38,7 +38,7 @@ struct receipts_marks {
 };
 
 /* Returns true if the claim is found or won and not voided, so its treasure and points count. */
-bool receipt_stands(const struct receipt *receipt);
+bool receipt_counts(const struct receipt *receipt);
 
 struct receipts {
     struct receipt *list;         /* memory is touched as it fills */

@@ -133,7 +133,7 @@ bool rules_reached(const struct definition *definition, const struct treasure *t
 {
     for (uint32_t i = 0; i < treasure->requires_count; i++) {
         CHECK(treasure->requires[i] < definition -> treasure_count);
-        if (!holdings_player(holdings, definition->treasures[treasure->requires[i]].number))
+        if (!holdings_own(holdings, definition->treasures[treasure->requires[i]].number))
             return false;
     }
     return true;
@@ -165,7 +165,7 @@ enum candidate_class {
 static enum candidate_class classify(const struct trial *trial, const struct treasure *treasure,
                                      struct holdings *holdings)
 {
-    if (holdings_player(holdings, treasure->number) || holdings_pending(holdings, treasure->number))
+    if (holdings_own(holdings, treasure->number) || holdings_pending(holdings, treasure->number))
         return CLASS_ALREADY;
     if (!rules_in_window(treasure, trial->t_us))
         return CLASS_CLOSED;

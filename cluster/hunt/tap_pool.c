@@ -51,7 +51,7 @@ uint32_t tap_pool_take(struct tap_pool *pool)
     return reference;
 }
 
-void tap_pool_give_back(struct tap_pool *pool, uint32_t reference)
+void tap_pool_release(struct tap_pool *pool, uint32_t reference)
 {
     struct tap_set *set = tap_pool_open(pool, reference);
     CHECK(taps_empty(set));

@@ -58,7 +58,7 @@ bool window_guards(const struct window *window, uint32_t seq)
     return seq > SEQ_FREE_MAX && seq > window->highest && seq - window->highest > SEQ_STEP_MAX;
 }
 
-bool window_forgot(const struct window *window, uint32_t seq)
+bool window_evicted(const struct window *window, uint32_t seq)
 {
     if (window->again && (seq <= SEQ_FREE_MAX || window_guards(window, seq)))
         return true;
@@ -75,12 +75,12 @@ uint32_t window_last(const struct window *window, uint32_t rules)
     return is_spent(window, rules) ? SEQ_FREE_MAX : window->highest;
 }
 
-bool window_begins_again(const struct window *window, uint32_t rules, uint32_t seq)
+bool window_wraps(const struct window *window, uint32_t rules, uint32_t seq)
 {
     return is_spent(window, rules) && seq > SEQ_FREE_MAX && seq - SEQ_FREE_MAX <= SEQ_STEP_MAX;
 }
 
-void window_begin_again(struct window *window)
+void window_wrap(struct window *window)
 {
     *window = (struct window){.highest = SEQ_FREE_MAX, .again = true};
 }

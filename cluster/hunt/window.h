@@ -54,22 +54,22 @@ const struct window_entry *window_find(const struct window *window, uint32_t seq
 
 /* Returns true if the seq may have been judged and evicted: it is below a full window, or out of
  * reach of a wrapped one. */
-bool window_forgot(const struct window *window, uint32_t seq);
+bool window_evicted(const struct window *window, uint32_t seq);
 
 /* Returns the seq that the player's next action must exceed. */
 uint32_t window_last(const struct window *window, uint32_t rules);
 
 /* Returns true if this unknown seq makes the window wrap. */
-bool window_begins_again(const struct window *window, uint32_t rules, uint32_t seq);
-void window_begin_again(struct window *window);
+bool window_wraps(const struct window *window, uint32_t rules, uint32_t seq);
+void window_wrap(struct window *window);
 
 /* Returns true if a seq is too high to be used yet. Seqs only increase, so a client that started at
  * the maximum would lock its player out permanently. The last SEQS_GUARDED can be reached only in
  * steps of at most SEQ_STEP_MAX, so a player always has that many left after a large jump. */
 bool window_guards(const struct window *window, uint32_t seq);
 
-/* window_enter records a judged action that is neither in the window nor evicted (window_forgot). A
- * full window evicts its lowest seq. */
+/* window_enter records a judged action that is neither in the window nor evicted (window_evicted).
+ * A full window evicts its lowest seq. */
 struct window_judged {
     uint32_t seq;
     uint32_t content;

@@ -225,10 +225,10 @@ void group_compact(struct group *group, const struct group_turn *turn,
 
 /* Returns true if this replica is a follower, has seen the base's term, and would get further with
  * a snapshot at this base than with its own log. */
-bool group_lacks(const struct group *group, const struct group_base *base);
+bool group_needs_snapshot(const struct group *group, const struct group_base *base);
 
-/* Installs a stored snapshot that group_lacks() accepted: discards the whole log and continues
- * after the base. The caller must switch its state machine to that snapshot. */
+/* Installs a stored snapshot that group_needs_snapshot() accepted: discards the whole log and
+ * continues after the base. The caller must switch its state machine to that snapshot. */
 void group_adopt(struct group *group, const struct group_turn *turn, const struct group_base *base);
 
 /* Returns true if `term` is the current term and `node` is its known leader. */

@@ -3,7 +3,7 @@
 #include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
-bool group_lacks(const struct group *group, const struct group_base *base)
+bool group_needs_snapshot(const struct group *group, const struct group_base *base)
 {
     return group->started && !group->broken && group->role != GROUP_LEADER &&
            base->index > group->commit && base->term <= libraft_term(group) &&
@@ -67,7 +67,7 @@ static void begin_after(struct group *group, const struct group_turn *turn,
  * from the snapshot is equivalent, whoever leads by then. Term and vote are preserved. */
 void group_adopt(struct group *group, const struct group_turn *turn, const struct group_base *base)
 {
-    CHECK(group_lacks(group, base));
+    CHECK(group_needs_snapshot(group, base));
     if (!group_enter(group, turn))
         return;
     const struct hard_state hard_state = {.term = libraft_term(group),

@@ -36,7 +36,7 @@ void group_free(struct group *group)
 
 bool group_enter(struct group *group, const struct group_turn *turn)
 {
-    CHECK(effects_capacity(turn->effects, GROUP_EFFECTS_MAX));
+    CHECK(effects_have_space(turn->effects, GROUP_EFFECTS_MAX));
     CHECK(turn->ticket > 0);
     CHECK(turn->ticket >= group->turn_ticket);
     /* A new ticket means a new turn, so the previous turn's effects are no longer referenced. */

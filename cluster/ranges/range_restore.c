@@ -118,8 +118,8 @@ static enum status restore_judging(struct range_restore *restore, const struct c
     if (state->coming_count > 0 || version->promise != 0 || version->active_from != 0 ||
         version->version > state->learned[version->hunt])
         return STATUS_CORRUPT;
-    const enum status status = engine_restore_judging(&restore->engine, version->hunt,
-                                                      version->version, version->definition);
+    const enum status status = engine_restore_active(&restore->engine, version->hunt,
+                                                     version->version, version->definition);
     if (status != STATUS_OK)
         return status;
     state->judging[version->hunt] = version->definition;
@@ -138,7 +138,7 @@ static enum status restore_coming(struct range_restore *restore, const struct co
     if (!ok)
         return STATUS_CORRUPT;
     const enum status status =
-        engine_restore_coming(&restore->engine, version->hunt, version->definition);
+        engine_restore_upcoming(&restore->engine, version->hunt, version->definition);
     if (status == STATUS_OK)
         state->coming[state->coming_count++] = *version;
     return status;

@@ -30,7 +30,7 @@ bool cluster_has_capacity(const struct cluster *cluster)
 {
     /* Applying an entry adds a few effects to the group's own. */
     const struct caps *caps = &cluster->config.caps;
-    return effects_capacity(cluster->effects, 2 * GROUP_EFFECTS_MAX) &&
+    return effects_have_space(cluster->effects, 2 * GROUP_EFFECTS_MAX) &&
            cluster->effects->count < caps_or(caps->step_effects, EFFECTS_MAX) &&
            cluster->arena.used < TURN_BYTES_MAX &&
            cluster->proposed_bytes < caps_or(caps->turn_bytes, TURN_BYTES_MAX);
@@ -64,7 +64,7 @@ struct effect *cluster_send(struct cluster *cluster, uint64_t node, const struct
 void cluster_note(struct cluster *cluster, enum note_level level, const char *format, ...)
 {
     enum { TEXT_BYTES = 512 };
-    if (!effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
+    if (!effects_have_space(cluster->effects, GROUP_EFFECTS_MAX))
         return; /* log messages must not displace required effects */
     char *text = arena_take(&cluster->arena, TEXT_BYTES);
     va_list arguments;

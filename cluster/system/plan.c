@@ -93,7 +93,7 @@ uint32_t plan_moving(const struct placement *placement, const struct plan_nodes 
 {
     uint32_t moving = 0;
     for (uint32_t place = 0; place < placement->group_count; place++)
-        moving += !nodes->unled[place] && has_leaving(placement, place);
+        moving += !nodes->leaderless[place] && has_leaving(placement, place);
     return moving;
 }
 
@@ -160,7 +160,8 @@ static uint64_t find_draining(const struct plan *plan, uint32_t place)
 static bool next_place(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
     /* If all the group's replicas are down, none could add a new one, which would stay empty. */
-    if (plan->nodes->unled[place] || count(plan->staying[place] & plan->usable) >= plan->wanted ||
+    if (plan->nodes->leaderless[place] ||
+        count(plan->staying[place] & plan->usable) >= plan->wanted ||
         (plan->placed[place] & plan->there) == 0)
         return false;
     /* If a replica on a draining node still serves, this is an ordinary move. */
@@ -206,7 +207,7 @@ static bool next_leave(const struct plan *plan, uint32_t place, struct plan_step
 {
     const uint32_t kept = count(plan->staying[place] & plan->usable);
     const bool others = placement_staying(plan->placement, place) > kept;
-    if (plan->nodes->unled[place] || (others ? kept < plan->whole : kept <= plan->whole))
+    if (plan->nodes->leaderless[place] || (others ? kept < plan->whole : kept <= plan->whole))
         return false;
     *ret_step =
         (struct plan_step){.kind = PLAN_LEAVE, .place = place, .what = choose_leaving(plan, place)};
@@ -287,7 +288,7 @@ static bool find_move(const struct move_graph *move_graph, uint32_t *ret_from, u
  * nodes. */
 static bool is_whole(const struct plan *plan, uint32_t place)
 {
-    return !plan->nodes->unled[place] && (plan->staying[place] & ~plan->usable) == 0 &&
+    return !plan->nodes->leaderless[place] && (plan->staying[place] & ~plan->usable) == 0 &&
            count(plan->staying[place]) == plan->wanted &&
            placement_staying(plan->placement, place) == plan->wanted;
 }
@@ -537,17 +538,17 @@ static uint32_t find_moving(const struct plan *plan)
 {
     uint32_t place = 0;
     while (place < plan->placement->group_count &&
-           (plan->nodes->unled[place] || !has_leaving(plan->placement, place)))
+           (plan->nodes->leaderless[place] || !has_leaving(plan->placement, place)))
         place++;
     return place;
 }
 
 /* Returns the first leaderless group with a replica that is leaving or on an unusable node. */
-static uint32_t find_unled(const struct plan *plan)
+static uint32_t find_leaderless(const struct plan *plan)
 {
     uint32_t place = 0;
     while (place < plan->placement->group_count &&
-           (!plan->nodes->unled[place] ||
+           (!plan->nodes->leaderless[place] ||
             (!has_leaving(plan->placement, place) && (plan->staying[place] & ~plan->usable) == 0)))
         place++;
     return place;
@@ -586,11 +587,11 @@ void plan_waits(const struct placement *placement, const struct plan_nodes *node
         return;
     const bool held = !plan.may_move;
     plan.may_move = true;
-    const uint32_t unled = find_unled(&plan), overloaded = find_overloaded(&plan);
+    const uint32_t leaderless = find_leaderless(&plan), overloaded = find_overloaded(&plan);
     if (held && next_step(&plan, &step))
         *ret_wait = move_obstacle(&plan);
-    else if (unled < placement->group_count)
-        *ret_wait = (struct plan_wait){.obstacle = PLAN_UNLED, .place = unled};
+    else if (leaderless < placement->group_count)
+        *ret_wait = (struct plan_wait){.obstacle = PLAN_LEADERLESS, .place = leaderless};
     else if (overloaded < NODES_MAX)
         *ret_wait =
             (struct plan_wait){.obstacle = PLAN_OVERLOADED, .node = nodes->list[overloaded].id};

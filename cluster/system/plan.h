@@ -39,7 +39,7 @@
 
 /* The current members. Replicas on other nodes are replaced. */
 struct plan_nodes {
-    bool unled[PLACEMENT_GROUPS_MAX]; /* by place: the group has long been leaderless */
+    bool leaderless[PLACEMENT_GROUPS_MAX]; /* by place: the group has long been leaderless */
     uint32_t count;
     struct plan_node {
         uint64_t id;
@@ -78,7 +78,7 @@ enum plan_obstacle {
     PLAN_FREE,       /* no obstacle */
     PLAN_AWAY,       /* a node is down and may return */
     PLAN_BUSY,       /* PLAN_MOVES_MAX groups are moving, including this one */
-    PLAN_UNLED,      /* this group should change but has no leader */
+    PLAN_LEADERLESS, /* this group should change but has no leader */
     PLAN_OVERLOADED, /* this node is draining, and no other can take its replicas */
 };
 

@@ -162,10 +162,10 @@ const struct entrance *hunt_entrance(const struct hunt *hunt)
     return definition != NULL && code_given(&definition->join.code) ? &definition->join : NULL;
 }
 
-bool hunt_tells_finds(const struct hunt *hunt, uint64_t epoch)
+bool hunt_finds_public(const struct hunt *hunt, uint64_t epoch)
 {
     const struct hunt_version *version = hunt_active_in(hunt, epoch);
-    return version != NULL && version->definition != NULL && version->definition->tells_finds;
+    return version != NULL && version->definition != NULL && version->definition->public_finds;
 }
 
 static bool apply_found(struct system_state *state, const struct record *record)
@@ -360,7 +360,7 @@ void system_state_check(const struct system_state *state, const struct definitio
                         struct definition_faults *faults)
 {
     const struct hunt *hunt = system_state_find_hunt(state, definition->hunt.text);
-    const struct definition_news news = definition_news(definition);
+    const struct definition_feature news = definition_feature(definition);
     definition_check(definition, faults);
     if (definition_rules(definition) > state->rules)
         definition_fault(faults, news.field,

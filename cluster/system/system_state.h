@@ -121,7 +121,7 @@ bool hunt_paused(const struct hunt *hunt, uint64_t epoch);
  * join by themselves and the back end is trusted. */
 const struct entrance *hunt_entrance(const struct hunt *hunt);
 /* Returns true if the hunt's finds are public in this epoch. */
-bool hunt_tells_finds(const struct hunt *hunt, uint64_t epoch);
+bool hunt_finds_public(const struct hunt *hunt, uint64_t epoch);
 
 /* Returns the undecided version, or NULL. */
 const struct hunt_version *hunt_undecided(const struct hunt *hunt);

@@ -4,7 +4,7 @@
 
 #include "cluster/base/check.h"
 
-bool effects_capacity(const struct effects *effects, uint32_t n)
+bool effects_have_space(const struct effects *effects, uint32_t n)
 {
     return n <= EFFECTS_MAX - effects->count;
 }

@@ -168,7 +168,7 @@ struct effects {
 };
 
 /* Returns true if at least `n` more effects fit. */
-bool effects_capacity(const struct effects *effects, uint32_t n);
+bool effects_have_space(const struct effects *effects, uint32_t n);
 
 /* Appends an effect, zeroed except for its kind. The list must not be full. */
 struct effect *effects_add(struct effects *effects, enum effect_kind kind);

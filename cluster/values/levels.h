@@ -43,17 +43,4 @@
 /* Level 6. */
 #define LEVEL_SUMMARY_PARTS 6 /* epoch summaries are sent in chunks */
 
-/* Deprecated aliases. */
-#define PLAYER_COMMANDS_LEVEL 3
-#define TOKENS_LEVEL          4
-#define HUNT_COMMANDS_LEVEL   3
-#define MOVES_LEVEL           3
-#define BACKUP_LEVEL          3
-#define CORRECTIONS_LEVEL     3
-#define PUBLIC_LEVEL          4
-#define CODES_LEVEL           4
-#define EVENTS_LEVEL          4
-#define ASK_LEVEL             3
-#define SUMMARY_PARTS_LEVEL   6
-
 #endif

@@ -102,7 +102,7 @@ static int open_directory(struct backup_restore *restoring)
     if (status != STATUS_OK)
         return fail(restoring, status, what,
                     status == STATUS_CONFLICT ? "another process is using it" : store_error.text);
-    status = identity_look(&directory->identity, directory->store);
+    status = identity_inspect(&directory->identity, directory->store);
     if (status == STATUS_OK && directory->identity.cluster != 0) {
         restore_marker_clear(directory->data);
         return fail(

@@ -32,7 +32,7 @@ union allocator_fn {
  * constructor has run; a successful dlsym does not allocate (glibc 2.34 and later). */
 static union allocator_fn count_and_find(_Atomic(void *) *known, const char *name)
 {
-    if (++unflushed == ALLOCATIONS_UNTOLD) {
+    if (++unflushed == ALLOCATIONS_UNFLUSHED) {
         (void)atomic_fetch_add_explicit(&total, unflushed, memory_order_relaxed);
         unflushed = 0;
     }

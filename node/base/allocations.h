@@ -15,7 +15,7 @@
 #define ALLOCATIONS_COUNTED (!SANITIZED)
 
 /* The count may lag by this many for each other thread. */
-#define ALLOCATIONS_UNTOLD 64
+#define ALLOCATIONS_UNFLUSHED 64
 
 /* Returns the allocations since start, including all of the calling thread's. Any thread. */
 uint64_t allocations_count(void);

@@ -38,7 +38,7 @@ static bool send_to(const char *path, const char *lines)
     return sent;
 }
 
-void supervisor_tell(const char *lines)
+void supervisor_notify(const char *lines)
 {
     const char *path = getenv("NOTIFY_SOCKET");
     if (path == NULL || path[0] == '\0' || send_to(path, lines))

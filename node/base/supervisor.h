@@ -6,6 +6,6 @@
 
 /* Sends lines such as "READY=1\nSTATUS=serving". Does nothing without $NOTIFY_SOCKET, logs
  * failures, and blocks for at most a second. */
-void supervisor_tell(const char *lines);
+void supervisor_notify(const char *lines);
 
 #endif

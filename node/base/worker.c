@@ -85,7 +85,7 @@ void worker_leave(struct worker *worker)
     worker->running = false;
 }
 
-void worker_step_back(void)
+void worker_lower_priority(void)
 {
     /* On Linux, niceness is per thread. */
     (void)setpriority(PRIO_PROCESS, (id_t)syscall(SYS_gettid), NICENESS);
@@ -129,7 +129,7 @@ bool worker_sleep_ms(struct worker *worker, uint32_t ms)
     return pthread_cond_timedwait(&worker->wake, &worker->mutex, &until) == 0;
 }
 
-void worker_tell(struct worker *worker)
+void worker_notify(struct worker *worker)
 {
     (void)pthread_cond_broadcast(&worker->notified);
 }

@@ -51,13 +51,13 @@ void worker_wake(struct worker *worker);
 void worker_sleep(struct worker *worker);
 /* Returns false on timeout. */
 bool worker_sleep_ms(struct worker *worker, uint32_t ms);
-void worker_tell(struct worker *worker);
+void worker_notify(struct worker *worker);
 void worker_await(struct worker *worker);
 /* Waits at most `ms`. */
 void worker_await_ms(struct worker *worker, uint32_t ms);
 
 /* Lowers the calling thread's priority, in favour of the event loop. */
-void worker_step_back(void);
+void worker_lower_priority(void);
 
 /* Threads started between these two calls, including a library's, have all signals blocked. */
 void worker_block_signals(sigset_t *ret_before);

@@ -136,7 +136,7 @@ static void print_fault(const json_t *fault, const char *file)
     (void)fputc('\n', stderr);
 }
 
-void ctl_tell_faults(const json_t *faults, const char *file)
+void ctl_print_faults(const json_t *faults, const char *file)
 {
     for (size_t i = 0; i < json_array_size(faults); i++)
         print_fault(json_array_get(faults, i), file);
@@ -167,7 +167,7 @@ static void print_error(const struct ctl_answer *answer)
 void ctl_print_error(const struct ctl *ctl, const struct ctl_answer *answer, const char *file)
 {
     CHECK(!answer->ok);
-    ctl_tell_faults(json_object_get(answer->json, "errors"), file);
+    ctl_print_faults(json_object_get(answer->json, "errors"), file);
     print_error(answer);
     if (ctl->json)
         print_json(answer->json);

@@ -66,7 +66,7 @@ void ctl_print_error(const struct ctl *ctl, const struct ctl_answer *answer, con
 json_t *ctl_list_faults(const struct hunt_faults *faults);
 
 /* Prints each validation error or note on stderr, with its file and line. */
-void ctl_tell_faults(const json_t *faults, const char *file);
+void ctl_print_faults(const json_t *faults, const char *file);
 
 /* Finishes a command: prints the result with `show`, as JSON or as an error, releases it, and
  * returns the exit code. */

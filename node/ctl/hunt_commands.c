@@ -219,7 +219,7 @@ int ctl_put_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
     const int code = answer.ok ? 0 : 1;
     if (answer.ok && !ctl->json) {
         show_put(answer.json, arguments->dry_run);
-        ctl_tell_faults(json_object_get(answer.json, "notes"), name);
+        ctl_print_faults(json_object_get(answer.json, "notes"), name);
     } else if (answer.ok) {
         print_json(answer.json);
     } else {

@@ -71,7 +71,7 @@ static void print_size(const struct definition *definition)
 static void print_faults(const struct hunt_faults *faults, const char *file)
 {
     json_t *list = ctl_list_faults(faults);
-    ctl_tell_faults(list, file);
+    ctl_print_faults(list, file);
     json_decref(list);
     if (faults->count > faults->listed)
         (void)fprintf(stderr, "%s: and %u more\n", file,

@@ -212,7 +212,7 @@ static void apply_visibility(struct feed *feed, const struct feed_hunt *hunt)
     struct channel *channel;
     const bool thawed = feed->before != 0 && (hunt->before == 0 || hunt->before > feed->before);
     feed->before = hunt->before;
-    if (!thawed && hunt->tells_finds)
+    if (!thawed && hunt->public_finds)
         return;
     TAILQ_FOREACH(channel, &feed->channels, entry)
     {

@@ -37,7 +37,7 @@ struct feed_hunt {
     bool whole;                           /* this node holds every range */
     uint64_t heartbeat;                   /* changes when a local replica advances */
     const struct definition_names *names; /* the treasures' ids */
-    bool tells_finds;                     /* EVENT_VIEW_FINDS is allowed */
+    bool public_finds;                    /* EVENT_VIEW_FINDS is allowed */
     uint64_t before; /* that view hides this stamp and later ones; 0: it hides none */
 };
 

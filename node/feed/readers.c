@@ -165,7 +165,7 @@ static void on_call(evutil_socket_t fd, short what, void *context)
 static void run(void *context)
 {
     struct readers *readers = context;
-    worker_step_back();
+    worker_lower_priority();
     const int result = event_base_dispatch(readers->base);
     CHECK(result >= 0);
 }

@@ -181,7 +181,7 @@ static void on_call(evutil_socket_t fd, short what, void *context)
 static void run(void *context)
 {
     struct handshakes *all = context;
-    worker_step_back();
+    worker_lower_priority();
     const int result = event_base_dispatch(all->base);
     CHECK(result >= 0);
     while (!TAILQ_EMPTY(&all->running)) {

@@ -221,7 +221,7 @@ bool http_connection_send(struct http_connection *connection, const struct iovec
 static void linger(struct http_connection *connection)
 {
     if (connection->ssl != NULL)
-        http_secure_farewell(connection);
+        http_secure_close_notify(connection);
     if (connection->ended || shutdown(connection->fd, SHUT_WR) != 0)
         close_now(connection);
     else

@@ -250,7 +250,7 @@ struct bufferevent *http_secure_stream(const struct http_connection *connection)
 bool http_secure_send(struct http_connection *connection, const struct iovec *parts,
                       size_t parts_count);
 /* Sends close_notify. */
-void http_secure_farewell(struct http_connection *connection);
+void http_secure_close_notify(struct http_connection *connection);
 /* Call after freeing the stream. */
 void http_secure_close(struct http_connection *connection);
 

@@ -110,7 +110,7 @@ bool http_secure_send(struct http_connection *connection, const struct iovec *pa
            bufferevent_write(connection->stream, record, bytes) == 0;
 }
 
-void http_secure_farewell(struct http_connection *connection)
+void http_secure_close_notify(struct http_connection *connection)
 {
     ERR_clear_error();
     (void)SSL_shutdown(connection->ssl);
@@ -120,7 +120,7 @@ void http_secure_farewell(struct http_connection *connection)
 void http_secure_close(struct http_connection *connection)
 {
     if (connection->ssl != NULL)
-        http_secure_farewell(connection);
+        http_secure_close_notify(connection);
     SSL_free(connection->ssl);
     connection->ssl = NULL;
 }

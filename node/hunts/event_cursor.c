@@ -159,7 +159,7 @@ void event_cursor_advance(struct event_cursor *cursor, const struct events_answe
     }
 }
 
-bool event_cursor_tells(const struct event_cursor *cursor, const struct hunt_event *event)
+bool event_cursor_covers(const struct event_cursor *cursor, const struct hunt_event *event)
 {
     if (event->hlc <= cursor->complete)
         return true;

@@ -47,6 +47,6 @@ void event_cursor_positions(const struct event_cursor *cursor,
 void event_cursor_advance(struct event_cursor *cursor, const struct events_answer *answer);
 /* Returns false if the cursor has no capacity for the event's range. The event must then be left
  * out of the page, and is delivered later. */
-bool event_cursor_tells(const struct event_cursor *cursor, const struct hunt_event *event);
+bool event_cursor_covers(const struct event_cursor *cursor, const struct hunt_event *event);
 
 #endif

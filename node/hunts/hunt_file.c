@@ -89,7 +89,7 @@ static void read_public(const struct section *section)
         const char *word = section_word(section, item);
         (void)snprintf(key, sizeof key, "public[%u]", (unsigned)at);
         if (word != NULL && strcmp(word, "finds") == 0)
-            section->definition->tells_finds = true;
+            section->definition->public_finds = true;
         else
             section_fault(section, item->line, key, "must be `finds`");
     }

@@ -153,7 +153,7 @@ static bool set_head(json_t *object, const struct definition *definition)
                                  (int)definition->rate_per_ms));
     if (code_given(&definition->join.code))
         ok = ok && set(object, "join", join_json(&definition->join));
-    if (definition->tells_finds)
+    if (definition->public_finds)
         ok = ok && set(object, "public", json_pack("[s]", "finds"));
     return ok && set(object, "reactions", emoji_json(definition));
 }

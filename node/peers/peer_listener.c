@@ -81,17 +81,17 @@ static uint64_t now_ms(void)
     return clock_monotonic_us() / 1000;
 }
 
-void parcel_from(const struct parcel *parcel, char text[PARCEL_FROM_BYTES])
+void raw_message_source(const struct raw_message *raw_message, char text[RAW_MESSAGE_SOURCE_BYTES])
 {
     struct sockaddr_storage from = {.ss_family = AF_UNSPEC};
     socklen_t bytes = sizeof from;
-    (void)snprintf(text, PARCEL_FROM_BYTES, "unknown");
-    if (getpeername(parcel->fd, (struct sockaddr *)&from, &bytes) != 0)
+    (void)snprintf(text, RAW_MESSAGE_SOURCE_BYTES, "unknown");
+    if (getpeername(raw_message->fd, (struct sockaddr *)&from, &bytes) != 0)
         return;
     const void *address = from.ss_family == AF_INET6
                               ? (const void *)&((const struct sockaddr_in6 *)&from)->sin6_addr
                               : (const void *)&((const struct sockaddr_in *)&from)->sin_addr;
-    (void)inet_ntop(from.ss_family, address, text, PARCEL_FROM_BYTES);
+    (void)inet_ntop(from.ss_family, address, text, RAW_MESSAGE_SOURCE_BYTES);
 }
 
 static void end(struct inbound *inbound)
@@ -105,10 +105,10 @@ static void end(struct inbound *inbound)
 
 static void report_drop(const struct peer_listener *listener, int fd)
 {
-    char from[PARCEL_FROM_BYTES];
+    char from[RAW_MESSAGE_SOURCE_BYTES];
     if (listener->settings.dropped == NULL)
         return;
-    parcel_from(&(struct parcel){.fd = fd}, from);
+    raw_message_source(&(struct raw_message){.fd = fd}, from);
     listener->settings.dropped(listener->settings.context, from);
 }
 
@@ -127,7 +127,7 @@ enum peer_listener_taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
 static enum peer_listener_taken take(struct inbound *inbound, struct sp_bytes *read)
 {
     const struct peer_listener_settings *settings = &inbound->listener->settings;
-    struct parcel parcel = {.fd = inbound->fd};
+    struct raw_message raw_message = {.fd = inbound->fd};
     struct sp_bytes message;
     for (uint32_t i = 0; read->bytes > 0 || inbound->stream.given; i++) {
         if (read->bytes > 0 && (i == ROUND_MESSAGES || !settings->ready(settings->context)))
@@ -137,9 +137,9 @@ static enum peer_listener_taken take(struct inbound *inbound, struct sp_bytes *r
         case SP_GREETED:
             break;
         case SP_MESSAGE:
-            parcel.data = message.data;
-            parcel.bytes = message.bytes;
-            inbound->trusted |= settings->take(settings->context, &parcel);
+            raw_message.data = message.data;
+            raw_message.bytes = message.bytes;
+            inbound->trusted |= settings->take(settings->context, &raw_message);
             break;
         case SP_BROKEN:
         case SP_NO_MEMORY:

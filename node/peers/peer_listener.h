@@ -40,15 +40,15 @@ struct event_base;
 struct peer_listener;
 
 /* A received message. */
-struct parcel {
+struct raw_message {
     const uint8_t *data;
     size_t bytes;
     int fd; /* of its connection */
 };
 
 /* Writes the source address, such as "10.0.0.7", or "unknown" if the connection is gone. */
-#define PARCEL_FROM_BYTES 46
-void parcel_from(const struct parcel *parcel, char text[PARCEL_FROM_BYTES]);
+#define RAW_MESSAGE_SOURCE_BYTES 46
+void raw_message_source(const struct raw_message *raw_message, char text[RAW_MESSAGE_SOURCE_BYTES]);
 
 struct peer_listener_settings {
     const char *listen;           /* "tcp://127.0.0.1:7901"; port 0 picks a free one */
@@ -57,7 +57,7 @@ struct peer_listener_settings {
     uint64_t boot;                /* this node's; 0: no separate bulk connections */
     bool (*ready)(void *context); /* false: backpressure, try again later */
     /* The message is valid during the call. Returns true if it is authentic and fresh. */
-    bool (*take)(void *context, const struct parcel *parcel);
+    bool (*take)(void *context, const struct raw_message *raw_message);
     /* Called when this node closes a connection, losing any partial message. May be NULL. */
     void (*dropped)(void *context, const char *from);
     void *context;

@@ -86,7 +86,7 @@ static bool is_fresh(struct peers *peers, const struct envelope *envelope, uint6
     if (envelope->boot > sender->boot)
         *sender = (struct sender){.node = envelope->node, .boot = envelope->boot};
     uint64_t *newest =
-        (envelope->number & NUMBER_APART) != 0 ? &sender->bulk_number : &sender->number;
+        (envelope->number & NUMBER_BULK) != 0 ? &sender->bulk_number : &sender->number;
     if (envelope->number <= *newest)
         return false;
     *newest = envelope->number;
@@ -111,21 +111,21 @@ static void note_confirmed(struct link *link, uint64_t heard, uint64_t now_ms)
 
 /* Logs once a minute while the fault lasts. Messages for a node's previous boot are harmless, and
  * logged only once. */
-static void note_refused(struct peers *peers, const struct parcel *parcel,
+static void note_refused(struct peers *peers, const struct raw_message *raw_message,
                          enum envelope_fault fault, uint64_t now_ms)
 {
     peers->measures.refused[fault]++;
     if (fault == ENVELOPE_OTHER_CLUSTER) {
         peers->measures.other_cluster_ms = now_ms;
-        parcel_from(parcel, peers->measures.other_cluster_from);
+        raw_message_source(raw_message, peers->measures.other_cluster_from);
     }
     const uint64_t reported_ms = peers->refused_ms[fault];
     if (reported_ms != 0 &&
         (fault == ENVELOPE_OTHER_NODE || now_ms - reported_ms < REFUSED_AGAIN_MS))
         return;
     peers->refused_ms[fault] = now_ms;
-    char from[PARCEL_FROM_BYTES];
-    parcel_from(parcel, from);
+    char from[RAW_MESSAGE_SOURCE_BYTES];
+    raw_message_source(raw_message, from);
     log_write(LOG_LEVEL_WARNING, "a peer's message was refused; more of the kind are only counted",
               LOG_FIELDS(log_text("why", envelope_fault_name(fault)), log_text("from", from),
                          log_number("refused", peers->measures.refused[fault])));
@@ -141,7 +141,7 @@ static void deliver(struct peers *peers, const struct envelope *envelope, size_t
         note_confirmed(link, envelope->heard, now_ms);
     if (body_bytes == 0)
         return;
-    const bool apart = (envelope->number & NUMBER_APART) != 0; /* never acknowledged */
+    const bool apart = (envelope->number & NUMBER_BULK) != 0; /* never acknowledged */
     if (link != NULL && !apart && link->owes_ms == 0)
         link->owes_ms = now_ms + CONFIRM_MS;
     const struct peer_delivery message = {
@@ -169,27 +169,27 @@ static enum envelope_fault overhear(struct peers *peers, const struct envelope *
 }
 
 /* Every restarting node overhears messages to its earlier start: that is no warning. */
-static void drop_overheard(struct peers *peers, const struct parcel *parcel,
+static void drop_overheard(struct peers *peers, const struct raw_message *raw_message,
                            enum envelope_fault fault, uint64_t now_ms)
 {
-    char from[PARCEL_FROM_BYTES];
+    char from[RAW_MESSAGE_SOURCE_BYTES];
     if (fault != ENVELOPE_OTHER_NODE) {
-        note_refused(peers, parcel, fault, now_ms);
+        note_refused(peers, raw_message, fault, now_ms);
         return;
     }
     peers->measures.refused[fault]++;
-    parcel_from(parcel, from);
+    raw_message_source(raw_message, from);
     drop_log_note(&peers->drops, DROP_MISADDRESSED, log_text("from", from), 1, now_ms);
 }
 
 /* Returns false if the message is not from the former cluster. */
-static bool take_former(struct peers *peers, const struct parcel *parcel)
+static bool take_former(struct peers *peers, const struct raw_message *raw_message)
 {
     const struct envelope_reader reader = {.ring = &peers->settings.ring, .overhears = true};
     struct envelope envelope;
     size_t body_bytes;
     if (peers->settings.former == 0 ||
-        envelope_open(&envelope, &reader, parcel->data, parcel->bytes, peers->buffer,
+        envelope_open(&envelope, &reader, raw_message->data, raw_message->bytes, peers->buffer,
                       &body_bytes) != ENVELOPE_OK ||
         envelope.cluster != peers->settings.former)
         return false;
@@ -197,7 +197,7 @@ static bool take_former(struct peers *peers, const struct parcel *parcel)
     return true;
 }
 
-static bool take(void *context, const struct parcel *parcel)
+static bool take(void *context, const struct raw_message *raw_message)
 {
     struct peers *peers = context;
     const uint64_t now_ms = peers_now_ms();
@@ -210,18 +210,18 @@ static bool take(void *context, const struct parcel *parcel)
     };
     struct envelope envelope;
     size_t body_bytes;
-    const enum envelope_fault fault =
-        envelope_open(&envelope, &reader, parcel->data, parcel->bytes, peers->buffer, &body_bytes);
-    if (fault == ENVELOPE_OTHER_CLUSTER && take_former(peers, parcel))
+    const enum envelope_fault fault = envelope_open(&envelope, &reader, raw_message->data,
+                                                    raw_message->bytes, peers->buffer, &body_bytes);
+    if (fault == ENVELOPE_OTHER_CLUSTER && take_former(peers, raw_message))
         return true;
     if (fault != ENVELOPE_OK) {
-        note_refused(peers, parcel, fault, now_ms);
+        note_refused(peers, raw_message, fault, now_ms);
         return false;
     }
     const enum envelope_fault missed =
         peers->overhears ? overhear(peers, &envelope, &reader) : ENVELOPE_OK;
     if (missed != ENVELOPE_OK) {
-        drop_overheard(peers, parcel, missed, now_ms);
+        drop_overheard(peers, raw_message, missed, now_ms);
         return true;
     }
     if (!is_fresh(peers, &envelope, now_ms)) {
@@ -230,7 +230,7 @@ static bool take(void *context, const struct parcel *parcel)
         return false; /* a replay proves nothing about its sender */
     }
     peers->measures.received++;
-    peers->measures.received_bytes += parcel->bytes;
+    peers->measures.received_bytes += raw_message->bytes;
     deliver(peers, &envelope, body_bytes, now_ms);
     return true;
 }
@@ -376,7 +376,7 @@ static enum status link_address(struct peers *peers, const char *address, bool f
             return STATUS_OK;
         }
     }
-    if (until_ms != 0 && passing == PEERS_PASSING_MAX)
+    if (until_ms != 0 && passing == PEERS_TEMPORARY_MAX)
         return STATUS_FULL; /* leave space for links to members */
     struct link *link;
     const enum status status = make_link(peers, 0, address, &link);

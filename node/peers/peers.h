@@ -40,10 +40,10 @@
 #include "proto/envelope.h"
 
 /* Temporary links, for replies to an address (peers_send_to). */
-#define PEERS_PASSING_MAX NODES_MAX
+#define PEERS_TEMPORARY_MAX NODES_MAX
 
 /* All links: to nodes, to seed addresses, and temporary ones. */
-#define PEERS_MAX (LINKS_MAX + CONTACTS_MAX + PEERS_PASSING_MAX)
+#define PEERS_MAX (LINKS_MAX + CONTACTS_MAX + PEERS_TEMPORARY_MAX)
 
 /* Capacity of a peer's queue; further frames are dropped. */
 #define PEERS_QUEUE_BYTES (UINT32_C(8) << 20)
@@ -159,7 +159,7 @@ struct peers_measures {
     uint64_t queued_bytes;                /* gauge */
     uint32_t links, links_up;             /* gauges */
     uint64_t other_cluster_ms; /* monotonic time of the last message from another cluster, or 0 */
-    char other_cluster_from[PARCEL_FROM_BYTES]; /* its source address */
+    char other_cluster_from[RAW_MESSAGE_SOURCE_BYTES]; /* its source address */
 };
 void peers_measure(const struct peers *peers, struct peers_measures *ret_measures);
 

@@ -18,7 +18,7 @@
 #include "node/peers/peer_listener.h"
 
 /* Set in the sequence number of a message on the separate bulk connection. */
-#define NUMBER_APART (UINT64_C(1) << 63)
+#define NUMBER_BULK (UINT64_C(1) << 63)
 
 /* Contiguous frames, each with the time at which it was queued. */
 struct frame_queue {
@@ -154,7 +154,7 @@ bool where_has_moved(struct peer_location *where, const char *endpoint);
 /* Dials and monitors the link's connection. A callback may remove the link. */
 void peers_watch(struct peers *peers, struct link *link);
 /* Rate-limits failure reports. Returns true, and records the report, if one is due. */
-bool peers_may_tell(struct link *link, enum peer_news news, uint64_t now_ms);
+bool peers_may_report(struct link *link, enum peer_news news, uint64_t now_ms);
 /* Closes the link's connections. */
 void peers_hang_up(struct link *link);
 

@@ -100,7 +100,7 @@ static bool send_on_bulk_conn(struct peers *peers, struct link *link)
         return false;
     struct envelope envelope = address_to(peers, link);
     CHECK(envelope.to_boot != 0);
-    envelope.number |= NUMBER_APART;
+    envelope.number |= NUMBER_BULK;
     const size_t size =
         envelope_close(&envelope, &peers->settings.ring, link->bulk.data, bytes, message.data);
     bulk_send(link->apart, &message, size);

@@ -85,7 +85,7 @@ static void extend_ack_timeout(struct link *link)
 
 /* A dying process may accept and reset one more connection. The refusal that follows is reported
  * however soon it comes. */
-bool peers_may_tell(struct link *link, enum peer_news news, uint64_t now_ms)
+bool peers_may_report(struct link *link, enum peer_news news, uint64_t now_ms)
 {
     const bool more = news == PEER_REFUSED && !link->reported_refused;
     if (link->reported_ms != 0 && !more && now_ms - link->reported_ms < REPORT_MS)
@@ -108,7 +108,7 @@ static void miss(struct peers *peers, struct link *link, int error, uint64_t now
         link->redial_ms = REDIAL_MS_MAX;
     link->dial_ms = now_ms + link->redial_ms;
     const bool refused = link->where.refused && !link->where.unheard;
-    if (!peers_may_tell(link, refused ? PEER_REFUSED : PEER_DOWN, now_ms))
+    if (!peers_may_report(link, refused ? PEER_REFUSED : PEER_DOWN, now_ms))
         return;
     if (refused)
         report(peers, link, PEER_REFUSED);

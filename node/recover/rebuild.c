@@ -21,7 +21,7 @@ void rebuild_report(void *context, const struct snapshot_report *report)
         news->status = report->status;
         news->sum = report->sum;
     }
-    worker_tell(&news->worker);
+    worker_notify(&news->worker);
     worker_unlock(&news->worker);
 }
 

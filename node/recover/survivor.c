@@ -103,7 +103,7 @@ enum status survivor_open(struct survivor *survivor, const char *data, snapshot_
         status = open_snapshots(survivor, report, context);
     if (status != STATUS_OK)
         return status;
-    status = identity_look(&survivor->identity, survivor->store);
+    status = identity_inspect(&survivor->identity, survivor->store);
     if (status != STATUS_OK)
         return refuse(survivor, status, "cannot read the node's identity");
     survivor->summary.cluster = survivor->identity.cluster;

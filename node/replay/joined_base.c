@@ -94,7 +94,7 @@ enum status joined_base_look(const struct joined *joined, struct joined_base *ba
         enum status status = open_file(base, &fd, ret_fault);
         if (status != STATUS_OK)
             return status;
-        status = snapshot_file_whose(fd, &base->id, ret_fault);
+        status = snapshot_file_owner(fd, &base->id, ret_fault);
         (void)close(fd);
         if (status != STATUS_OK || base->id.cluster != joined->file.head.cluster)
             return status;

@@ -75,7 +75,7 @@ static void work_on(struct body_reader *reader, struct body_job *job)
     job->work(job->context);
     worker_lock(&reader->worker);
     reader->worked = job;
-    worker_tell(&reader->worker);
+    worker_notify(&reader->worker);
     (void)eventfd_write(reader->news, 1);
 }
 
@@ -92,7 +92,7 @@ static void drop(struct body_reader *reader, struct body_job *job)
 static void run(void *context)
 {
     struct body_reader *reader = context;
-    worker_step_back();
+    worker_lower_priority();
     worker_lock(&reader->worker);
     for (;;) {
         if (reader->dropped.first != NULL)

@@ -21,7 +21,7 @@ bool routes_tells_finds(const struct routes *routes, const struct hunt *hunt)
     const struct settings *settings = cluster_settings(node_cluster(routes->node));
     const struct hunt_version *version =
         hunt_active_in(hunt, routes_present_epoch(routes, settings));
-    return version != NULL && version->definition->tells_finds;
+    return version != NULL && version->definition->public_finds;
 }
 
 uint64_t routes_frozen_from(const struct routes *routes, const struct hunt *hunt)
@@ -196,7 +196,7 @@ void routes_write_hunt_state(struct json_text *text, const struct routes *routes
 static bool holds_all_back(const struct event_cursor *next, const struct events_answer *answer)
 {
     for (uint32_t i = 0; i < answer->count; i++) {
-        if (event_cursor_tells(next, &answer->list[i]))
+        if (event_cursor_covers(next, &answer->list[i]))
             return false;
     }
     return answer->count > 0;
@@ -223,7 +223,7 @@ bool routes_write_events(struct json_text *text, const struct routes *routes,
     json_text_key(text, "events");
     json_text_array(text);
     for (uint32_t i = 0; i < answer->count; i++) {
-        if (event_cursor_tells(&wanted->cursor, &answer->list[i]))
+        if (event_cursor_covers(&wanted->cursor, &answer->list[i]))
             event_json_write(text, &hunt->names, &answer->list[i], wanted->access.view);
     }
     json_text_array_end(text);

@@ -378,7 +378,7 @@ static void take_definition(const struct call *call, const struct hunt_reading *
 /* Rejects a valid file that needs a higher cluster level. */
 static void refuse_too_new(const struct call *call, const struct definition *definition)
 {
-    const struct definition_news news = definition_news(definition);
+    const struct definition_feature news = definition_feature(definition);
     routes_refuse_level(call, news.field, news.what, definition_rules(definition));
 }
 

@@ -82,7 +82,7 @@ static bool take_members(const struct call *call, const json_t *body,
     const char *name = code != NULL && named ? take_text(call, body, "name") : "";
     if (code == NULL || name == NULL)
         return false;
-    if (!player_key_is_one(key)) {
+    if (!player_key_is_valid(key)) {
         routes_refuse(call->request, 422, "invalid_key", "key",
                       "must be 22 to 64 random characters of A-Z a-z 0-9 - _");
         return false;

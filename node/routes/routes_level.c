@@ -66,7 +66,7 @@ void routes_write_level(struct json_text *text, const struct cluster *cluster)
     json_text_key(text, "held");
     json_text_bool(text, view.held_until_us != 0);
     const uint64_t until_us = view.held_until_us != 0 ? view.held_until_us : view.rest_until_us;
-    if (until_us != 0 && until_us != LEVEL_HELD_FOR_EVER) {
+    if (until_us != 0 && until_us != LEVEL_HELD_FOREVER) {
         json_text_key(text, "until_ms");
         json_text_number(text, until_us / 1000);
     }
@@ -144,7 +144,7 @@ static void give_command(const struct call *call, const struct level_command *co
 void routes_release_level(const struct call *call)
 {
     if (routes_body_is_empty(call))
-        give_command(call, &(struct level_command){.wish = LEVEL_WAIT});
+        give_command(call, &(struct level_command){.mode = LEVEL_WAIT});
 }
 
 void routes_hold_level(const struct call *call)
@@ -155,8 +155,8 @@ void routes_hold_level(const struct call *call)
         return;
     const struct now now = node_now(call->routes->node);
     give_command(call, &(struct level_command){
-                           .wish = LEVEL_HOLD,
-                           .until_us = minutes == 0 ? LEVEL_HELD_FOR_EVER
+                           .mode = LEVEL_HOLD,
+                           .until_us = minutes == 0 ? LEVEL_HELD_FOREVER
                                                     : now.physical_us + minutes * 60 * 1000000,
                        });
 }
@@ -210,7 +210,7 @@ void routes_raise_level(const struct call *call)
     if (!routes_body_is_empty(call))
         return;
     cluster_level_view(node_cluster(call->routes->node), &view);
-    struct level_command command = {.wish = LEVEL_RAISE, .level = view.next};
+    struct level_command command = {.mode = LEVEL_RAISE, .level = view.next};
     char without[HTTP_PARAMETER_VALUE_BYTES] = "";
     (void)routes_text_parameter(call, "without", without);
     if (view.next == 0)

@@ -40,7 +40,7 @@ static bool look(void *context, uint16_t number, struct feed_hunt *ret_hunt)
     *ret_hunt = (struct feed_hunt){.cluster = settings->cluster_id,
                                    .ranges = settings->ranges,
                                    .names = &hunt->names,
-                                   .tells_finds = routes_tells_finds(routes, hunt),
+                                   .public_finds = routes_tells_finds(routes, hunt),
                                    .before = routes_frozen_from(routes, hunt)};
     look_at_ranges(cluster, ret_hunt);
     return true;

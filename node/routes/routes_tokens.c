@@ -58,7 +58,7 @@ static bool take_token(const struct call *call, const struct hunt *hunt,
     const struct player_keys *keys = routes_player_keys(call);
     const bool issued = text != NULL && keys != NULL &&
                         player_token_read(ret_token, text) == STATUS_OK &&
-                        player_token_holds(keys, &hunt->name, ret_token);
+                        player_token_verify(keys, &hunt->name, ret_token);
     if (issued && ret_token->hunt == hunt->number)
         return true;
     if (text == NULL)

@@ -60,7 +60,7 @@ enum status archive_read_store(struct archive *archive, const struct store_span 
     const enum status status = store_read(archive->store, span, ret_entries, error);
     worker_lock(&archive->worker);
     archive->reading = false;
-    worker_tell(&archive->worker);
+    worker_notify(&archive->worker);
     worker_unlock(&archive->worker);
     return status;
 }
@@ -90,7 +90,7 @@ static void archive_one(struct archive *archive, const struct archive_segment *s
     if (status == STATUS_OK)
         archive->short_waits_until_us = 0;
     archive->pending = false;
-    worker_tell(&archive->worker);
+    worker_notify(&archive->worker);
     measures->files += status == STATUS_OK && outcome.bytes > 0;
     measures->bytes += outcome.bytes;
     measures->gaps += missed;
@@ -121,7 +121,7 @@ static bool write_pending(void *context)
 static void remove_expired(struct archive *archive)
 {
     uint32_t removed = 0;
-    const struct archive_look look = {
+    const struct archive_inspect look = {
         .directory = archive->directory,
         .node = archive->node,
         .keep_days = archive->keep_days,
@@ -149,7 +149,7 @@ static void run(void *context)
 {
     struct archive *archive = context;
     uint64_t look_us = 0;
-    worker_step_back();
+    worker_lower_priority();
     while (write_pending(archive)) {
         const uint64_t now_us = clock_monotonic_us();
         if (now_us >= look_us) {
@@ -164,7 +164,7 @@ static void run(void *context)
     }
     worker_lock(&archive->worker);
     archive->over = true;
-    worker_tell(&archive->worker);
+    worker_notify(&archive->worker);
     worker_unlock(&archive->worker);
 }
 
@@ -275,7 +275,7 @@ void archive_stop(struct archive *archive)
     worker_lock(&archive->worker);
     archive->stopped = true;
     worker_wake(&archive->worker);
-    worker_tell(&archive->worker);
+    worker_notify(&archive->worker);
     while (archive->reading)
         worker_await(&archive->worker);
     worker_unlock(&archive->worker);

@@ -81,7 +81,7 @@ struct archive_measures {
 };
 void archive_measure(struct archive *archive, struct archive_measures *ret_measures);
 
-struct archive_look {
+struct archive_inspect {
     const char *directory;
     uint64_t node;                /* `keep_days` applies to this node's folders only */
     uint32_t keep_days;           /* the current setting */
@@ -92,6 +92,6 @@ struct archive_look {
 
 /* Deletes expired files of all nodes, and abandoned partial files; *ret_removed is their number.
  * STATUS_IO (see errno): the directory is unreadable, or a file could not be deleted. */
-MUST_USE enum status archive_remove_old(const struct archive_look *look, uint32_t *ret_removed);
+MUST_USE enum status archive_remove_old(const struct archive_inspect *look, uint32_t *ret_removed);
 
 #endif

@@ -210,7 +210,7 @@ static enum status read_head(struct snapshot_file_reader *reader, const struct s
     return status == STATUS_OK ? compare_head(reader, &bytes, id) : status;
 }
 
-enum status snapshot_file_whose(int fd, struct snapshot_id *ret_id, const char **ret_fault)
+enum status snapshot_file_owner(int fd, struct snapshot_id *ret_id, const char **ret_fault)
 {
     uint8_t head[SNAPSHOT_FILE_HEAD_BYTES];
     struct snapshot_file_reader reader = {.fd = fd};

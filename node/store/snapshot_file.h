@@ -108,7 +108,7 @@ MUST_USE enum status snapshot_file_reader_next(struct snapshot_file_reader *read
                                                const uint8_t **ret_data, uint32_t *ret_bytes);
 
 /* Reads a file's identity from its header. STATUS_CORRUPT, STATUS_IO: see *ret_fault. */
-MUST_USE enum status snapshot_file_whose(int fd, struct snapshot_id *ret_id,
+MUST_USE enum status snapshot_file_owner(int fd, struct snapshot_id *ret_id,
                                          const char **ret_fault);
 
 #endif

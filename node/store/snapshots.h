@@ -33,14 +33,14 @@
 
 struct snapshots;
 
-enum snapshot_news {
+enum snapshot_progress {
     SNAPSHOT_NEWS_WRITTEN, /* `sum.chunks` chunks have been written */
     SNAPSHOT_NEWS_STORED,  /* the snapshot is durable, or has failed */
     SNAPSHOT_NEWS_KEPT,    /* the group's older files have been deleted */
 };
 
 struct snapshot_report {
-    enum snapshot_news news;
+    enum snapshot_progress news;
     uint64_t number; /* unique to each snapshots_begin(); unset for KEPT */
     struct snapshot_id id;
     struct snapshot_sum sum;

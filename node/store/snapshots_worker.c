@@ -24,8 +24,8 @@ static bool is_active(const struct snapshots *snapshots, const struct snapshot_c
     return !snapshots->dropped && command->number == snapshots->writing;
 }
 
-static void report(const struct snapshots *snapshots, enum snapshot_news news, enum status status,
-                   const struct snapshot_sum *sum)
+static void report(const struct snapshots *snapshots, enum snapshot_progress news,
+                   enum status status, const struct snapshot_sum *sum)
 {
     const struct snapshot_report update = {
         .news = news,
@@ -230,7 +230,7 @@ void snapshots_worker_run(void *context)
 {
     struct snapshots *snapshots = context;
     struct snapshot_command command;
-    worker_step_back();
+    worker_lower_priority();
     worker_lock(&snapshots->worker);
     while (take_command(snapshots, &command)) {
         worker_unlock(&snapshots->worker);

@@ -383,7 +383,7 @@ void store_log_run(void *context)
         buffer_clear(&store->writing);
         worker_lock(&store->worker);
         store->busy = false;
-        worker_tell(&store->worker);
+        worker_notify(&store->worker);
     }
     worker_unlock(&store->worker);
 }

@@ -205,7 +205,7 @@ static enum status write_start(struct store *store, const struct identity *ident
     return status == STATUS_OK ? store_drain(store) : status;
 }
 
-enum status identity_look(struct identity *ret_identity, struct store *store)
+enum status identity_inspect(struct identity *ret_identity, struct store *store)
 {
     struct identity identity = {0};
     enum status status = get_number(store, "node", &identity.node);
@@ -229,7 +229,7 @@ enum status identity_load(struct identity *ret_identity, struct store *store, bo
 {
     struct identity identity = {0};
     uint64_t random = 0;
-    enum status status = identity_look(&identity, store);
+    enum status status = identity_inspect(&identity, store);
     if (status == STATUS_OK)
         status = identity_random(&random);
     if (status != STATUS_OK)

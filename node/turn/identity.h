@@ -38,7 +38,7 @@ MUST_USE enum status identity_load(struct identity *ret_identity, struct store *
 
 /* Reads a directory's identity without assigning a boot number. `cluster` is 0 if it belongs to
  * none. STATUS_CORRUPT; STATUS_IO. */
-MUST_USE enum status identity_look(struct identity *ret_identity, struct store *store);
+MUST_USE enum status identity_inspect(struct identity *ret_identity, struct store *store);
 
 /* Records in the current turn that this is the first node of `cluster`, recovered from
  * `made_of`. */

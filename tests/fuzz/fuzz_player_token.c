@@ -17,11 +17,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     text[length] = '\0';
     CHECK(sodium_init() >= 0);
     player_keys_derive(&keys, secret);
-    if (player_key_is_one(text))
+    if (player_key_is_valid(text))
         (void)player_of_key(&keys, &hunt, text);
     if (player_token_read(&token, text) != STATUS_OK)
         return 0;
     player_token_write(again, &keys, &hunt, &token);
-    CHECK(player_token_holds(&keys, &hunt, &token) == (strcmp(text, again) == 0));
+    CHECK(player_token_verify(&keys, &hunt, &token) == (strcmp(text, again) == 0));
     return 0;
 }

@@ -315,12 +315,12 @@ static void a_refused_connection_is_reported_at_once(void **state)
 {
     (void)state;
     struct link link = {0};
-    assert_true(peers_may_tell(&link, PEER_DOWN, 1000));
-    assert_false(peers_may_tell(&link, PEER_DOWN, 1010));
-    assert_true(peers_may_tell(&link, PEER_REFUSED, 1020));
-    assert_false(peers_may_tell(&link, PEER_REFUSED, 1030));
-    assert_false(peers_may_tell(&link, PEER_DOWN, 1040));
-    assert_true(peers_may_tell(&link, PEER_REFUSED, 2020));
+    assert_true(peers_may_report(&link, PEER_DOWN, 1000));
+    assert_false(peers_may_report(&link, PEER_DOWN, 1010));
+    assert_true(peers_may_report(&link, PEER_REFUSED, 1020));
+    assert_false(peers_may_report(&link, PEER_REFUSED, 1030));
+    assert_false(peers_may_report(&link, PEER_DOWN, 1040));
+    assert_true(peers_may_report(&link, PEER_REFUSED, 2020));
 }
 
 /* Messages from a node with no key or a wrong key are not delivered. */
@@ -449,10 +449,11 @@ static void temporary_links_do_not_displace_members(void **state)
     (void)state;
     struct side side;
     open_side(&side, false, 200);
-    for (uint32_t i = 0; i <= PEERS_PASSING_MAX; i++) {
+    for (uint32_t i = 0; i <= PEERS_TEMPORARY_MAX; i++) {
         char address[32];
         (void)snprintf(address, sizeof address, "tcp://127.0.1.%u:9", (unsigned)(i + 1));
-        assert_int_equal(i < PEERS_PASSING_MAX, peers_send_to(side.peers, address, false, "x", 1));
+        assert_int_equal(i < PEERS_TEMPORARY_MAX,
+                         peers_send_to(side.peers, address, false, "x", 1));
     }
     for (uint64_t i = 0; i < LINKS_MAX + CONTACTS_MAX; i++)
         assert_int_equal(STATUS_OK, peers_link(side.peers, 5000 + i, "tcp://127.0.0.1:9"));

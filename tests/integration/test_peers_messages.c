@@ -115,14 +115,14 @@ static bool always_ready(void *context)
     return true;
 }
 
-static bool keep_letter(void *context, const struct parcel *parcel)
+static bool keep_letter(void *context, const struct raw_message *raw_message)
 {
     struct side *side = context;
-    struct letter *letter = malloc(sizeof *letter + parcel->bytes);
+    struct letter *letter = malloc(sizeof *letter + raw_message->bytes);
     assert_non_null(letter);
     letter->next = NULL;
-    letter->bytes = parcel->bytes;
-    memcpy(letter->data, parcel->data, parcel->bytes);
+    letter->bytes = raw_message->bytes;
+    memcpy(letter->data, raw_message->data, raw_message->bytes);
     *side->letters_end = letter;
     side->letters_end = &letter->next;
     return true;
@@ -293,7 +293,7 @@ static void a_message_is_taken_once_and_never_one_of_an_older_boot(void **state)
 static void bulk_may_overtake_the_rest_and_is_taken_once_too(void **state)
 {
     struct side *side = *state;
-    static const uint64_t sent[] = {5, NUMBER_APART | 6, NUMBER_APART | 6, NUMBER_APART | 3, 4, 7};
+    static const uint64_t sent[] = {5, NUMBER_BULK | 6, NUMBER_BULK | 6, NUMBER_BULK | 3, 4, 7};
     for (size_t i = 0; i < sizeof sent / sizeof sent[0]; i++)
         send_as(side, &(struct envelope){.cluster = CLUSTER,
                                          .node = THEM,
@@ -561,7 +561,7 @@ static void bulk_uses_its_own_connection_if_supported(void **state)
         assert_true(peers_send(side->peers, THEM, &heartbeat, 1));
         peers_flush(side->peers, 1);
         const struct came came = take_next(side);
-        if ((came.number & NUMBER_APART) == 0) {
+        if ((came.number & NUMBER_BULK) == 0) {
             assert_int_equal(heartbeat, came.first);
             beats++;
             continue;

@@ -243,10 +243,10 @@ static bool is_always_ready(void *context)
     return true;
 }
 
-static bool take_as_older(void *context, const struct parcel *parcel)
+static bool take_as_older(void *context, const struct raw_message *raw_message)
 {
     struct side *side = context;
-    (void)parcel;
+    (void)raw_message;
     side->taken_by_older++;
     return true;
 }

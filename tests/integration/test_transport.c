@@ -217,15 +217,15 @@ static bool is_ready(void *context)
     return false;
 }
 
-static bool take(void *context, const struct parcel *parcel)
+static bool take(void *context, const struct raw_message *raw_message)
 {
     struct host *host = context;
     if (host->count < sizeof host->came - 1)
-        host->came[host->count] = (char)parcel->data[parcel->bytes - 1];
+        host->came[host->count] = (char)raw_message->data[raw_message->bytes - 1];
     host->count++;
     if (host->feeds != 0)
         say_much(host->feeds);
-    return parcel->data[0] == 'g';
+    return raw_message->data[0] == 'g';
 }
 
 static void end_round(void *context)

@@ -44,7 +44,7 @@ void history_run(struct history *history, uint32_t ms)
 static uint32_t leader_of(const struct history *history, uint32_t group)
 {
     const uint32_t leader = rig_leader(&history->rig, group);
-    HISTORY_EXPECT(history, leader != RIG_NOBODY);
+    HISTORY_EXPECT(history, leader != RIG_NO_NODE);
     return leader;
 }
 
@@ -96,7 +96,7 @@ static bool is_balanced(const struct rig *rig)
     for (uint32_t i = 0; i <= rig->settings.ranges; i++) {
         const uint32_t group = i < rig->settings.ranges ? i : GROUP_SYSTEM;
         const uint32_t leader = rig_leader(rig, group);
-        if (leader == RIG_NOBODY || cluster_voters(rig->nodes[leader].core, group) != REPLICAS)
+        if (leader == RIG_NO_NODE || cluster_voters(rig->nodes[leader].core, group) != REPLICAS)
             return false;
     }
     return replicas == REPLICAS * (rig->settings.ranges + 1);
@@ -345,7 +345,7 @@ static uint32_t await_version(struct history *history)
 static void upload(struct history *history, uint32_t id)
 {
     struct history_hunt *hunt = &history->now.hunts[id];
-    const bool can_join = system_state_level(system_of(history)) >= TOKENS_LEVEL;
+    const bool can_join = system_state_level(system_of(history)) >= LEVEL_TOKENS;
     if (hunt->serial == 0)
         *hunt = (struct history_hunt){
             .serial = ++history->serials,
@@ -488,7 +488,7 @@ struct history *history_new(uint64_t seed)
     rig->settings.replace_after_ms = 3600 * 1000;
     rig->snapshot_bytes = rng_chance(rng, 1, 2) ? 8000 : 0;
     const uint32_t level =
-        rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, HUNT_COMMANDS_LEVEL, RULES_NEWEST) : 0;
+        rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, LEVEL_HUNT_COMMANDS, RULES_NEWEST) : 0;
     for (uint32_t node = 0; node < nodes; node++)
         rig->nodes[node].knows = level;
     rig_found(rig, 1);

@@ -105,7 +105,7 @@ static inline struct definition *play_hunt(uint32_t supply)
 static inline void play_define(struct play *play, struct definition *definition)
 {
     const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
-    assert_true(leader != RIG_NOBODY);
+    assert_true(leader != RIG_NO_NODE);
     const uint32_t before = play->rig.defined_count;
     rig_define(&play->rig, leader, ++play->token, definition);
     definition_free(definition);
@@ -124,7 +124,7 @@ static inline const struct rig_defined *play_ordered(struct play *play,
     const uint32_t before = play->rig.defined_count;
     struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *order};
     event.hunt_command.token = ++play->token;
-    assert_true(leader != RIG_NOBODY);
+    assert_true(leader != RIG_NO_NODE);
     rig_event(&play->rig, leader, &event);
     for (uint32_t ms = 0; play->rig.defined_count == before; ms++) {
         assert_true(ms < 12000);
@@ -192,7 +192,7 @@ static inline struct engine *play_engine(const struct play *play, uint32_t node,
 static inline struct engine *play_leading(const struct play *play, uint32_t range)
 {
     const uint32_t leader = rig_leader(&play->rig, range);
-    assert_true(leader != RIG_NOBODY);
+    assert_true(leader != RIG_NO_NODE);
     return play_engine(play, leader, range);
 }
 
@@ -225,7 +225,7 @@ static inline struct play_sent *play_next_claim(struct play *play, uint32_t rang
 static inline const struct play_sent *play_send(struct play *play, struct play_sent *sent)
 {
     const uint32_t leader = rig_leader(&play->rig, sent->range);
-    assert_true(leader != RIG_NOBODY);
+    assert_true(leader != RIG_NO_NODE);
     sent->token = ++play->token;
     rig_send(&play->rig, leader, sent->token, &sent->action, 1);
     return sent;
@@ -334,7 +334,7 @@ static inline const struct player_page *play_page(const struct play *play, uint3
 {
     static struct player_page page;
     const uint32_t leader = rig_leader(&play->rig, range);
-    assert_true(leader != RIG_NOBODY);
+    assert_true(leader != RIG_NO_NODE);
     const struct moment moment = {
         .hlc = hlc_from_us(RIG_START_US + play->rig.now_us),
         .rules = range_state_rules(cluster_range_state(play->rig.nodes[leader].core, range)),

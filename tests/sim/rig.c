@@ -53,7 +53,7 @@ static bool is_lost_push(struct rig *rig, uint32_t from, uint32_t to, const stru
     return false;
 }
 
-/* Returns RIG_NOBODY for the id of a replaced disk. */
+/* Returns RIG_NO_NODE for the id of a replaced disk. */
 static uint32_t find_node(const struct rig *rig, uint64_t id)
 {
     CHECK(id >= FIRST_NODE_ID);
@@ -61,7 +61,7 @@ static uint32_t find_node(const struct rig *rig, uint64_t id)
         if (rig->members[i].id == id)
             return i;
     }
-    return RIG_NOBODY;
+    return RIG_NO_NODE;
 }
 
 static uint32_t find_address(const struct rig *rig, const char *address)
@@ -70,7 +70,7 @@ static uint32_t find_address(const struct rig *rig, const char *address)
         if (strcmp(rig->members[i].peer, address) == 0)
             return i;
     }
-    return RIG_NOBODY;
+    return RIG_NO_NODE;
 }
 
 /* Returns `link_count` if there is no such link. */
@@ -91,7 +91,7 @@ static void dial(struct rig *rig, uint32_t from, uint64_t id, const char *addres
         it->links[it->link_count++] = id;
     }
     CHECK(strlen(address) <= ADDRESS_LENGTH_MAX);
-    if (to != RIG_NOBODY)
+    if (to != RIG_NO_NODE)
         memcpy(it->dialled[to], address, strlen(address) + 1);
 }
 
@@ -101,7 +101,7 @@ static void hang_up(struct rig *rig, uint32_t from, uint64_t id)
     const uint32_t at = find_link(it, id), to = find_node(rig, id);
     CHECK(at < it->link_count);
     it->links[at] = it->links[--it->link_count];
-    if (to == RIG_NOBODY)
+    if (to == RIG_NO_NODE)
         return;
     it->dialled[to][0] = '\0';
     it->linked[to] = 0;
@@ -172,7 +172,7 @@ static void post(struct rig *rig, uint32_t from, const struct effect *effect)
     const char *address = address_of(rig, from, effect);
     const uint32_t to =
         address != NULL ? find_address(rig, address) : find_node(rig, effect->send.node);
-    if (to == RIG_NOBODY || rig->nodes[from].mute || rig->nodes[to].deaf ||
+    if (to == RIG_NO_NODE || rig->nodes[from].mute || rig->nodes[to].deaf ||
         (address == NULL && !reaches(rig, from, to)))
         return;
     if (message->kind == MESSAGE_GROUP && message->group.group == rig->nodes[to].deaf_to)
@@ -199,7 +199,7 @@ static void check_durable(const struct rig *rig, const struct result *result)
     /* Use the leader's configuration or, without a leader, the smallest possible one. */
     const uint32_t leader = rig_leader(rig, result->range);
     const uint32_t voters =
-        leader != RIG_NOBODY ? cluster_voters(rig->nodes[leader].core, result->range) : 1;
+        leader != RIG_NO_NODE ? cluster_voters(rig->nodes[leader].core, result->range) : 1;
     CHECK(disks > voters / 2);
 }
 
@@ -730,7 +730,7 @@ static void watch_contact(struct rig *rig, uint32_t from, uint32_t number)
 {
     struct rig_contact *contact = &rig->nodes[from].contacts[number];
     const uint32_t to = find_address(rig, contact->address);
-    if (to == RIG_NOBODY || rig->nodes[to].deaf || rig->nodes[from].mute)
+    if (to == RIG_NO_NODE || rig->nodes[to].deaf || rig->nodes[from].mute)
         return;
     const uint64_t present = rig->nodes[to].off ? 0 : rig->nodes[to].boot;
     if (contact->linked == present)
@@ -772,7 +772,7 @@ void rig_run(struct rig *rig, uint32_t ms)
 
 uint32_t rig_leader(const struct rig *rig, uint32_t group)
 {
-    uint32_t leader = RIG_NOBODY;
+    uint32_t leader = RIG_NO_NODE;
     uint64_t newest = 0;
     for (uint32_t i = 0; i < rig->count; i++) {
         uint64_t term;
@@ -793,10 +793,10 @@ static bool settled(const struct rig *rig)
             return false;
     }
     for (uint32_t range = 0; range < rig->settings.ranges; range++) {
-        if (rig_leader(rig, range) == RIG_NOBODY)
+        if (rig_leader(rig, range) == RIG_NO_NODE)
             return false;
     }
-    return rig_leader(rig, GROUP_SYSTEM) != RIG_NOBODY;
+    return rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE;
 }
 
 void rig_settle(struct rig *rig)

@@ -19,7 +19,7 @@
 #define RIG_NODES_MAX   6
 #define RIG_REPLIES_MAX 8192
 #define RIG_START_US    UINT64_C(1790000000000000) /* true time at the start */
-#define RIG_NOBODY      UINT32_MAX
+#define RIG_NO_NODE     UINT32_MAX
 #define RIG_NO_GROUP    (UINT32_MAX - 1)
 
 struct rig_node {
@@ -156,7 +156,7 @@ void rig_run(struct rig *rig, uint32_t ms);
 /* Runs until every group has a leader that is ready; fails after ten seconds. */
 void rig_settle(struct rig *rig);
 
-/* Returns the leader that is ready for actions, or RIG_NOBODY. */
+/* Returns the leader that is ready for actions, or RIG_NO_NODE. */
 uint32_t rig_leader(const struct rig *rig, uint32_t group);
 
 /* Power off and restart. Unsynced writes are lost. */

@@ -21,7 +21,7 @@ static inline enum status roster_order(struct play *play, uint32_t node,
                          .forced = forced},
     };
     const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
-    if (leader == RIG_NOBODY)
+    if (leader == RIG_NO_NODE)
         return STATUS_NOT_LEADER;
     rig_event(&play->rig, leader, &event);
     for (uint32_t ms = 0; play->rig.defined_count == before; ms++) {
@@ -64,7 +64,7 @@ static inline bool roster_is_stable(const struct play *play)
 {
     const struct rig *rig = &play->rig;
     const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    if (leader == RIG_NOBODY)
+    if (leader == RIG_NO_NODE)
         return false;
     const struct placement *placement =
         system_state_placement(cluster_system(rig->nodes[leader].core));

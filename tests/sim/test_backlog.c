@@ -321,7 +321,7 @@ static enum rig_fate count_parts(const struct message *message)
 static void older_nodes_get_no_parts_and_catch_up_once_upgraded(void **state)
 {
     (void)state;
-    const uint64_t epoch = rush(SUMMARY_PARTS_LEVEL - 1, count_parts);
+    const uint64_t epoch = rush(LEVEL_SUMMARY_PARTS - 1, count_parts);
     play_run_to_epoch(&play, epoch + 1);
     rig_run(&play.rig, 1000);
     assert_false(has_board(OUTSIDER, epoch));
@@ -333,7 +333,7 @@ static void older_nodes_get_no_parts_and_catch_up_once_upgraded(void **state)
         rig_settle(&play.rig);
     }
     await_board(epoch);
-    assert_int_equal(SUMMARY_PARTS_LEVEL - 1, cluster_level(play.rig.nodes[0].core));
+    assert_int_equal(LEVEL_SUMMARY_PARTS - 1, cluster_level(play.rig.nodes[0].core));
     play_fini(&play);
 }
 

@@ -214,7 +214,7 @@ static void a_node_restarts_with_a_system_replica_that_is_still_empty(void **sta
     play.rig.settings.replicas = 3;
     play.rig.snapshot_bytes = 200;
     for (uint32_t node = 0; node < 3; node++)
-        play.rig.nodes[node].knows = MOVES_LEVEL - 1;
+        play.rig.nodes[node].knows = LEVEL_MOVES - 1;
     rig_found(&play.rig, 1);
     play_begin(&play, play_hunt(1));
     for (uint32_t i = 0; i < 5; i++)

@@ -71,7 +71,7 @@ static struct definition *hunt_worth(uint32_t points)
 static void put(uint64_t token, struct definition *definition)
 {
     const uint32_t leader = rig_leader(&rig, GROUP_SYSTEM);
-    assert_true(leader != RIG_NOBODY);
+    assert_true(leader != RIG_NO_NODE);
     rig_define(&rig, leader, token, definition);
     definition_free(definition);
 }
@@ -101,7 +101,7 @@ static void send_to_leader(uint64_t token, const struct action *action)
 {
     const uint32_t range = hash_range(hash_player(&action->player), rig.settings.ranges);
     const uint32_t leader = rig_leader(&rig, range);
-    assert_true(leader != RIG_NOBODY);
+    assert_true(leader != RIG_NO_NODE);
     rig_send(&rig, leader, token, action, 1);
 }
 
@@ -219,7 +219,7 @@ static void a_claim_that_never_left_its_leader_is_unavailable_and_then_new(void 
     assert_false(cluster_busy(rig.nodes[old].core));
 
     const uint32_t leader = rig_leader(&rig, 1);
-    assert_true(leader != RIG_NOBODY && leader != old);
+    assert_true(leader != RIG_NO_NODE && leader != old);
     const struct result first = answer_to(101, &action);
     assert_int_equal(first.outcome, OUTCOME_FOUND);
     assert_false(first.replayed);
@@ -505,7 +505,7 @@ static void a_range_without_quorum_cancels_a_change_and_is_named(void **state)
     play(3, RANGES, 1000);
     rig.silent_group = SILENT;
     rig_run(&rig, 1500);
-    assert_int_equal(rig_leader(&rig, SILENT), RIG_NOBODY);
+    assert_int_equal(rig_leader(&rig, SILENT), RIG_NO_NODE);
 
     define(2, 20);
     rig_run(&rig, 2500);
@@ -633,7 +633,7 @@ static uint32_t node_that_leads_nothing(void)
         if (!leads)
             return node;
     }
-    return RIG_NOBODY;
+    return RIG_NO_NODE;
 }
 
 static enum rig_fate without_system_pulls(const struct message *message)
@@ -651,7 +651,7 @@ static void a_node_that_has_not_heard_of_a_version_makes_the_same_boards(void **
     assert_int_equal(answer_to(101, &second).outcome, OUTCOME_FOUND);
 
     const uint32_t behind = node_that_leads_nothing();
-    assert_true(behind != RIG_NOBODY);
+    assert_true(behind != RIG_NO_NODE);
     rig.nodes[behind].deaf_to = GROUP_SYSTEM;
     rig.fate = without_system_pulls; /* or it would pull the state from others */
     share_ties(2);
@@ -690,7 +690,7 @@ static void a_range_that_was_down_during_a_change_makes_the_same_boards(void **s
     rig.silent_group = 1;
     rig_run(&rig, 1500);
     assert_true(rig_epoch(&rig) < from);
-    assert_int_equal(rig_leader(&rig, 1), RIG_NOBODY);
+    assert_int_equal(rig_leader(&rig, 1), RIG_NO_NODE);
     while (rig_epoch(&rig) < from + 3)
         rig_run(&rig, 100);
     for (uint32_t node = 0; node < 3; node++) {
@@ -902,7 +902,7 @@ static void a_fast_clock_does_not_affect_the_stamps_of_other_nodes(void **state)
     rig_run(&rig, 3000);
     const struct action action = click(1, 0, 1, 5);
     const uint32_t leader = rig_leader(&rig, 1);
-    assert_true(leader != RIG_NOBODY && leader != fast);
+    assert_true(leader != RIG_NO_NODE && leader != fast);
     const struct result result = answer_to(100, &action);
     assert_int_equal(result.outcome, OUTCOME_FOUND);
     assert_true(hlc_us(result.hlc) <= RIG_START_US + rig.now_us);

@@ -176,7 +176,7 @@ static void nothing_is_lost_when_the_others_lack_a_quorum(void **state)
     rig_off(&play.rig, 0);
     rig_run(&play.rig, 5000);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_int_equal(RIG_NOBODY, rig_leader(&play.rig, range));
+        assert_int_equal(RIG_NO_NODE, rig_leader(&play.rig, range));
     rig_restart(&play.rig, 0);
     rig_run(&play.rig, 3000);
     assert_int_equal(RANGES, led_by(0) + led_by(2));

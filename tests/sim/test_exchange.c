@@ -41,7 +41,7 @@ static uint32_t stranger_to(uint32_t range)
             return node;
     }
     fail_msg("every node holds range %u", range);
-    return RIG_NOBODY;
+    return RIG_NO_NODE;
 }
 
 /* ---- A cluster of five. */
@@ -73,7 +73,7 @@ static void wait_for_rest(void)
         quiet_ms += 10;
         for (uint32_t range = 0; range < play.rig.settings.ranges; range++) {
             const uint32_t leader = rig_leader(&play.rig, range);
-            if (leader == RIG_NOBODY || leader != leaders[range])
+            if (leader == RIG_NO_NODE || leader != leaders[range])
                 quiet_ms = 0;
             leaders[range] = leader;
         }
@@ -347,9 +347,9 @@ static void find_split(uint32_t *ret_a, uint32_t *ret_b, bool *ret_dead)
 static void wait_for_other_leaders(const bool *dead)
 {
     for (uint32_t ms = 0; ms < QUIET_MS; ms += 10) {
-        bool all = rig_leader(&play.rig, GROUP_SYSTEM) != RIG_NOBODY;
+        bool all = rig_leader(&play.rig, GROUP_SYSTEM) != RIG_NO_NODE;
         for (uint32_t range = 0; range < RANGES; range++)
-            all = all && (dead[range] || rig_leader(&play.rig, range) != RIG_NOBODY);
+            all = all && (dead[range] || rig_leader(&play.rig, range) != RIG_NO_NODE);
         if (all)
             return;
         rig_run(&play.rig, 10);
@@ -381,7 +381,7 @@ static void assert_names_missing(uint64_t epoch, const bool *dead)
 static void claim_where_it_lives(const bool *dead, uint32_t number, uint16_t treasure)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
-        if (!dead[range] && rig_leader(&play.rig, range) != RIG_NOBODY)
+        if (!dead[range] && rig_leader(&play.rig, range) != RIG_NO_NODE)
             play_claim(&play, range, number, treasure);
     }
     rig_run(&play.rig, 50);

@@ -54,7 +54,7 @@ static bool is_spread(uint32_t nodes)
     uint32_t leads[RIG_NODES_MAX] = {0};
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint32_t leader = rig_leader(&play.rig, range);
-        if (leader == RIG_NOBODY || ++leads[leader] > RANGES / nodes)
+        if (leader == RIG_NO_NODE || ++leads[leader] > RANGES / nodes)
             return false;
     }
     return true;

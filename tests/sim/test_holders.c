@@ -44,7 +44,7 @@ static void drain_stranger(void)
                          .node = play.rig.members[STRANGER].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };
-    if (cluster_level(stranger()) < MOVES_LEVEL)
+    if (cluster_level(stranger()) < LEVEL_MOVES)
         return;
     rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
     rig_run(&play.rig, 1000);

@@ -89,7 +89,7 @@ static void command(struct play *play, uint32_t node, const struct level_command
 static void raise_without(struct play *play, uint32_t node)
 {
     command(play, 0,
-            &(struct level_command){.wish = LEVEL_RAISE,
+            &(struct level_command){.mode = LEVEL_RAISE,
                                     .level = 2,
                                     .without_count = 1,
                                     .without = {play->rig.members[node].id}});
@@ -233,7 +233,7 @@ static void a_level_hold_survives_leader_changes(void **state)
     begin(&play);
     upgrade_all(&play);
     const uint64_t until_us = RIG_START_US + play.rig.now_us + UINT64_C(20000000);
-    command(&play, 2, &(struct level_command){.wish = LEVEL_HOLD, .until_us = until_us});
+    command(&play, 2, &(struct level_command){.mode = LEVEL_HOLD, .until_us = until_us});
     rig_run(&play.rig, 2 * WAIT_MS);
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(view_of(&play, node).waits, LEVEL_WAITS_FOR_OPERATOR);
@@ -258,10 +258,10 @@ static void an_operator_can_raise_the_level_at_once(void **state)
     begin(&play);
     play.rig.level_wait_ms = 100 * WAIT_MS;
     upgrade_all(&play);
-    command(&play, 0, &(struct level_command){.wish = LEVEL_HOLD, .until_us = LEVEL_HELD_FOR_EVER});
+    command(&play, 0, &(struct level_command){.mode = LEVEL_HOLD, .until_us = LEVEL_HELD_FOREVER});
     rig_run(&play.rig, WAIT_MS);
     assert_int_equal(level_of(&play, 0), 1);
-    command(&play, 1, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
+    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
     run_until_level(&play, 2);
     play_fini(&play);
 }
@@ -366,7 +366,7 @@ static void the_leader_may_die_while_directories_are_marked(void **state)
         struct play play;
         begin(&play);
         upgrade_all(&play);
-        command(&play, 0, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
+        command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
         rig_run(&play.rig, when_ms);
         rig_restart(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM));
         rig_settle(&play.rig);
@@ -412,7 +412,7 @@ static void a_node_that_a_quorum_needs_is_not_excluded(void **state)
     command(
         &play, 0,
         &(struct level_command){
-            .wish = LEVEL_RAISE, .level = 2, .without_count = 2, .without = {named[0], named[1]}});
+            .mode = LEVEL_RAISE, .level = 2, .without_count = 2, .without = {named[0], named[1]}});
     rig_run(&play.rig, 2 * WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
     assert_int_equal(view_of(&play, 0).count, 2);
@@ -468,7 +468,7 @@ static void one_command_raises_the_level_as_far_as_all_nodes_support(void **stat
     (void)state;
     struct play play;
     begin_upgraded(&play);
-    command(&play, 1, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
+    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
     run_until_level(&play, RULES_NEWEST);
     play_on(&play);
     play_fini(&play);
@@ -480,7 +480,7 @@ static void a_command_does_not_raise_the_level_after_a_later_upgrade(void **stat
     struct play play;
     begin_upgraded(&play);
     run_program(&play, 2, 4);
-    command(&play, 1, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
+    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
     run_until_level(&play, 4);
     rig_run(&play.rig, 100);
     run_program(&play, 2, 0);
@@ -497,7 +497,7 @@ static void a_member_that_died_after_its_upgrade_is_excluded_on_request(void **s
     begin_upgraded(&play);
     rig_off(&play.rig, 2);
     rig_run(&play.rig, WAIT_MS);
-    command(&play, 0, &(struct level_command){.wish = LEVEL_RAISE, .level = 2});
+    command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
     rig_run(&play.rig, WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_MARKS);
     raise_without(&play, 2);

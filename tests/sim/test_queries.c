@@ -25,7 +25,7 @@ static bool grown(void)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint32_t leader = rig_leader(&play.rig, range);
-        if (leader == RIG_NOBODY || cluster_voters(play.rig.nodes[leader].core, range) != 3)
+        if (leader == RIG_NO_NODE || cluster_voters(play.rig.nodes[leader].core, range) != 3)
             return false;
     }
     return true;
@@ -54,8 +54,8 @@ static bool have_settled(uint64_t epoch)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint32_t leader = rig_leader(&play.rig, range);
-        if (leader == RIG_NOBODY || range_state_settle_next(cluster_range_state(
-                                        play.rig.nodes[leader].core, range)) <= epoch)
+        if (leader == RIG_NO_NODE || range_state_settle_next(cluster_range_state(
+                                         play.rig.nodes[leader].core, range)) <= epoch)
             return false;
     }
     return true;

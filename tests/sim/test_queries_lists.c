@@ -22,7 +22,7 @@ static bool grown(void)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint32_t leader = rig_leader(&play.rig, range);
-        if (leader == RIG_NOBODY || cluster_voters(play.rig.nodes[leader].core, range) != 3)
+        if (leader == RIG_NO_NODE || cluster_voters(play.rig.nodes[leader].core, range) != 3)
             return false;
     }
     return true;

@@ -114,7 +114,7 @@ static void assert_everywhere(enum outcome outcome)
 static bool has_three_voters(uint32_t group)
 {
     const uint32_t leader = rig_leader(&play.rig, group);
-    return leader != RIG_NOBODY && cluster_voters(play.rig.nodes[leader].core, group) == 3;
+    return leader != RIG_NO_NODE && cluster_voters(play.rig.nodes[leader].core, group) == 3;
 }
 
 static void await_three_voters(void)
@@ -407,7 +407,7 @@ static uint32_t ranges_without_leader(void)
 {
     uint32_t count = 0;
     for (uint32_t range = 0; range < play.rig.settings.ranges; range++)
-        count += rig_leader(&play.rig, range) == RIG_NOBODY;
+        count += rig_leader(&play.rig, range) == RIG_NO_NODE;
     return count;
 }
 

@@ -46,14 +46,14 @@ static bool is_whole(uint32_t place)
             return false;
         holders += voters == 3;
     }
-    return holders == 3 && rig_leader(&play.rig, group_at(place)) != RIG_NOBODY;
+    return holders == 3 && rig_leader(&play.rig, group_at(place)) != RIG_NO_NODE;
 }
 
 /* Checks that placement matches the plan, with no move in progress. */
 static bool is_planned(uint32_t place)
 {
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
-    if (leader == RIG_NOBODY)
+    if (leader == RIG_NO_NODE)
         return false;
     const struct placement *placement = system_state_placement(cluster_system(core(leader)));
     return placement->groups[place].count == 3 && placement_staying(placement, place) == 3;
@@ -245,7 +245,7 @@ static void the_leader_may_die_half_way(void **state)
         run_until_replaced();
         rig_run(&play.rig, when_ms);
         const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
-        if (leader != RIG_NOBODY)
+        if (leader != RIG_NO_NODE)
             rig_restart(&play.rig, leader);
         run_until_whole();
         claim_all(2);
@@ -306,7 +306,7 @@ static void run_until_leads(uint32_t node, bool leads)
 {
     for (uint32_t ms = 0;; ms += 10) {
         const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
-        if (leader != RIG_NOBODY && (leader == node) == leads)
+        if (leader != RIG_NO_NODE && (leader == node) == leads)
             return;
         assert_true(ms < REPLACED_MS);
         rig_run(&play.rig, 10);
@@ -402,7 +402,7 @@ static const struct play_sent *claim_at(uint32_t node, uint32_t range, uint32_t 
 static bool is_listed(uint32_t node)
 {
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
-    if (leader == RIG_NOBODY)
+    if (leader == RIG_NO_NODE)
         return true;
     const struct placement *placement = system_state_placement(cluster_system(core(leader)));
     for (uint32_t place = 0; place <= RANGES; place++) {
@@ -481,7 +481,7 @@ static void with_too_few_other_nodes_a_drain_moves_only_leaders(void **state)
 static bool many_whole(void)
 {
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
-    if (leader == RIG_NOBODY)
+    if (leader == RIG_NO_NODE)
         return false;
     const struct placement *placement = system_state_placement(cluster_system(core(leader)));
     for (uint32_t place = 0; place <= RANGES; place++) {
@@ -496,7 +496,7 @@ static bool many_whole(void)
             voters += placed;
         }
         if (voters != 3 || placement->groups[place].count != 3 ||
-            rig_leader(&play.rig, group_at(place)) == RIG_NOBODY)
+            rig_leader(&play.rig, group_at(place)) == RIG_NO_NODE)
             return false;
     }
     return true;

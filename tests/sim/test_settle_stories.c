@@ -484,7 +484,7 @@ static uint64_t play_with_a_silent_range(void)
         play_run_to_epoch(&play, epoch + 1 + i);
     }
     rig_run(&play.rig, EPOCH_MS / 2);
-    assert_int_equal(rig_leader(&play.rig, SILENT), RIG_NOBODY);
+    assert_int_equal(rig_leader(&play.rig, SILENT), RIG_NO_NODE);
     return epoch;
 }
 

@@ -77,7 +77,7 @@ static uint32_t leave_one_behind(void)
 static bool equals_leader(uint32_t node, uint32_t range)
 {
     const uint32_t leader = rig_leader(&play.rig, range);
-    if (leader == RIG_NOBODY ||
+    if (leader == RIG_NO_NODE ||
         cluster_applied(core(node), range) != cluster_applied(core(leader), range))
         return false;
     struct range_state *ours = cluster_range_state(core(node), range);

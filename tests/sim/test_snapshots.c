@@ -88,7 +88,7 @@ static void claim(uint32_t range, uint32_t players, uint32_t from, uint32_t to)
         for (uint32_t i = 0; i < players; i++) {
             const struct action action = click(range, i, seq);
             const uint32_t leader = rig_leader(&rig, range);
-            assert_true(leader != RIG_NOBODY);
+            assert_true(leader != RIG_NO_NODE);
             rig_send(&rig, leader, 1000 * seq + i, &action, 1);
             rig_run(&rig, 1);
         }

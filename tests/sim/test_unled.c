@@ -33,7 +33,7 @@ static enum rig_fate fate(const struct message *message)
 static const struct placement *placed(void)
 {
     uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
-    for (uint32_t ms = 0; leader == RIG_NOBODY; ms++) {
+    for (uint32_t ms = 0; leader == RIG_NO_NODE; ms++) {
         assert_true(ms < MOVED_MS);
         rig_run(&play.rig, 1);
         leader = rig_leader(&play.rig, GROUP_SYSTEM);

@@ -64,12 +64,12 @@ struct link {
     uint64_t peer; /* a node's id, or the placeholder of a contact */
     bool is_contact;
     char address[32];
-    uint32_t to;     /* the machine at that address, or WORLD_NOBODY */
+    uint32_t to;     /* the machine at that address, or WORLD_NO_NODE */
     uint64_t boot;   /* of the process that accepted it; 0: not connected */
     uint64_t due_us; /* when the transport notices a change */
 };
 
-#define WORLD_NOBODY UINT32_MAX
+#define WORLD_NO_NODE UINT32_MAX
 
 /* The state that the transport and node/turn/ keep outside the core. */
 struct node_links {
@@ -402,7 +402,7 @@ void net_deliver(struct world *world);
 void net_clear(struct world *world);
 
 /* world_links.c */
-/* Returns the machine at an address, or WORLD_NOBODY. */
+/* Returns the machine at an address, or WORLD_NO_NODE. */
 uint32_t links_machine(const struct world *world, const char *address);
 /* Returns NULL if the node has no link to this node id or contact. */
 const struct link *links_find(const struct node *node, uint64_t peer);

@@ -14,7 +14,7 @@ void levels_draw(struct world *world)
     rng_init(&levels->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1313);
     levels->upgrades = rng_chance(&levels->rng, 1, 3) && world->options.level == 0;
     levels->wait_ms = (uint32_t)rng_below(&levels->rng, WAIT_MS_MAX);
-    const uint32_t later = (uint32_t)rng_between(&levels->rng, MOVES_LEVEL, RULES_NEWEST - 1);
+    const uint32_t later = (uint32_t)rng_between(&levels->rng, LEVEL_MOVES, RULES_NEWEST - 1);
     const uint32_t earlier = rng_chance(&levels->rng, 1, 2) ? RULES_FIRST : later;
     levels->founding = levels->upgrades ? earlier : world->options.level;
     for (uint32_t i = 0; i < world->options.nodes; i++)

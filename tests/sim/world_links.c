@@ -17,7 +17,7 @@ uint32_t links_machine(const struct world *world, const char *address)
         if (strcmp(world->members[i].peer, address) == 0)
             return i;
     }
-    return WORLD_NOBODY;
+    return WORLD_NO_NODE;
 }
 
 static uint32_t position(const struct node_links *links, uint64_t peer)
@@ -195,7 +195,7 @@ static void tell(struct world *world, struct node *node, uint64_t peer, enum mem
  * meanwhile. */
 static void look_at(struct world *world, struct node *node, struct link *link)
 {
-    struct node *other = link->to != WORLD_NOBODY ? &world->nodes[link->to] : NULL;
+    struct node *other = link->to != WORLD_NO_NODE ? &world->nodes[link->to] : NULL;
     const uint64_t peer = link->peer, before = link->boot;
     const uint64_t boot = other != NULL && other->core != NULL ? other->boot : 0;
     link->boot = boot;

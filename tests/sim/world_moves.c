@@ -188,7 +188,7 @@ static void empty_disk(struct world *world, struct node *node)
 
 static bool can_lose(struct world *world, const struct node *node)
 {
-    return node->core != NULL && cluster_level(node->core) >= MOVES_LEVEL && all_whole(world);
+    return node->core != NULL && cluster_level(node->core) >= LEVEL_MOVES && all_whole(world);
 }
 
 /* The node keeps its name and address. */
@@ -221,7 +221,7 @@ static void raise_without_the_absent(struct world *world)
         return;
     struct cluster_event event = {
         .kind = EVENT_LEVEL,
-        .level_command = {.wish = LEVEL_RAISE, .level = cluster_level(leader->core) + 1},
+        .level_command = {.mode = LEVEL_RAISE, .level = cluster_level(leader->core) + 1},
     };
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         if (world->nodes[i].core == NULL)

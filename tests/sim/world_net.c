@@ -73,7 +73,7 @@ static bool address_to(const struct world *world, const struct node *from,
     if (link == NULL)
         return false;
     envelope->to = link->to;
-    if (link->is_contact || link->to == WORLD_NOBODY)
+    if (link->is_contact || link->to == WORLD_NO_NODE)
         return true;
     const struct heard_start *heard = &from->links.heard[link->to];
     envelope->to_node = link->peer;
@@ -96,7 +96,7 @@ void net_send(struct world *world, const struct node *from, const struct effect 
         world->report->undialled++;
         return;
     }
-    if (envelope.to == WORLD_NOBODY || faults_cut(world, from->number, envelope.to))
+    if (envelope.to == WORLD_NO_NODE || faults_cut(world, from->number, envelope.to))
         return;
     count_sent(world, effect->send.message->kind);
     const bool faults = !world->quiet;

@@ -120,8 +120,8 @@ static void other_threads_are_counted_nearly_to_the_last(void **state)
     assert_int_equal(pthread_create(&thread, NULL, ask_often, NULL), 0);
     assert_int_equal(pthread_join(thread, NULL), 0);
     const uint64_t counted = allocations_count() - before;
-    assert_true(counted >= OF_A_THREAD - ALLOCATIONS_UNTOLD);
-    assert_true(counted <= OF_A_THREAD + ALLOCATIONS_UNTOLD);
+    assert_true(counted >= OF_A_THREAD - ALLOCATIONS_UNFLUSHED);
+    assert_true(counted <= OF_A_THREAD + ALLOCATIONS_UNFLUSHED);
 }
 
 static void jemalloc_serves_what_is_counted(void **state)

@@ -247,11 +247,11 @@ static void a_snapshot_says_whose_it_is(void **state)
     const char *fault = NULL;
     const int fd = open(fixture->path, O_RDWR | O_CREAT, 0600);
     assert_true(fd >= 0);
-    assert_int_equal(snapshot_file_whose(fd, &found, &fault), STATUS_CORRUPT);
+    assert_int_equal(snapshot_file_owner(fd, &found, &fault), STATUS_CORRUPT);
     assert_non_null(fault);
     assert_int_equal(snapshot_file_writer_init(&writer, fd, &id), STATUS_OK);
     snapshot_file_writer_fini(&writer);
-    assert_int_equal(snapshot_file_whose(fd, &found, &fault), STATUS_OK);
+    assert_int_equal(snapshot_file_owner(fd, &found, &fault), STATUS_OK);
     assert_int_equal(found.cluster, 1);
     assert_int_equal(found.node, 2);
     assert_int_equal(found.group, 3);

@@ -492,7 +492,7 @@ static void scores_that_fall_leave_the_best_players_known(void **state)
         else
             correct_to(&world, slot, (int64_t)rng_below(&rng, (uint64_t)score + 50),
                        1 + rng_below(&rng, world.hlc));
-        if (board_lacks(world.board)) {
+        if (board_needs_refill(world.board)) {
             fill(&world);
             filled++;
         }

@@ -660,7 +660,7 @@ static struct definition *draw_definition(uint64_t seed)
                          STATUS_OK);
         definition->join.max = (uint32_t)rng_below(&rng, 3);
     }
-    definition->tells_finds = rng_chance(&rng, 1, 2);
+    definition->public_finds = rng_chance(&rng, 1, 2);
     definition->has_frozen_at = rng_chance(&rng, 1, 2);
     definition->frozen_at_ms = definition->has_frozen_at ? draw(&rng, 0, UINT32_MAX) : 0;
     definition->resumes = rng_chance(&rng, 1, 4) ? draw(&rng, 1, UINT32_MAX) : 0;
@@ -735,7 +735,7 @@ static void assert_same(const struct definition *a, const struct definition *b)
     assert_int_equal(a->closes_at_ms, b->closes_at_ms);
     assert_string_equal(a->join.code.text, b->join.code.text);
     assert_int_equal(a->join.max, b->join.max);
-    assert_int_equal(a->tells_finds, b->tells_finds);
+    assert_int_equal(a->public_finds, b->public_finds);
     assert_int_equal(a->has_frozen_at, b->has_frozen_at);
     assert_int_equal(a->frozen_at_ms, b->frozen_at_ms);
     assert_int_equal(a->resumes, b->resumes);

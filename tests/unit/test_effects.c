@@ -40,17 +40,17 @@ static void the_list_is_full_at_its_bound(void **state)
 {
     (void)state;
     memset(&effects, 0, sizeof effects);
-    assert_true(effects_capacity(&effects, 0));
-    assert_true(effects_capacity(&effects, EFFECTS_MAX));
-    assert_false(effects_capacity(&effects, EFFECTS_MAX + 1));
-    assert_false(effects_capacity(&effects, UINT32_MAX));
+    assert_true(effects_have_space(&effects, 0));
+    assert_true(effects_have_space(&effects, EFFECTS_MAX));
+    assert_false(effects_have_space(&effects, EFFECTS_MAX + 1));
+    assert_false(effects_have_space(&effects, UINT32_MAX));
     for (uint32_t left = EFFECTS_MAX; left > 0; left--) {
-        assert_true(effects_capacity(&effects, left));
-        assert_false(effects_capacity(&effects, left + 1));
+        assert_true(effects_have_space(&effects, left));
+        assert_false(effects_have_space(&effects, left + 1));
         (void)effects_add(&effects, EFFECT_NOTE);
     }
-    assert_true(effects_capacity(&effects, 0));
-    assert_false(effects_capacity(&effects, 1));
+    assert_true(effects_have_space(&effects, 0));
+    assert_false(effects_have_space(&effects, 1));
 }
 
 int main(void)

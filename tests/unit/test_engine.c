@@ -522,7 +522,7 @@ static void any_order_of_seqs_gives_what_a_complete_list_gives(void **state)
             const bool forgotten = above >= WINDOW_SEQS;
             const struct window_entry *entry = window_find(&window, seq);
             assert_int_equal(entry != NULL, in_window);
-            assert_int_equal(window_forgot(&window, seq), forgotten);
+            assert_int_equal(window_evicted(&window, seq), forgotten);
             if (entry != NULL)
                 assert_true(window_hlc(entry) == seq * UINT64_C(0x100000001));
             if (in_window || forgotten)

@@ -148,7 +148,7 @@ static void read_page(struct world *world, struct event_cursor *cursor)
     answer(world, cursor, &page, &told, list);
     event_cursor_advance(cursor, &page);
     for (uint32_t i = 0; i < page.count; i++) {
-        for (uint32_t at = 0; at < world->count && event_cursor_tells(cursor, &list[i]); at++)
+        for (uint32_t at = 0; at < world->count && event_cursor_covers(cursor, &list[i]); at++)
             world->told[at] +=
                 world->list[at].hlc == list[i].hlc && world->list[at].range == list[i].range;
     }

@@ -87,7 +87,7 @@ static bool look(void *context, uint16_t hunt, struct feed_hunt *ret_hunt)
     *ret_hunt = (struct feed_hunt){.cluster = CLUSTER,
                                    .ranges = RANGES,
                                    .names = &scene->names,
-                                   .tells_finds = !scene->secret,
+                                   .public_finds = !scene->secret,
                                    .before = scene->before};
     return !scene->hunt_gone;
 }

@@ -90,7 +90,7 @@ static const struct forwarded_remark remarks[] = {
 
 static const struct level_command no_order = {0};
 static const struct level_command an_order = {.stamp = 5,
-                                              .wish = LEVEL_RAISE,
+                                              .mode = LEVEL_RAISE,
                                               .level = 2,
                                               .until_us = 6,
                                               .without_count = 2,

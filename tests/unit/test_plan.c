@@ -311,7 +311,7 @@ static void strand(uint32_t groups)
     uint32_t stranded = 0;
     for (uint32_t place = 0; place < RANGES && stranded < groups; place++) {
         const bool moves = placement_staying(&placement, place) < placement.groups[place].count;
-        nodes.unled[place] = moves;
+        nodes.leaderless[place] = moves;
         stranded += moves;
     }
     assert_int_equal(groups, stranded);
@@ -322,7 +322,7 @@ static void let_led_go(void)
 {
     for (uint32_t place = 0; place < placement.group_count; place++) {
         const struct placed *placed = &placement.groups[place];
-        for (uint32_t i = placed->count; i-- > 0 && !nodes.unled[place];) {
+        for (uint32_t i = placed->count; i-- > 0 && !nodes.leaderless[place];) {
             if (placed->list[i].leaving)
                 assert_true(placement_gone(&placement, place, placed->list[i].number));
         }
@@ -354,12 +354,12 @@ static void ranges_without_a_leader_hold_up_no_other(void **state)
     }
     for (uint32_t place = 0; place <= RANGES; place++) {
         uint64_t number;
-        assert_int_equal(nodes.unled[place], placement_find(&placement, place, 1, &number));
+        assert_int_equal(nodes.leaderless[place], placement_find(&placement, place, 1, &number));
     }
-    assert_int_equal(PLAN_UNLED, obstacle(&wait));
-    assert_true(nodes.unled[wait.place]);
+    assert_int_equal(PLAN_LEADERLESS, obstacle(&wait));
+    assert_true(nodes.leaderless[wait.place]);
     /* Once they have a leader again, they continue. */
-    memset(nodes.unled, 0, sizeof nodes.unled);
+    memset(nodes.leaderless, 0, sizeof nodes.leaderless);
     (void)settle();
     assert_int_equal(0, held_by(1));
     assert_even();
@@ -377,7 +377,7 @@ static void a_full_node_that_can_give_nothing_away_hides_no_other(void **state)
         const uint64_t first = place < 6 ? 1 : 2;
         for (uint32_t i = 0; i < 3; i++)
             groups[place].list[i].node = first + i;
-        nodes.unled[place] = place < 6;
+        nodes.leaderless[place] = place < 6;
     }
     /* 1 holds six, 2 and 3 eight, 4 two and 5 none. */
     (void)settle();

@@ -53,12 +53,12 @@ static void a_key_is_long_enough_and_of_base64url(void **state)
     char long_one[PLAYER_KEY_MAX + 2];
     memset(long_one, 'a', sizeof long_one);
     long_one[PLAYER_KEY_MAX + 1] = '\0';
-    assert_true(player_key_is_one(KEY));
-    assert_false(player_key_is_one(""));
-    assert_false(player_key_is_one("kX1vR0uPzq3m8yW2bT6nA"));
-    assert_false(player_key_is_one("kX1vR0uPzq3m8yW2bT6nA="));
-    assert_false(player_key_is_one(long_one));
-    assert_true(player_key_is_one(long_one + 1));
+    assert_true(player_key_is_valid(KEY));
+    assert_false(player_key_is_valid(""));
+    assert_false(player_key_is_valid("kX1vR0uPzq3m8yW2bT6nA"));
+    assert_false(player_key_is_valid("kX1vR0uPzq3m8yW2bT6nA="));
+    assert_false(player_key_is_valid(long_one));
+    assert_true(player_key_is_valid(long_one + 1));
 }
 
 /* Devices store tokens, so the format must not change between releases. */
@@ -76,7 +76,7 @@ static void a_token_stays_as_it_is(void **state)
     assert_true(player_id_equal(&read.player, &token.player));
     assert_int_equal(read.hunt, 7);
     assert_int_equal(read.generation, 2);
-    assert_true(player_token_holds(&keys, &PARK, &read));
+    assert_true(player_token_verify(&keys, &PARK, &read));
 }
 
 static void a_token_is_of_its_hunt_its_cluster_and_no_other_text(void **state)
@@ -88,14 +88,14 @@ static void a_token_is_of_its_hunt_its_cluster_and_no_other_text(void **state)
     player_token_write(text, &keys, &PARK, &token);
     struct player_token read;
     assert_int_equal(player_token_read(&read, text), STATUS_OK);
-    assert_false(player_token_holds(&keys, &PARKS, &read));
-    assert_false(player_token_holds(&others, &PARK, &read));
+    assert_false(player_token_verify(&keys, &PARKS, &read));
+    assert_false(player_token_verify(&others, &PARK, &read));
     for (size_t i = 0; i < sizeof text - 1; i++) {
         char changed[PLAYER_TOKEN_BYTES];
         memcpy(changed, text, sizeof text);
         changed[i] = changed[i] == 'A' ? 'B' : 'A';
         assert_true(player_token_read(&read, changed) != STATUS_OK ||
-                    !player_token_holds(&keys, &PARK, &read));
+                    !player_token_verify(&keys, &PARK, &read));
         changed[i] = '\0';
         assert_int_equal(player_token_read(&read, changed), STATUS_INVALID);
         changed[i] = '\n';

@@ -271,9 +271,9 @@ static void the_code_is_the_organisers(void **state)
     assert_true(tells("\"join\":{\"code\":\"HAFEN\",\"max\":3}"));
     const struct hunt *hunt =
         system_state_find_hunt(cluster_system(node_cluster(&stage->node)), "harbour");
-    assert_false(hunt_tells_finds(hunt, UINT64_MAX));
+    assert_false(hunt_finds_public(hunt, UINT64_MAX));
     play_harbour(stage, "public: [finds]\n" JOINED);
-    assert_true(hunt_tells_finds(hunt, UINT64_MAX));
+    assert_true(hunt_finds_public(hunt, UINT64_MAX));
 }
 
 static int open_trusted(void **state)

@@ -52,7 +52,7 @@ static void assert_notified(const char *name)
 {
     char text[64] = "";
     const int fd = listen_at(name);
-    supervisor_tell("READY=1\nSTATUS=well");
+    supervisor_notify("READY=1\nSTATUS=well");
     assert_int_equal(recv(fd, text, sizeof text - 1, MSG_DONTWAIT), strlen("READY=1\nSTATUS=well"));
     assert_string_equal(text, "READY=1\nSTATUS=well");
     (void)close(fd);
@@ -79,17 +79,17 @@ static void without_a_manager_the_process_goes_on(void **state)
     (void)state;
     char name[200];
     assert_int_equal(unsetenv("NOTIFY_SOCKET"), 0);
-    supervisor_tell("READY=1");
+    supervisor_notify("READY=1");
     (void)snprintf(name, sizeof name, "%s/nobody", folder);
     assert_int_equal(setenv("NOTIFY_SOCKET", name, 1), 0);
-    supervisor_tell("READY=1");
+    supervisor_notify("READY=1");
     memset(name, 'a', sizeof name - 1);
     name[0] = '/';
     name[sizeof name - 1] = '\0';
     assert_int_equal(setenv("NOTIFY_SOCKET", name, 1), 0);
-    supervisor_tell("READY=1");
+    supervisor_notify("READY=1");
     assert_int_equal(setenv("NOTIFY_SOCKET", "vsock:2:1", 1), 0);
-    supervisor_tell("READY=1");
+    supervisor_notify("READY=1");
 }
 
 int main(void)

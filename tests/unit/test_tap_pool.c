@@ -45,9 +45,9 @@ static void sets_given_back_are_taken_again_the_newest_first_and_empty(void **st
     assert_int_equal(tap_pool_init(&pool, SETS), STATUS_OK);
     for (uint32_t i = 1; i <= SETS; i++)
         assert_int_equal(tap_pool_take(&pool), i);
-    tap_pool_give_back(&pool, 2);
-    tap_pool_give_back(&pool, 4);
-    tap_pool_give_back(&pool, 1);
+    tap_pool_release(&pool, 2);
+    tap_pool_release(&pool, 4);
+    tap_pool_release(&pool, 1);
     const uint32_t expected[] = {1, 4, 2};
     for (uint32_t i = 0; i < 3; i++) {
         const uint32_t reference = tap_pool_take(&pool);
@@ -67,7 +67,7 @@ static void a_set_that_serves_again_knows_nothing_of_its_last_player(void **stat
     taps_click(tap_pool_open(&pool, first), 7, 1000);
     taps_click(tap_pool_open(&pool, first), 7, 2000);
     taps_forget(tap_pool_open(&pool, first), 7);
-    tap_pool_give_back(&pool, first);
+    tap_pool_release(&pool, first);
     assert_int_equal(tap_pool_take(&pool), first);
     assert_true(is_empty(&pool, first));
     assert_int_equal(taps_count(tap_pool_at(&pool, first), 7, 2000, 1000), 0);

@@ -35,7 +35,7 @@ void exchange_push(struct cluster *cluster, const struct range_replica *local,
             const uint64_t node = system_state_member(cluster->system, at)->id;
             /* A push that does not fit is pulled later. */
             if (node != cluster->config.node &&
-                effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
+                effects_have_space(cluster->effects, GROUP_EFFECTS_MAX))
                 summary_parts_send(cluster, node, applied->summaries[i], true);
         }
     }

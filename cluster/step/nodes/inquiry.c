@@ -145,7 +145,7 @@ static bool is_own(const struct cluster *cluster, uint32_t place)
 static void ask_all(struct cluster *cluster)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
-    for (uint32_t i = 0; i < inquiry->count && effects_capacity(cluster->effects, 2); i++) {
+    for (uint32_t i = 0; i < inquiry->count && effects_have_space(cluster->effects, 2); i++) {
         if (inquiry->asked[i].to != 0 && !has_answered(cluster, i) && !is_own(cluster, i))
             ask(cluster, i);
     }

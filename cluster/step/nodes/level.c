@@ -192,7 +192,7 @@ static void advertise_to_all(struct cluster *cluster)
     struct levels *levels = &cluster->levels;
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (now_ms < levels->advertise_ms ||
-        !effects_capacity(cluster->effects, NODES_MAX + GROUP_EFFECTS_MAX))
+        !effects_have_space(cluster->effects, NODES_MAX + GROUP_EFFECTS_MAX))
         return;
     levels->advertise_ms = now_ms + ADVERTISE_MS;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
@@ -344,7 +344,7 @@ void level_mark(struct cluster *cluster, uint32_t level)
 {
     struct levels *levels = &cluster->levels;
     if (level <= levels->marked || level <= levels->marking ||
-        !effects_capacity(cluster->effects, 1))
+        !effects_have_space(cluster->effects, 1))
         return;
     struct effect *effect = effects_add(cluster->effects, EFFECT_MARK);
     effect->ticket = cluster->ticket;
@@ -406,7 +406,7 @@ static bool counts(const struct cluster *cluster, const struct level_peer *adver
     const struct level_command *command = &cluster->levels.command;
     if (system_state_left_out(cluster->system, advert->node))
         return false;
-    return command->wish != LEVEL_RAISE || command->level != next ||
+    return command->mode != LEVEL_RAISE || command->level != next ||
            !is_named(command, advert->node) || !holds_back(cluster, advert, next) ||
            !can_exclude(cluster, next);
 }
@@ -449,9 +449,9 @@ void cluster_level_view(const struct cluster *cluster, struct cluster_level_view
         .next = cluster_level(cluster) + 1,
         .left_out = cluster->levels.left_out,
     };
-    const bool raised = command->wish == LEVEL_RAISE && command->level == view.next;
+    const bool raised = command->mode == LEVEL_RAISE && command->level == view.next;
     const uint64_t rest_ms = raised ? 0 : rest_ends_ms(cluster, view.next);
-    if (command->wish == LEVEL_HOLD && command->until_us > cluster->now.physical_us)
+    if (command->mode == LEVEL_HOLD && command->until_us > cluster->now.physical_us)
         view.held_until_us = command->until_us;
     if (view.next > view.known || cluster_settings(cluster) == NULL) {
         view.next = 0;
@@ -562,7 +562,7 @@ void level_take_command(struct cluster *cluster, const struct level_command *com
     const uint64_t before = cluster->levels.command.stamp;
     newest.stamp = now > before ? now : before + 1;
     hear_command(cluster, &newest);
-    cluster->levels.continues = newest.wish == LEVEL_RAISE;
+    cluster->levels.continues = newest.mode == LEVEL_RAISE;
 }
 
 void level_begin(struct cluster *cluster)

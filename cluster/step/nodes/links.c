@@ -76,7 +76,7 @@ void links_tick(struct cluster *cluster)
     struct links *links = &cluster->links;
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (now_ms < links->due_ms ||
-        !effects_capacity(cluster->effects, LINKS_MAX + GROUP_EFFECTS_MAX))
+        !effects_have_space(cluster->effects, LINKS_MAX + GROUP_EFFECTS_MAX))
         return;
     links->due_ms = now_ms + SEARCH_MS;
     const bool known = knows_members(cluster);

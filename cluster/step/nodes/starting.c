@@ -268,7 +268,7 @@ static enum status start_groups(struct cluster *cluster, const struct start_view
         const struct local_replica *replica = replicas_at(cluster, i);
         if (replica == NULL || group_started(replica->group))
             continue;
-        if (!effects_capacity(cluster->effects, 2 * GROUP_EFFECTS_MAX) ||
+        if (!effects_have_space(cluster->effects, 2 * GROUP_EFFECTS_MAX) ||
             !may_start(cluster, view, replica)) {
             waiting++;
             continue;
@@ -427,7 +427,7 @@ static struct effect *decide(struct cluster *cluster, enum effect_kind kind)
 static enum status work(struct cluster *cluster)
 {
     struct starting *starting = &cluster->starting;
-    if (starting->decided || !effects_capacity(cluster->effects, 2 * GROUP_EFFECTS_MAX))
+    if (starting->decided || !effects_have_space(cluster->effects, 2 * GROUP_EFFECTS_MAX))
         return STATUS_OK;
     const struct start_view view = view_of(cluster);
     const struct start_decision decision = start_decide(&view);
@@ -511,7 +511,7 @@ void starts_former(struct cluster *cluster, const struct cluster_event *event)
     const struct settings *settings = cluster_settings(cluster);
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (!cluster->started || settings == NULL || event->former.address[0] == '\0' ||
-        now_ms < starting->former_ms + FORMER_MS || !effects_capacity(cluster->effects, 1))
+        now_ms < starting->former_ms + FORMER_MS || !effects_have_space(cluster->effects, 1))
         return;
     starting->former_ms = now_ms;
     const struct message message = {

@@ -150,7 +150,7 @@ static bool counts_on_us(const struct effect *effect)
 static void report_to_voters(struct cluster *cluster)
 {
     const uint32_t count = cluster->effects->count;
-    for (uint32_t i = 0; i < count && effects_capacity(cluster->effects, 1); i++) {
+    for (uint32_t i = 0; i < count && effects_have_space(cluster->effects, 1); i++) {
         const struct effect *effect = &cluster->effects->list[i];
         if (!counts_on_us(effect))
             continue;
@@ -168,7 +168,7 @@ static void report_to_all(struct cluster *cluster)
     for (uint32_t i = 0; i < count; i++) {
         const uint64_t node = members > 0 ? system_state_member(cluster->system, i)->id
                                           : cluster->last_addresses.list[i].id;
-        if (node != cluster->config.node && effects_capacity(cluster->effects, 1))
+        if (node != cluster->config.node && effects_have_space(cluster->effects, 1))
             report_to(cluster, node);
     }
 }
@@ -223,7 +223,7 @@ void watermark_report(struct cluster *cluster)
     }
     const bool last = cluster->stopping && !watermarks->kept_last && watermarks->count > 0;
     if ((last || (watermarks->dirty && now_ms >= watermarks->kept_ms + KEEP_MS)) &&
-        effects_capacity(cluster->effects, 1)) {
+        effects_have_space(cluster->effects, 1)) {
         watermarks->kept_last = cluster->stopping;
         watermarks->kept_ms = now_ms;
         keep(cluster);
@@ -268,7 +268,7 @@ struct effect *watermark_send_to(struct cluster *cluster, const char *address,
 /* Responds to an address, because a probing node has no link and does not use its id yet. */
 static void answer(struct cluster *cluster, const struct watermark_message *asked)
 {
-    if (asked->address[0] == '\0' || !effects_capacity(cluster->effects, 1) ||
+    if (asked->address[0] == '\0' || !effects_have_space(cluster->effects, 1) ||
         !starts_asked(cluster, asked))
         return;
     const struct settings *settings = cluster_settings(cluster);

@@ -196,7 +196,7 @@ static void ask_others(struct cluster *cluster, struct scatter *scatter)
     const uint32_t first = scatter->asked_count;
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     scatter->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;
-    if (!effects_capacity(cluster->effects, GROUP_EFFECTS_MAX + NODES_MAX))
+    if (!effects_have_space(cluster->effects, GROUP_EFFECTS_MAX + NODES_MAX))
         return;
     for (uint32_t range = 0; range < ranges; range++) {
         if (!range_set_has(&scatter->ask.ranges, range))

@@ -108,7 +108,7 @@ static void look_around(struct cluster *cluster, struct plan_nodes *nodes)
 {
     *nodes = (struct plan_nodes){0};
     for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++)
-        nodes->unled[range] = is_unled(cluster, range);
+        nodes->leaderless[range] = is_unled(cluster, range);
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct member *member = system_state_member(cluster->system, i);
         if (system_state_left_out(cluster->system, member->id))
@@ -192,7 +192,7 @@ static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
             "replicas are to move, and wait for earlier moves that are stalled, first for %s",
             cluster_group_name(cluster, group));
         return;
-    case PLAN_UNLED:
+    case PLAN_LEADERLESS:
         (void)snprintf(text, capacity, "replicas of %s are to move, and wait until it has a leader",
                        cluster_group_name(cluster, group));
         return;

@@ -221,7 +221,7 @@ enum status replicas_found(struct cluster *cluster, const struct cluster_event *
     enum status status = found_group(cluster, event, GROUP_SYSTEM, &founding);
     for (uint32_t i = 0; i < event->found.settings->ranges && status == STATUS_OK; i++) {
         /* Founding is one write even with a thousand ranges; the effect list is sized for it. */
-        CHECK(effects_capacity(cluster->effects, 2));
+        CHECK(effects_have_space(cluster->effects, 2));
         status = found_group(cluster, event, i, NULL);
     }
     last_addresses_found(cluster, event->found.members, event->found.count);

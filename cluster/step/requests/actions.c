@@ -310,7 +310,7 @@ void actions_applied(struct cluster *cluster, struct range_replica *local, uint6
         membership_count_actions(cluster, flight->count);
         reply_to_flight(cluster, flight, ours ? applied->results : NULL);
         free(flight);
-        if (!effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
+        if (!effects_have_space(cluster->effects, GROUP_EFFECTS_MAX))
             break;
     }
 }

@@ -313,7 +313,7 @@ static void send_remarks(struct cluster *cluster, uint64_t node,
                                                     .hlc = results[i].result.hlc,
                                                     .remark = results[i].result.remark};
     }
-    if (remarks == 0 || !effects_capacity(cluster->effects, GROUP_EFFECTS_MAX))
+    if (remarks == 0 || !effects_have_space(cluster->effects, GROUP_EFFECTS_MAX))
         return;
     const struct message message = {.kind = MESSAGE_REMARKS,
                                     .remarks = {.list = list, .count = remarks}};

@@ -126,7 +126,7 @@ void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
         !group_follows(group, node, message->raft_term) || !cluster_has_capacity(cluster))
         return;
     const struct group_base announced = {.index = message->index, .term = message->term};
-    if (!group_lacks(group, &announced))
+    if (!group_needs_snapshot(group, &announced))
         return;
     const struct snapshot_file *file = &cluster->snapshot_file;
     if (!is_of_this(cluster, node, message)) {
@@ -152,7 +152,7 @@ void snapshot_recv_tick(struct cluster *cluster)
     const struct snapshot_recv *recv = &cluster->snapshot_recv;
     const struct snapshot_file *file = &cluster->snapshot_file;
     const struct group *group = replicas_group(cluster, file->group);
-    if (!group_lacks(group, &file->base))
+    if (!group_needs_snapshot(group, &file->base))
         snapshot_file_give_up(cluster, "the log has caught up");
     else if (group_term(group) != recv->raft_term)
         snapshot_file_give_up(cluster, "the sender's term has ended");
@@ -181,8 +181,8 @@ static enum status adopt_system(struct cluster *cluster, uint64_t index)
 
 bool snapshot_recv_useful(const struct cluster *cluster)
 {
-    return group_lacks(replicas_group(cluster, cluster->snapshot_file.group),
-                       &cluster->snapshot_recv.state.base);
+    return group_needs_snapshot(replicas_group(cluster, cluster->snapshot_file.group),
+                                &cluster->snapshot_recv.state.base);
 }
 
 enum status snapshot_recv_stored(struct cluster *cluster, uint64_t bytes)

@@ -85,7 +85,7 @@ void snapshots_tick(struct cluster *cluster)
 {
     struct snapshot_schedule *snapshots = &cluster->snapshots;
     if (!snapshot_file_free(cluster) || cluster->config.snapshot_bytes == 0 || cluster->stopping ||
-        !effects_capacity(cluster->effects, 4))
+        !effects_have_space(cluster->effects, 4))
         return;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const uint32_t place = (snapshots->place + i) % (cluster->range_end + 1);
