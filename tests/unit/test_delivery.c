@@ -1,5 +1,6 @@
-/* tests/unit/test_delivery.c -- An event that a receiver never takes keeps back no others, and a
- * receiver that is broken loses none. tests/integration/test_relay.py has the program. */
+/* tests/unit/test_delivery.c -- The relay's delivery scheduler. An event that the receiver never
+ * accepts blocks no others, and a receiver outage loses no events. tests/integration/test_relay.py
+ * tests the whole program. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -13,16 +14,16 @@
 
 #define ATTEMPTS 12
 
-/* A receiver, and what becomes of events, each a letter: "b" is the second one that there was. */
+/* A fake receiver, and the fate of each event. Events are letters: "b" is the second. */
 static struct {
     struct deliveries deliveries;
     struct relay_batch batch;
-    uint64_t newest; /* stamp */
+    uint64_t newest; /* last HLC assigned */
     uint64_t now_ms;
-    const char *refused; /* always */
-    const char *silent;  /* about these */
-    const char *hung;    /* these stay without an answer */
-    bool broken;         /* it refuses all */
+    const char *refused; /* always rejected */
+    const char *silent;  /* fail at once, with no response */
+    const char *hung;    /* stay in flight */
+    bool broken;         /* rejects every event */
     char sent[64], taken[64], aside[64];
     uint32_t failures; /* of the first event */
 } play;
@@ -37,7 +38,7 @@ static void begin(const char *refused, const char *silent)
     deliveries_begin(&play.deliveries, &(struct relay_position){.cursor = ""});
 }
 
-/* The next batch: an event for each digit, which is its range. */
+/* Starts the next batch, with one event per digit. The digit is the event's range. */
 static void happen(const char *ranges)
 {
     batch_clear(&play.batch);
@@ -78,7 +79,7 @@ static void answer(struct delivery *delivery)
     }
 }
 
-/* Sends all that is due, and answers it. False: nothing was. */
+/* Sends every due event and responds to it. Returns false if there was no response to give. */
 static bool send_due(void)
 {
     struct deliveries *all = &play.deliveries;
@@ -101,7 +102,7 @@ static bool send_due(void)
     return any;
 }
 
-/* What fails waits for a millisecond; so many pass. Returns what was sent. */
+/* Runs for `times` milliseconds, retrying failures once in each. Returns the events sent. */
 static const char *go(uint32_t times)
 {
     memset(play.sent, 0, sizeof play.sent);
@@ -118,7 +119,7 @@ static bool wants_more(void)
     return deliveries_want_more(&play.deliveries, &play.batch, play.now_ms);
 }
 
-/* What has no answer yet gets none any more. */
+/* Times out every request in flight. */
 static void time_out(void)
 {
     play.now_ms += 20000;
@@ -129,7 +130,7 @@ static void time_out(void)
     }
 }
 
-static void ranges_travel_side_by_side_and_their_events_one_after_the_other(void **state)
+static void ranges_are_delivered_in_parallel_and_each_in_order(void **state)
 {
     (void)state;
     begin("", "");
@@ -138,21 +139,21 @@ static void ranges_travel_side_by_side_and_their_events_one_after_the_other(void
     assert_true(deliveries_all_over(&play.deliveries));
 }
 
-static void others_pass_an_event_that_never_arrives(void **state)
+static void later_events_overtake_a_rejected_event(void **state)
 {
     (void)state;
     begin("a", "");
     happen("1121");
     assert_string_equal(go(1), "ac");
     assert_string_equal(go(3), "aaab");
-    assert_string_equal(go(1), "ad"); /* b has shown that the receiver is well */
+    assert_string_equal(go(1), "ad"); /* b showed that the receiver is healthy */
     assert_string_equal(play.taken, "cbd");
     assert_true(wants_more());
     happen("12");
     assert_string_equal(go(1), "aef");
 }
 
-static void it_is_put_aside_only_while_others_are_taken(void **state)
+static void an_event_is_dead_lettered_only_while_others_succeed(void **state)
 {
     (void)state;
     begin("a", "");
@@ -168,7 +169,7 @@ static void it_is_put_aside_only_while_others_are_taken(void **state)
     assert_true(deliveries_all_over(&play.deliveries));
 }
 
-static void who_does_not_answer_has_more_time(void **state)
+static void an_unanswered_event_gets_more_attempts_than_a_rejected_one(void **state)
 {
     (void)state;
     begin("b", "a");
@@ -180,7 +181,7 @@ static void who_does_not_answer_has_more_time(void **state)
     assert_string_equal(play.aside, "ba");
 }
 
-static void many_that_are_refused_make_room_for_others(void **state)
+static void many_rejected_events_are_dead_lettered_early(void **state)
 {
     (void)state;
     char refused[90] = "";
@@ -199,8 +200,8 @@ static void many_that_are_refused_make_room_for_others(void **state)
     assert_in_range(play.failures, 4, ATTEMPTS - 1);
 }
 
-/* They are not in the way: each is over at any moment. */
-static void one_that_is_refused_is_tried_as_long_beside_many_ranges(void **state)
+/* Events that succeed at once hold no slot, so they do not hasten the dead-lettering. */
+static void many_healthy_ranges_do_not_cut_the_retries_short(void **state)
 {
     (void)state;
     begin("a", "");
@@ -213,7 +214,7 @@ static void one_that_is_refused_is_tried_as_long_beside_many_ranges(void **state
     assert_string_equal(play.aside, "");
 }
 
-static void others_pass_an_event_without_an_answer(void **state)
+static void later_events_overtake_a_hung_event(void **state)
 {
     (void)state;
     begin("", "");
@@ -229,7 +230,7 @@ static void others_pass_an_event_without_an_answer(void **state)
     assert_string_equal(go(1), "ae");
 }
 
-static void so_does_the_next_one_where_there_are_no_others(void **state)
+static void a_hung_event_is_overtaken_when_only_one_range_is_active(void **state)
 {
     (void)state;
     begin("", "");
@@ -241,7 +242,7 @@ static void so_does_the_next_one_where_there_are_no_others(void **state)
     assert_true(wants_more());
 }
 
-static void nobody_waits_for_an_answer_to_read_more(void **state)
+static void a_hung_event_does_not_block_the_next_batch(void **state)
 {
     (void)state;
     begin("", "");
@@ -255,7 +256,7 @@ static void nobody_waits_for_an_answer_to_read_more(void **state)
     assert_string_equal(go(1), "b");
 }
 
-static void who_is_slow_with_all_gets_them_in_their_order(void **state)
+static void a_uniformly_slow_receiver_gets_events_in_order(void **state)
 {
     (void)state;
     begin("", "");
@@ -271,8 +272,8 @@ static void who_is_slow_with_all_gets_them_in_their_order(void **state)
     assert_string_equal(play.taken, "abcd");
 }
 
-/* It hangs for all of them. */
-static void a_receiver_who_was_away_gets_all(void **state)
+/* Every request times out during the outage. */
+static void a_receiver_gets_every_event_after_an_outage(void **state)
 {
     (void)state;
     begin("", "");
@@ -291,7 +292,7 @@ static void a_receiver_who_was_away_gets_all(void **state)
     assert_string_equal(play.taken, "abcdef");
 }
 
-static void a_mended_receiver_gets_all_in_their_order(void **state)
+static void a_recovered_receiver_gets_every_event_in_order(void **state)
 {
     (void)state;
     begin("", "");
@@ -305,7 +306,7 @@ static void a_mended_receiver_gets_all_in_their_order(void **state)
     assert_string_equal(play.taken, "abcdef");
 }
 
-static void what_is_open_comes_again_after_a_restart(void **state)
+static void the_saved_position_stays_before_undelivered_events(void **state)
 {
     (void)state;
     static struct relay_position place;
@@ -324,7 +325,7 @@ static void what_is_open_comes_again_after_a_restart(void **state)
     assert_int_equal(place.last[2], 4);
 }
 
-static void nothing_passes_the_news_of_a_restore(void **state)
+static void no_event_overtakes_a_restore_event(void **state)
 {
     (void)state;
     struct relay_position place = {.cursor = "b.7"};
@@ -346,20 +347,20 @@ static void nothing_passes_the_news_of_a_restore(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(ranges_travel_side_by_side_and_their_events_one_after_the_other),
-        cmocka_unit_test(others_pass_an_event_that_never_arrives),
-        cmocka_unit_test(it_is_put_aside_only_while_others_are_taken),
-        cmocka_unit_test(who_does_not_answer_has_more_time),
-        cmocka_unit_test(many_that_are_refused_make_room_for_others),
-        cmocka_unit_test(one_that_is_refused_is_tried_as_long_beside_many_ranges),
-        cmocka_unit_test(others_pass_an_event_without_an_answer),
-        cmocka_unit_test(so_does_the_next_one_where_there_are_no_others),
-        cmocka_unit_test(nobody_waits_for_an_answer_to_read_more),
-        cmocka_unit_test(who_is_slow_with_all_gets_them_in_their_order),
-        cmocka_unit_test(a_receiver_who_was_away_gets_all),
-        cmocka_unit_test(a_mended_receiver_gets_all_in_their_order),
-        cmocka_unit_test(what_is_open_comes_again_after_a_restart),
-        cmocka_unit_test(nothing_passes_the_news_of_a_restore),
+        cmocka_unit_test(ranges_are_delivered_in_parallel_and_each_in_order),
+        cmocka_unit_test(later_events_overtake_a_rejected_event),
+        cmocka_unit_test(an_event_is_dead_lettered_only_while_others_succeed),
+        cmocka_unit_test(an_unanswered_event_gets_more_attempts_than_a_rejected_one),
+        cmocka_unit_test(many_rejected_events_are_dead_lettered_early),
+        cmocka_unit_test(many_healthy_ranges_do_not_cut_the_retries_short),
+        cmocka_unit_test(later_events_overtake_a_hung_event),
+        cmocka_unit_test(a_hung_event_is_overtaken_when_only_one_range_is_active),
+        cmocka_unit_test(a_hung_event_does_not_block_the_next_batch),
+        cmocka_unit_test(a_uniformly_slow_receiver_gets_events_in_order),
+        cmocka_unit_test(a_receiver_gets_every_event_after_an_outage),
+        cmocka_unit_test(a_recovered_receiver_gets_every_event_in_order),
+        cmocka_unit_test(the_saved_position_stays_before_undelivered_events),
+        cmocka_unit_test(no_event_overtakes_a_restore_event),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

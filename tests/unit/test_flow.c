@@ -1,4 +1,4 @@
-/* tests/unit/test_flow.c -- The window for followers that catch up. */
+/* tests/unit/test_flow.c -- The flow-control window for followers that are catching up. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -83,7 +83,7 @@ static void batches_are_limited_and_expire(void **state)
     assert_int_equal(flow_capacity(&flow, NODE, now_ms), 0);
 }
 
-static void a_node_too_many_replaces_the_least_recently_used(void **state)
+static void a_full_table_evicts_the_least_recently_used_node(void **state)
 {
     (void)state;
     for (uint64_t node = 1; node <= NODES_MAX + 1; node++, now_ms++)
@@ -100,7 +100,7 @@ int main(void)
         cmocka_unit_test_setup(the_window_follows_the_link_up_to_its_limit, begin),
         cmocka_unit_test_setup(a_peer_that_becomes_slow_to_answer_is_not_starved, begin),
         cmocka_unit_test_setup(batches_are_limited_and_expire, begin),
-        cmocka_unit_test_setup(a_node_too_many_replaces_the_least_recently_used, begin),
+        cmocka_unit_test_setup(a_full_table_evicts_the_least_recently_used_node, begin),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -31,7 +31,7 @@ static struct member_hints hints;
 static struct rumour rumours[GOSSIP_RUMOURS_MAX + 1];
 static uint64_t buckets[GOSSIP_BUCKETS];
 
-/* Everything at its largest. */
+/* Returns a message with every field at its maximum. */
 static struct gossip full(uint32_t rumour_count)
 {
     memset(&details, 'a', sizeof details);
@@ -93,7 +93,7 @@ static void assert_rumour(const struct rumour *a, const struct rumour *b)
     }
 }
 
-static void assert_comes_back(const struct gossip *message)
+static void assert_round_trip(const struct gossip *message)
 {
     struct gossip read;
     assert_int_equal(gossip_read(&read, &arena, gossip_write(&arena, message)), STATUS_OK);
@@ -111,39 +111,39 @@ static void assert_comes_back(const struct gossip *message)
         assert_rumour(&read.rumours[i], &message->rumours[i]);
 }
 
-static void the_largest_message_comes_back(void **state)
+static void the_largest_message_round_trips(void **state)
 {
     (void)state;
     const struct gossip message = full(GOSSIP_RUMOURS_MAX);
     assert_true(gossip_write(&arena, &message).bytes <= GOSSIP_BYTES_MAX);
-    assert_comes_back(&message);
+    assert_round_trip(&message);
 }
 
-static void the_smallest_messages_come_back(void **state)
+static void the_smallest_messages_round_trip(void **state)
 {
     (void)state;
     for (int kind = GOSSIP_PING; kind <= GOSSIP_VIEW; kind++) {
         const struct gossip message = {.kind = (enum gossip_kind)kind};
-        assert_comes_back(&message);
+        assert_round_trip(&message);
     }
-    /* An idle ping is about as small as its number and its digest. */
+    /* An idle ping holds little more than its probe number and digest. */
     const struct gossip ping = {.kind = GOSSIP_PING, .probe = 1000, .digest = UINT64_MAX};
     assert_int_equal(gossip_write(&arena, &ping).bytes, 14);
 }
 
-static void the_map_of_ranges_comes_back_wherever_it_is_set(void **state)
+static void the_range_bitmap_round_trips_at_any_offset(void **state)
 {
     (void)state;
     struct gossip message = full(1);
     for (uint32_t range = 0; range < RANGES_MAX; range += 17) {
         memset(hints.leads, 0, sizeof hints.leads);
         hints.leads[range / 8] |= (uint8_t)(1 << range % 8);
-        assert_comes_back(&message);
+        assert_round_trip(&message);
         hints.leads[0] |= 1;
-        assert_comes_back(&message);
+        assert_round_trip(&message);
     }
     memset(hints.leads, 0, sizeof hints.leads);
-    assert_comes_back(&message);
+    assert_round_trip(&message);
     assert_false(member_hints_lead(&hints, 9));
     hints.leads[1] = 2;
     assert_true(member_hints_lead(&hints, 9));
@@ -171,7 +171,7 @@ static void put_whole(uint32_t tag, uint64_t value)
     put_number(value);
 }
 
-/* A field of bytes, all of them `fill`. */
+/* Appends a bytes field filled with `fill`. */
 static void put_block(uint32_t tag, size_t bytes, int fill)
 {
     put_number((uint64_t)tag << 3 | 2);
@@ -197,8 +197,8 @@ static void put_rumour(const uint8_t *data, size_t bytes)
     body.used += bytes;
 }
 
-/* A rumour with one field of one field: details (6) or hints (7), whose field `tag` has so many
- * bytes. */
+/* Decodes a rumour whose only field, details (6) or hints (7), contains one field `tag` of length
+ * `bytes`. */
 static enum status read_inner(uint32_t outer, uint32_t tag, size_t bytes, int fill)
 {
     body.used = 0;
@@ -271,10 +271,10 @@ static void counts_have_limits(void **state)
     assert_int_equal(read_body(), STATUS_INVALID);
 }
 
-static void the_map_of_ranges_must_fit(void **state)
+static void the_range_bitmap_must_fit(void **state)
 {
     (void)state;
-    /* leads_from 127 and one byte; then two. */
+    /* leads_from is 127, with a bitmap of one byte, then of two. */
     const uint8_t fits[] = {7 << 3 | 2, 5, 7 << 3, 127, 8 << 3 | 2, 1, 1};
     put_rumour(fits, sizeof fits);
     assert_int_equal(read_body(), STATUS_OK);
@@ -286,7 +286,7 @@ static void the_map_of_ranges_must_fit(void **state)
     assert_int_equal(read_body(), STATUS_INVALID);
 }
 
-static void other_types_and_repeated_fields_are_refused(void **state)
+static void wrong_types_and_repeated_fields_are_rejected(void **state)
 {
     (void)state;
     put_whole(1, GOSSIP_PING);
@@ -310,7 +310,7 @@ static void other_types_and_repeated_fields_are_refused(void **state)
     assert_int_equal(read_body(), STATUS_INVALID);
 }
 
-static void fields_of_later_versions_are_passed_over(void **state)
+static void unknown_fields_are_skipped(void **state)
 {
     (void)state;
     for (uint32_t i = 0; i < 16; i++)
@@ -319,11 +319,11 @@ static void fields_of_later_versions_are_passed_over(void **state)
     for (uint32_t i = 0; i < 17; i++)
         put_whole(100 + i, 1);
     assert_int_equal(read_body(), STATUS_INVALID);
-    put_whole(1, 1000); /* a kind of a later version */
+    put_whole(1, 1000); /* a kind from a future version */
     assert_int_equal(read_body(), STATUS_OK);
 }
 
-static void a_message_that_is_too_long_is_not_looked_at(void **state)
+static void an_oversized_message_is_rejected_unparsed(void **state)
 {
     (void)state;
     put_block(100, GOSSIP_BYTES_MAX - 5, 1);
@@ -334,7 +334,7 @@ static void a_message_that_is_too_long_is_not_looked_at(void **state)
     assert_int_equal(read_body(), STATUS_TOO_LARGE);
 }
 
-static void what_is_cut_short_is_refused_or_less(void **state)
+static void a_truncated_message_is_rejected_or_decodes_as_a_prefix(void **state)
 {
     (void)state;
     const struct gossip message = full(3);
@@ -349,7 +349,7 @@ static void what_is_cut_short_is_refused_or_less(void **state)
     assert_true(refused > bytes.bytes - 20);
 }
 
-static void damaged_bytes_are_harmless(void **state)
+static void corrupt_input_is_handled_safely(void **state)
 {
     (void)state;
     struct rng rng;
@@ -379,17 +379,17 @@ static void damaged_bytes_are_harmless(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        FACT(the_largest_message_comes_back),
-        FACT(the_smallest_messages_come_back),
-        FACT(the_map_of_ranges_comes_back_wherever_it_is_set),
+        FACT(the_largest_message_round_trips),
+        FACT(the_smallest_messages_round_trip),
+        FACT(the_range_bitmap_round_trips_at_any_offset),
         FACT(texts_have_limits),
         FACT(counts_have_limits),
-        FACT(the_map_of_ranges_must_fit),
-        FACT(other_types_and_repeated_fields_are_refused),
-        FACT(fields_of_later_versions_are_passed_over),
-        FACT(a_message_that_is_too_long_is_not_looked_at),
-        FACT(what_is_cut_short_is_refused_or_less),
-        FACT(damaged_bytes_are_harmless),
+        FACT(the_range_bitmap_must_fit),
+        FACT(wrong_types_and_repeated_fields_are_rejected),
+        FACT(unknown_fields_are_skipped),
+        FACT(an_oversized_message_is_rejected_unparsed),
+        FACT(a_truncated_message_is_rejected_or_decodes_as_a_prefix),
+        FACT(corrupt_input_is_handled_safely),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

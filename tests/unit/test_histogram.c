@@ -1,4 +1,5 @@
-/* tests/unit/test_histogram.c -- Quantiles of durations are right to better than one per cent. */
+/* tests/unit/test_histogram.c -- The latency histogram: quantiles are accurate to within one per
+ * cent. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -10,7 +11,7 @@
 #include "cluster/base/rng.h"
 #include "node/base/histogram.h"
 
-static void an_empty_one_says_zero(void **state)
+static void an_empty_histogram_reports_zero(void **state)
 {
     (void)state;
     static const struct histogram empty;
@@ -65,7 +66,7 @@ static void every_duration_is_kept_within_one_per_cent(void **state)
     free(histogram);
 }
 
-static void durations_that_are_too_long_count_as_the_longest(void **state)
+static void out_of_range_durations_are_clamped(void **state)
 {
     (void)state;
     static struct histogram histogram;
@@ -86,7 +87,7 @@ static void no_quantile_is_above_the_maximum(void **state)
     assert_true(histogram_quantile_us(&histogram, 999) <= 100001);
 }
 
-static void what_lies_below_a_bound_is_counted(void **state)
+static void durations_below_a_bound_are_counted(void **state)
 {
     (void)state;
     static struct histogram histogram;
@@ -105,7 +106,7 @@ static void what_lies_below_a_bound_is_counted(void **state)
     assert_memory_equal(below, expected, sizeof expected);
 }
 
-static void the_sum_counts_what_is_too_long_as_the_longest(void **state)
+static void the_sum_uses_clamped_durations(void **state)
 {
     (void)state;
     static struct histogram histogram;
@@ -118,14 +119,14 @@ static void the_sum_counts_what_is_too_long_as_the_longest(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_empty_one_says_zero),
+        cmocka_unit_test(an_empty_histogram_reports_zero),
         cmocka_unit_test(short_durations_are_exact),
         cmocka_unit_test(the_rank_is_rounded_up),
         cmocka_unit_test(every_duration_is_kept_within_one_per_cent),
-        cmocka_unit_test(durations_that_are_too_long_count_as_the_longest),
+        cmocka_unit_test(out_of_range_durations_are_clamped),
         cmocka_unit_test(no_quantile_is_above_the_maximum),
-        cmocka_unit_test(what_lies_below_a_bound_is_counted),
-        cmocka_unit_test(the_sum_counts_what_is_too_long_as_the_longest),
+        cmocka_unit_test(durations_below_a_bound_are_counted),
+        cmocka_unit_test(the_sum_uses_clamped_durations),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,4 @@
-/* The cluster's keys come from files that only their owner can read. */
+/* Loading the cluster keys from files, which must not be world-readable. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -16,7 +16,7 @@
 
 #define FILES (ENVELOPE_KEYS_MAX + 1)
 
-/* 32 bytes, and 31. */
+/* Keys of 32 bytes, and a short one of 31. */
 #define KEY_A "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="
 #define KEY_B "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE="
 #define SHORT "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQ=="
@@ -66,7 +66,7 @@ static int tear_down(void **state)
     return rmdir(folder);
 }
 
-static void no_files_are_no_keys(void **state)
+static void no_files_give_an_empty_ring(void **state)
 {
     (void)state;
     struct envelope_keys ring = {.count = 5};
@@ -74,7 +74,7 @@ static void no_files_are_no_keys(void **state)
     assert_int_equal(0, ring.count);
 }
 
-static void the_first_file_seals_and_all_are_there(void **state)
+static void all_keys_are_loaded_in_file_order(void **state)
 {
     (void)state;
     struct envelope_keys ring;
@@ -87,7 +87,7 @@ static void the_first_file_seals_and_all_are_there(void **state)
     assert_int_not_equal(ring.keys[0].id, ring.keys[1].id);
 }
 
-static void what_holds_no_key_is_refused(void **state)
+static void a_file_without_a_valid_key_is_rejected(void **state)
 {
     (void)state;
     static const char *const texts[] = {"", "\n", "secret", SHORT, KEY_A "AAAA", KEY_A KEY_B};
@@ -101,7 +101,7 @@ static void what_holds_no_key_is_refused(void **state)
     assert_int_equal(5, ring.count);
 }
 
-static void a_file_that_everybody_reads_is_refused(void **state)
+static void a_world_readable_file_is_rejected(void **state)
 {
     (void)state;
     struct envelope_keys ring;
@@ -109,7 +109,7 @@ static void a_file_that_everybody_reads_is_refused(void **state)
     assert_int_equal(STATUS_INVALID, load(1, &ring));
 }
 
-static void the_same_key_twice_is_refused(void **state)
+static void a_duplicate_key_is_rejected(void **state)
 {
     (void)state;
     struct envelope_keys ring;
@@ -118,7 +118,7 @@ static void the_same_key_twice_is_refused(void **state)
     assert_int_equal(STATUS_INVALID, load(2, &ring));
 }
 
-static void eight_keys_are_taken_and_nine_are_not(void **state)
+static void at_most_eight_keys_are_accepted(void **state)
 {
     (void)state;
     struct envelope_keys ring;
@@ -134,12 +134,12 @@ static void eight_keys_are_taken_and_nine_are_not(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(no_files_are_no_keys),
-        cmocka_unit_test(the_first_file_seals_and_all_are_there),
-        cmocka_unit_test(what_holds_no_key_is_refused),
-        cmocka_unit_test(a_file_that_everybody_reads_is_refused),
-        cmocka_unit_test(the_same_key_twice_is_refused),
-        cmocka_unit_test(eight_keys_are_taken_and_nine_are_not),
+        cmocka_unit_test(no_files_give_an_empty_ring),
+        cmocka_unit_test(all_keys_are_loaded_in_file_order),
+        cmocka_unit_test(a_file_without_a_valid_key_is_rejected),
+        cmocka_unit_test(a_world_readable_file_is_rejected),
+        cmocka_unit_test(a_duplicate_key_is_rejected),
+        cmocka_unit_test(at_most_eight_keys_are_accepted),
     };
     return cmocka_run_group_tests(tests, set_up, tear_down);
 }

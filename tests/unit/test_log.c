@@ -1,4 +1,4 @@
-/* The logger's lines. */
+/* The logger: line formats, escaping, levels and concurrent writers. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -85,8 +85,8 @@ static void bytes_that_are_not_utf8_become_replacement_characters(void **state)
     }
 }
 
-/* Whatever the lengths, a line ends in a newline, and JSON is JSON. */
-static void lines_that_are_too_long_are_cut_and_stay_whole(void **state)
+/* At any length, a line ends in a newline and a JSON line is valid JSON. */
+static void long_lines_are_truncated_and_stay_well_formed(void **state)
 {
     (void)state;
     static char long_text[2 * LOG_LINE_BYTES];
@@ -119,7 +119,7 @@ static void times_before_1970_and_far_ahead_are_written(void **state)
     assert_string_equal(text, "10000-01-01T00:00:00.000Z debug m\n");
 }
 
-static void words_of_the_configuration_are_known(void **state)
+static void level_and_format_names_are_parsed(void **state)
 {
     (void)state;
     enum log_level level = LOG_LEVEL_INFO;
@@ -161,7 +161,7 @@ static void *writer(void *argument)
     return NULL;
 }
 
-static void threads_do_not_mix_their_lines(void **state)
+static void concurrent_lines_do_not_interleave(void **state)
 {
     (void)state;
     struct capture capture;
@@ -194,11 +194,11 @@ int main(void)
         cmocka_unit_test(a_json_line_is_one_object),
         cmocka_unit_test(no_value_can_start_another_line),
         cmocka_unit_test(bytes_that_are_not_utf8_become_replacement_characters),
-        cmocka_unit_test(lines_that_are_too_long_are_cut_and_stay_whole),
+        cmocka_unit_test(long_lines_are_truncated_and_stay_well_formed),
         cmocka_unit_test(times_before_1970_and_far_ahead_are_written),
-        cmocka_unit_test(words_of_the_configuration_are_known),
+        cmocka_unit_test(level_and_format_names_are_parsed),
         cmocka_unit_test(lines_below_the_level_are_dropped),
-        cmocka_unit_test(threads_do_not_mix_their_lines),
+        cmocka_unit_test(concurrent_lines_do_not_interleave),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,6 @@
-/* tests/unit/test_model.c -- the model of the hunt against the public contract, by hand: it is what
- * everything else is measured with. */
+/* tests/unit/test_model.c -- Example-based tests of the reference model against the public
+ * contract. The model is the oracle for the other tests. Rule numbers are those of
+ * docs/hunts.md. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -15,14 +16,14 @@
 #define EPOCH_MS 10000
 #define RANGES   4
 
-/* One range's log, a hunt in it, and up to eight treasures. */
+/* One range's log, with one hunt of up to eight treasures. */
 struct game {
     struct model *model;
     struct definition hunt;
     struct treasure treasures[8];
     uint64_t log_index;
     bool either;
-    const struct result *answered; /* by an engine, for close calls */
+    const struct result *answered; /* an engine's result, for borderline distances */
 };
 
 static const struct player_id ANN = {{1}}, BOB = {{2}}, CID = {{3}};
@@ -62,7 +63,7 @@ static struct action claim(struct player_id player, uint32_t seq, int32_t x, int
         .kind = ACTION_CLAIM, .hunt = HUNT, .player = player, .seq = seq, .x = x, .y = y};
 }
 
-/* A click of a player whose clock is right. */
+/* Judges a claim by Ann, whose clock is accurate. */
 static struct result click(struct game *game, uint32_t seq, uint64_t t_ms, int32_t x, int32_t y)
 {
     struct action action = claim(ANN, seq, x, y);
@@ -92,7 +93,7 @@ static int teardown(void **state)
     return 0;
 }
 
-/* Lines 1 and 7: the plain hunt. */
+/* Rules 1 and 7: a basic hunt. */
 
 static void a_click_finds_up_to_the_radius_and_no_further(void **state)
 {
@@ -117,7 +118,7 @@ static void a_click_finds_up_to_the_radius_and_no_further(void **state)
     assert_int_equal(result.definition_version, 1);
 }
 
-static void the_farthest_corners_of_the_plane_do_not_meet(void **state)
+static void distances_across_the_whole_plane_do_not_overflow(void **state)
 {
     struct game *game = *state;
     put(game, "corner", -COORDINATE_MAX, -COORDINATE_MAX)->radius = RADIUS_MAX;
@@ -128,7 +129,7 @@ static void the_farthest_corners_of_the_plane_do_not_meet(void **state)
                      OUTCOME_FOUND);
 }
 
-static void what_he_has_is_already_his(void **state)
+static void a_second_claim_on_a_found_treasure_returns_already(void **state)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -143,7 +144,7 @@ static void what_he_has_is_already_his(void **state)
     assert_int_equal(again.score, 100);
 }
 
-static void a_retry_gets_the_receipt_and_the_present_score(void **state)
+static void a_retry_gets_the_receipt_and_the_current_score(void **state)
 {
     struct game *game = *state;
     put(game, "near", 0, 0);
@@ -203,16 +204,17 @@ static void the_window_holds_the_sixteen_highest_seqs(void **state)
     put(game, "anchor", 0, 0);
     play(game, 1, 0);
     assert_int_equal(outcome_of(game, 5, 5, 0, 0), OUTCOME_FOUND);
-    assert_int_equal(outcome_of(game, 3, 3, 99, 99), OUTCOME_NOTHING); /* not full: low is new */
+    assert_int_equal(outcome_of(game, 3, 3, 99, 99), OUTCOME_NOTHING); /* window not full */
     for (uint32_t seq = 10; seq <= 24; seq++)
         assert_int_equal(outcome_of(game, seq, seq, 99, 99), OUTCOME_NOTHING);
 
-    /* In it: 5 and 10 to 24. */
+    /* The window holds 5 and 10 to 24. */
     assert_int_equal(outcome_of(game, 3, 3, 99, 99), OUTCOME_STALE);
     assert_int_equal(outcome_of(game, 4, 100, 99, 99), OUTCOME_STALE);
     assert_true(click(game, 5, 5, 0, 0).replayed);
 
-    /* A number from a gap is new and pushes 5 out, whose receipt stays because it was accepted. */
+    /* An unused seq inside the window is new and evicts 5. The receipt of 5 is kept, because that
+     * claim was accepted. */
     assert_int_equal(outcome_of(game, 7, 200, 99, 99), OUTCOME_NOTHING);
     assert_int_equal(outcome_of(game, 6, 201, 99, 99), OUTCOME_STALE);
     assert_true(click(game, 5, 5, 0, 0).replayed);
@@ -261,7 +263,7 @@ static void a_full_range_takes_no_new_player(void **state)
     assert_int_equal(judge(game, 1, 4, &action).outcome, OUTCOME_FOUND);
 }
 
-/* Lines 2 to 6. */
+/* Rules 2 to 6. */
 
 static void a_hunt_opens_and_ends_to_the_microsecond(void **state)
 {
@@ -281,14 +283,14 @@ static void a_hunt_opens_and_ends_to_the_microsecond(void **state)
     action.seq = 4;
     assert_int_equal(judge(game, 0, 200000, &action).outcome, OUTCOME_ENDED);
 
-    /* not_open before the opening takes a place in the window. */
+    /* A not_open result before opens_at is stored in the seq window. */
     action.seq = 1;
     const struct result again = judge(game, 0, 300000, &action);
     assert_int_equal(again.outcome, OUTCOME_NOT_OPEN);
     assert_true(again.replayed);
 }
 
-static void the_bucket_refills_evenly_and_a_refusal_takes_nothing(void **state)
+static void the_token_bucket_refills_evenly_and_rejections_are_free(void **state)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -303,14 +305,14 @@ static void the_bucket_refills_evenly_and_a_refusal_takes_nothing(void **state)
     assert_int_equal(outcome_of(game, 5, 5500, 50, 0), OUTCOME_NOTHING);
     assert_int_equal(outcome_of(game, 6, 5999, 50, 0), OUTCOME_RATE_LIMITED);
     assert_int_equal(outcome_of(game, 7, 6000, 50, 0), OUTCOME_NOTHING);
-    /* Never more than two at once, however long he waits; a replay is free. */
+    /* The burst is two, however long the player waits. A retry costs no token. */
     assert_int_equal(outcome_of(game, 8, 90000, 50, 0), OUTCOME_NOTHING);
     assert_true(click(game, 8, 90000, 50, 0).replayed);
     assert_int_equal(outcome_of(game, 9, 90000, 50, 0), OUTCOME_NOTHING);
     assert_int_equal(outcome_of(game, 10, 90000, 50, 0), OUTCOME_RATE_LIMITED);
 }
 
-static void the_clients_clock_may_be_off_by_so_much(void **state)
+static void client_time_is_bounded_by_the_tolerance_and_the_ttl(void **state)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -341,7 +343,7 @@ static struct action reaction(uint32_t seq, struct player_id to, const char *emo
     return action;
 }
 
-static void a_reaction_is_open_until_its_epoch_is_settled(void **state)
+static void a_reaction_is_not_final_until_its_epoch_is_settled(void **state)
 {
     struct game *game = *state;
     struct treasure *locked = put(game, "locked", 0, 0);
@@ -369,7 +371,7 @@ static void a_reaction_is_open_until_its_epoch_is_settled(void **state)
     assert_true(judge(game, 0, 13000000, &given).final);
 }
 
-static void nobody_travels_faster_than_the_hunt_allows(void **state)
+static void claims_above_the_speed_limit_are_too_fast(void **state)
 {
     struct game *game = *state;
     put(game, "start", 0, 0);
@@ -377,7 +379,7 @@ static void nobody_travels_faster_than_the_hunt_allows(void **state)
     play(game, 1, 0);
     assert_int_equal(outcome_of(game, 1, 1000, 3, 4), OUTCOME_FOUND);
 
-    struct action action = claim(ANN, 2, 63, 84); /* 100 from the click, so 10 s */
+    struct action action = claim(ANN, 2, 63, 84); /* 100 units away: needs 10 s */
     assert_int_equal(judge(game, 0, 10999999, &action).outcome, OUTCOME_TOO_FAST);
     action.seq = 3;
     assert_int_equal(judge(game, 0, 11000000, &action).outcome, OUTCOME_NOTHING);
@@ -387,9 +389,9 @@ static void nobody_travels_faster_than_the_hunt_allows(void **state)
     assert_int_equal(judge(game, 0, UINT64_C(1) << 51, &action).outcome, OUTCOME_NOTHING);
 }
 
-/* Line 7. */
+/* Rule 7. */
 
-static void a_locked_treasure_answers_like_an_empty_place(void **state)
+static void a_locked_treasure_looks_like_a_miss(void **state)
 {
     struct game *game = *state;
     struct treasure *anchor = put(game, "anchor", 100, 0);
@@ -406,7 +408,7 @@ static void a_locked_treasure_answers_like_an_empty_place(void **state)
     assert_int_equal(outcome_of(game, 3, 3, 100, 0), OUTCOME_FOUND);
 }
 
-static void a_treasures_window_has_its_first_moment_and_not_its_last(void **state)
+static void a_treasure_window_is_half_open(void **state)
 {
     struct game *game = *state;
     struct treasure *anchor = put(game, "anchor", 0, 0);
@@ -426,10 +428,10 @@ static void a_treasures_window_has_its_first_moment_and_not_its_last(void **stat
     assert_int_equal(judge(game, 2, 100000, &action).outcome, OUTCOME_FOUND);
 }
 
-static void the_best_class_decides_before_the_nearest(void **state)
+static void availability_takes_priority_over_distance(void **state)
 {
     struct game *game = *state;
-    put(game, "his", 0, 0);
+    put(game, "owned", 0, 0);
     struct treasure *closed = put(game, "closed", 1, 0);
     closed->has_window = true;
     closed->window_to_ms = 50;
@@ -437,7 +439,7 @@ static void the_best_class_decides_before_the_nearest(void **state)
     put(game, "open", 3, 0);
     play(game, 1, 0);
     model_settle_awarded(game->model, 0, HUNT, 2, 1);
-    assert_int_equal(click(game, 1, 100, -10, 0).treasure, 0); /* only "his" reaches so far */
+    assert_int_equal(click(game, 1, 100, -10, 0).treasure, 0); /* only "owned" is in reach */
 
     assert_string_equal(click(game, 2, 101, 0, 0).treasure_id, "open");
     const struct result gone = click(game, 3, 102, 0, 0);
@@ -447,7 +449,7 @@ static void the_best_class_decides_before_the_nearest(void **state)
     assert_int_equal(outcome_of(game, 5, 104, -10, 0), OUTCOME_ALREADY);
 }
 
-static void of_one_class_the_nearest_then_the_first_in_the_file(void **state)
+static void ties_go_to_the_nearest_treasure_then_to_file_order(void **state)
 {
     struct game *game = *state;
     put(game, "left", -4, 0);
@@ -455,14 +457,14 @@ static void of_one_class_the_nearest_then_the_first_in_the_file(void **state)
     put(game, "close", 1, 3);
     play(game, 1, 0);
 
-    assert_string_equal(click(game, 1, 1, 1, 0).treasure_id, "right"); /* 3 as "close"; 5 */
+    assert_string_equal(click(game, 1, 1, 1, 0).treasure_id, "right"); /* ties with "close" */
     assert_string_equal(click(game, 2, 2, 1, 0).treasure_id, "close");
     assert_string_equal(click(game, 3, 3, 1, 0).treasure_id, "left");
 }
 
-/* Line 8. */
+/* Rule 8. */
 
-static void clicks_count_as_long_as_they_are_young(void **state)
+static void taps_expire_after_the_time_limit(void **state)
 {
     struct game *game = *state;
     struct treasure *anchor = put(game, "anchor", 0, 0);
@@ -497,7 +499,7 @@ static void a_finished_pattern_is_forgotten(void **state)
     assert_int_equal(outcome_of(game, 4, 11001, 0, 0), OUTCOME_PENDING);
 }
 
-static void a_fifth_pattern_replaces_the_longest_idle(void **state)
+static void a_fifth_pattern_evicts_the_least_recently_used(void **state)
 {
     struct game *game = *state;
     for (int32_t i = 0; i < 5; i++) {
@@ -511,7 +513,7 @@ static void a_fifth_pattern_replaces_the_longest_idle(void **state)
     for (int32_t i = 0; i < 4; i++, seq++)
         assert_int_equal(outcome_of(game, seq + 1, seq + 1, 100 * i, 0), OUTCOME_TAP);
     assert_int_equal(outcome_of(game, 5, 5, 0, 0), OUTCOME_TAP);   /* a again: b is the oldest */
-    assert_int_equal(outcome_of(game, 6, 6, 400, 0), OUTCOME_TAP); /* e in its stead */
+    assert_int_equal(outcome_of(game, 6, 6, 400, 0), OUTCOME_TAP); /* e evicts b */
 
     assert_int_equal(outcome_of(game, 7, 7, 0, 0), OUTCOME_FOUND);
     assert_int_equal(outcome_of(game, 8, 8, 100, 0), OUTCOME_TAP);
@@ -519,7 +521,8 @@ static void a_fifth_pattern_replaces_the_longest_idle(void **state)
     assert_int_equal(outcome_of(game, 10, 10, 100, 0), OUTCOME_FOUND);
 }
 
-/* An entry gives its actions one microsecond: which click was the last tells their order in it. */
+/* The actions of one entry share a microsecond, so their order in the entry decides which tap is
+ * the most recent. */
 static void clicks_of_one_microsecond_have_an_order(void **state)
 {
     struct game *game = *state;
@@ -530,7 +533,7 @@ static void clicks_of_one_microsecond_have_an_order(void **state)
         treasure->taps_within_ms = 60000;
     }
     play(game, 1, 0);
-    /* e takes the place of a, and f that of b; the pattern on d goes on. */
+    /* e evicts a and f evicts b; the pattern on d survives. */
     const int32_t clicked[] = {0, 1, 2, 3, 4, 5, 3};
     for (uint32_t i = 0; i < 7; i++) {
         const struct action action = claim(ANN, i + 1, 100 * clicked[i], 0);
@@ -541,7 +544,7 @@ static void clicks_of_one_microsecond_have_an_order(void **state)
     }
 }
 
-/* Line 9. */
+/* Rule 9. */
 
 static uint32_t points_of(struct game *game, uint32_t range, uint64_t t_us)
 {
@@ -586,13 +589,13 @@ static void decay_starts_with_the_window_else_with_the_first_activation(void **s
     play(game, 3, 6);
 
     assert_int_equal(points_of(game, 0, 25000000), 95);  /* since 20 s */
-    assert_int_equal(points_of(game, 0, 45000000), 975); /* since 20 s still */
+    assert_int_equal(points_of(game, 0, 45000000), 975); /* still since 20 s */
     assert_int_equal(points_of(game, 0, 60000000), 998); /* since 58 s */
 }
 
 /* Limited treasures. */
 
-static void a_limited_treasure_is_pending_until_it_is_ruled_on(void **state)
+static void a_limited_treasure_is_pending_until_settled(void **state)
 {
     struct game *game = *state;
     put(game, "gem", 0, 0)->supply = 1;
@@ -629,7 +632,7 @@ static void a_limited_treasure_is_pending_until_it_is_ruled_on(void **state)
     assert_int_equal(page.pending.count, 0);
 }
 
-static void a_lost_treasure_is_not_his(void **state)
+static void a_lost_treasure_can_be_claimed_again(void **state)
 {
     struct game *game = *state;
     put(game, "gem", 0, 0)->supply = 1;
@@ -649,13 +652,13 @@ static void a_lost_treasure_is_not_his(void **state)
     assert_int_equal(judge(game, 0, 82000000, &action).outcome, OUTCOME_SOLD_OUT);
 }
 
-/* The earth. */
+/* Geographic coordinates. */
 
 static void distances_on_the_earth_are_in_metres_across_the_date_line(void **state)
 {
     struct game *game = *state;
     game->hunt.plane = PLANE_GEO;
-    /* At the equator a degree of longitude has 111 319.49 m: 0.09 degrees are 10 018.8 m. */
+    /* At the equator a degree of longitude is 111 319.49 m, so 0.09 degrees are 10 018.8 m. */
     put(game, "reef", 1799500000, 0)->radius = 10070;
     put(game, "pole", 0, 900000000)->radius = 1000;
     play(game, 1, 0);
@@ -664,13 +667,13 @@ static void distances_on_the_earth_are_in_metres_across_the_date_line(void **sta
     assert_false(game->either);
     assert_int_equal(outcome_of(game, 2, 2, -1799610000, 0), OUTCOME_FOUND); /* 9 907.4 m */
     assert_false(game->either);
-    /* At the poles a degree of latitude has 111 694 m, whatever the longitude. */
+    /* At the poles a degree of latitude is 111 694 m, at any longitude. */
     assert_int_equal(outcome_of(game, 3, 3, 1234567890, 899900000), OUTCOME_NOTHING); /* 1117 m */
     assert_int_equal(outcome_of(game, 4, 4, -987654321, 899920000), OUTCOME_FOUND);   /* 894 m */
     assert_false(game->either);
 }
 
-static void a_close_call_on_the_earth_follows_what_was_answered(void **state)
+static void a_borderline_geo_distance_follows_the_engines_result(void **state)
 {
     struct game *game = *state;
     game->hunt.plane = PLANE_GEO;
@@ -703,7 +706,7 @@ static uint64_t hlc_of(uint64_t t_us, uint64_t counter)
     return t_us << 12 | counter;
 }
 
-static void the_base_of_an_entry_lies_after_all_before_it(void **state)
+static void an_entrys_base_stamp_follows_all_earlier_stamps(void **state)
 {
     (void)state;
     assert_int_equal(model_base(hlc_of(500, 0), hlc_of(400, 7), 10, 100), hlc_of(500, 0));
@@ -748,15 +751,16 @@ static void find_as(struct game *game, struct player_id player, uint32_t range, 
     (void)judge(game, range, t_ms * 1000, &action);
 }
 
-/* Ann 100 at 5 s, Bob 100 at 3 s, Cid 100 at 12 s and 150 at 25 s, and one without any. */
-static void four_play(struct game *game)
+/* Ann reaches 100 points at 5 s, Bob 100 at 3 s, Cid 100 at 12 s and 150 at 25 s. A fourth player
+ * scores nothing. */
+static void play_four_players(struct game *game)
 {
     put(game, "one", 0, 0);
     put(game, "two", 100, 0)->points = 50;
     put(game, "void", 200, 0)->points = 0;
     play(game, 1, 0);
     find_as(game, ANN, 0, 5000, 0);
-    find_as(game, ANN, 0, 6000, 200); /* brings nothing, so it does not move him back */
+    find_as(game, ANN, 0, 6000, 200); /* no points, so Ann's tie-break time is unchanged */
     find_as(game, BOB, 1, 3000, 0);
     find_as(game, CID, 2, 12000, 0);
     find_as(game, CID, 2, 25000, 100);
@@ -766,7 +770,7 @@ static void four_play(struct game *game)
 static void the_first_to_reach_a_score_is_ahead(void **state)
 {
     struct game *game = *state;
-    four_play(game);
+    play_four_players(game);
     struct model_board *board = malloc(sizeof *board);
     assert_non_null(board);
 
@@ -793,7 +797,7 @@ static void shared_ties_share_their_rank(void **state)
 {
     struct game *game = *state;
     game->hunt.ties = TIES_SHARED;
-    four_play(game);
+    play_four_players(game);
     struct model_board *board = malloc(sizeof *board);
     assert_non_null(board);
 
@@ -842,7 +846,7 @@ static void the_comparison_names_what_differs(void **state)
 
 /* The generator. */
 
-static void drawn_hunts_pass_the_checks(void **state)
+static void generated_hunts_are_valid(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 300; seed++) {
@@ -897,7 +901,7 @@ static void play_random(struct rng *rng, uint32_t features, uint32_t actions, ui
     definition_free(definition);
 }
 
-static void random_play_brings_every_outcome(void **state)
+static void random_play_produces_every_outcome(void **state)
 {
     (void)state;
     const uint32_t features = GENERATE_ALL & ~GENERATE_GEO & ~GENERATE_UNLOCK;
@@ -907,7 +911,8 @@ static void random_play_brings_every_outcome(void **state)
         rng_init(&rng, seed);
         play_random(&rng, features, 2500, counts);
     }
-    /* Not: what settling brings, what is not logged, not_open for want of a version. */
+    /* Excludes outcomes that need settlement, outcomes that are not logged, and the not_open of a
+     * hunt without a version. */
     const enum outcome expected[] = {
         OUTCOME_NONE,     OUTCOME_FOUND,        OUTCOME_PENDING,    OUTCOME_TAP,
         OUTCOME_NOTHING,  OUTCOME_ALREADY,      OUTCOME_CLOSED,     OUTCOME_NOT_OPEN,
@@ -941,42 +946,42 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         IN_A_GAME(a_click_finds_up_to_the_radius_and_no_further),
-        IN_A_GAME(the_farthest_corners_of_the_plane_do_not_meet),
-        IN_A_GAME(what_he_has_is_already_his),
-        IN_A_GAME(a_retry_gets_the_receipt_and_the_present_score),
+        IN_A_GAME(distances_across_the_whole_plane_do_not_overflow),
+        IN_A_GAME(a_second_claim_on_a_found_treasure_returns_already),
+        IN_A_GAME(a_retry_gets_the_receipt_and_the_current_score),
         IN_A_GAME(a_replay_of_a_miss_has_neither_log_index_nor_version),
         IN_A_GAME(other_content_under_a_used_seq_is_a_conflict),
         IN_A_GAME(the_window_holds_the_sixteen_highest_seqs),
         IN_A_GAME(without_a_version_nothing_is_remembered),
         IN_A_GAME(a_full_range_takes_no_new_player),
         IN_A_GAME(a_hunt_opens_and_ends_to_the_microsecond),
-        IN_A_GAME(the_bucket_refills_evenly_and_a_refusal_takes_nothing),
-        IN_A_GAME(the_clients_clock_may_be_off_by_so_much),
-        IN_A_GAME(a_reaction_is_open_until_its_epoch_is_settled),
-        IN_A_GAME(nobody_travels_faster_than_the_hunt_allows),
-        IN_A_GAME(a_locked_treasure_answers_like_an_empty_place),
-        IN_A_GAME(a_treasures_window_has_its_first_moment_and_not_its_last),
-        IN_A_GAME(the_best_class_decides_before_the_nearest),
-        IN_A_GAME(of_one_class_the_nearest_then_the_first_in_the_file),
-        IN_A_GAME(clicks_count_as_long_as_they_are_young),
+        IN_A_GAME(the_token_bucket_refills_evenly_and_rejections_are_free),
+        IN_A_GAME(client_time_is_bounded_by_the_tolerance_and_the_ttl),
+        IN_A_GAME(a_reaction_is_not_final_until_its_epoch_is_settled),
+        IN_A_GAME(claims_above_the_speed_limit_are_too_fast),
+        IN_A_GAME(a_locked_treasure_looks_like_a_miss),
+        IN_A_GAME(a_treasure_window_is_half_open),
+        IN_A_GAME(availability_takes_priority_over_distance),
+        IN_A_GAME(ties_go_to_the_nearest_treasure_then_to_file_order),
+        IN_A_GAME(taps_expire_after_the_time_limit),
         IN_A_GAME(a_finished_pattern_is_forgotten),
-        IN_A_GAME(a_fifth_pattern_replaces_the_longest_idle),
+        IN_A_GAME(a_fifth_pattern_evicts_the_least_recently_used),
         IN_A_GAME(clicks_of_one_microsecond_have_an_order),
         IN_A_GAME(points_fall_by_whole_steps_to_the_floor),
         IN_A_GAME(decay_starts_with_the_window_else_with_the_first_activation),
-        IN_A_GAME(a_limited_treasure_is_pending_until_it_is_ruled_on),
-        IN_A_GAME(a_lost_treasure_is_not_his),
+        IN_A_GAME(a_limited_treasure_is_pending_until_settled),
+        IN_A_GAME(a_lost_treasure_can_be_claimed_again),
         IN_A_GAME(distances_on_the_earth_are_in_metres_across_the_date_line),
-        IN_A_GAME(a_close_call_on_the_earth_follows_what_was_answered),
-        cmocka_unit_test(the_base_of_an_entry_lies_after_all_before_it),
+        IN_A_GAME(a_borderline_geo_distance_follows_the_engines_result),
+        cmocka_unit_test(an_entrys_base_stamp_follows_all_earlier_stamps),
         cmocka_unit_test(an_entry_never_spans_two_epochs),
         cmocka_unit_test(every_entry_moves_the_last_stamp),
         IN_A_GAME(the_first_to_reach_a_score_is_ahead),
         IN_A_GAME(shared_ties_share_their_rank),
         IN_A_GAME(below_the_top_thousand_ties_share),
         cmocka_unit_test(the_comparison_names_what_differs),
-        cmocka_unit_test(drawn_hunts_pass_the_checks),
-        cmocka_unit_test(random_play_brings_every_outcome),
+        cmocka_unit_test(generated_hunts_are_valid),
+        cmocka_unit_test(random_play_produces_every_outcome),
         cmocka_unit_test(random_play_of_plain_and_geo_hunts_has_finders_and_misses),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* tests/unit/test_range_ended.c -- The lifetime of an engine that a hunt's deletion has replaced.
- */
+/* tests/unit/test_range_ended.c -- The lifetime of a retired engine, which was replaced when a hunt
+ * was deleted. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -20,7 +20,7 @@ static struct engine *retire_one(struct range_ended *ended, bool snapshot_open)
     return engine;
 }
 
-static void it_is_freed_after_a_bounded_number_of_epochs(void **state)
+static void a_retired_engine_is_freed_after_a_bounded_number_of_epochs(void **state)
 {
     (void)state;
     struct range_ended ended;
@@ -33,7 +33,7 @@ static void it_is_freed_after_a_bounded_number_of_epochs(void **state)
     engine_free(engine);
 }
 
-static void an_open_snapshot_keeps_it_beyond_that(void **state)
+static void an_open_snapshot_keeps_a_retired_engine_alive(void **state)
 {
     (void)state;
     struct range_ended ended;
@@ -49,8 +49,8 @@ static void an_open_snapshot_keeps_it_beyond_that(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(it_is_freed_after_a_bounded_number_of_epochs),
-        cmocka_unit_test(an_open_snapshot_keeps_it_beyond_that),
+        cmocka_unit_test(a_retired_engine_is_freed_after_a_bounded_number_of_epochs),
+        cmocka_unit_test(an_open_snapshot_keeps_a_retired_engine_alive),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/unit/test_settling.c -- What a range leaves to be settled, and what settling does to
- * claims, scores, players' pages and reactions. */
+/* tests/unit/test_settling.c -- Settlement in the engine: a range's ledger, and the effect of
+ * settling on claims, scores, player pages and reactions. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -16,7 +16,7 @@
 static const struct emoji FIRE = {.length = 4, .text = "\xf0\x9f\x94\xa5"};
 static const struct emoji CLAP = {.length = 4, .text = "\xf0\x9f\x91\x8f"};
 
-/* Players click, epochs close, and a settlement is written piece by piece. */
+/* The fixture: players click, epochs close, and a settlement is built up entry by entry. */
 struct play {
     struct stage stage;
     struct engine_settlement settlement;
@@ -135,7 +135,8 @@ static int64_t score_before(const struct play *play, uint8_t player, uint64_t ep
                                epoch_start(epoch, STAGE_EPOCH_MS));
 }
 
-/* One limited treasure at 0, two of it, and a free one at 1000 that requires it. */
+/* Sets up a limited treasure at 0 with a supply of two, and an unlimited one at 1000 that requires
+ * it. */
 static void play_limited(struct play *play)
 {
     play_init(play, 2);
@@ -146,7 +147,7 @@ static void play_limited(struct play *play)
 
 /* Winning and losing. */
 
-static void a_claim_that_is_named_wins_its_points(void **state)
+static void a_claim_listed_as_a_winner_gets_its_points(void **state)
 {
     (void)state;
     struct play play;
@@ -180,7 +181,7 @@ static void a_claim_that_is_named_wins_its_points(void **state)
     play_fini(&play);
 }
 
-static void a_retry_after_settling_gets_what_became_of_the_claim(void **state)
+static void a_retry_after_settling_gets_the_final_outcome(void **state)
 {
     (void)state;
     struct play play;
@@ -198,7 +199,7 @@ static void a_retry_after_settling_gets_what_became_of_the_claim(void **state)
     play_fini(&play);
 }
 
-static void a_claim_that_is_not_named_has_lost_and_may_be_tried_again(void **state)
+static void an_unlisted_claim_loses_and_the_player_can_claim_again(void **state)
 {
     (void)state;
     struct play play;
@@ -233,7 +234,7 @@ static void a_claim_that_is_not_named_has_lost_and_may_be_tried_again(void **sta
     play_fini(&play);
 }
 
-static void treasures_beyond_the_bits_are_won_and_lost_alike(void **state)
+static void treasures_beyond_the_first_64_are_won_and_lost_alike(void **state)
 {
     (void)state;
     struct play play;
@@ -292,7 +293,7 @@ static void a_treasure_without_points_is_won_and_moves_no_board(void **state)
     play_fini(&play);
 }
 
-/* A run of epochs at once; logged twice. */
+/* Several epochs at once, and duplicate settlements. */
 
 static void a_run_of_epochs_is_settled_at_once(void **state)
 {
@@ -320,7 +321,7 @@ static void a_run_of_epochs_is_settled_at_once(void **state)
     play_fini(&play);
 }
 
-static void what_is_settled_or_still_open_is_not_settled(void **state)
+static void settling_an_open_or_settled_epoch_is_rejected(void **state)
 {
     (void)state;
     struct play play;
@@ -344,7 +345,7 @@ static void what_is_settled_or_still_open_is_not_settled(void **state)
     play_fini(&play);
 }
 
-static void winners_who_are_not_pending_here_are_left_out(void **state)
+static void winners_without_a_pending_claim_are_ignored(void **state)
 {
     (void)state;
     struct play play;
@@ -357,14 +358,14 @@ static void winners_who_are_not_pending_here_are_left_out(void **state)
     next_epoch(&play);
     click(&play, 2, 1, 0);
     next_epoch(&play);
-    name(&play, 0, 1, 1, 2);             /* found */
+    name(&play, 0, 1, 1, 2);             /* already found */
     name(&play, 0, 1, 1, 3);             /* a miss */
     name(&play, 0, 1, 1, 4);             /* never judged */
     name(&play, 1, 1, 1, 1);             /* another treasure */
     name(&play, 0, 1, 3, 1);             /* an unknown player */
     name(&play, 0, 1, 2, 1);             /* a later epoch */
     name(&play, 0, 1, 1, 1)->hunt = 4;   /* no such hunt */
-    name(&play, 0, 1, 1, 1)->hunt = 999; /* nor such a number */
+    name(&play, 0, 1, 1, 1)->hunt = 999; /* hunt number out of range */
     name(&play, 4095, 1, 1, 1);
     name(&play, UINT16_MAX, 1, 1, 1);
     assert_int_equal(settle_status(&play, FIRST), STATUS_OK);
@@ -377,7 +378,7 @@ static void winners_who_are_not_pending_here_are_left_out(void **state)
     assert_true(tally->lost == 1);
 
     name(&play, 0, 1, 2, 1);
-    name(&play, 0, 1, 2, 1); /* twice */
+    name(&play, 0, 1, 2, 1); /* a duplicate */
     settle(&play);
     assert_true(page_of(&play, 2)->score == 100);
     assert_true(tally->ignored == 11);
@@ -433,7 +434,7 @@ static void a_version_may_raise_and_lower_the_supply(void **state)
     play.stage.treasures[0].supply = 1; /* below what was awarded */
     stage_activate(&play.stage);
     assert_int_equal(click(&play, 2, 1, 0).outcome, OUTCOME_SOLD_OUT);
-    award(&play, 0, 3); /* settled by the supply of its own epoch */
+    award(&play, 0, 3); /* the supply of the claim's epoch applies */
     name(&play, 0, 3, 1, 2);
     settle(&play);
     assert_int_equal(receipt_of(&play, 1, 2).outcome, OUTCOME_WON);
@@ -441,7 +442,7 @@ static void a_version_may_raise_and_lower_the_supply(void **state)
     play_fini(&play);
 }
 
-static void what_was_awarded_never_falls_and_is_listed(void **state)
+static void awarded_counts_never_decrease_and_are_listed(void **state)
 {
     (void)state;
     struct play play;
@@ -607,7 +608,7 @@ static void candidates_are_those_of_one_epoch_and_carry_its_uncertainty(void **s
     play_fini(&play);
 }
 
-static void candidates_of_several_hunts_come_by_hunt(void **state)
+static void candidates_are_ordered_by_hunt(void **state)
 {
     (void)state;
     struct play play;
@@ -692,7 +693,7 @@ static void a_reaction_is_final_once_its_epoch_is_settled(void **state)
     play_fini(&play);
 }
 
-static void reactions_arrive_with_the_players_who_are_known(void **state)
+static void reactions_are_delivered_only_to_known_players(void **state)
 {
     (void)state;
     struct play play;
@@ -721,7 +722,7 @@ static void reactions_arrive_with_the_players_who_are_known(void **state)
     play_fini(&play);
 }
 
-static void what_lacks_reactions_is_locked_until_they_arrive(void **state)
+static void a_treasure_is_locked_until_enough_reactions_arrive(void **state)
 {
     (void)state;
     struct play play;
@@ -732,15 +733,15 @@ static void what_lacks_reactions_is_locked_until_they_arrive(void **state)
     play.stage.treasures[2].requires_count = 1;
     play.stage.treasures[2].requires[0] = 4;
     play.stage.treasures[3].unlock_reactions = 1;
-    play.stage.treasures[3].has_window = true; /* and it is over */
+    play.stage.treasures[3].has_window = true; /* the window has closed */
     stage_activate(&play.stage);
     click(&play, 1, 1, NOWHERE);
     static const uint16_t first[] = {0, 1}, then[] = {0, 4};
     assert_int_equal(page_of(&play, 1)->locked_count, 2);
     assert_memory_equal(page_of(&play, 1)->locked, first, sizeof first);
     assert_int_equal(page_of(&play, 1)->open_count, 1);
-    assert_int_equal(page_of(&play, 7)->locked_count, 2); /* a newcomer's, too */
-    /* From a player of the same range: even so they travel until the epoch is settled. */
+    assert_int_equal(page_of(&play, 7)->locked_count, 2); /* also for an unknown player */
+    /* Even within one range, reactions are delivered only when the epoch is settled. */
     react(&play, 2, 1, 1, &FIRE);
     react(&play, 2, 2, 1, &FIRE);
     assert_int_equal(click(&play, 1, 2, 0).outcome, OUTCOME_NOTHING);
@@ -757,7 +758,7 @@ static void what_lacks_reactions_is_locked_until_they_arrive(void **state)
     play_fini(&play);
 }
 
-static void totals_of_reactions_stop_at_their_end(void **state)
+static void reaction_totals_saturate(void **state)
 {
     (void)state;
     struct play play;
@@ -782,8 +783,8 @@ static struct emoji numbered_emoji(uint32_t number)
     return emoji;
 }
 
-/* 20 players have room for 80 kinds between them. */
-static void without_room_for_another_kind_only_the_total_counts(void **state)
+/* An engine sized for 20 players has 80 per-emoji counters in all. */
+static void only_the_total_grows_once_the_emoji_counters_run_out(void **state)
 {
     (void)state;
     struct play play;
@@ -810,7 +811,7 @@ static void without_room_for_another_kind_only_the_total_counts(void **state)
     play_fini(&play);
 }
 
-static void a_hunt_counts_sixty_four_kinds_one_by_one(void **state)
+static void a_hunt_counts_up_to_64_emoji_separately(void **state)
 {
     (void)state;
     struct play play;
@@ -841,7 +842,7 @@ static void a_hunt_counts_sixty_four_kinds_one_by_one(void **state)
     play_fini(&play);
 }
 
-/* An epoch's ledger has room for so many different reactions. */
+/* An epoch's ledger holds at most GIVEN_MAX distinct reactions. */
 static void the_first_reaction_beyond_the_ledger_is_unavailable(void **state)
 {
     (void)state;
@@ -866,7 +867,7 @@ static void the_first_reaction_beyond_the_ledger_is_unavailable(void **state)
     assert_true(refused.hlc == 0);
     assert_true(refused.log_index == 0);
     assert_true(engine_digest(play.stage.engine) == digest);
-    action.emoji = FIRE; /* one more of the last kind */
+    action.emoji = FIRE; /* adds to the last ledger entry */
     assert_int_equal(stage_judge(&play.stage, &action).outcome, OUTCOME_REACTED);
     assert_int_equal(click(&play, 1, GIVEN_MAX + 2, 0).outcome, OUTCOME_PENDING);
 
@@ -879,7 +880,7 @@ static void the_first_reaction_beyond_the_ledger_is_unavailable(void **state)
     play_fini(&play);
 }
 
-static void a_full_ledger_admits_no_newcomer_by_a_reaction(void **state)
+static void a_reaction_creates_no_player_when_the_ledger_is_full(void **state)
 {
     (void)state;
     struct play play;
@@ -912,7 +913,7 @@ static void awards_are_listed_by_treasure_and_place(void **state)
         stamps[player] = click(&play, player, 1, player == 2 ? 2000 : 0).hlc;
     next_epoch(&play);
     name(&play, 2, 4, 2, 1);
-    name(&play, 0, 7, 4, 1); /* places out of order are put in order */
+    name(&play, 0, 7, 4, 1); /* unsorted places get sorted */
     name(&play, 0, 2, 1, 1);
     name(&play, 0, 5, 3, 1);
     settle(&play);
@@ -970,7 +971,7 @@ static void awards_are_read_page_by_page(void **state)
 
 /* Neighbours. */
 
-static void neighbours_stand_on_either_side_of_a_place(void **state)
+static void neighbours_are_listed_above_and_below_a_position(void **state)
 {
     (void)state;
     struct play play;
@@ -980,9 +981,10 @@ static void neighbours_stand_on_either_side_of_a_place(void **state)
         click(&play, player, 1, player < 4 ? 1000 * player : NOWHERE);
     struct action action = stage_claim(&play.stage, 7, 1, 0, 0);
     action.hunt = STAGE_HUNT + 1;
-    stage_judge(&play.stage, &action); /* not this hunt's */
+    stage_judge(&play.stage, &action); /* in another hunt */
 
-    /* 3, 2, 1 and 0 have 103 to 100 points; 4 and 5 have none. The place is 1's. */
+    /* Players 3, 2, 1 and 0 have 103 to 100 points; 4 and 5 have none. The query is for player 1's
+     * position. */
     struct board_entry above[2], below[2];
     const struct player_page *page = page_of(&play, 1);
     const struct board_entry place = {.score = page->score,
@@ -1003,8 +1005,8 @@ static void neighbours_stand_on_either_side_of_a_place(void **state)
     play_fini(&play);
 }
 
-/* Another range's player may have the same score and stamp: the range decides. */
-static void a_place_of_another_range_has_neighbours_too(void **state)
+/* A player in another range may have the same score and stamp. The range number breaks the tie. */
+static void a_position_in_another_range_has_neighbours_too(void **state)
 {
     (void)state;
     struct play play;
@@ -1026,7 +1028,7 @@ static void a_place_of_another_range_has_neighbours_too(void **state)
 
 /* Digest. */
 
-static void a_digest_sees_what_settling_changes(void **state)
+static void the_digest_covers_the_effects_of_settling(void **state)
 {
     (void)state;
     struct play play;
@@ -1060,7 +1062,7 @@ static void a_digest_sees_what_settling_changes(void **state)
     play_fini(&play);
 }
 
-/* The same game, but one thing in its settlement may be different. */
+/* Plays a fixed game and returns its digest. The arguments vary the settlement. */
 static uint64_t digest_of_game(uint32_t place, uint32_t uncertainty_us, const struct emoji *emoji)
 {
     struct play play;
@@ -1075,7 +1077,7 @@ static uint64_t digest_of_game(uint32_t place, uint32_t uncertainty_us, const st
     return digest;
 }
 
-static void a_digest_sees_places_uncertainty_and_kinds(void **state)
+static void the_digest_covers_places_uncertainty_and_emoji(void **state)
 {
     (void)state;
     const uint64_t digest = digest_of_game(1, 5, &FIRE);
@@ -1088,40 +1090,40 @@ static void a_digest_sees_places_uncertainty_and_kinds(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_claim_that_is_named_wins_its_points),
-        cmocka_unit_test(a_retry_after_settling_gets_what_became_of_the_claim),
-        cmocka_unit_test(a_claim_that_is_not_named_has_lost_and_may_be_tried_again),
-        cmocka_unit_test(treasures_beyond_the_bits_are_won_and_lost_alike),
+        cmocka_unit_test(a_claim_listed_as_a_winner_gets_its_points),
+        cmocka_unit_test(a_retry_after_settling_gets_the_final_outcome),
+        cmocka_unit_test(an_unlisted_claim_loses_and_the_player_can_claim_again),
+        cmocka_unit_test(treasures_beyond_the_first_64_are_won_and_lost_alike),
         cmocka_unit_test(points_are_those_of_the_moment_of_the_click),
         cmocka_unit_test(a_treasure_without_points_is_won_and_moves_no_board),
         cmocka_unit_test(a_run_of_epochs_is_settled_at_once),
-        cmocka_unit_test(what_is_settled_or_still_open_is_not_settled),
-        cmocka_unit_test(winners_who_are_not_pending_here_are_left_out),
+        cmocka_unit_test(settling_an_open_or_settled_epoch_is_rejected),
+        cmocka_unit_test(winners_without_a_pending_claim_are_ignored),
         cmocka_unit_test(a_treasure_is_sold_out_when_settled_epochs_used_it_up),
         cmocka_unit_test(a_version_may_raise_and_lower_the_supply),
-        cmocka_unit_test(what_was_awarded_never_falls_and_is_listed),
+        cmocka_unit_test(awarded_counts_never_decrease_and_are_listed),
         cmocka_unit_test(an_award_counts_for_ties_from_its_click),
         cmocka_unit_test(an_award_older_than_a_find_leaves_the_newer_stamp),
         cmocka_unit_test(boards_count_an_award_from_the_epoch_that_settled_it),
         cmocka_unit_test(candidates_are_the_first_that_may_win),
         cmocka_unit_test(candidates_are_those_of_one_epoch_and_carry_its_uncertainty),
-        cmocka_unit_test(candidates_of_several_hunts_come_by_hunt),
+        cmocka_unit_test(candidates_are_ordered_by_hunt),
         cmocka_unit_test(reactions_of_an_epoch_are_added_up),
         cmocka_unit_test(a_retried_reaction_counts_once),
         cmocka_unit_test(a_reaction_is_final_once_its_epoch_is_settled),
-        cmocka_unit_test(reactions_arrive_with_the_players_who_are_known),
-        cmocka_unit_test(what_lacks_reactions_is_locked_until_they_arrive),
-        cmocka_unit_test(totals_of_reactions_stop_at_their_end),
-        cmocka_unit_test(without_room_for_another_kind_only_the_total_counts),
-        cmocka_unit_test(a_hunt_counts_sixty_four_kinds_one_by_one),
+        cmocka_unit_test(reactions_are_delivered_only_to_known_players),
+        cmocka_unit_test(a_treasure_is_locked_until_enough_reactions_arrive),
+        cmocka_unit_test(reaction_totals_saturate),
+        cmocka_unit_test(only_the_total_grows_once_the_emoji_counters_run_out),
+        cmocka_unit_test(a_hunt_counts_up_to_64_emoji_separately),
         cmocka_unit_test(the_first_reaction_beyond_the_ledger_is_unavailable),
-        cmocka_unit_test(a_full_ledger_admits_no_newcomer_by_a_reaction),
+        cmocka_unit_test(a_reaction_creates_no_player_when_the_ledger_is_full),
         cmocka_unit_test(awards_are_listed_by_treasure_and_place),
         cmocka_unit_test(awards_are_read_page_by_page),
-        cmocka_unit_test(neighbours_stand_on_either_side_of_a_place),
-        cmocka_unit_test(a_place_of_another_range_has_neighbours_too),
-        cmocka_unit_test(a_digest_sees_what_settling_changes),
-        cmocka_unit_test(a_digest_sees_places_uncertainty_and_kinds),
+        cmocka_unit_test(neighbours_are_listed_above_and_below_a_position),
+        cmocka_unit_test(a_position_in_another_range_has_neighbours_too),
+        cmocka_unit_test(the_digest_covers_the_effects_of_settling),
+        cmocka_unit_test(the_digest_covers_places_uncertainty_and_emoji),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
-/* tests/unit/test_unfinished.c -- Output files get their name when they are complete, on file
- * systems with and without O_TMPFILE. */
+/* tests/unit/test_unfinished.c -- Atomic output files, which get their name only once complete, on
+ * file systems with and without O_TMPFILE. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -41,7 +41,7 @@ static int end(void **state)
     return folder_remove(folder);
 }
 
-/* From now on the kernel answers this process as NFS would. */
+/* Makes O_TMPFILE fail for the rest of this process, as it does on NFS. */
 static int lose_tmpfile(void **state)
 {
     (void)state;
@@ -96,7 +96,7 @@ static void a_file_appears_when_it_is_published(void **state)
     assert_int_equal(count_files(), 1);
 }
 
-static void another_file_is_never_replaced(void **state)
+static void an_existing_file_is_never_replaced(void **state)
 {
     (void)state;
     struct unfinished slow, quick;
@@ -146,7 +146,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(a_file_appears_when_it_is_published, begin, end),
-        cmocka_unit_test_setup_teardown(another_file_is_never_replaced, begin, end),
+        cmocka_unit_test_setup_teardown(an_existing_file_is_never_replaced, begin, end),
         cmocka_unit_test_setup_teardown(a_killed_program_does_not_block_its_retry, begin, end),
     };
     const int failed = cmocka_run_group_tests_name("as it is", tests, NULL, NULL);
