@@ -53,7 +53,7 @@ void group_world_fini(struct group_world *world)
 }
 
 PRINTF_LIKE(2, 3)
-static void tell(struct group_world *world, const char *format, ...)
+static void trace(struct group_world *world, const char *format, ...)
 {
     if (!world->telling || world->story_used + 200 > STORY_BYTES)
         return;
@@ -232,7 +232,7 @@ static void carry_out(struct group_world *world, struct group_world_node *node)
             start_read(world, node, effect);
             break;
         case EFFECT_NOTE:
-            tell(world, "%d: %s", (int)(node - world->nodes), effect->note.text);
+            trace(world, "%d: %s", (int)(node - world->nodes), effect->note.text);
             break;
         default:
             UNREACHABLE();
@@ -286,14 +286,14 @@ static void observe(struct group_world *world, struct group_world_node *node)
     if (leads)
         checker_leader(&world->checker, view.term, number);
     if (leads && !node->was_leader) {
-        tell(world, "%" PRIu64 " leads in term %" PRIu64, number, view.term);
+        trace(world, "%" PRIu64 " leads in term %" PRIu64, number, view.term);
         for (uint64_t i = group_base_index(node->group) + 1; i <= world->checker.applied_count; i++)
             checker_check(&world->checker,
                           group_term_of(node->group, i) == checker_applied_term(&world->checker, i),
                           "a new leader has everything that was applied");
     }
     if (!leads && node->was_leader)
-        tell(world, "%" PRIu64 " leads no more, term %" PRIu64, number, view.term);
+        trace(world, "%" PRIu64 " leads no more, term %" PRIu64, number, view.term);
     node->was_leader = leads;
 }
 
@@ -481,7 +481,7 @@ static void stop(struct group_world *world, uint64_t number)
     group_free(node->group);
     node->group = NULL;
     node->seen_term = node->disk.durable.hard_state.term;
-    tell(world, "%" PRIu64 " is killed", number);
+    trace(world, "%" PRIu64 " is killed", number);
 }
 
 void group_world_crash_losing(struct group_world *world, uint64_t number)
@@ -509,7 +509,7 @@ void group_world_restart(struct group_world *world, uint64_t number)
         CHECK(group_restore(node->group, &log->entries[i]) == STATUS_OK);
     struct group_turn turn = turn_of(world, node);
     CHECK(group_start(node->group, &turn, &log->hard_state) == STATUS_OK);
-    tell(world, "%" PRIu64 " starts again with %" PRIu64 " entries", number, log->count);
+    trace(world, "%" PRIu64 " starts again with %" PRIu64 " entries", number, log->count);
     carry_out(world, node);
     end_turn(world, node);
 }

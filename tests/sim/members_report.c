@@ -52,7 +52,8 @@ static double ms_at(struct times *times, uint32_t percent)
     return (double)times->us[place] / 1000;
 }
 
-static void tell(const struct members_report_options *options, uint64_t seed, const char *what)
+static void show_progress(const struct members_report_options *options, uint64_t seed,
+                          const char *what)
 {
     if (!options->json && isatty(STDERR_FILENO))
         (void)fprintf(stderr, "\r\033[Kseed %llu: %s", (unsigned long long)seed, what);
@@ -115,7 +116,7 @@ static void part(struct members_world *world, struct times *times)
 static void measure(const struct members_report_options *options, uint64_t seed,
                     struct figures *figures)
 {
-    const struct members_world_options wish = {
+    const struct members_world_options world_options = {
         .seed = seed,
         .nodes = options->nodes,
         .capacity = options->nodes + 1,
@@ -123,21 +124,21 @@ static void measure(const struct members_report_options *options, uint64_t seed,
         .delay_us_min = 100,
         .delay_us_max = 1000,
     };
-    struct members_world *world = members_world_new(&wish);
-    tell(options, seed, "cold start");
+    struct members_world *world = members_world_new(&world_options);
+    show_progress(options, seed, "cold start");
     members_world_start_all(world);
     add_time(&figures->cold, members_world_until_agreed(world, PATIENCE_US));
-    tell(options, seed, "idle");
+    show_progress(options, seed, "idle");
     idle(world, options->seconds, figures);
     for (uint32_t i = 0; i < ROUNDS; i++) {
-        tell(options, seed, "kill -9");
+        show_progress(options, seed, "kill -9");
         kill_one(world, true, &figures->refused);
-        tell(options, seed, "silence");
+        show_progress(options, seed, "silence");
         kill_one(world, false, &figures->silent);
-        tell(options, seed, "join");
+        show_progress(options, seed, "join");
         join_one(world, &figures->join);
     }
-    tell(options, seed, "partition");
+    show_progress(options, seed, "partition");
     part(world, &figures->heal);
     figures->digest ^= world->digest;
     members_world_free(world);
@@ -199,7 +200,7 @@ void members_report(const struct members_report_options *options)
     CHECK(figures != NULL);
     for (uint64_t i = 0; i < options->seeds; i++)
         measure(options, options->seed + i, figures);
-    tell(options, options->seed, "\r\033[K");
+    show_progress(options, options->seed, "\r\033[K");
     if (options->json)
         print_json(options, figures);
     else

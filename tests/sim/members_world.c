@@ -195,13 +195,13 @@ static void check_seen(struct members_world *world, uint32_t observer, uint32_t 
     struct life *seen = &world->seen[pair(world, observer, about)];
     const struct life *truth = &world->nodes[about].truth;
     const struct life claimed = {view.life.boot, view.life.incarnation, LIVENESS_UNHEARD};
-    const struct life said = {truth->boot, truth->incarnation, LIVENESS_UNHEARD};
-    if (life_compare(&view.life, seen) < 0 || life_compare(&claimed, &said) > 0)
+    const struct life actual = {truth->boot, truth->incarnation, LIVENESS_UNHEARD};
+    if (life_compare(&view.life, seen) < 0 || life_compare(&claimed, &actual) > 0)
         (void)fprintf(stderr, "seed=%llu at %llu us: node %u has an invalid view of node %u\n",
                       (unsigned long long)world->options.seed, (unsigned long long)world->now_us,
                       (unsigned)observer, (unsigned)about);
     CHECK(life_compare(&view.life, seen) >= 0);
-    CHECK(life_compare(&claimed, &said) <= 0);
+    CHECK(life_compare(&claimed, &actual) <= 0);
     *seen = view.life;
 }
 
@@ -358,8 +358,8 @@ static void deliver(struct members_world *world, const struct world_event *event
     carry_out(world, event->node);
 }
 
-static void tell_link(struct members_world *world, uint32_t node, uint32_t peer,
-                      enum members_link link)
+static void report_link(struct members_world *world, uint32_t node, uint32_t peer,
+                        enum members_link link)
 {
     const struct now now = members_world_now(world, node);
     members_link(world->nodes[node].members, &now, world->nodes[peer].id, link, &world->output);
@@ -376,7 +376,7 @@ static void dial(struct members_world *world, const struct world_event *event)
         return;
     if (cut == WORLD_OPEN && back && world->nodes[peer].members != NULL) {
         *link = LINK_OPEN;
-        tell_link(world, node, peer, MEMBERS_LINK_UP);
+        report_link(world, node, peer, MEMBERS_LINK_UP);
         return;
     }
     add_event(world, (struct world_event){.due_us = world->now_us + DIAL_US,
@@ -385,7 +385,7 @@ static void dial(struct members_world *world, const struct world_event *event)
                                           .peer = peer});
     const bool answers = world->nodes[peer].members == NULL && world->nodes[peer].refuses && back;
     if (cut == WORLD_RESET || (cut == WORLD_OPEN && answers))
-        tell_link(world, node, peer, MEMBERS_LINK_REFUSED);
+        report_link(world, node, peer, MEMBERS_LINK_REFUSED);
 }
 
 static void tick(struct members_world *world, uint32_t node)
@@ -422,7 +422,7 @@ static void happen(struct members_world *world, struct world_event *event)
         deliver(world, event);
         break;
     case EVENT_KIND_NEWS:
-        tell_link(world, event->node, event->peer, event->link);
+        report_link(world, event->node, event->peer, event->link);
         break;
     case EVENT_KIND_DIAL:
         dial(world, event);

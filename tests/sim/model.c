@@ -40,7 +40,7 @@ void model_record_fini(struct record *record)
     for (uint32_t i = 0; i < record->pattern_count; i++)
         free(record->patterns[i].clicks_us);
     free(record->called);
-    free(record->standings);
+    free(record->scores);
     free(record->judged);
 }
 
@@ -227,10 +227,10 @@ const struct judged *model_judged_find(const struct record *record, uint32_t seq
     return NULL;
 }
 
-const struct standing *model_standing_now(const struct record *record)
+const struct score_state *model_score_current(const struct record *record)
 {
-    CHECK(record->standing_count > 0);
-    return &record->standings[record->standing_count - 1];
+    CHECK(record->score_count > 0);
+    return &record->scores[record->score_count - 1];
 }
 
 static bool brings_points(const struct judged *judged)
@@ -256,14 +256,14 @@ int64_t model_score_with(const struct record *record, uint32_t points)
     return sum > 0 ? sum : 0;
 }
 
-void model_standing_add(struct record *record, uint64_t epoch, bool banned)
+void model_score_append(struct record *record, uint64_t epoch, bool banned)
 {
-    struct standing standing = {
+    struct score_state state = {
         .epoch = epoch, .banned = banned, .score = model_score_with(record, 0)};
     for (uint32_t i = 0; i < record->judged_count; i++) {
         const struct judged *judged = &record->judged[i];
         if (brings_points(judged))
-            standing.score_hlc = larger(standing.score_hlc, judged->place.hlc);
+            state.score_hlc = larger(state.score_hlc, judged->place.hlc);
     }
     uint64_t first_gift = UINT64_MAX;
     for (uint32_t i = 0; i < record->adjustment_count; i++) {
@@ -271,13 +271,12 @@ void model_standing_add(struct record *record, uint64_t epoch, bool banned)
         if (adjustment->points > 0 && adjustment->hlc < first_gift)
             first_gift = adjustment->hlc;
     }
-    if (standing.score_hlc == 0)
-        standing.score_hlc = first_gift;
-    if (standing.score == 0)
-        standing.score_hlc = 0;
-    record->standings =
-        model_list_grow(record->standings, record->standing_count, sizeof *record->standings);
-    record->standings[record->standing_count++] = standing;
+    if (state.score_hlc == 0)
+        state.score_hlc = first_gift;
+    if (state.score == 0)
+        state.score_hlc = 0;
+    record->scores = model_list_grow(record->scores, record->score_count, sizeof *record->scores);
+    record->scores[record->score_count++] = state;
 }
 
 const struct awarded *model_awarded_so_far(const struct model *model, uint32_t range, uint16_t hunt,
@@ -332,7 +331,7 @@ void model_settle_claim(struct model *model, const struct model_ruling *ruling)
     judged->points = ruling->won ? judged->points : 0;
     judged->final_epoch = ruling->final_epoch;
     if (ruling->won)
-        model_standing_add(record, ruling->applied_epoch, model_standing_now(record)->banned);
+        model_score_append(record, ruling->applied_epoch, model_score_current(record)->banned);
 }
 
 bool model_settle_reactions(struct model *model, uint16_t hunt, const struct player_id *player,

@@ -56,9 +56,9 @@ bool model_player(const struct model *model, uint16_t hunt, const struct player_
     if (record == NULL)
         return false;
     *ret_page = (struct model_page){
-        .banned = model_standing_now(record)->banned,
-        .score = model_standing_now(record)->score,
-        .score_hlc = model_standing_now(record)->score_hlc,
+        .banned = model_score_current(record)->banned,
+        .score = model_score_current(record)->score,
+        .score_hlc = model_score_current(record)->score_hlc,
         .range = record->range,
     };
     for (uint32_t i = 0; i < record->received_count; i++)
@@ -96,26 +96,26 @@ void model_record_at(const struct model *model, uint32_t at, uint16_t *ret_hunt,
 
 /* Returns a player's score at the end of an epoch, or NULL if they had no record yet or were
  * banned. */
-static const struct standing *standing_at(const struct record *record, uint64_t epoch)
+static const struct score_state *score_state_at(const struct record *record, uint64_t epoch)
 {
-    const struct standing *standing = NULL;
-    for (uint32_t i = 0; i < record->standing_count; i++)
-        if (record->standings[i].epoch <= epoch)
-            standing = &record->standings[i];
-    return standing != NULL && standing->banned ? NULL : standing;
+    const struct score_state *state = NULL;
+    for (uint32_t i = 0; i < record->score_count; i++)
+        if (record->scores[i].epoch <= epoch)
+            state = &record->scores[i];
+    return state != NULL && state->banned ? NULL : state;
 }
 
 bool model_score_at(const struct model *model, uint32_t at, uint64_t epoch, int64_t *ret_score)
 {
     CHECK(at < model->record_count);
-    const struct standing *standing = standing_at(&model->records[at], epoch);
-    if (standing != NULL)
-        *ret_score = standing->score;
-    return standing != NULL;
+    const struct score_state *state = score_state_at(&model->records[at], epoch);
+    if (state != NULL)
+        *ret_score = state->score;
+    return state != NULL;
 }
 
 /* Lists all players of a hunt at the end of an epoch, unsorted. The caller frees the list. */
-static struct model_board_entry *standings_all(const struct model *model, uint16_t hunt,
+static struct model_board_entry *board_entries(const struct model *model, uint16_t hunt,
                                                uint64_t epoch, uint32_t *ret_count)
 {
     struct model_board_entry *all = calloc((size_t)model->record_count + 1, sizeof *all);
@@ -123,14 +123,14 @@ static struct model_board_entry *standings_all(const struct model *model, uint16
     *ret_count = 0;
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *record = &model->records[i];
-        const struct standing *standing = standing_at(record, epoch);
-        if (record->hunt != hunt || standing == NULL)
+        const struct score_state *state = score_state_at(record, epoch);
+        if (record->hunt != hunt || state == NULL)
             continue;
         all[(*ret_count)++] = (struct model_board_entry){
             .player = epoch < record->erased_in ? record->former : record->player,
             .range = record->range,
-            .score = standing->score,
-            .hlc = standing->score_hlc,
+            .score = state->score,
+            .hlc = state->score_hlc,
             .name = model_called_at(record, epoch),
         };
     }
@@ -163,7 +163,7 @@ void model_board(const struct model *model, uint16_t hunt, uint64_t epoch,
                  struct model_board *ret_board)
 {
     uint32_t count;
-    struct model_board_entry *all = standings_all(model, hunt, epoch, &count);
+    struct model_board_entry *all = board_entries(model, hunt, epoch, &count);
     qsort(all, count, sizeof *all, board_order);
 
     const bool first = first_is_ahead(model, hunt, epoch);
@@ -181,8 +181,8 @@ uint64_t model_rank_of_score(const struct model *model, uint16_t hunt, uint64_t 
 {
     uint64_t above = 0;
     for (uint32_t i = 0; i < model->record_count; i++) {
-        const struct standing *standing = standing_at(&model->records[i], epoch);
-        above += model->records[i].hunt == hunt && standing != NULL && standing->score > score;
+        const struct score_state *state = score_state_at(&model->records[i], epoch);
+        above += model->records[i].hunt == hunt && state != NULL && state->score > score;
     }
     return above + 1;
 }
@@ -191,7 +191,7 @@ uint64_t model_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
                     const struct player_id *player)
 {
     const struct record *record = model_record_find(model, hunt, player);
-    const struct standing *then = record != NULL ? standing_at(record, epoch) : NULL;
+    const struct score_state *then = record != NULL ? score_state_at(record, epoch) : NULL;
     /* The id may have belonged to another player at that time, who has since been erased. */
     if (then == NULL)
         return 0;
@@ -199,7 +199,7 @@ uint64_t model_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
     if (epoch < record->erased_in)
         return model_rank_of_score(model, hunt, epoch, then->score);
     uint32_t count;
-    struct model_board_entry *all = standings_all(model, hunt, epoch, &count);
+    struct model_board_entry *all = board_entries(model, hunt, epoch, &count);
     const struct model_board_entry *own = NULL;
     for (uint32_t i = 0; i < count && own == NULL; i++)
         if (memcmp(all[i].player.bytes, player->bytes, sizeof player->bytes) == 0)

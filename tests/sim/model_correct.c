@@ -54,7 +54,7 @@ enum status model_correct(struct model *model, const struct correction *correcti
     *ret_returned = TREASURE_NONE;
     if (record == NULL)
         return STATUS_NOT_FOUND;
-    bool banned = model_standing_now(record)->banned;
+    bool banned = model_score_current(record)->banned;
     if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
         banned = correction->kind == CORRECTION_BAN;
     else if (correction->kind == CORRECTION_ADJUST)
@@ -64,6 +64,6 @@ enum status model_correct(struct model *model, const struct correction *correcti
     else
         status = void_claim(record, correction->seq, ret_returned);
     if (status == STATUS_OK)
-        model_standing_add(record, model_epoch_of(hlc, model->epoch_ms), banned);
+        model_score_append(record, model_epoch_of(hlc, model->epoch_ms), banned);
     return status;
 }

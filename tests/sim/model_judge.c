@@ -22,7 +22,7 @@ void model_receipt_fill(const struct model *model, const struct record *record,
         .replayed = true,
         .voided = judged->voided,
         .points = judged->voided ? 0 : judged->points,
-        .score = model_standing_now(record)->score,
+        .score = model_score_current(record)->score,
         .epoch = epoch,
         .hlc = judged->place.hlc,
         .range = record->range,
@@ -119,7 +119,7 @@ static struct record *record_make(struct model *model, const struct trial *trial
         .hunt = trial->action->hunt,
         .range = trial->place->range,
     };
-    model_standing_add(record, trial->epoch, false);
+    model_score_append(record, trial->epoch, false);
     return record;
 }
 
@@ -158,7 +158,7 @@ static void write_down(struct model *model, const struct trial *trial)
         .wraps = trial->wraps,
     };
     if (trial->outcome == OUTCOME_FOUND)
-        model_standing_add(record, trial->epoch, false);
+        model_score_append(record, trial->epoch, false);
 }
 
 static struct trial trial_of(const struct model *model, const struct model_place *place,

@@ -53,7 +53,7 @@ static enum outcome line_window(struct trial *trial)
     if (!trial->wraps && !model_window_holds(trial->record, seq))
         return OUTCOME_STALE;
     /* Between rules 1 and 2: a banned player's action is rejected and not stored. */
-    trial->banned = trial->known && model_standing_now(trial->record)->banned;
+    trial->banned = trial->known && model_score_current(trial->record)->banned;
     if (trial->banned)
         return OUTCOME_ENDED;
     const bool paused =

@@ -10,7 +10,7 @@ static struct record *join(struct model *model, const struct model_player_comman
     struct record *record = &model->records[model->record_count++];
     *record =
         (struct record){.player = command->player, .hunt = command->hunt, .range = command->range};
-    model_standing_add(record, command->epoch, false);
+    model_score_append(record, command->epoch, false);
     return record;
 }
 

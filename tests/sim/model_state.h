@@ -26,7 +26,7 @@ struct adjustment {
 };
 
 /* The score from an epoch on. The last entry of an epoch counts. */
-struct standing {
+struct score_state {
     uint64_t epoch;
     bool banned;
     int64_t score;
@@ -63,8 +63,8 @@ struct record {
 
     struct judged *judged; /* in the order of judging */
     uint32_t judged_count;
-    struct standing *standings; /* in the order of the log */
-    uint32_t standing_count;
+    struct score_state *scores; /* in the order of the log */
+    uint32_t score_count;
     struct adjustment adjustments[ADJUSTMENTS_MAX];
     uint32_t adjustment_count;
 
@@ -147,8 +147,8 @@ const struct awarded *model_awarded_so_far(const struct model *model, uint32_t r
 const char *model_called_at(const struct record *record, uint64_t epoch);
 
 /* Get the current score, and append one that is recomputed from the record. */
-const struct standing *model_standing_now(const struct record *record);
-void model_standing_add(struct record *record, uint64_t epoch, bool banned);
+const struct score_state *model_score_current(const struct record *record);
+void model_score_append(struct record *record, uint64_t epoch, bool banned);
 /* Returns the score with `points` added. */
 int64_t model_score_with(const struct record *record, uint32_t points);
 

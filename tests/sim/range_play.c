@@ -34,7 +34,7 @@ void range_play_init(struct range_play *play, uint64_t seed, uint32_t players)
     for (uint16_t hunt = 0; hunt < RANGE_PLAY_HUNTS; hunt++) {
         char name[8];
         (void)snprintf(name, sizeof name, "h%u", (unsigned)hunt);
-        const struct generate_hunt wish = {
+        const struct generate_hunt spec = {
             .name = name,
             .features = GENERATE_ALL & ~(GENERATE_GEO | GENERATE_OPENING | GENERATE_TTL |
                                          GENERATE_TOLERANCE | GENERATE_RATE),
@@ -42,7 +42,7 @@ void range_play_init(struct range_play *play, uint64_t seed, uint32_t players)
             .start_ms = (int64_t)(START_US / 1000),
             .length_ms = 3600000,
         };
-        play->hunts[hunt].next = generate_definition(&play->rng, &wish);
+        play->hunts[hunt].next = generate_definition(&play->rng, &spec);
         play->hunts[hunt].next_id = TREASURES;
         play->hunts[hunt].names = calloc(1, sizeof *play->hunts[hunt].names);
         CHECK(play->hunts[hunt].names != NULL);
@@ -171,7 +171,7 @@ static void change_hunt(struct range_play *play)
         }
     }
     if (play->hunts[hunt].next == NULL) {
-        const struct generate_hunt wish = {
+        const struct generate_hunt spec = {
             .name = play->hunts[hunt].active->hunt.text,
             .features = GENERATE_SUPPLY | GENERATE_REACTIONS | GENERATE_TAPS,
             .treasures = TREASURES,
@@ -179,7 +179,7 @@ static void change_hunt(struct range_play *play)
             .length_ms = 3600000,
         };
         play->hunts[hunt].next =
-            generate_next(&play->rng, &wish, play->hunts[hunt].active, &play->hunts[hunt].next_id);
+            generate_next(&play->rng, &spec, play->hunts[hunt].active, &play->hunts[hunt].next_id);
         CHECK(definition_number(play->hunts[hunt].next, play->hunts[hunt].names) == STATUS_OK);
     }
     learn(play, hunt);

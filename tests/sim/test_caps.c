@@ -16,10 +16,12 @@
 
 static struct play play;
 
-static void tell_players(uint32_t node)
+static void set_hunt_message(uint32_t node)
 {
-    const struct hunt_command order = {.token = ++play.token, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
-    rig_event(&play.rig, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = order});
+    const struct hunt_command command = {
+        .token = ++play.token, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
+    rig_event(&play.rig, node,
+              &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
 }
 
 static void a_command_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
@@ -29,13 +31,13 @@ static void a_command_beyond_the_cap_is_rejected_and_can_be_retried(void **state
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t before = play.rig.defined_count;
     for (uint32_t i = 0; i <= DEFINING_MAX; i++)
-        tell_players(leader);
+        set_hunt_message(leader);
     assert_int_equal(play.rig.defined_count, before + 1);
     assert_int_equal(play.rig.defined.token, play.token);
     assert_int_equal(play.rig.defined.status, STATUS_NOT_LEADER);
     rig_run(&play.rig, 100);
     assert_int_equal(play.rig.defined_count, before + DEFINING_MAX + 1);
-    tell_players(leader);
+    set_hunt_message(leader);
     rig_run(&play.rig, 100);
     assert_int_equal(play.rig.defined.token, play.token);
     assert_int_equal(play.rig.defined.status, STATUS_OK);

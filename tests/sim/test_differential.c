@@ -46,7 +46,7 @@ struct game {
     struct engine *engine;
     struct model *model;
     struct generate_players *players;
-    struct generate_hunt wish;
+    struct generate_hunt spec;
     struct definition *versions[VERSIONS_MAX];
     uint32_t version_count;
     uint64_t clock_us; /* since START_US */
@@ -69,7 +69,7 @@ static void activate_next(struct game *game, uint64_t epoch)
     struct definition *definition = NULL;
     do {
         definition_free(definition);
-        definition = generate_definition(&game->rng, &game->wish);
+        definition = generate_definition(&game->rng, &game->spec);
     } while (game->version_count > 0 && definition->plane != game->versions[0]->plane);
     const uint32_t version = ++game->version_count;
     game->versions[version - 1] = definition;
@@ -104,13 +104,13 @@ static void game_init(struct game *game, uint64_t seed, bool high)
     model_limit_players(game->model, game->players_max);
     /* Some hunts have every feature. Most have a few, which are then exercised more often. */
     const uint32_t some = (uint32_t)rng_next(rng) & (uint32_t)rng_next(rng);
-    game->wish = (struct generate_hunt){
+    game->spec = (struct generate_hunt){
         .name = "harbour",
         .start_ms = (int64_t)(START_US / 1000),
     };
-    game->wish.features = FEATURES & (rng_chance(rng, 1, 4) ? UINT32_MAX : some);
-    game->wish.treasures = (uint16_t)rng_between(rng, 1, rng_chance(rng, 1, 10) ? 90 : 16);
-    game->wish.length_ms = (int64_t)rng_between(rng, 5000, 60000);
+    game->spec.features = FEATURES & (rng_chance(rng, 1, 4) ? UINT32_MAX : some);
+    game->spec.treasures = (uint16_t)rng_between(rng, 1, rng_chance(rng, 1, 10) ? 90 : 16);
+    game->spec.length_ms = (int64_t)rng_between(rng, 5000, 60000);
     game->epoch = epoch_of(hlc_from_us(START_US), game->epoch_ms);
     game->last_hlc = hlc_from_us(START_US) - 1;
     (void)model_entry(game->model, 0, game->last_hlc, 0);
@@ -364,7 +364,7 @@ static uint64_t play_corrected_game(uint64_t seed)
     model_rules(game.model, 0, 3);
     assert_true(engine_raise(game.engine, 3, game.last_hlc, game.log_index) == game.last_hlc);
     const uint64_t actions = rng_between(&game.rng, 200, 1500);
-    const uint64_t gap_us = (uint64_t)game.wish.length_ms * 1000 * 7 / actions;
+    const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
     while (game.played < actions) {
         play_entry(&game, gap_us);
         if (rng_chance(&game.rng, 1, 3))
@@ -382,7 +382,7 @@ static uint64_t play_game(uint64_t seed, bool high, uint32_t outcomes[OUTCOME_CO
     struct game game;
     game_init(&game, seed, high);
     const uint64_t actions = rng_between(&game.rng, 200, 2500);
-    const uint64_t gap_us = (uint64_t)game.wish.length_ms * 1000 * 7 / actions;
+    const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
     while (game.played < actions) {
         if (high && game.played > actions / 3) {
             game.rules = 2;

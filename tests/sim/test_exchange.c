@@ -614,14 +614,14 @@ static uint8_t *altered_summary(uint32_t node, uint32_t range, uint32_t *ret_byt
     return bytes;
 }
 
-static void tell_summary(uint32_t node, uint32_t teller, const uint8_t *data, uint32_t bytes)
+static void deliver_summary(uint32_t node, uint32_t sender, const uint8_t *data, uint32_t bytes)
 {
     const struct message message = {.kind = MESSAGE_SUMMARY,
                                     .summary = {.whole = true, .data = data, .bytes = bytes}};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
-        .received = {.node = play.rig.members[teller].id,
-                     .boot = play.rig.nodes[teller].boot,
+        .received = {.node = play.rig.members[sender].id,
+                     .boot = play.rig.nodes[sender].boot,
                      .message = &message},
     };
     rig_event(&play.rig, node, &event);
@@ -641,7 +641,7 @@ static void a_summary_with_another_score_is_noticed_and_settling_stops(void **st
     /* Detected by nodes with a replica, and by those that already received the real summary. */
     for (uint32_t node = 0; node < NODES; node++) {
         const uint32_t before = play.rig.error_count;
-        tell_summary(node, (node + 1) % NODES, data, bytes);
+        deliver_summary(node, (node + 1) % NODES, data, bytes);
         assert_true(play.rig.error_count > before);
         assert_non_null(strstr(play.rig.error, "range 3 has diverged"));
     }

@@ -376,12 +376,13 @@ static void an_unsolicited_result_is_dropped(void **state)
     play.rig.nodes[leader].mute = true; /* suppress the real result */
     const struct play_sent *sent = claim_at(node, 1, 0, PLAY_OWN);
     rig_run(&play.rig, 2);
-    struct forwarded_result lies[3] = {
+    struct forwarded_result forged[3] = {
         {.number = UINT64_C(1) << 40 | 1 << 16, .judged = true},   /* names another action */
         {.number = 12345, .judged = true},                         /* no such slot */
         {.number = UINT64_C(1) << 40 | 77 << 16, .judged = false}, /* of another generation */
     };
-    const struct message message = {.kind = MESSAGE_RESULTS, .results = {.list = lies, .count = 3}};
+    const struct message message = {.kind = MESSAGE_RESULTS,
+                                    .results = {.list = forged, .count = 3}};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = play.rig.members[leader].id,

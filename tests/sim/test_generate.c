@@ -33,7 +33,7 @@ static uint64_t fold_definition(uint64_t digest, const struct definition *defini
 
 static uint64_t fold_play(uint64_t digest, uint64_t seed)
 {
-    const struct generate_hunt wish = {
+    const struct generate_hunt spec = {
         .name = "harbour",
         .features = GENERATE_ALL & (seed % 2 == 0 ? UINT32_MAX : ~GENERATE_GEO),
         .treasures = 20,
@@ -42,7 +42,7 @@ static uint64_t fold_play(uint64_t digest, uint64_t seed)
     };
     struct rng rng;
     rng_init(&rng, seed);
-    struct definition *definition = generate_definition(&rng, &wish);
+    struct definition *definition = generate_definition(&rng, &spec);
     digest = fold_definition(digest, definition);
     struct generate_players *players = generate_players_new(&rng, 10, 3, definition);
     for (int64_t i = 0; i < ACTIONS; i++) {

@@ -368,7 +368,7 @@ static void another_leads_within_a_second_and_a_half_after_the_leader_dies(void 
 
 /* Notifies the replicas on both other nodes that a node is dead. They run in the same
  * millisecond. */
-static void tell_gone(uint64_t gone)
+static void report_gone(uint64_t gone)
 {
     for (uint64_t node = 1; node <= 3; node++) {
         if (node != gone)
@@ -395,7 +395,7 @@ static void a_leader_reported_dead_is_replaced_without_a_timeout(void **state)
         group_world_run(&world, 100);
         group_world_crash_losing(&world, leader);
         group_world_run(&world, 20); /* its last messages arrive */
-        tell_gone(leader);
+        report_gone(leader);
         assert_true(ms_until_led_after(leader) <= GROUP_HEARTBEAT_MS);
         group_world_restart(&world, leader);
         settle();
@@ -416,7 +416,7 @@ static void the_longer_log_leads_when_the_leader_is_said_to_be_dead(void **state
     assert_int_equal(group_world_view(&world, 3).last_index,
                      group_world_view(&world, 2).last_index + 1);
     group_world_crash(&world, 1);
-    tell_gone(1);
+    report_gone(1);
     assert_true(ms_until_led_after(1) <= 2 * GROUP_HEARTBEAT_MS);
     assert_int_equal(group_world_leader(&world), 3);
     settle();

@@ -90,14 +90,14 @@ static uint32_t expect_finders(uint16_t treasure, struct list_line list[LISTS_MA
     return count;
 }
 
-static void assert_same_finder(const struct list_line *said, const struct list_line *expected)
+static void assert_same_finder(const struct list_line *actual, const struct list_line *expected)
 {
-    assert_int_equal(by_place(said, expected), 0);
-    assert_true(player_id_equal(&said->player, &expected->player));
-    assert_int_equal(said->seq, expected->seq);
-    assert_int_equal(said->points, expected->points);
-    assert_int_equal(said->outcome, expected->outcome);
-    assert_true(said->log_index == expected->log_index);
+    assert_int_equal(by_place(actual, expected), 0);
+    assert_true(player_id_equal(&actual->player, &expected->player));
+    assert_int_equal(actual->seq, expected->seq);
+    assert_int_equal(actual->points, expected->points);
+    assert_int_equal(actual->outcome, expected->outcome);
+    assert_true(actual->log_index == expected->log_index);
 }
 
 /* Computes a player's entry on an epoch's board from the receipts of all their actions. */

@@ -116,11 +116,11 @@ static void assert_same_awards(void)
     for (uint32_t i = 0; i < awards.reply.awards.treasure_count; i++)
         assert_int_equal(heard.treasures[i].awarded, awards.treasures[i].awarded);
     for (uint32_t i = 0; i < awards.reply.awards.winner_count; i++) {
-        const struct engine_award *said = &heard.winners[i].award;
+        const struct engine_award *actual = &heard.winners[i].award;
         const struct engine_award *before = &awards.winners[i].award;
-        assert_int_equal(said->place, before->place);
-        assert_true(said->hlc == before->hlc);
-        assert_true(player_id_equal(&said->player, &before->player));
+        assert_int_equal(actual->place, before->place);
+        assert_true(actual->hlc == before->hlc);
+        assert_true(player_id_equal(&actual->player, &before->player));
     }
 }
 
@@ -145,12 +145,13 @@ static void assert_same_list(const struct asking *before)
     assert_false(heard.reply.list.more);
     assert_memory_equal(heard.named, before->named, sizeof heard.named);
     for (uint32_t i = 0; i < before->reply.list.count; i++) {
-        const struct list_line *said = &heard.lines[i], *line = &before->lines[i];
-        assert_true(said->place.hlc == line->place.hlc && said->place.range == line->place.range);
-        assert_true(player_id_equal(&said->player, &line->player));
-        assert_true(said->score == line->score && said->rank == line->rank);
-        assert_int_equal(said->outcome, line->outcome);
-        assert_int_equal(said->seq, line->seq);
+        const struct list_line *actual = &heard.lines[i], *line = &before->lines[i];
+        assert_true(actual->place.hlc == line->place.hlc &&
+                    actual->place.range == line->place.range);
+        assert_true(player_id_equal(&actual->player, &line->player));
+        assert_true(actual->score == line->score && actual->rank == line->rank);
+        assert_int_equal(actual->outcome, line->outcome);
+        assert_int_equal(actual->seq, line->seq);
     }
 }
 

@@ -38,7 +38,7 @@ static void check_digest(struct world *world, const struct node *node, uint32_t 
         world->digest_count[range] = count;
     }
     uint64_t digest = range_state_digest(state) | 1;
-    if (node->number == 1 && index % 8 == 0 && world_lies(world, WORLD_ALTER_STATE))
+    if (node->number == 1 && index % 8 == 0 && world_mutate(world, WORLD_ALTER_STATE))
         digest ^= 2;
     uint64_t *known = &world->digests[range][index];
     if (*known == 0)
@@ -91,7 +91,7 @@ static bool believes_too_much(struct world *world, const struct node *node, uint
         most_ran_off(world))
         return false;
     const struct now now = node_now(world, node);
-    if (world_lies(world, WORLD_RUN_AHEAD))
+    if (world_mutate(world, WORLD_RUN_AHEAD))
         stamp += hlc_from_us(1000000);
     return stamp >> 12 > now.physical_us + HLC_MAX_OFFSET_US + 1000;
 }
@@ -110,7 +110,7 @@ static void check_clock(struct world *world, struct node *node)
 {
     check_given_clock(world, node);
     uint64_t stamp = world->effects.stamp;
-    if (node->stamp > 0 && world_lies(world, WORLD_TURN_BACK))
+    if (node->stamp > 0 && world_mutate(world, WORLD_TURN_BACK))
         stamp = node->stamp - 1;
     if (stamp < node->stamp)
         world_fail(world, "node %u: its stamps went backwards", node->number);
@@ -262,8 +262,8 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
         return;
     }
     const struct player_page *shown = &reply->player.page;
-    const bool lie = reply->player.ranked && world_lies(world, WORLD_ALTER_RANK);
-    const uint64_t shown_rank = reply->player.rank + (lie ? 1 : 0);
+    const bool mutated = reply->player.ranked && world_mutate(world, WORLD_ALTER_RANK);
+    const uint64_t shown_rank = reply->player.rank + (mutated ? 1 : 0);
     const uint64_t epoch = reply->player.rank_epoch;
     const uint64_t rank = epoch > 0 ? model_rank(verdict->model, hunt, epoch, player) : 0;
     if (shown->pending_count != page.pending.count || shown->won_count != page.won.count ||
@@ -345,16 +345,17 @@ static void check_board(struct verdict *verdict, struct node *node, uint16_t hun
         for (uint32_t i = 0; i < expected->count; i++) {
             const struct model_board_entry *right = &expected->entries[i];
             const struct global_entry *place = &shown->entries[i];
-            const bool lie = node->number == 0 && world_lies(world, WORLD_ALTER_PLACE);
-            if (place->rank + (lie ? 1 : 0) != right->rank || place->entry.score != right->score ||
-                place->entry.hlc != right->hlc || place->entry.range != right->range ||
+            const bool mutated = node->number == 0 && world_mutate(world, WORLD_ALTER_PLACE);
+            if (place->rank + (mutated ? 1 : 0) != right->rank ||
+                place->entry.score != right->score || place->entry.hlc != right->hlc ||
+                place->entry.range != right->range ||
                 !player_id_equal(&place->entry.player, &right->player) ||
                 !same_name(global_entry_name(shown, place), right->name))
                 world_fail(world, "P6: place %u of hunt %u in epoch %" PRIu64 " is wrong", i, hunt,
                            epoch);
         }
-        const bool lie = node->number == 1 && world_lies(world, WORLD_ALTER_BOARD);
-        const uint64_t reported = shown->digest ^ (lie ? 1 : 0);
+        const bool mutated = node->number == 1 && world_mutate(world, WORLD_ALTER_BOARD);
+        const uint64_t reported = shown->digest ^ (mutated ? 1 : 0);
         if (*digest != 0 && *digest != reported)
             world_fail(world, "P5: node %u has a different board for epoch %" PRIu64, node->number,
                        epoch);
@@ -418,7 +419,7 @@ static void check_awarded(struct verdict *verdict, struct range_state *state, ui
     struct world *world = verdict->world;
     const uint32_t right = play_awarded(verdict->play, hunt, treasure);
     uint32_t awarded = engine_awarded(range_state_engine(state), hunt, treasure);
-    if (awarded > 0 && awarded == right && world_lies(world, WORLD_AWARD_TOO_MANY))
+    if (awarded > 0 && awarded == right && world_mutate(world, WORLD_AWARD_TOO_MANY))
         awarded++;
     if (awarded > right)
         world_fail(world, "P3: treasure %u of hunt %u is awarded %u times, not %u", treasure, hunt,
@@ -441,7 +442,7 @@ static void check_awards(struct verdict *verdict)
 
 void check_end(struct world *world)
 {
-    lies_tell(world);
+    mutation_alter_results(world);
     struct verdict verdict = {.world = world, .play = play_new(world)};
     verdict.model = play_model(verdict.play);
     verdict.list = play_occurrences(verdict.play, &verdict.count);

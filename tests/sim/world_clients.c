@@ -20,7 +20,7 @@ static bool may_have_codes(const struct world *world)
 
 static struct definition *new_version(struct world *world, struct played_hunt *hunt)
 {
-    const struct generate_hunt wish = {
+    const struct generate_hunt spec = {
         .name = hunt->name,
         .features = world->climate.features | (may_have_codes(world) ? GENERATE_CODES : 0),
         .treasures = (uint16_t)rng_between(&world->rng, 4, 16),
@@ -28,9 +28,9 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
         .length_ms = (int64_t)world->options.seconds * 1000,
     };
     if (hunt->definition != NULL)
-        return generate_next(&world->rng, &wish, hunt->definition, &hunt->next_id);
-    hunt->next_id = wish.treasures;
-    return generate_definition(&world->rng, &wish);
+        return generate_next(&world->rng, &spec, hunt->definition, &hunt->next_id);
+    hunt->next_id = spec.treasures;
+    return generate_definition(&world->rng, &spec);
 }
 
 static void want_version(struct world *world, struct played_hunt *hunt)

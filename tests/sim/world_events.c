@@ -145,8 +145,8 @@ static void take(struct world *world, const struct hunt_event *event)
                              .hunt = world->hunts[events->hunt].number,
                              .type = event->type,
                              .points = event->points};
-    if (!events->last && !events->lied && world_lies(world, WORLD_FORGET_EVENT)) {
-        events->lied = true;
+    if (!events->last && !events->mutated && world_mutate(world, WORLD_FORGET_EVENT)) {
+        events->mutated = true;
         seen->through = event->hlc;
         return;
     }
@@ -158,7 +158,7 @@ static void take(struct world *world, const struct hunt_event *event)
     } else if (at < seen->count || event->hlc <= seen->through) {
         world_fail(world, "event %u-%" PRIu64 " was skipped", event->range, event->hlc);
     } else {
-        if (world_lies(world, WORLD_ALTER_PLAYER))
+        if (world_mutate(world, WORLD_ALTER_PLAYER))
             one.first_player.bytes[0] ^= 1;
         add(seen, &one);
     }
@@ -357,7 +357,7 @@ void follower_check(struct world *world, const struct play *play)
             struct summed sum = add_up(list, count, &wanted, epoch);
             int64_t score = 0;
             const bool counted = model_score_at(model, i, epoch, &score);
-            if (score > 0 && world_lies(world, WORLD_ALTER_SUM))
+            if (score > 0 && world_mutate(world, WORLD_ALTER_SUM))
                 sum.score++;
             if (counted ? sum.banned || sum.score != score : !sum.banned && sum.score > 0)
                 world_fail(world,

@@ -294,7 +294,7 @@ struct world_events {
     uint64_t until;      /* ... up to this stamp, */
     uint64_t epoch;      /* the end of this epoch; 0: the feed is unsupported */
     uint64_t reread_hlc; /* no clock was earlier when the reread began */
-    bool lied;
+    bool mutated;
 };
 
 /* The state of the organiser's operations on whole hunts. */
@@ -562,10 +562,10 @@ void archive_free(struct world *world);
 
 /* world_lies.c */
 /* Returns true if this mutation is to be injected now, and records that it was. */
-bool world_lies(struct world *world, enum world_mutation mutation);
+bool world_mutate(struct world *world, enum world_mutation mutation);
 /* Returns true if the entry is to be omitted when the log is read. */
-bool lies_drop(struct world *world, uint32_t range, uint64_t index);
+bool mutation_drops_entry(struct world *world, uint32_t range, uint64_t index);
 /* Mutates the results that the clients recorded. */
-void lies_tell(struct world *world);
+void mutation_alter_results(struct world *world);
 
 #endif

@@ -1,7 +1,7 @@
 /* Mutations that test the checkers: a check that has never failed proves nothing. */
 #include "tests/sim/world_internal.h"
 
-bool world_lies(struct world *world, enum world_mutation mutation)
+bool world_mutate(struct world *world, enum world_mutation mutation)
 {
     if (world->options.mutation != mutation)
         return false;
@@ -20,11 +20,11 @@ static struct acknowledgement *first_find(const struct world *world)
     return NULL;
 }
 
-bool lies_drop(struct world *world, uint32_t range, uint64_t index)
+bool mutation_drops_entry(struct world *world, uint32_t range, uint64_t index)
 {
     const struct acknowledgement *find = first_find(world);
     return find != NULL && find->result.range == range && find->result.log_index == index &&
-           world_lies(world, WORLD_DROP_ACKNOWLEDGED);
+           world_mutate(world, WORLD_DROP_ACKNOWLEDGED);
 }
 
 /* Returns another find, from a different entry. */
@@ -39,20 +39,20 @@ static struct acknowledgement *other_find(const struct world *world,
     return NULL;
 }
 
-void lies_tell(struct world *world)
+void mutation_alter_results(struct world *world)
 {
     struct acknowledgement *find = first_find(world);
     struct acknowledgement *other = find != NULL ? other_find(world, find) : NULL;
     if (other == NULL)
         return;
-    if (world_lies(world, WORLD_SWAP_INDICES)) {
+    if (world_mutate(world, WORLD_SWAP_INDICES)) {
         const uint64_t index = find->result.log_index;
         find->result.log_index = other->result.log_index;
         other->result.log_index = index;
     }
-    if (world_lies(world, WORLD_ALTER_SCORE))
+    if (world_mutate(world, WORLD_ALTER_SCORE))
         find->result.score += find->result.points;
-    if (world_lies(world, WORLD_DOUBLE_CLAIM)) {
+    if (world_mutate(world, WORLD_DOUBLE_CLAIM)) {
         /* Turn another result into a second, separately judged result for this find. */
         const struct result *result = &find->result;
         *other = *find;

@@ -183,7 +183,8 @@ uint64_t links_next_us(const struct world *world)
     return next;
 }
 
-static void tell(struct world *world, struct node *node, uint64_t peer, enum members_link what)
+static void report_link(struct world *world, struct node *node, uint64_t peer,
+                        enum members_link what)
 {
     const struct cluster_event event = {.kind = EVENT_LINK, .link = {.node = peer, .what = what}};
     if (!world->report->failed)
@@ -203,11 +204,11 @@ static void look_at(struct world *world, struct node *node, struct link *link)
     if (boot != 0 && boot != before && cluster_acts(node->core))
         other->links.heard[node->number] = (struct heard_start){node->id, node->boot};
     if (before != 0 && before != boot)
-        tell(world, node, peer, MEMBERS_LINK_DOWN);
+        report_link(world, node, peer, MEMBERS_LINK_DOWN);
     if (boot == 0)
-        tell(world, node, peer, MEMBERS_LINK_REFUSED);
+        report_link(world, node, peer, MEMBERS_LINK_REFUSED);
     else if (boot != before)
-        tell(world, node, peer, MEMBERS_LINK_UP);
+        report_link(world, node, peer, MEMBERS_LINK_UP);
 }
 
 static struct link *earliest_link(struct node_links *links)

@@ -245,10 +245,10 @@ static bool restore_snapshot(struct world *world, struct node *node, const struc
     world->report->restored++;
     uint32_t number = 0;
     for (uint32_t i = 0; i < snapshot->count && !world->report->failed; i++) {
-        if (i == snapshot->count / 2 && world_lies(world, WORLD_DROP_CHUNK))
+        if (i == snapshot->count / 2 && world_mutate(world, WORLD_DROP_CHUNK))
             continue;
         uint8_t *data = snapshot->chunks[i].data;
-        if (i == snapshot->count / 2 && world_lies(world, WORLD_ALTER_CHUNK))
+        if (i == snapshot->count / 2 && world_mutate(world, WORLD_ALTER_CHUNK))
             data[snapshot->chunks[i].bytes / 2] ^= 1;
         const struct cluster_event event = {
             .kind = EVENT_RESTORE_SNAPSHOT,
@@ -272,7 +272,7 @@ static void restore_group(struct world *world, struct node *node, const struct d
         return;
     uint64_t first = group->compacted + 1;
     if (group->compacted + 1 < group->count && group->compacted == group->snapshot_index &&
-        group->compacted > 0 && world_lies(world, WORLD_COMPACT_TOO_FAR))
+        group->compacted > 0 && world_mutate(world, WORLD_COMPACT_TOO_FAR))
         first++;
     do {
         const uint64_t left = group->count - (first - 1);
@@ -354,7 +354,7 @@ void node_crash(struct world *world, struct node *node)
     for (uint32_t i = 0; i < node->disk.group_count; i++) {
         struct disk_group *group = &node->disk.groups[i];
         if (group->group != GROUP_SYSTEM && group->count > 2 &&
-            group->count > group->snapshot_index && world_lies(world, WORLD_FORGET_SYNC))
+            group->count > group->snapshot_index && world_mutate(world, WORLD_FORGET_SYNC))
             disk_forget(group);
     }
     cluster_free(node->core);

@@ -547,7 +547,7 @@ static void rule_claims(struct play *play, const struct reading *reading, uint64
     }
 }
 
-static void tell_awarded(struct play *play, struct reading *reading, uint64_t through)
+static void settle_awarded(struct play *play, struct reading *reading, uint64_t through)
 {
     for (size_t i = 0; i < play->claim_count; i++) {
         const struct pending_claim *claim = &play->claims[i];
@@ -558,7 +558,7 @@ static void tell_awarded(struct play *play, struct reading *reading, uint64_t th
     }
 }
 
-static void tell_returned(struct play *play, const struct reading *reading, uint64_t through)
+static void settle_returned(struct play *play, const struct reading *reading, uint64_t through)
 {
     for (size_t i = 0; i < play->returned_count; i++) {
         const struct returned_place *returned = &play->returned[i];
@@ -585,8 +585,8 @@ static void settle(struct play *play, struct reading *reading, uint64_t through)
     for (; play->chosen_next <= through; play->chosen_next++)
         choose_epoch(play, play->chosen_next);
     rule_claims(play, reading, through);
-    tell_awarded(play, reading, through);
-    tell_returned(play, reading, through);
+    settle_awarded(play, reading, through);
+    settle_returned(play, reading, through);
     deliver(play, reading, through);
     model_settle_through(play->model, reading->range, through);
     model_forget(play->model, reading->range);
@@ -785,7 +785,7 @@ static bool play_on(struct play *play, struct reading *reading)
         const struct log_entry *entry = entry_at(play->world, reading, reading->index);
         struct record record;
         if (entry->type == ENTRY_COMMAND &&
-            !lies_drop(play->world, reading->range, reading->index)) {
+            !mutation_drops_entry(play->world, reading->range, reading->index)) {
             CHECK(record_decode(&record, entry->data, entry->bytes) == STATUS_OK);
             model_rules(play->model, reading->range, record.rules);
             reading->rules = record.rules > reading->rules ? record.rules : reading->rules;

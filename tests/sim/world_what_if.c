@@ -381,7 +381,7 @@ static struct definition *first_version(const struct world *world, const struct 
 static struct definition *draw_text(const struct world *world, struct rng *rng,
                                     const struct definition *first, uint32_t rules)
 {
-    const struct generate_hunt wish = {
+    const struct generate_hunt spec = {
         .name = first->hunt.text,
         .features = ((uint32_t)rng_next(rng) & GENERATE_ALL & ~GENERATE_GEO) |
                     (rules >= 4 ? GENERATE_CODES : 0),
@@ -390,7 +390,7 @@ static struct definition *draw_text(const struct world *world, struct rng *rng,
         .length_ms = INT64_C(1000) * world->options.seconds,
     };
     uint32_t next_id = 1000;
-    struct definition *text = generate_next(rng, &wish, first, &next_id);
+    struct definition *text = generate_next(rng, &spec, first, &next_id);
     struct definition_names *names = calloc(1, sizeof *names);
     CHECK(names != NULL);
     for (uint16_t i = 0; i < first->treasure_count; i++)
