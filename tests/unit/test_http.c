@@ -958,8 +958,8 @@ static void expect_100_is_answered_before_the_body(void **state)
                         "Expect: 100-continue\r\n\r\nho");
     expect_body(client, "POST /echo  [ho]");
     client_send(client, "POST /echo HTTP/1.0\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n");
-    client_send(client, "he");
-    expect_body(client, "POST /echo  [he]");
+    client_send(client, "hi");
+    expect_body(client, "POST /echo  [hi]");
     client_close(client);
 
     expect_refused(world,
