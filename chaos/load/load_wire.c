@@ -61,27 +61,20 @@ static void write_claim(struct json_text *text, const struct load_players *playe
                         const struct load_claim *claim)
 {
     CHECK(claim->player < players->count);
-    json_text_key(text, "player");
-    json_text_player(text, &players->list[claim->player].id);
-    json_text_key(text, "seq");
-    json_text_number(text, claim->seq);
+    json_text_add_player(text, "player", &players->list[claim->player].id);
+    json_text_add_number(text, "seq", claim->seq);
     if (claim->emoji != NULL) {
         CHECK(claim->to < players->count);
-        json_text_key(text, "to");
-        json_text_player(text, &players->list[claim->to].id);
-        json_text_key(text, "emoji");
-        json_text_string(text, claim->emoji->text);
+        json_text_add_player(text, "to", &players->list[claim->to].id);
+        json_text_add_string(text, "emoji", claim->emoji->text);
     } else {
         const struct treasure *treasure = coded(players, claim);
-        if (treasure != NULL) {
-            json_text_key(text, "code");
-            json_text_string(text, treasure->code.text);
-        }
+        if (treasure != NULL)
+            json_text_add_string(text, "code", treasure->code.text);
         if (treasure == NULL || !treasure->placeless)
             write_place(text, players->hunt->definition->plane, claim->place);
     }
-    json_text_key(text, "time_ms");
-    json_text_signed(text, claim->time_ms);
+    json_text_add_signed(text, "time_ms", claim->time_ms);
 }
 
 static void write_json(struct json_text *text, const char *hunt,
@@ -89,8 +82,7 @@ static void write_json(struct json_text *text, const char *hunt,
 {
     text->used = 0;
     json_text_object(text);
-    json_text_key(text, "hunt");
-    json_text_string(text, hunt);
+    json_text_add_string(text, "hunt", hunt);
     json_text_key(text,
                   claims->count > 0 && claims->list[0]->emoji != NULL ? "reactions" : "claims");
     json_text_array(text);
@@ -262,13 +254,10 @@ void load_wire_record(FILE *file, struct json_text *text, const struct load_play
     text->used = 0;
     json_text_object(text);
     write_claim(text, players, claim);
-    json_text_key(text, "node");
-    json_text_string(text, record->node);
-    json_text_key(text, "invoked_us");
-    json_text_number(text, record->invoked_us);
+    json_text_add_string(text, "node", record->node);
+    json_text_add_number(text, "invoked_us", record->invoked_us);
     if (record->result != NULL) {
-        json_text_key(text, "returned_us");
-        json_text_number(text, record->returned_us);
+        json_text_add_number(text, "returned_us", record->returned_us);
         json_text_key(text, "result");
     }
     const struct load_wire_result *result = record->result;

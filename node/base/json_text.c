@@ -249,3 +249,69 @@ void json_text_json(struct json_text *text, const char *value)
     separate(text);
     put(text, value, strlen(value));
 }
+
+void json_text_add_string(struct json_text *text, const char *key, const char *value)
+{
+    json_text_key(text, key);
+    json_text_string(text, value);
+}
+
+void json_text_add_bool(struct json_text *text, const char *key, bool value)
+{
+    json_text_key(text, key);
+    json_text_bool(text, value);
+}
+
+void json_text_add_number(struct json_text *text, const char *key, uint64_t value)
+{
+    json_text_key(text, key);
+    json_text_number(text, value);
+}
+
+void json_text_add_signed(struct json_text *text, const char *key, int64_t value)
+{
+    json_text_key(text, key);
+    json_text_signed(text, value);
+}
+
+void json_text_add_quoted(struct json_text *text, const char *key, uint64_t value)
+{
+    json_text_key(text, key);
+    json_text_quoted(text, value);
+}
+
+void json_text_add_quoted_signed(struct json_text *text, const char *key, int64_t value)
+{
+    json_text_key(text, key);
+    json_text_quoted_signed(text, value);
+}
+
+void json_text_add_hex(struct json_text *text, const char *key, uint64_t value)
+{
+    json_text_key(text, key);
+    json_text_hex(text, value);
+}
+
+void json_text_add_player(struct json_text *text, const char *key, const struct player_id *value)
+{
+    json_text_key(text, key);
+    json_text_player(text, value);
+}
+
+void json_text_add_degrees(struct json_text *text, const char *key, int32_t value)
+{
+    json_text_key(text, key);
+    json_text_degrees(text, value);
+}
+
+void json_text_add_object(struct json_text *text, const char *key)
+{
+    json_text_key(text, key);
+    json_text_object(text);
+}
+
+void json_text_add_array(struct json_text *text, const char *key)
+{
+    json_text_key(text, key);
+    json_text_array(text);
+}

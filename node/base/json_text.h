@@ -50,4 +50,17 @@ void json_text_degrees(struct json_text *text, int32_t value);
 /* Writes already encoded JSON. */
 void json_text_json(struct json_text *text, const char *value);
 
+/* Each writes a member: json_text_key, then the value or the opening bracket. */
+void json_text_add_string(struct json_text *text, const char *key, const char *value);
+void json_text_add_bool(struct json_text *text, const char *key, bool value);
+void json_text_add_number(struct json_text *text, const char *key, uint64_t value);
+void json_text_add_signed(struct json_text *text, const char *key, int64_t value);
+void json_text_add_quoted(struct json_text *text, const char *key, uint64_t value);
+void json_text_add_quoted_signed(struct json_text *text, const char *key, int64_t value);
+void json_text_add_hex(struct json_text *text, const char *key, uint64_t value);
+void json_text_add_player(struct json_text *text, const char *key, const struct player_id *value);
+void json_text_add_degrees(struct json_text *text, const char *key, int32_t value);
+void json_text_add_object(struct json_text *text, const char *key);
+void json_text_add_array(struct json_text *text, const char *key);
+
 #endif

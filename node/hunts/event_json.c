@@ -18,20 +18,7 @@ static void write_text(struct json_text *text, const char *key, const char *valu
 {
     if (value[0] == '\0')
         return;
-    json_text_key(text, key);
-    json_text_string(text, value);
-}
-
-static void write_quoted(struct json_text *text, const char *key, uint64_t value)
-{
-    json_text_key(text, key);
-    json_text_quoted(text, value);
-}
-
-static void write_number(struct json_text *text, const char *key, uint64_t value)
-{
-    json_text_key(text, key);
-    json_text_number(text, value);
+    json_text_add_string(text, key, value);
 }
 
 static void write_head(struct json_text *text, const struct hunt_event *event)
@@ -40,8 +27,8 @@ static void write_head(struct json_text *text, const struct hunt_event *event)
     (void)snprintf(id, sizeof id, "%" PRIu32 "-%" PRIu64, event->range, event->hlc);
     write_text(text, "id", id);
     write_text(text, "type", hunt_event_name(event->type));
-    write_number(text, "range", event->range);
-    write_quoted(text, "hlc", event->hlc);
+    json_text_add_number(text, "range", event->range);
+    json_text_add_quoted(text, "hlc", event->hlc);
 }
 
 static bool has_points(enum hunt_event_type type)
@@ -54,8 +41,7 @@ static void write_points(struct json_text *text, const struct hunt_event *event)
 {
     if (!has_points(event->type))
         return;
-    json_text_key(text, "points");
-    json_text_signed(text, event->points);
+    json_text_add_signed(text, "points", event->points);
 }
 
 static void write_treasure(struct json_text *text, const struct definition_names *names,
@@ -67,28 +53,27 @@ static void write_treasure(struct json_text *text, const struct definition_names
 
 static void write_won(struct json_text *text, const struct hunt_event *event)
 {
-    write_number(text, "place", event->place);
-    write_quoted(text, "claim_hlc", event->claim_hlc);
-    write_number(text, "uncertainty_us", event->uncertainty_us);
+    json_text_add_number(text, "place", event->place);
+    json_text_add_quoted(text, "claim_hlc", event->claim_hlc);
+    json_text_add_number(text, "uncertainty_us", event->uncertainty_us);
 }
 
 static void write_whole(struct json_text *text, const struct definition_names *names,
                         const struct hunt_event *event)
 {
-    write_quoted(text, "log_index", event->log_index);
-    write_quoted(text, "epoch", event->epoch);
-    write_number(text, "time_ms", hlc_us(event->hlc) / 1000);
-    json_text_key(text, "player");
-    json_text_player(text, &event->player);
+    json_text_add_quoted(text, "log_index", event->log_index);
+    json_text_add_quoted(text, "epoch", event->epoch);
+    json_text_add_number(text, "time_ms", hlc_us(event->hlc) / 1000);
+    json_text_add_player(text, "player", &event->player);
     write_text(text, "name", event->name.text);
     if (event->type <= HUNT_EVENT_VOIDED)
-        write_quoted(text, "seq", event->seq);
+        json_text_add_quoted(text, "seq", event->seq);
     write_treasure(text, names, event);
     if (event->texts != NULL)
         write_text(text, "key", event->texts->key.text);
     write_points(text, event);
     if (event->type == HUNT_EVENT_FOUND || event->type == HUNT_EVENT_PENDING)
-        write_number(text, "definition_version", event->version);
+        json_text_add_number(text, "definition_version", event->version);
     if (event->type == HUNT_EVENT_WON)
         write_won(text, event);
     if (event->texts == NULL)
@@ -110,7 +95,7 @@ void event_json_write(struct json_text *text, const struct definition_names *nam
     if (view == EVENT_VIEW_WHOLE) {
         write_whole(text, names, event);
     } else {
-        write_number(text, "time_ms", hlc_us(event->hlc) / 1000);
+        json_text_add_number(text, "time_ms", hlc_us(event->hlc) / 1000);
         write_text(text, "name", event->name.text);
         write_treasure(text, names, event);
         write_points(text, event);
@@ -124,8 +109,8 @@ void event_json_write_state(struct json_text *text, const struct hunt *hunt, uin
     const struct hunt_version *version = hunt_active_in(hunt, present);
     write_text(text, "play", paused ? "paused" : "open");
     if (paused)
-        write_number(text, "paused_since_ms", hunt->pause.since_us / 1000);
+        json_text_add_number(text, "paused_since_ms", hunt->pause.since_us / 1000);
     if (version != NULL)
-        write_number(text, "version", version->version);
+        json_text_add_number(text, "version", version->version);
     write_text(text, "message", hunt->message);
 }

@@ -32,14 +32,10 @@ static struct extent measure(const struct definition *definition)
 
 static void write_flat(struct json_text *text, const struct extent *extent)
 {
-    json_text_key(text, "x_min");
-    json_text_signed(text, extent->west);
-    json_text_key(text, "y_min");
-    json_text_signed(text, extent->south);
-    json_text_key(text, "x_max");
-    json_text_signed(text, extent->east);
-    json_text_key(text, "y_max");
-    json_text_signed(text, extent->north);
+    json_text_add_signed(text, "x_min", extent->west);
+    json_text_add_signed(text, "y_min", extent->south);
+    json_text_add_signed(text, "x_max", extent->east);
+    json_text_add_signed(text, "y_max", extent->north);
 }
 
 struct hunt_size hunt_size(const struct definition *definition)
@@ -60,26 +56,19 @@ struct hunt_size hunt_size(const struct definition *definition)
 static void write_geo(struct json_text *text, const struct extent *extent,
                       const struct hunt_size *size)
 {
-    json_text_key(text, "south");
-    json_text_degrees(text, extent->south);
-    json_text_key(text, "west");
-    json_text_degrees(text, extent->west);
-    json_text_key(text, "north");
-    json_text_degrees(text, extent->north);
-    json_text_key(text, "east");
-    json_text_degrees(text, extent->east);
-    json_text_key(text, "height_m");
-    json_text_number(text, size->height_m);
-    json_text_key(text, "width_m");
-    json_text_number(text, size->width_m);
+    json_text_add_degrees(text, "south", extent->south);
+    json_text_add_degrees(text, "west", extent->west);
+    json_text_add_degrees(text, "north", extent->north);
+    json_text_add_degrees(text, "east", extent->east);
+    json_text_add_number(text, "height_m", size->height_m);
+    json_text_add_number(text, "width_m", size->width_m);
 }
 
 static void write_time(struct json_text *text, const char *key, int64_t time_ms)
 {
     char time[SCALAR_TIME_BYTES];
     scalar_format_time(time, time_ms);
-    json_text_key(text, key);
-    json_text_string(text, time);
+    json_text_add_string(text, key, time);
 }
 
 static void write_extent(struct json_text *text, const struct definition *definition)
@@ -87,8 +76,7 @@ static void write_extent(struct json_text *text, const struct definition *defini
     const struct extent extent = measure(definition);
     if (extent.west > extent.east)
         return; /* no treasure has a place */
-    json_text_key(text, "extent");
-    json_text_object(text);
+    json_text_add_object(text, "extent");
     if (definition->plane == PLANE_GEO) {
         const struct hunt_size size = hunt_size(definition);
         write_geo(text, &extent, &size);
@@ -100,18 +88,15 @@ static void write_extent(struct json_text *text, const struct definition *defini
 
 void hunt_summary_write(struct json_text *text, const struct definition *definition)
 {
-    if (definition->title != NULL) {
-        json_text_key(text, "title");
-        json_text_string(text, definition->title);
-    }
+    if (definition->title != NULL)
+        json_text_add_string(text, "title", definition->title);
     if (definition->has_opens_at)
         write_time(text, "opens_at", definition->opens_at_ms);
     if (definition->has_closes_at)
         write_time(text, "closes_at", definition->closes_at_ms);
     if (definition->has_frozen_at)
         write_time(text, "frozen_at", definition->frozen_at_ms);
-    json_text_key(text, "treasures");
-    json_text_number(text, definition->treasure_count);
+    json_text_add_number(text, "treasures", definition->treasure_count);
     write_extent(text, definition);
 }
 
@@ -168,8 +153,7 @@ static void index_ids(struct name_index *index, const struct definition *definit
 static void write_missing(struct json_text *text, const char *key,
                           const struct definition *definition, const struct name_index *other)
 {
-    json_text_key(text, key);
-    json_text_array(text);
+    json_text_add_array(text, key);
     for (uint16_t i = 0; definition != NULL && i < definition->treasure_count; i++) {
         const struct name *id = &definition->treasures[i].id;
         if (name_index_find(other, id) == NAME_INDEX_NONE)
@@ -181,8 +165,7 @@ static void write_missing(struct json_text *text, const char *key,
 static void write_changed(struct json_text *text, const struct definition *before,
                           const struct name_index *ids_before, const struct definition *after)
 {
-    json_text_key(text, "changed");
-    json_text_array(text);
+    json_text_add_array(text, "changed");
     for (uint16_t i = 0; i < after->treasure_count; i++) {
         const struct treasure *treasure = &after->treasures[i];
         const uint16_t place = name_index_find(ids_before, &treasure->id);
@@ -208,19 +191,14 @@ void hunt_summary_write_change(struct json_text *text, const struct definition *
 
 void hunt_summary_write_notes(struct json_text *text, const struct hunt_faults *notes)
 {
-    json_text_key(text, "notes");
-    json_text_array(text);
+    json_text_add_array(text, "notes");
     for (uint32_t i = 0; i < notes->listed; i++) {
         const struct hunt_fault *note = &notes->list[i];
         json_text_object(text);
-        if (note->line > 0) {
-            json_text_key(text, "line");
-            json_text_number(text, note->line);
-        }
-        json_text_key(text, "field");
-        json_text_string(text, note->field);
-        json_text_key(text, "detail");
-        json_text_string(text, note->detail);
+        if (note->line > 0)
+            json_text_add_number(text, "line", note->line);
+        json_text_add_string(text, "field", note->field);
+        json_text_add_string(text, "detail", note->detail);
         json_text_object_end(text);
     }
     json_text_array_end(text);

@@ -232,27 +232,17 @@ void against_report_print(struct against_report *report, const struct against_cl
     sheet_init(&report->first, heads);
 }
 
-static void put_count(struct json_text *text, const char *key, uint64_t count)
-{
-    json_text_key(text, key);
-    json_text_number(text, count);
-}
-
 static void put_kinds(struct json_text *text, const struct against_report *report)
 {
     struct kind kinds[KINDS_MAX];
     const size_t count = list_kinds(report, kinds);
-    json_text_key(text, "kinds");
-    json_text_array(text);
+    json_text_add_array(text, "kinds");
     for (size_t i = 0; i < count; i++) {
         json_text_object(text);
-        put_count(text, "claims", kinds[i].count);
-        json_text_key(text, "about");
-        json_text_string(text, kinds[i].about != NULL ? kinds[i].about : "outcome");
-        json_text_key(text, "cairn");
-        json_text_string(text, outcome_name(kinds[i].cairn));
-        json_text_key(text, "other");
-        json_text_string(text, outcome_name(kinds[i].other));
+        json_text_add_number(text, "claims", kinds[i].count);
+        json_text_add_string(text, "about", kinds[i].about != NULL ? kinds[i].about : "outcome");
+        json_text_add_string(text, "cairn", outcome_name(kinds[i].cairn));
+        json_text_add_string(text, "other", outcome_name(kinds[i].other));
         json_text_object_end(text);
     }
     json_text_array_end(text);
@@ -260,15 +250,13 @@ static void put_kinds(struct json_text *text, const struct against_report *repor
 
 static void put_deleted(struct json_text *text, const struct against_deleted *deleted)
 {
-    json_text_key(text, "deleted_hunts_left_out");
-    json_text_array(text);
+    json_text_add_array(text, "deleted_hunts_left_out");
     for (uint32_t i = 0; i < deleted->count; i++) {
         if (deleted->list[i].claims == 0)
             continue;
         json_text_object(text);
-        json_text_key(text, "hunt");
-        json_text_string(text, deleted->list[i].name.text);
-        put_count(text, "claims", deleted->list[i].claims);
+        json_text_add_string(text, "hunt", deleted->list[i].name.text);
+        json_text_add_number(text, "claims", deleted->list[i].claims);
         json_text_object_end(text);
     }
     json_text_array_end(text);
@@ -279,14 +267,13 @@ bool against_report_json(const struct against_report *report, const struct again
     struct json_text text = {0};
     const char *hunt;
     json_text_object(&text);
-    put_count(&text, "claims", report->claims);
-    put_count(&text, "alike", report->alike);
-    put_count(&text, "different", report->differing);
-    put_count(&text, "no_opinion", report->silent);
-    put_count(&text, "undecided", report->undecided);
+    json_text_add_number(&text, "claims", report->claims);
+    json_text_add_number(&text, "alike", report->alike);
+    json_text_add_number(&text, "different", report->differing);
+    json_text_add_number(&text, "no_opinion", report->silent);
+    json_text_add_number(&text, "undecided", report->undecided);
     put_kinds(&text, report);
-    json_text_key(&text, "hunts_left_out");
-    json_text_array(&text);
+    json_text_add_array(&text, "hunts_left_out");
     for (uint32_t at = 0; (hunt = against_claims_left_out(claims, at)) != NULL; at++)
         json_text_string(&text, hunt);
     json_text_array_end(&text);

@@ -299,20 +299,13 @@ static void print(const struct until *until, uint64_t players, bool json)
     }
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "file");
-    json_text_string(&text, out);
-    json_text_key(&text, "cluster_id");
-    json_text_hex(&text, head.cluster);
-    json_text_key(&text, "as_of");
-    json_text_string(&text, time);
-    json_text_key(&text, "epoch");
-    json_text_quoted(&text, head.epoch);
-    json_text_key(&text, "ranges");
-    json_text_number(&text, head.ranges);
-    json_text_key(&text, "players");
-    json_text_number(&text, players);
-    json_text_key(&text, "hunts_may_be_later");
-    json_text_bool(&text, until->later[0] != '\0');
+    json_text_add_string(&text, "file", out);
+    json_text_add_hex(&text, "cluster_id", head.cluster);
+    json_text_add_string(&text, "as_of", time);
+    json_text_add_quoted(&text, "epoch", head.epoch);
+    json_text_add_number(&text, "ranges", head.ranges);
+    json_text_add_number(&text, "players", players);
+    json_text_add_bool(&text, "hunts_may_be_later", until->later[0] != '\0');
     json_text_object_end(&text);
     if (json_text_ok(&text))
         (void)printf("%.*s\n", (int)text.used, text.data);

@@ -255,18 +255,15 @@ static void list_json(struct json_text *text, const struct whole *whole, const c
                       const char *(*say)(const struct replayed *replayed))
 {
     char group[24];
-    json_text_key(text, key);
-    json_text_array(text);
+    json_text_add_array(text, key);
     for (uint32_t place = 0; place <= whole->ranges; place++) {
         const char *why = say(&whole->groups[place]);
         if (why[0] == '\0')
             continue;
         name_place(group, whole, place);
         json_text_object(text);
-        json_text_key(text, "group");
-        json_text_string(text, group);
-        json_text_key(text, "why");
-        json_text_string(text, why);
+        json_text_add_string(text, "group", group);
+        json_text_add_string(text, "why", why);
         json_text_object_end(text);
     }
     json_text_array_end(text);
@@ -277,28 +274,17 @@ static bool print_json(const struct whole *whole, const struct whole_total *tota
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "equal");
-    json_text_bool(&text, total->faults == 0);
-    json_text_key(&text, "began");
-    json_text_string(&text, times->began);
-    json_text_key(&text, "whole");
-    json_text_bool(&text, times->whole);
-    json_text_key(&text, "from");
-    json_text_string(&text, times->from);
-    json_text_key(&text, "until");
-    json_text_string(&text, times->until);
-    json_text_key(&text, "ranges");
-    json_text_number(&text, whole->ranges);
-    json_text_key(&text, "claims");
-    json_text_number(&text, total->actions);
-    json_text_key(&text, "snapshots_compared");
-    json_text_number(&text, total->marks);
-    json_text_key(&text, "snapshots_identical");
-    json_text_number(&text, total->bytes);
-    json_text_key(&text, "boards_compared");
-    json_text_number(&text, total->boards);
-    json_text_key(&text, "claims_per_core_second");
-    json_text_number(&text, rate(total));
+    json_text_add_bool(&text, "equal", total->faults == 0);
+    json_text_add_string(&text, "began", times->began);
+    json_text_add_bool(&text, "whole", times->whole);
+    json_text_add_string(&text, "from", times->from);
+    json_text_add_string(&text, "until", times->until);
+    json_text_add_number(&text, "ranges", whole->ranges);
+    json_text_add_number(&text, "claims", total->actions);
+    json_text_add_number(&text, "snapshots_compared", total->marks);
+    json_text_add_number(&text, "snapshots_identical", total->bytes);
+    json_text_add_number(&text, "boards_compared", total->boards);
+    json_text_add_number(&text, "claims_per_core_second", rate(total));
     list_json(&text, whole, "different", differs);
     list_json(&text, whole, "unreadable", cannot_be_read);
     list_json(&text, whole, "missing", lacks);

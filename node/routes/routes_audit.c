@@ -19,44 +19,34 @@ static void write_text(struct json_text *text, const char *key, const char *valu
 {
     if (value[0] == '\0')
         return;
-    json_text_key(text, key);
-    json_text_string(text, value);
+    json_text_add_string(text, key, value);
 }
 
 /* Writes the correction's position in the log, and the time from which it applies. */
 static void write_place(struct json_text *text, const struct engine_audit *done, uint32_t range,
                         uint32_t epoch_ms)
 {
-    json_text_key(text, "range");
-    json_text_number(text, range);
-    json_text_key(text, "hlc");
-    json_text_quoted(text, done->hlc);
-    json_text_key(text, "log_index");
-    json_text_quoted(text, done->log_index);
-    json_text_key(text, "epoch");
-    json_text_quoted(text, epoch_of(done->hlc, epoch_ms));
-    json_text_key(text, "time_ms");
-    json_text_number(text, hlc_us(done->hlc) / 1000);
+    json_text_add_number(text, "range", range);
+    json_text_add_quoted(text, "hlc", done->hlc);
+    json_text_add_quoted(text, "log_index", done->log_index);
+    json_text_add_quoted(text, "epoch", epoch_of(done->hlc, epoch_ms));
+    json_text_add_number(text, "time_ms", hlc_us(done->hlc) / 1000);
 }
 
 static void write_one(struct json_text *text, const struct engine_audit *done,
                       const struct hunt *hunt)
 {
     CHECK(types[done->kind] != NULL);
-    json_text_key(text, "type");
-    json_text_string(text, types[done->kind]);
+    json_text_add_string(text, "type", types[done->kind]);
     if (done->kind == CORRECTION_VOID) {
-        json_text_key(text, "seq");
-        json_text_quoted(text, done->seq);
+        json_text_add_quoted(text, "seq", done->seq);
         /* The range can be ahead of this node's view of the system group. */
         if (done->treasure < hunt->names.count)
             write_text(text, "treasure", hunt->names.names[done->treasure].text);
     }
     write_text(text, "key", done->key.text);
-    if (done->kind != CORRECTION_BAN && done->kind != CORRECTION_UNBAN) {
-        json_text_key(text, "points");
-        json_text_signed(text, done->points);
-    }
+    if (done->kind != CORRECTION_BAN && done->kind != CORRECTION_UNBAN)
+        json_text_add_signed(text, "points", done->points);
     routes_write_flag(text, "withdrawn", done->undone);
     write_text(text, "reason", done->reason.text);
     write_text(text, "by", done->reason.by);
@@ -70,11 +60,9 @@ static void reply_done(const struct waiting *waiting, const struct query_reply *
     struct json_text text = {0};
     CHECK(hunt != NULL);
     json_text_object(&text);
-    json_text_key(&text, "player");
-    json_text_player(&text, &waiting->player);
+    json_text_add_player(&text, "player", &waiting->player);
     routes_write_name(&text, reply->name.text);
-    json_text_key(&text, "corrections");
-    json_text_array(&text);
+    json_text_add_array(&text, "corrections");
     for (uint32_t i = 0; i < answer->count; i++) {
         json_text_object(&text);
         write_one(&text, &answer->list[i], hunt);
@@ -83,8 +71,7 @@ static void reply_done(const struct waiting *waiting, const struct query_reply *
         json_text_object_end(&text);
     }
     json_text_array_end(&text);
-    json_text_key(&text, "earlier");
-    json_text_number(&text, answer->all - answer->count);
+    json_text_add_number(&text, "earlier", answer->all - answer->count);
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_object_end(&text);
     routes_reply(waiting->request, &text);

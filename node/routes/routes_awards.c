@@ -15,21 +15,14 @@ static void write_winner(struct json_text *text, const struct award_winner *winn
 {
     const struct engine_award *award = &winner->award;
     json_text_object(text);
-    json_text_key(text, "place");
-    json_text_number(text, award->place);
-    json_text_key(text, "player");
-    json_text_player(text, &award->player);
+    json_text_add_number(text, "place", award->place);
+    json_text_add_player(text, "player", &award->player);
     routes_write_name(text, winner->name.text);
-    json_text_key(text, "hlc");
-    json_text_quoted(text, award->hlc);
-    json_text_key(text, "range");
-    json_text_number(text, winner->range);
-    json_text_key(text, "log_index");
-    json_text_quoted(text, award->log_index);
-    json_text_key(text, "uncertainty_us");
-    json_text_number(text, award->uncertainty_us);
-    json_text_key(text, "epoch");
-    json_text_quoted(text, award->epoch);
+    json_text_add_quoted(text, "hlc", award->hlc);
+    json_text_add_number(text, "range", winner->range);
+    json_text_add_quoted(text, "log_index", award->log_index);
+    json_text_add_number(text, "uncertainty_us", award->uncertainty_us);
+    json_text_add_quoted(text, "epoch", award->epoch);
     routes_write_flag(text, "voided", award->voided && !frozen);
     routes_write_flag(text, "banned", award->banned && !frozen);
     json_text_object_end(text);
@@ -40,16 +33,11 @@ static void write_treasure(struct json_text *text, const struct hunt *hunt,
                            bool frozen)
 {
     json_text_object(text);
-    json_text_key(text, "treasure");
-    json_text_string(text, hunt->names.names[won->treasure].text);
-    if (won->supply > 0) {
-        json_text_key(text, "supply");
-        json_text_number(text, won->supply);
-    }
-    json_text_key(text, "awarded");
-    json_text_number(text, won->awarded);
-    json_text_key(text, "winners");
-    json_text_array(text);
+    json_text_add_string(text, "treasure", hunt->names.names[won->treasure].text);
+    if (won->supply > 0)
+        json_text_add_number(text, "supply", won->supply);
+    json_text_add_number(text, "awarded", won->awarded);
+    json_text_add_array(text, "winners");
     for (uint32_t i = 0; i < won->winners; i++)
         write_winner(text, &awards->winners[won->first + i], frozen);
     json_text_array_end(text);
@@ -65,8 +53,7 @@ static void write_next(struct json_text *text, uint16_t hunt, const struct award
                                                      .epoch = awards->settled_through,
                                                      .treasure = last->treasure,
                                                      .place = last->place});
-    json_text_key(text, "next_cursor");
-    json_text_string(text, next);
+    json_text_add_string(text, "next_cursor", next);
 }
 
 static void reply_awards(const struct waiting *waiting, const struct query_reply *reply)
@@ -75,12 +62,10 @@ static void reply_awards(const struct waiting *waiting, const struct query_reply
     const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "hunt");
-    json_text_string(&text, hunt->name.text);
+    json_text_add_string(&text, "hunt", hunt->name.text);
     routes_write_settled(&text, awards->settled, awards->settled_through);
     routes_write_behind(&text, reply->behind_since_ms);
-    json_text_key(&text, "awards");
-    json_text_array(&text);
+    json_text_add_array(&text, "awards");
     for (uint32_t i = 0; i < awards->treasure_count; i++) {
         /* The ranges can be ahead of this node's view of the system group. */
         if (awards->treasures[i].treasure < hunt->names.count)

@@ -49,27 +49,18 @@ static void write_group(struct json_text *text, uint32_t group, const struct nod
     if (group != GROUP_SYSTEM)
         (void)snprintf(name, sizeof name, "%u", (unsigned)group);
     json_text_object(text);
-    json_text_key(text, "group");
-    json_text_string(text, name);
-    json_text_key(text, "leads");
-    json_text_bool(text, backup->core.leads);
+    json_text_add_string(text, "group", name);
+    json_text_add_bool(text, "leads", backup->core.leads);
     if (backup->snapshot.index > 0) {
-        json_text_key(text, "snapshot");
-        json_text_object(text);
-        json_text_key(text, "log_index");
-        json_text_quoted(text, backup->snapshot.index);
-        json_text_key(text, "term");
-        json_text_quoted(text, backup->snapshot.term);
-        json_text_key(text, "bytes");
-        json_text_number(text, backup->snapshot.bytes);
+        json_text_add_object(text, "snapshot");
+        json_text_add_quoted(text, "log_index", backup->snapshot.index);
+        json_text_add_quoted(text, "term", backup->snapshot.term);
+        json_text_add_number(text, "bytes", backup->snapshot.bytes);
         json_text_object_end(text);
     }
-    json_text_key(text, "log_index");
-    json_text_quoted(text, backup->core.through);
-    if (backup->core.boards_known) {
-        json_text_key(text, "boards");
-        json_text_hex(text, backup->core.boards);
-    }
+    json_text_add_quoted(text, "log_index", backup->core.through);
+    if (backup->core.boards_known)
+        json_text_add_hex(text, "boards", backup->core.boards);
     json_text_object_end(text);
 }
 
@@ -91,8 +82,7 @@ static void write_groups(struct json_text *text, const struct call *call, uint32
                          uint64_t epoch)
 {
     struct node_backup backup;
-    json_text_key(text, "groups");
-    json_text_array(text);
+    json_text_add_array(text, "groups");
     if (node_backup(call->routes->node, GROUP_SYSTEM, epoch, &backup))
         write_group(text, GROUP_SYSTEM, &backup);
     for (uint32_t range = 0; range < ranges; range++) {
@@ -116,22 +106,14 @@ void routes_get_backup(const struct call *call)
     const struct settings *settings = cluster_settings(node_cluster(node));
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "node");
-    json_text_string(&text, node_config(node)->node.name);
-    json_text_key(&text, "id");
-    json_text_hex(&text, node_id(node));
-    json_text_key(&text, "cluster_id");
-    json_text_hex(&text, settings->cluster_id);
-    json_text_key(&text, "level");
-    json_text_number(&text, cluster_level(node_cluster(node)));
-    json_text_key(&text, "ranges");
-    json_text_number(&text, settings->ranges);
-    json_text_key(&text, "epoch_ms");
-    json_text_number(&text, settings->epoch_ms);
-    json_text_key(&text, "epoch");
-    json_text_quoted(&text, newest_epoch(call, settings));
-    json_text_key(&text, "stays_ms");
-    json_text_number(&text, CLUSTER_BACKUP_MS);
+    json_text_add_string(&text, "node", node_config(node)->node.name);
+    json_text_add_hex(&text, "id", node_id(node));
+    json_text_add_hex(&text, "cluster_id", settings->cluster_id);
+    json_text_add_number(&text, "level", cluster_level(node_cluster(node)));
+    json_text_add_number(&text, "ranges", settings->ranges);
+    json_text_add_number(&text, "epoch_ms", settings->epoch_ms);
+    json_text_add_quoted(&text, "epoch", newest_epoch(call, settings));
+    json_text_add_number(&text, "stays_ms", CLUSTER_BACKUP_MS);
     write_groups(&text, call, settings->ranges, epoch);
     json_text_object_end(&text);
     routes_reply(call->request, &text);
@@ -154,8 +136,7 @@ static void noted(void *context, const struct effect *defined)
     struct json_text text = {0};
     if (waiting->request != NULL && defined->defined.status == STATUS_OK) {
         json_text_object(&text);
-        json_text_key(&text, "last_backup_ms");
-        json_text_number(&text, routes_last_backup_ms(waiting->routes));
+        json_text_add_number(&text, "last_backup_ms", routes_last_backup_ms(waiting->routes));
         json_text_object_end(&text);
         routes_reply(waiting->request, &text);
     } else if (waiting->request != NULL && defined->defined.status == STATUS_INVALID) {

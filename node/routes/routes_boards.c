@@ -119,28 +119,21 @@ static void write_entry(struct json_text *text, uint64_t rank, const struct boar
                         const char *name)
 {
     json_text_object(text);
-    if (rank > 0) {
-        json_text_key(text, "rank");
-        json_text_number(text, rank);
-    }
-    json_text_key(text, "player");
-    json_text_player(text, &entry->player);
+    if (rank > 0)
+        json_text_add_number(text, "rank", rank);
+    json_text_add_player(text, "player", &entry->player);
     routes_write_name(text, name);
-    json_text_key(text, "score");
-    json_text_quoted_signed(text, entry->score);
+    json_text_add_quoted_signed(text, "score", entry->score);
     /* The stamp of the last claim that scored. */
-    if (entry->hlc > 0) {
-        json_text_key(text, "hlc");
-        json_text_quoted(text, entry->hlc);
-    }
+    if (entry->hlc > 0)
+        json_text_add_quoted(text, "hlc", entry->hlc);
     json_text_object_end(text);
 }
 
 static void write_entries(struct json_text *text, const struct global_hunt *hunt, uint32_t from,
                           uint32_t to)
 {
-    json_text_key(text, "entries");
-    json_text_array(text);
+    json_text_add_array(text, "entries");
     for (uint32_t i = from; i < to; i++)
         write_entry(text, hunt->entries[i].rank, &hunt->entries[i].entry,
                     global_entry_name(hunt, &hunt->entries[i]));
@@ -154,20 +147,16 @@ static void write_page(struct json_text *text, const struct board_request *wante
     const uint32_t count = hunt != NULL ? hunt->entry_count : 0;
     const uint32_t from = wanted->offset < count ? wanted->offset : count;
     const uint32_t to = count - from > wanted->limit ? from + wanted->limit : count;
-    json_text_key(text, "players");
-    json_text_number(text, hunt != NULL ? hunt->players : 0);
-    if (hunt != NULL) {
-        json_text_key(text, "digest");
-        json_text_hex(text, hunt->digest);
-    }
+    json_text_add_number(text, "players", hunt != NULL ? hunt->players : 0);
+    if (hunt != NULL)
+        json_text_add_hex(text, "digest", hunt->digest);
     write_entries(text, hunt, from, to);
     if (to == count)
         return;
     char next[CURSOR_BYTES];
     cursor_format(next,
                   &(struct cursor){.hunt = wanted->hunt->number, .epoch = epoch, .offset = to});
-    json_text_key(text, "next_cursor");
-    json_text_string(text, next);
+    json_text_add_string(text, "next_cursor", next);
 }
 
 /* `behind_since_ms` is nonzero only for the newest board, when newer ones are overdue. */
@@ -175,12 +164,9 @@ static void write_board(struct json_text *text, const struct board_request *want
                         const struct global_board *board, uint64_t epoch, uint64_t behind_since_ms)
 {
     json_text_object(text);
-    json_text_key(text, "hunt");
-    json_text_string(text, wanted->hunt->name.text);
-    json_text_key(text, "epoch");
-    json_text_quoted(text, epoch);
-    json_text_key(text, "state");
-    json_text_string(text, board->complete ? "complete" : "partial");
+    json_text_add_string(text, "hunt", wanted->hunt->name.text);
+    json_text_add_quoted(text, "epoch", epoch);
+    json_text_add_string(text, "state", board->complete ? "complete" : "partial");
     routes_write_numbers(text, "missing_ranges", board->missing, board->ranges - board->ranges_in);
     routes_write_behind(text, behind_since_ms);
     write_page(text, wanted, global_board_hunt(board, wanted->hunt->number), epoch);
@@ -259,21 +245,14 @@ static void reply_around(const struct waiting *waiting, const struct query_reply
     const struct around_answer *around = &reply->around;
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "hunt");
-    json_text_string(&text, waiting->name.text);
-    json_text_key(&text, "player");
-    json_text_player(&text, &waiting->player);
-    if (around->rank > 0) {
-        json_text_key(&text, "rank");
-        json_text_number(&text, around->rank);
-    }
-    json_text_key(&text, "players");
-    json_text_number(&text, around->players);
-    json_text_key(&text, "epoch");
-    json_text_quoted(&text, around->epoch);
+    json_text_add_string(&text, "hunt", waiting->name.text);
+    json_text_add_player(&text, "player", &waiting->player);
+    if (around->rank > 0)
+        json_text_add_number(&text, "rank", around->rank);
+    json_text_add_number(&text, "players", around->players);
+    json_text_add_quoted(&text, "epoch", around->epoch);
     routes_write_behind(&text, reply->behind_since_ms);
-    json_text_key(&text, "entries");
-    json_text_array(&text);
+    json_text_add_array(&text, "entries");
     for (uint32_t i = 0; i < around->count; i++)
         write_entry(&text, around->entries[i].rank, &around->entries[i].entry, NULL);
     json_text_array_end(&text);
@@ -360,8 +339,7 @@ static void write_hunts(struct json_text *text, const struct call *call,
                         const struct global_board *board, uint64_t epoch)
 {
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
-    json_text_key(text, "hunts");
-    json_text_array(text);
+    json_text_add_array(text, "hunts");
     for (uint32_t i = 0; board != NULL && i < board->hunt_count; i++) {
         const struct global_hunt *played = &board->hunts[i];
         const struct hunt *hunt = system_state_hunt(system, played->hunt);
@@ -370,14 +348,10 @@ static void write_hunts(struct json_text *text, const struct call *call,
             continue;
         json_text_object(text);
         /* The ranges can be ahead of this node's view of the system group. */
-        if (hunt != NULL) {
-            json_text_key(text, "hunt");
-            json_text_string(text, hunt->name.text);
-        }
-        json_text_key(text, "players");
-        json_text_number(text, played->players);
-        json_text_key(text, "digest");
-        json_text_hex(text, played->digest);
+        if (hunt != NULL)
+            json_text_add_string(text, "hunt", hunt->name.text);
+        json_text_add_number(text, "players", played->players);
+        json_text_add_hex(text, "digest", played->digest);
         json_text_object_end(text);
     }
     json_text_array_end(text);
@@ -385,16 +359,12 @@ static void write_hunts(struct json_text *text, const struct call *call,
 
 static void write_summaries(struct json_text *text, const struct global_board *board)
 {
-    json_text_key(text, "summaries");
-    json_text_array(text);
+    json_text_add_array(text, "summaries");
     for (uint32_t i = 0; board != NULL && i < board->ranges_in; i++) {
         json_text_object(text);
-        json_text_key(text, "range");
-        json_text_number(text, board->summaries[i].range);
-        json_text_key(text, "bytes");
-        json_text_number(text, board->summaries[i].bytes);
-        json_text_key(text, "digest");
-        json_text_hex(text, board->summaries[i].digest);
+        json_text_add_number(text, "range", board->summaries[i].range);
+        json_text_add_number(text, "bytes", board->summaries[i].bytes);
+        json_text_add_hex(text, "digest", board->summaries[i].digest);
         json_text_object_end(text);
     }
     json_text_array_end(text);
@@ -407,10 +377,8 @@ static void write_ranges(struct json_text *text, const struct global_board *boar
     CHECK(ranges <= RANGES_MAX);
     for (uint32_t i = 0; i < ranges; i++)
         all[i] = i;
-    json_text_key(text, "ranges_in");
-    json_text_number(text, board != NULL ? board->ranges_in : 0);
-    json_text_key(text, "ranges");
-    json_text_number(text, ranges);
+    json_text_add_number(text, "ranges_in", board != NULL ? board->ranges_in : 0);
+    json_text_add_number(text, "ranges", ranges);
     routes_write_numbers(text, "missing_ranges", board != NULL ? board->missing : all,
                          board != NULL ? ranges - board->ranges_in : ranges);
 }
@@ -426,10 +394,8 @@ static void reply_epoch(const struct call *call, const struct global_board *boar
     const bool settled = cluster_settled(node_cluster(call->routes->node), &through);
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "epoch");
-    json_text_quoted(&text, epoch);
-    json_text_key(&text, "state");
-    json_text_string(&text, complete ? "complete" : open ? "open" : "partial");
+    json_text_add_quoted(&text, "epoch", epoch);
+    json_text_add_string(&text, "state", complete ? "complete" : open ? "open" : "partial");
     write_ranges(&text, board, settings->ranges);
     routes_write_settled(&text, settled, through);
     write_hunts(&text, call, board, epoch);

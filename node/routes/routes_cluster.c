@@ -106,10 +106,8 @@ static uint32_t write_share(struct json_text *text, const struct cluster_report 
         leads += own && report->ranges[i].leader == member->id;
         replicas += holds_replica(&report->ranges[i], member->id);
     }
-    json_text_key(text, "leads");
-    json_text_number(text, leads);
-    json_text_key(text, "replicas");
-    json_text_number(text, replicas);
+    json_text_add_number(text, "leads", leads);
+    json_text_add_number(text, "replicas", replicas);
     return leads;
 }
 
@@ -131,8 +129,8 @@ static void write_drained(struct json_text *text, const struct cluster_report *r
     const bool stays = member->member_state == MEMBER_STATE_PASSIVE;
     if (member->member_state == MEMBER_STATE_FULL)
         return;
-    json_text_key(text, "drained");
-    json_text_bool(text, leads == 0 && (stays || !holds_any(report->system, member->id)));
+    json_text_add_bool(text, "drained",
+                       leads == 0 && (stays || !holds_any(report->system, member->id)));
 }
 
 /* The version is known only for this node, and the clock offset only once it is measured. */
@@ -141,42 +139,27 @@ static void write_member(struct json_text *text, const struct cluster_report *re
 {
     const bool own = member->id == node_id(report->routes->node);
     json_text_object(text);
-    json_text_key(text, "id");
-    json_text_hex(text, member->id);
-    json_text_key(text, "name");
-    json_text_string(text, member->name);
-    json_text_key(text, "state");
-    json_text_string(text, liveness_name(member->liveness));
-    json_text_key(text, "draining");
-    json_text_bool(text, member->member_state != MEMBER_STATE_FULL);
-    if (member->zone[0] != '\0') {
-        json_text_key(text, "zone");
-        json_text_string(text, member->zone);
-    }
-    json_text_key(text, "http");
-    json_text_string(text, member->http);
-    if (member->public[0] != '\0') {
-        json_text_key(text, "public");
-        json_text_string(text, member->public);
-    }
-    json_text_key(text, "peer");
-    json_text_string(text, member->peer);
+    json_text_add_hex(text, "id", member->id);
+    json_text_add_string(text, "name", member->name);
+    json_text_add_string(text, "state", liveness_name(member->liveness));
+    json_text_add_bool(text, "draining", member->member_state != MEMBER_STATE_FULL);
+    if (member->zone[0] != '\0')
+        json_text_add_string(text, "zone", member->zone);
+    json_text_add_string(text, "http", member->http);
+    if (member->public[0] != '\0')
+        json_text_add_string(text, "public", member->public);
+    json_text_add_string(text, "peer", member->peer);
     write_drained(text, report, member, write_share(text, report, member, own));
-    if (own) {
-        json_text_key(text, "version");
-        json_text_string(text, CAIRN_VERSION);
-    }
-    if (member->measured) {
-        json_text_key(text, "clock_offset_us");
-        json_text_signed(text, member->clock_offset_us);
-    }
+    if (own)
+        json_text_add_string(text, "version", CAIRN_VERSION);
+    if (member->measured)
+        json_text_add_signed(text, "clock_offset_us", member->clock_offset_us);
     json_text_object_end(text);
 }
 
 static void write_members(struct json_text *text, const struct cluster_report *report)
 {
-    json_text_key(text, "members");
-    json_text_array(text);
+    json_text_add_array(text, "members");
     struct cluster_member members[NODES_MAX];
     const uint32_t count = cluster_members(node_cluster(report->routes->node), members);
     for (uint32_t i = 0; i < count; i++)
@@ -187,8 +170,7 @@ static void write_members(struct json_text *text, const struct cluster_report *r
 static void write_replicas(struct json_text *text, const struct system_state *system,
                            const struct range_report *range, enum replica_role role)
 {
-    json_text_key(text, role == REPLICA_VOTER ? "voters" : "learners");
-    json_text_array(text);
+    json_text_add_array(text, role == REPLICA_VOTER ? "voters" : "learners");
     for (uint32_t i = 0; i < range->replica_count; i++) {
         const char *name = member_name(system, range->replicas[i].node);
         if (range->replicas[i].role == role && name != NULL)
@@ -203,8 +185,7 @@ static void write_nodes(struct json_text *text, const struct system_state *syste
 {
     if (count == 0)
         return;
-    json_text_key(text, key);
-    json_text_array(text);
+    json_text_add_array(text, key);
     for (uint32_t i = 0; i < count; i++) {
         const char *name = member_name(system, nodes[i]);
         if (name != NULL)
@@ -225,29 +206,20 @@ static void write_range(struct json_text *text, const struct cluster_report *rep
     const uint32_t ranges = report->settings->ranges;
     const char *leader = member_name(report->system, range->leader);
     json_text_object(text);
-    json_text_key(text, "range");
-    json_text_number(text, range->range);
-    json_text_key(text, "from");
-    json_text_number(text, first_hash(range->range, ranges));
-    json_text_key(text, "to");
-    json_text_number(text, first_hash(range->range + 1, ranges) - 1);
-    if (leader != NULL) {
-        json_text_key(text, "leader");
-        json_text_string(text, leader);
-    }
+    json_text_add_number(text, "range", range->range);
+    json_text_add_number(text, "from", first_hash(range->range, ranges));
+    json_text_add_number(text, "to", first_hash(range->range + 1, ranges) - 1);
+    if (leader != NULL)
+        json_text_add_string(text, "leader", leader);
     write_replicas(text, report->system, range, REPLICA_VOTER);
     write_replicas(text, report->system, range, REPLICA_LEARNER);
     const struct cluster_move *move = &range->move;
     write_nodes(text, report->system, "joining", move->joining, move->joining_count);
     write_nodes(text, report->system, "leaving", move->leaving, move->leaving_count);
-    if (range->term != 0) {
-        json_text_key(text, "term");
-        json_text_number(text, range->term);
-    }
-    if (range->held) {
-        json_text_key(text, "applied");
-        json_text_number(text, range->applied);
-    }
+    if (range->term != 0)
+        json_text_add_number(text, "term", range->term);
+    if (range->held)
+        json_text_add_number(text, "applied", range->applied);
     json_text_object_end(text);
 }
 
@@ -259,30 +231,20 @@ static uint64_t map_version(const struct system_state *system)
 
 static void write_head(struct json_text *text, const struct cluster_report *report)
 {
-    json_text_key(text, "cluster_id");
-    json_text_hex(text, report->settings->cluster_id);
-    json_text_key(text, "node");
-    json_text_string(text, node_config(report->routes->node)->node.name);
-    json_text_key(text, "epoch");
-    json_text_quoted(text, routes_present_epoch(report->routes, report->settings));
-    json_text_key(text, "epoch_ms");
-    json_text_number(text, report->settings->epoch_ms);
-    json_text_key(text, "map_version");
-    json_text_number(text, map_version(report->system));
-    json_text_key(text, "ranges_moving");
-    json_text_number(text, report->moving);
+    json_text_add_hex(text, "cluster_id", report->settings->cluster_id);
+    json_text_add_string(text, "node", node_config(report->routes->node)->node.name);
+    json_text_add_quoted(text, "epoch", routes_present_epoch(report->routes, report->settings));
+    json_text_add_number(text, "epoch_ms", report->settings->epoch_ms);
+    json_text_add_number(text, "map_version", map_version(report->system));
+    json_text_add_number(text, "ranges_moving", report->moving);
     json_text_key(text, "level");
     routes_write_level(text, node_cluster(report->routes->node));
     const uint64_t last_backup_ms = routes_last_backup_ms(report->routes);
-    if (last_backup_ms != 0) {
-        json_text_key(text, "last_backup_ms");
-        json_text_number(text, last_backup_ms);
-    }
+    if (last_backup_ms != 0)
+        json_text_add_number(text, "last_backup_ms", last_backup_ms);
     const uint64_t certificate_end_s = node_certificate_end(report->routes->node);
-    if (certificate_end_s != 0) {
-        json_text_key(text, "certificate_end_ms");
-        json_text_number(text, certificate_end_s * 1000);
-    }
+    if (certificate_end_s != 0)
+        json_text_add_number(text, "certificate_end_ms", certificate_end_s * 1000);
 }
 
 static void write_cluster(struct json_text *text, const struct cluster_report *report)
@@ -290,8 +252,7 @@ static void write_cluster(struct json_text *text, const struct cluster_report *r
     json_text_object(text);
     write_head(text, report);
     write_members(text, report);
-    json_text_key(text, "ranges");
-    json_text_array(text);
+    json_text_add_array(text, "ranges");
     for (uint32_t i = 0; i < report->settings->ranges; i++)
         write_range(text, report, &report->ranges[i]);
     json_text_array_end(text);
@@ -340,8 +301,7 @@ void routes_get_health(const struct call *call)
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "status");
-    json_text_string(&text, "ok");
+    json_text_add_string(&text, "status", "ok");
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }
@@ -351,10 +311,8 @@ static void reply_ready(struct http_request *request, const struct alarms *alarm
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "status");
-    json_text_string(&text, "ready");
-    json_text_key(&text, "warnings");
-    json_text_array(&text);
+    json_text_add_string(&text, "status", "ready");
+    json_text_add_array(&text, "warnings");
     for (int kind = 0; kind < ALARM_COUNT; kind++) {
         if (alarms->text[kind][0] != '\0')
             json_text_string(&text, alarms->text[kind]);

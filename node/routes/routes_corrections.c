@@ -65,23 +65,18 @@ static void refuse(const struct pending_correction *pending,
 
 static void write_ban(struct json_text *text, const struct engine_corrected *corrected)
 {
-    json_text_key(text, "banned");
-    json_text_bool(text, corrected->since != 0);
+    json_text_add_bool(text, "banned", corrected->since != 0);
     if (corrected->since == 0)
         return;
-    json_text_key(text, "since_ms");
-    json_text_number(text, hlc_us(corrected->since) / 1000);
+    json_text_add_number(text, "since_ms", hlc_us(corrected->since) / 1000);
 }
 
 static void write_adjustment(struct json_text *text, const struct correction *correction,
                              const struct engine_corrected *corrected)
 {
-    json_text_key(text, "key");
-    json_text_string(text, correction->key.text);
-    json_text_key(text, "points");
-    json_text_signed(text, correction->points);
-    json_text_key(text, "score");
-    json_text_quoted_signed(text, corrected->score);
+    json_text_add_string(text, "key", correction->key.text);
+    json_text_add_signed(text, "points", correction->points);
+    json_text_add_quoted_signed(text, "score", corrected->score);
 }
 
 static void reply(const struct pending_correction *pending,
@@ -93,8 +88,7 @@ static void reply(const struct pending_correction *pending,
     if (correction->kind == CORRECTION_VOID) {
         json_result_members(&text, &corrected->receipt);
     } else {
-        json_text_key(&text, "player");
-        json_text_player(&text, &correction->player);
+        json_text_add_player(&text, "player", &correction->player);
         if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
             write_ban(&text, corrected);
         else

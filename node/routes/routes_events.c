@@ -175,8 +175,7 @@ static void write_epoch(struct json_text *text, const char *key, const struct se
                         uint64_t open)
 {
     const uint64_t first = settings->first_epoch > 0 ? settings->first_epoch : 1;
-    json_text_key(text, key);
-    json_text_quoted(text, (open > first ? open : first) - 1);
+    json_text_add_quoted(text, key, (open > first ? open : first) - 1);
 }
 
 void routes_write_hunt_state(struct json_text *text, const struct routes *routes,
@@ -214,14 +213,11 @@ bool routes_write_events(struct json_text *text, const struct routes *routes,
     wanted->newest = false;
     event_cursor_format(next, &wanted->cursor);
     json_text_object(text);
-    json_text_key(text, "hunt");
-    json_text_string(text, hunt->name.text);
-    json_text_key(text, "state");
-    json_text_object(text);
+    json_text_add_string(text, "hunt", hunt->name.text);
+    json_text_add_object(text, "state");
     routes_write_hunt_state(text, routes, hunt);
     json_text_object_end(text);
-    json_text_key(text, "events");
-    json_text_array(text);
+    json_text_add_array(text, "events");
     for (uint32_t i = 0; i < answer->count; i++) {
         if (event_cursor_covers(&wanted->cursor, &answer->list[i]))
             event_json_write(text, &hunt->names, &answer->list[i], wanted->access.view);
@@ -232,8 +228,7 @@ bool routes_write_events(struct json_text *text, const struct routes *routes,
     write_epoch(text, "told_through_epoch", settings,
                 epoch_of(hlc_add(answer->complete, 1), settings->epoch_ms));
     routes_write_flag(text, "more", answer->more && !holds_all_back(&wanted->cursor, answer));
-    json_text_key(text, "next_cursor");
-    json_text_string(text, next);
+    json_text_add_string(text, "next_cursor", next);
     json_text_object_end(text);
     return true;
 }

@@ -150,12 +150,10 @@ static void write_start(struct json_text *text, const struct node *node, uint64_
     CHECK(settings != NULL);
     const uint64_t from_us = hlc_us(epoch_start(epoch, settings->epoch_ms));
     const uint64_t now_us = node_now(node).physical_us;
-    json_text_key(text, "active_from_epoch");
-    json_text_quoted(text, epoch);
-    json_text_key(text, "active_from_ms");
-    json_text_number(text, from_us / 1000);
-    json_text_key(text, "active_in_s");
-    json_text_number(text, from_us > now_us ? (from_us - now_us + 999999) / 1000000 : 0);
+    json_text_add_quoted(text, "active_from_epoch", epoch);
+    json_text_add_number(text, "active_from_ms", from_us / 1000);
+    json_text_add_number(text, "active_in_s",
+                         from_us > now_us ? (from_us - now_us + 999999) / 1000000 : 0);
 }
 
 /* The result of a PUT. The response lists what the version adds, changes and removes, so that a
@@ -172,10 +170,8 @@ static void reply_defined(struct http_request *request, const struct node *node,
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "hunt");
-    json_text_string(&text, put->hunt);
-    json_text_key(&text, "version");
-    json_text_number(&text, put->version);
+    json_text_add_string(&text, "hunt", put->hunt);
+    json_text_add_number(&text, "version", put->version);
     write_start(&text, node, put->active_from_epoch);
     if (put->after != NULL)
         hunt_summary_write_change(&text, put->before, put->after);
@@ -348,10 +344,8 @@ static void reply_checked(const struct call *call, const struct hunt_reading *re
         cluster_system(node_cluster(call->routes->node)), definition->hunt.text);
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "hunt");
-    json_text_string(&text, definition->hunt.text);
-    json_text_key(&text, "dry_run");
-    json_text_bool(&text, true);
+    json_text_add_string(&text, "hunt", definition->hunt.text);
+    json_text_add_bool(&text, "dry_run", true);
     hunt_summary_write(&text, definition);
     hunt_summary_write_change(&text, hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL,
                               definition);
@@ -507,58 +501,42 @@ void routes_get_hunt(const struct call *call)
 void routes_write_play(struct json_text *text, const struct call *call, const struct hunt *hunt)
 {
     const bool paused = routes_hunt_paused(call, hunt);
-    json_text_key(text, "play");
-    json_text_string(text, paused ? "paused" : "open");
+    json_text_add_string(text, "play", paused ? "paused" : "open");
     if (!paused)
         return;
-    json_text_key(text, "paused_since_ms");
-    json_text_number(text, hunt->pause.since_us / 1000);
+    json_text_add_number(text, "paused_since_ms", hunt->pause.since_us / 1000);
 }
 
 void routes_write_message(struct json_text *text, const struct hunt *hunt)
 {
     if (hunt->message[0] == '\0')
         return;
-    json_text_key(text, "message");
-    json_text_string(text, hunt->message);
+    json_text_add_string(text, "message", hunt->message);
 }
 
 /* Writes what the player's page needs before it can make other requests. */
 static void write_frame(struct json_text *text, const struct definition *definition)
 {
-    json_text_key(text, "plane");
-    json_text_string(text, definition->plane == PLANE_GEO ? "geo" : "flat");
-    if (definition->has_opens_at) {
-        json_text_key(text, "opens_at_ms");
-        json_text_signed(text, definition->opens_at_ms);
-    }
-    if (definition->has_closes_at) {
-        json_text_key(text, "closes_at_ms");
-        json_text_signed(text, definition->closes_at_ms);
-    }
-    if (definition->has_frozen_at) {
-        json_text_key(text, "frozen_at_ms");
-        json_text_signed(text, definition->frozen_at_ms);
-    }
+    json_text_add_string(text, "plane", definition->plane == PLANE_GEO ? "geo" : "flat");
+    if (definition->has_opens_at)
+        json_text_add_signed(text, "opens_at_ms", definition->opens_at_ms);
+    if (definition->has_closes_at)
+        json_text_add_signed(text, "closes_at_ms", definition->closes_at_ms);
+    if (definition->has_frozen_at)
+        json_text_add_signed(text, "frozen_at_ms", definition->frozen_at_ms);
 }
 
 static void write_hunt(struct json_text *text, const struct call *call, const struct hunt *hunt,
                        const struct hunt_version *version)
 {
     json_text_object(text);
-    json_text_key(text, "hunt");
-    json_text_string(text, hunt->name.text);
-    if (version->definition->title != NULL) {
-        json_text_key(text, "title");
-        json_text_string(text, version->definition->title);
-    }
+    json_text_add_string(text, "hunt", hunt->name.text);
+    if (version->definition->title != NULL)
+        json_text_add_string(text, "title", version->definition->title);
     write_frame(text, version->definition);
-    json_text_key(text, "version");
-    json_text_number(text, version->version);
-    json_text_key(text, "active_from_epoch");
-    json_text_quoted(text, version->active_from_epoch);
-    json_text_key(text, "treasures");
-    json_text_number(text, version->definition->treasure_count);
+    json_text_add_number(text, "version", version->version);
+    json_text_add_quoted(text, "active_from_epoch", version->active_from_epoch);
+    json_text_add_number(text, "treasures", version->definition->treasure_count);
     routes_write_flag(text, "join", hunt_entrance(hunt) != NULL);
     routes_write_play(text, call, hunt);
     routes_write_message(text, hunt);
@@ -570,8 +548,7 @@ void routes_get_hunts(const struct call *call)
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "hunts");
-    json_text_array(&text);
+    json_text_add_array(&text, "hunts");
     for (uint32_t i = 0; i < system_state_hunts(system); i++) {
         const struct hunt *hunt = system_state_hunt(system, i);
         const struct hunt_version *version = hunt_newest_active(hunt);

@@ -117,10 +117,8 @@ static bool write_token(struct json_text *text, const struct waiting *waiting, u
     if (hunt == NULL || keys == NULL)
         return false;
     player_token_write(written, keys, &hunt->name, &token);
-    json_text_key(text, "player");
-    json_text_player(text, &waiting->player);
-    json_text_key(text, "token");
-    json_text_string(text, written);
+    json_text_add_player(text, "player", &waiting->player);
+    json_text_add_string(text, "token", written);
     return true;
 }
 
@@ -128,12 +126,10 @@ static void reply_entered(const struct waiting *waiting, const struct player_com
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "hunt");
-    json_text_string(&text, waiting->name.text);
+    json_text_add_string(&text, "hunt", waiting->name.text);
     routes_write_name(&text, done->name.text);
     const bool written = write_token(&text, waiting, done->generation);
-    json_text_key(&text, "last_seq");
-    json_text_quoted(&text, done->last_seq);
+    json_text_add_quoted(&text, "last_seq", done->last_seq);
     json_text_object_end(&text);
     CHECK(written); /* neither can disappear within a turn */
     routes_reply(waiting->request, &text);

@@ -33,8 +33,7 @@ static const char *wait_name(enum level_waits waits)
 static void write_nodes(struct json_text *text, const struct system_state *system,
                         const struct cluster_level_view *view)
 {
-    json_text_key(text, "nodes");
-    json_text_array(text);
+    json_text_add_array(text, "nodes");
     for (uint32_t i = 0; i < view->count; i++) {
         const struct member *member = system_state_find_member(system, view->nodes[i]);
         if (member != NULL)
@@ -49,27 +48,18 @@ void routes_write_level(struct json_text *text, const struct cluster *cluster)
     cluster_level_view(cluster, &view);
     const char *waits = wait_name(view.waits);
     json_text_object(text);
-    json_text_key(text, "level");
-    json_text_number(text, view.level);
-    json_text_key(text, "known");
-    json_text_number(text, view.known);
-    if (view.next != 0) {
-        json_text_key(text, "next");
-        json_text_number(text, view.next);
-    }
-    if (waits != NULL) {
-        json_text_key(text, "waits_for");
-        json_text_string(text, waits);
-    }
+    json_text_add_number(text, "level", view.level);
+    json_text_add_number(text, "known", view.known);
+    if (view.next != 0)
+        json_text_add_number(text, "next", view.next);
+    if (waits != NULL)
+        json_text_add_string(text, "waits_for", waits);
     if (view.count > 0)
         write_nodes(text, cluster_system(cluster), &view);
-    json_text_key(text, "held");
-    json_text_bool(text, view.held_until_us != 0);
+    json_text_add_bool(text, "held", view.held_until_us != 0);
     const uint64_t until_us = view.held_until_us != 0 ? view.held_until_us : view.rest_until_us;
-    if (until_us != 0 && until_us != LEVEL_HELD_FOREVER) {
-        json_text_key(text, "until_ms");
-        json_text_number(text, until_us / 1000);
-    }
+    if (until_us != 0 && until_us != LEVEL_HELD_FOREVER)
+        json_text_add_number(text, "until_ms", until_us / 1000);
     json_text_object_end(text);
 }
 

@@ -16,13 +16,10 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
                          const struct list_line *line)
 {
     json_text_object(text);
-    json_text_key(text, "player");
-    json_text_player(text, &line->player);
+    json_text_add_player(text, "player", &line->player);
     routes_write_name(text, line->name.text);
-    json_text_key(text, "score");
-    json_text_quoted_signed(text, line->score);
-    json_text_key(text, "rank");
-    json_text_number(text, line->rank);
+    json_text_add_quoted_signed(text, "score", line->score);
+    json_text_add_number(text, "rank", line->rank);
     routes_write_treasures(text, "found", hunt, line->treasures, line->found);
     routes_write_treasures(text, "won", hunt, line->treasures + line->found, line->won);
     routes_write_flag(text, "banned", line->banned);
@@ -32,24 +29,16 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
 static void write_finder(struct json_text *text, const struct list_line *line)
 {
     json_text_object(text);
-    json_text_key(text, "player");
-    json_text_player(text, &line->player);
+    json_text_add_player(text, "player", &line->player);
     routes_write_name(text, line->name.text);
-    json_text_key(text, "seq");
-    json_text_quoted(text, line->seq);
-    json_text_key(text, "outcome");
-    json_text_string(text, outcome_name(line->outcome));
+    json_text_add_quoted(text, "seq", line->seq);
+    json_text_add_string(text, "outcome", outcome_name(line->outcome));
     routes_write_flag(text, "voided", line->voided);
-    json_text_key(text, "points");
-    json_text_number(text, line->points);
-    json_text_key(text, "time_ms");
-    json_text_number(text, hlc_us(line->place.hlc) / 1000);
-    json_text_key(text, "hlc");
-    json_text_quoted(text, line->place.hlc);
-    json_text_key(text, "range");
-    json_text_number(text, line->place.range);
-    json_text_key(text, "log_index");
-    json_text_quoted(text, line->log_index);
+    json_text_add_number(text, "points", line->points);
+    json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
+    json_text_add_quoted(text, "hlc", line->place.hlc);
+    json_text_add_number(text, "range", line->place.range);
+    json_text_add_quoted(text, "log_index", line->log_index);
     json_text_object_end(text);
 }
 
@@ -63,8 +52,7 @@ static void write_next(struct json_text *text, const struct waiting *waiting,
                                                    .treasure = waiting->treasure,
                                                    .epoch = list->epoch,
                                                    .place = list->next});
-    json_text_key(text, "next_cursor");
-    json_text_string(text, next);
+    json_text_add_string(text, "next_cursor", next);
 }
 
 static void reply_players(const struct waiting *waiting, const struct query_reply *reply)
@@ -73,15 +61,11 @@ static void reply_players(const struct waiting *waiting, const struct query_repl
     const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "hunt");
-    json_text_string(&text, hunt->name.text);
-    json_text_key(&text, "epoch");
-    json_text_quoted(&text, list->epoch);
-    json_text_key(&text, "final");
-    json_text_bool(&text, list->final);
+    json_text_add_string(&text, "hunt", hunt->name.text);
+    json_text_add_quoted(&text, "epoch", list->epoch);
+    json_text_add_bool(&text, "final", list->final);
     routes_write_behind(&text, reply->behind_since_ms);
-    json_text_key(&text, "players");
-    json_text_array(&text);
+    json_text_add_array(&text, "players");
     for (uint32_t i = 0; i < list->count; i++)
         write_player(&text, hunt, &list->lines[i]);
     json_text_array_end(&text);
@@ -96,8 +80,7 @@ static void reply_finders(const struct waiting *waiting, const struct query_repl
     struct json_text text = {0};
     json_text_object(&text);
     routes_write_behind(&text, reply->behind_since_ms);
-    json_text_key(&text, "finders");
-    json_text_array(&text);
+    json_text_add_array(&text, "finders");
     for (uint32_t i = 0; i < list->count; i++)
         write_finder(&text, &list->lines[i]);
     json_text_array_end(&text);

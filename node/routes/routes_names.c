@@ -82,10 +82,8 @@ static void reply_named(const struct naming *naming)
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "player");
-    json_text_player(&text, &naming->waiting->player);
-    json_text_key(&text, "name");
-    json_text_string(&text, naming->name.text);
+    json_text_add_player(&text, "player", &naming->waiting->player);
+    json_text_add_string(&text, "name", naming->name.text);
     json_text_object_end(&text);
     routes_reply(naming->waiting->request, &text);
 }
@@ -169,10 +167,8 @@ static void erased(void *context, const struct query_reply *reply)
     if (request != NULL && (done == STATUS_OK || done == STATUS_NOT_FOUND)) {
         struct json_text text = {0};
         json_text_object(&text);
-        json_text_key(&text, "player");
-        json_text_player(&text, &waiting->player);
-        json_text_key(&text, "erased");
-        json_text_bool(&text, true);
+        json_text_add_player(&text, "player", &waiting->player);
+        json_text_add_bool(&text, "erased", true);
         json_text_object_end(&text);
         routes_reply(request, &text);
     } else if (request != NULL && done == STATUS_CONFLICT) {

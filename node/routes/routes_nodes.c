@@ -108,14 +108,11 @@ static void reply_member_state(const struct waiting *waiting)
     const struct member *member = routes_find_member(waiting->routes, &waiting->name);
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "node");
-    json_text_string(&text, waiting->name.text);
-    json_text_key(&text, "draining");
-    json_text_bool(&text, member != NULL && member->member_state != MEMBER_STATE_FULL);
-    if (member != NULL && member->member_state == MEMBER_STATE_PASSIVE) {
-        json_text_key(&text, "copies_stay");
-        json_text_bool(&text, true);
-    }
+    json_text_add_string(&text, "node", waiting->name.text);
+    json_text_add_bool(&text, "draining",
+                       member != NULL && member->member_state != MEMBER_STATE_FULL);
+    if (member != NULL && member->member_state == MEMBER_STATE_PASSIVE)
+        json_text_add_bool(&text, "copies_stay", true);
     json_text_object_end(&text);
     routes_reply(waiting->request, &text);
 }
@@ -124,10 +121,8 @@ static void reply_removed(const struct waiting *waiting)
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "node");
-    json_text_string(&text, waiting->name.text);
-    json_text_key(&text, "removed");
-    json_text_bool(&text, true);
+    json_text_add_string(&text, "node", waiting->name.text);
+    json_text_add_bool(&text, "removed", true);
     json_text_object_end(&text);
     routes_reply(waiting->request, &text);
 }

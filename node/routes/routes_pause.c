@@ -80,10 +80,8 @@ static void put_text(struct writer *writer, const char *text)
 static void begin_reply(struct json_text *text, const struct hunt *hunt, bool paused)
 {
     json_text_object(text);
-    json_text_key(text, "hunt");
-    json_text_string(text, hunt->name.text);
-    json_text_key(text, "play");
-    json_text_string(text, paused ? "paused" : "open");
+    json_text_add_string(text, "hunt", hunt->name.text);
+    json_text_add_string(text, "play", paused ? "paused" : "open");
 }
 
 /* Replies with the newest version, which resumes the hunt or has already done so. */
@@ -96,14 +94,11 @@ static void reply_resumed(const struct call *call, const struct hunt *hunt)
     struct json_text text = {0};
     CHECK(version != NULL);
     begin_reply(&text, hunt, routes_hunt_paused(call, hunt));
-    if (hunt->pause.number != 0 && until != RECORD_NO_EPOCH) {
-        json_text_key(&text, "resumes_ms");
-        json_text_number(&text, hlc_us(epoch_start(until, settings->epoch_ms)) / 1000);
-    }
-    json_text_key(&text, "active_from_epoch");
-    json_text_quoted(&text, version->active_from_epoch);
-    json_text_key(&text, "version");
-    json_text_number(&text, version->version);
+    if (hunt->pause.number != 0 && until != RECORD_NO_EPOCH)
+        json_text_add_number(&text, "resumes_ms",
+                             hlc_us(epoch_start(until, settings->epoch_ms)) / 1000);
+    json_text_add_quoted(&text, "active_from_epoch", version->active_from_epoch);
+    json_text_add_number(&text, "version", version->version);
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }
@@ -113,8 +108,7 @@ static void reply_paused(const struct waiting *waiting, const struct effect *def
     const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
     begin_reply(&text, hunt, true);
-    json_text_key(&text, "since_ms");
-    json_text_number(&text, hunt->pause.since_us / 1000);
+    json_text_add_number(&text, "since_ms", hunt->pause.since_us / 1000);
     routes_write_numbers(&text, "missing_ranges", defined->defined.missing,
                          defined->defined.missing_count);
     json_text_object_end(&text);
@@ -225,8 +219,7 @@ static void reply_message(const struct waiting *waiting)
     const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_key(&text, "hunt");
-    json_text_string(&text, hunt->name.text);
+    json_text_add_string(&text, "hunt", hunt->name.text);
     routes_write_message(&text, hunt);
     json_text_object_end(&text);
     routes_reply(waiting->request, &text);
@@ -295,12 +288,10 @@ static void deleted(void *context, const struct effect *defined)
         const uint64_t from = defined->defined.active_from_epoch;
         struct json_text text = {0};
         json_text_object(&text);
-        json_text_key(&text, "hunt");
-        json_text_string(&text, routes_waiting_hunt(waiting)->name.text);
-        json_text_key(&text, "deleted");
-        json_text_bool(&text, true);
-        json_text_key(&text, "ends_ms");
-        json_text_number(&text, hlc_us(epoch_start(from, settings->epoch_ms)) / 1000);
+        json_text_add_string(&text, "hunt", routes_waiting_hunt(waiting)->name.text);
+        json_text_add_bool(&text, "deleted", true);
+        json_text_add_number(&text, "ends_ms",
+                             hlc_us(epoch_start(from, settings->epoch_ms)) / 1000);
         json_text_object_end(&text);
         routes_reply(waiting->request, &text);
     } else if (waiting->request != NULL) {

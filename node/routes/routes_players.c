@@ -11,18 +11,13 @@
 static void write_place(struct json_text *text, enum plane plane, const struct treasure *treasure)
 {
     if (plane == PLANE_GEO) {
-        json_text_key(text, "lat");
-        json_text_degrees(text, treasure->y);
-        json_text_key(text, "lon");
-        json_text_degrees(text, treasure->x);
+        json_text_add_degrees(text, "lat", treasure->y);
+        json_text_add_degrees(text, "lon", treasure->x);
     } else {
-        json_text_key(text, "x");
-        json_text_signed(text, treasure->x);
-        json_text_key(text, "y");
-        json_text_signed(text, treasure->y);
+        json_text_add_signed(text, "x", treasure->x);
+        json_text_add_signed(text, "y", treasure->y);
     }
-    json_text_key(text, "radius");
-    json_text_number(text, treasure->radius);
+    json_text_add_number(text, "radius", treasure->radius);
 }
 
 /* The position of a locked treasure is withheld, even if it is `shown` once unlocked. */
@@ -30,22 +25,14 @@ static void write_open_one(struct json_text *text, enum plane plane,
                            const struct treasure *treasure, const struct open_treasure *open)
 {
     json_text_object(text);
-    json_text_key(text, "id");
-    json_text_string(text, treasure->id.text);
-    if (treasure->hint != NULL) {
-        json_text_key(text, "hint");
-        json_text_string(text, treasure->hint);
-    }
-    json_text_key(text, "points");
-    json_text_number(text, open->points);
-    if (treasure->supply > 0) {
-        json_text_key(text, "supply_left");
-        json_text_number(text, open->supply_left);
-    }
-    if (open->reactions_missing > 0) {
-        json_text_key(text, "reactions_missing");
-        json_text_number(text, open->reactions_missing);
-    }
+    json_text_add_string(text, "id", treasure->id.text);
+    if (treasure->hint != NULL)
+        json_text_add_string(text, "hint", treasure->hint);
+    json_text_add_number(text, "points", open->points);
+    if (treasure->supply > 0)
+        json_text_add_number(text, "supply_left", open->supply_left);
+    if (open->reactions_missing > 0)
+        json_text_add_number(text, "reactions_missing", open->reactions_missing);
     routes_write_flag(text, "by_code", code_given(&treasure->code));
     if (treasure->shown && open->reactions_missing == 0)
         write_place(text, plane, treasure);
@@ -66,8 +53,7 @@ static void write_open_list(struct json_text *text, const struct definition *def
 static void write_open(struct json_text *text, const struct player_answer *answer)
 {
     const struct player_page *page = &answer->page;
-    json_text_key(text, "open");
-    json_text_array(text);
+    json_text_add_array(text, "open");
     write_open_list(text, answer->definition, page->open, answer->open, page->open_count);
     write_open_list(text, answer->definition, page->locked, answer->locked, page->locked_count);
     json_text_array_end(text);
@@ -75,8 +61,7 @@ static void write_open(struct json_text *text, const struct player_answer *answe
 
 static void write_reactions(struct json_text *text, const struct player_answer *answer)
 {
-    json_text_key(text, "reactions");
-    json_text_object(text);
+    json_text_add_object(text, "reactions");
     for (uint32_t i = 0; i < answer->received_count; i++) {
         json_text_key_text(text, answer->received[i].emoji.text);
         json_text_number(text, answer->received[i].count);
@@ -88,21 +73,15 @@ static void write_head(struct json_text *text, const struct waiting *waiting,
                        const struct query_reply *reply)
 {
     const struct player_answer *answer = &reply->player;
-    json_text_key(text, "player");
-    json_text_player(text, &waiting->player);
+    json_text_add_player(text, "player", &waiting->player);
     routes_write_name(text, reply->name.text);
-    json_text_key(text, "score");
-    json_text_quoted_signed(text, answer->page.score);
-    if (answer->page.banned) {
-        json_text_key(text, "banned");
-        json_text_bool(text, true);
-    }
+    json_text_add_quoted_signed(text, "score", answer->page.score);
+    if (answer->page.banned)
+        json_text_add_bool(text, "banned", true);
     if (!answer->ranked || waiting->unranked)
         return;
-    json_text_key(text, "rank");
-    json_text_number(text, answer->rank);
-    json_text_key(text, "rank_epoch");
-    json_text_quoted(text, answer->rank_epoch);
+    json_text_add_number(text, "rank", answer->rank);
+    json_text_add_quoted(text, "rank_epoch", answer->rank_epoch);
 }
 
 static void reply_page(const struct waiting *waiting, const struct query_reply *reply)
@@ -114,8 +93,7 @@ static void reply_page(const struct waiting *waiting, const struct query_reply *
     json_text_object(&text);
     write_head(&text, waiting, reply);
     if (waiting->brief) {
-        json_text_key(&text, "epoch");
-        json_text_quoted(&text, answer->epoch);
+        json_text_add_quoted(&text, "epoch", answer->epoch);
         json_text_object_end(&text);
         routes_reply_cached(waiting->request, &text, ROUTES_CACHE_CHECKED);
         return;
@@ -125,11 +103,9 @@ static void reply_page(const struct waiting *waiting, const struct query_reply *
     routes_write_treasures(&text, "won", hunt, page->won, page->won_count);
     routes_write_treasures(&text, "lost", hunt, page->lost, page->lost_count);
     write_open(&text, answer);
-    json_text_key(&text, "last_seq");
-    json_text_quoted(&text, page->last_seq);
+    json_text_add_quoted(&text, "last_seq", page->last_seq);
     write_reactions(&text, answer);
-    json_text_key(&text, "epoch");
-    json_text_quoted(&text, answer->epoch);
+    json_text_add_quoted(&text, "epoch", answer->epoch);
     routes_write_settled(&text, answer->settled, answer->settled_through);
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_object_end(&text);

@@ -254,15 +254,13 @@ void routes_write_flag(struct json_text *text, const char *key, bool flag)
 {
     if (!flag)
         return;
-    json_text_key(text, key);
-    json_text_bool(text, true);
+    json_text_add_bool(text, key, true);
 }
 
 void routes_write_numbers(struct json_text *text, const char *key, const uint32_t *numbers,
                           uint32_t count)
 {
-    json_text_key(text, key);
-    json_text_array(text);
+    json_text_add_array(text, key);
     for (uint32_t i = 0; i < count; i++)
         json_text_number(text, numbers[i]);
     json_text_array_end(text);
@@ -271,8 +269,7 @@ void routes_write_numbers(struct json_text *text, const char *key, const uint32_
 void routes_write_treasures(struct json_text *text, const char *key, const struct hunt *hunt,
                             const uint16_t *numbers, uint16_t count)
 {
-    json_text_key(text, key);
-    json_text_array(text);
+    json_text_add_array(text, key);
     for (uint16_t i = 0; i < count; i++) {
         if (numbers[i] < hunt->names.count)
             json_text_string(text, hunt->names.names[numbers[i]].text);
@@ -284,22 +281,19 @@ void routes_write_settled(struct json_text *text, bool settled, uint64_t epoch)
 {
     if (!settled)
         return;
-    json_text_key(text, "settled_through_epoch");
-    json_text_quoted(text, epoch);
+    json_text_add_quoted(text, "settled_through_epoch", epoch);
 }
 
 void routes_write_name(struct json_text *text, const char *name)
 {
     if (name == NULL || name[0] == '\0')
         return;
-    json_text_key(text, "name");
-    json_text_string(text, name);
+    json_text_add_string(text, "name", name);
 }
 
 void routes_write_behind(struct json_text *text, uint64_t since_ms)
 {
     if (since_ms == 0)
         return;
-    json_text_key(text, "behind_since_ms");
-    json_text_number(text, since_ms);
+    json_text_add_number(text, "behind_since_ms", since_ms);
 }

@@ -54,8 +54,7 @@ static void write_state(void *context, uint16_t number, enum event_view view,
     const struct hunt *hunt = system_state_hunt(system, number);
     (void)view; /* the hunt's state is public */
     json_text_object(text);
-    json_text_key(text, "type");
-    json_text_string(text, "state");
+    json_text_add_string(text, "type", "state");
     if (hunt != NULL)
         routes_write_hunt_state(text, routes, hunt);
     json_text_object_end(text);
