@@ -39,11 +39,6 @@ struct attack {
     struct pollfd *polls;
 };
 
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_us() / 1000;
-}
-
 /* --- Connections ------------------------------------------------------------------------------ */
 
 static void hang_up(struct attacker *attacker)
@@ -191,9 +186,9 @@ static void go_slowly(struct attack *attack, struct attacker *attacker)
     static const struct bad_request request = {.bytes = text, .count = sizeof text - 1};
     if (attacker->fd < 0 && call(attacker, attack->options->target))
         begin(attacker, &request);
-    if (attacker->fd < 0 || now_ms() < attacker->due_ms)
+    if (attacker->fd < 0 || clock_monotonic_ms() < attacker->due_ms)
         return;
-    attacker->due_ms = now_ms() + SLOW_BYTE_MS;
+    attacker->due_ms = clock_monotonic_ms() + SLOW_BYTE_MS;
     if (attacker->sent < request.count)
         (void)send_some(attacker, 1);
 }
@@ -246,9 +241,9 @@ static void wait_for_some(struct attack *attack)
 /* Waits for the outstanding responses. */
 static void finish(struct attack *attack)
 {
-    const uint64_t from = now_ms();
+    const uint64_t from = clock_monotonic_ms();
     bool waits = true;
-    while (waits && now_ms() - from < LAST_ANSWERS_MS) {
+    while (waits && clock_monotonic_ms() - from < LAST_ANSWERS_MS) {
         waits = false;
         for (uint32_t i = 0; i < attack->count; i++)
             waits = waits || (attack->attackers[i].request != NULL && !attack->attackers[i].slow);
@@ -266,12 +261,12 @@ static bool put_hunt(struct attack *attack, const char *hunt, const char *yaml)
                                "Content-Type: application/yaml\r\nContent-Length: %zu\r\n\r\n%s",
                                hunt, strlen(yaml), yaml);
     const struct bad_request request = {.bytes = text, .count = (size_t)bytes};
-    const uint64_t from = now_ms();
+    const uint64_t from = clock_monotonic_ms();
     int status = 0;
     if (!call(attacker, attack->options->target))
         return false;
     begin(attacker, &request);
-    while (status == 0 && now_ms() - from < LAST_ANSWERS_MS) {
+    while (status == 0 && clock_monotonic_ms() - from < LAST_ANSWERS_MS) {
         struct pollfd wait = {.fd = attacker->fd, .events = POLLIN};
         if (attacker->sent < request.count && !send_some(attacker, SIZE_MAX))
             break;
@@ -287,12 +282,12 @@ static bool put_hunt(struct attack *attack, const char *hunt, const char *yaml)
 
 static void attack_for(struct attack *attack)
 {
-    const uint64_t from = now_ms();
+    const uint64_t from = clock_monotonic_ms();
     uint64_t spent = 0;
     while (spent < (uint64_t)attack->options->seconds * 1000) {
         start_due(attack, 1 + spent * attack->options->rate / 1000);
         wait_for_some(attack);
-        spent = now_ms() - from;
+        spent = clock_monotonic_ms() - from;
     }
     finish(attack);
 }

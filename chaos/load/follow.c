@@ -13,6 +13,7 @@
 #include <event2/event.h>
 
 #include "cluster/base/check.h"
+#include "node/base/clock.h"
 #include "node/http/http_chunks.h"
 #include "node/http/http_trust.h"
 
@@ -50,13 +51,6 @@ struct following {
     char buffer[READ_BYTES];
 };
 
-static uint64_t wall_us(void)
-{
-    struct timespec now;
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
-}
-
 /* --- Stream parsing --------------------------------------------------------------------------- */
 
 static void take_data(struct follow_client *follower, const char *data, size_t bytes)
@@ -68,7 +62,8 @@ static void take_data(struct follow_client *follower, const char *data, size_t b
     all->report->events++;
     if (all->record != NULL && follower->number < all->options->noted)
         (void)fprintf(all->record, "{\"reader\":%u,\"at_us\":%llu,\"event\":%.*s}\n",
-                      (unsigned)follower->number, (unsigned long long)wall_us(), (int)bytes, data);
+                      (unsigned)follower->number,
+                      (unsigned long long)clock_system_us(CLOCK_REALTIME), (int)bytes, data);
 }
 
 /* A message's id takes effect at the blank line that ends the message. */

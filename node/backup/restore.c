@@ -11,6 +11,7 @@
 
 #include "cluster/base/check.h"
 #include "node/backup/backup_read.h"
+#include "node/base/clock.h"
 #include "node/base/directory.h"
 #include "node/base/exit_code.h"
 #include "node/base/log.h"
@@ -39,13 +40,6 @@ static int fail(const struct backup_restore *restoring, enum status status, cons
     const bool usage = status == STATUS_INVALID || status == STATUS_UNSUPPORTED ||
                        status == STATUS_CONFLICT || status == STATUS_NOT_FOUND;
     return usage ? EXIT_CONFIGURATION : status == STATUS_NO_MEMORY ? EXIT_FAILURE : EXIT_DISK;
-}
-
-static uint64_t physical_us(void)
-{
-    struct timespec now;
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
 }
 
 /* --- The directory ---------------------------------------------------------------------------- */
@@ -110,7 +104,8 @@ static int open_directory(struct backup_restore *restoring)
             "it already belongs to a cluster: use an empty directory, or move this one away");
     }
     if (status == STATUS_OK)
-        status = identity_load(&directory->identity, directory->store, false, physical_us());
+        status = identity_load(&directory->identity, directory->store, false,
+                               clock_system_us(CLOCK_REALTIME));
     if (status != STATUS_OK)
         return fail(restoring, status, what, status_name(status));
     status = open_snapshots(restoring, &snapshots_error);
@@ -136,7 +131,7 @@ static enum status read_file(struct backup_restore *restoring, uint64_t cluster)
                    config->peer.advertise[0] != '\0' ? config->peer.advertise
                                                      : config->peer.listen);
     const enum status status = identity_random(&core.index_secret);
-    return status == STATUS_OK ? backup_read(restoring->fd, &core, physical_us(),
+    return status == STATUS_OK ? backup_read(restoring->fd, &core, clock_system_us(CLOCK_REALTIME),
                                              &restoring->recovery, &restoring->info)
                                : status;
 }

@@ -94,9 +94,19 @@ struct clock_error clock_error(int state, const struct timex *timex)
     };
 }
 
+uint64_t clock_system_us(clockid_t id)
+{
+    return (uint64_t)read_us(id);
+}
+
 uint64_t clock_monotonic_us(void)
 {
     return (uint64_t)read_us(CLOCK_MONOTONIC);
+}
+
+uint64_t clock_monotonic_ms(void)
+{
+    return clock_monotonic_us() / 1000;
 }
 
 void clock_read(struct clock *clock, struct clock_reading *ret_reading)

@@ -9,6 +9,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <time.h>
 
 #include "cluster/values/now.h"
 
@@ -65,8 +66,12 @@ struct now clock_advance(struct clock *clock, const struct clock_reading *readin
  * behind. */
 int64_t clock_behind_us(const struct clock *clock, const struct clock_reading *reading);
 
-/* Returns the monotonic time, for durations and timeouts. */
+/* Returns the time of a system clock, such as CLOCK_REALTIME. Any thread. */
+uint64_t clock_system_us(clockid_t id);
+
+/* Return the monotonic time, for durations and timeouts. Any thread. */
 uint64_t clock_monotonic_us(void);
+uint64_t clock_monotonic_ms(void);
 
 /* Reads the system clocks. The error bound is refreshed occasionally and the wall clock once a
  * millisecond, which is enough for slewing. */

@@ -15,6 +15,7 @@
 #include "cluster/raft/group.h"
 #include "node/backup/backup_file.h"
 #include "node/backup/backup_read.h"
+#include "node/base/clock.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 #include "node/base/unfinished.h"
@@ -61,13 +62,6 @@ struct backup_download {
     struct ctl_answer failure; /* the last error */
     char why[400];
 };
-
-static uint64_t clock_us(clockid_t clock)
-{
-    struct timespec now;
-    (void)clock_gettime(clock, &now);
-    return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
-}
 
 static void sleep_before_retry(void)
 {
@@ -176,7 +170,7 @@ static void poll_nodes(struct backup_download *backup, uint64_t epoch)
     char target[CTL_TARGET_BYTES];
     char number[24];
     memset(backup->sources, 0, sizeof backup->sources);
-    backup->pinned_us = clock_us(CLOCK_MONOTONIC);
+    backup->pinned_us = clock_system_us(CLOCK_MONOTONIC);
     (void)snprintf(number, sizeof number, "%" PRIu64, epoch);
     const json_t *members = json_object_get(backup->cluster, "members");
     for (size_t i = 0; i < json_array_size(members) && i < NODES_MAX; i++) {
@@ -251,7 +245,7 @@ static bool take_inventory(struct backup_download *backup)
 static void renew_pins(struct backup_download *backup)
 {
     char target[CTL_TARGET_BYTES];
-    const uint64_t now_us = clock_us(CLOCK_MONOTONIC);
+    const uint64_t now_us = clock_system_us(CLOCK_MONOTONIC);
     if (now_us - backup->pinned_us < backup->pin_us / 4)
         return;
     backup->pinned_us = now_us;
@@ -272,7 +266,7 @@ static bool await_epoch(struct backup_download *backup)
 {
     const uint64_t wait_us =
         2 * UINT64_C(1000) * backup->head.epoch_ms + TIMEOUT_S * UINT64_C(1000000);
-    const uint64_t start_us = clock_us(CLOCK_MONOTONIC);
+    const uint64_t start_us = clock_system_us(CLOCK_MONOTONIC);
     bool seen = false;
     for (;; sleep_before_retry()) {
         poll_nodes(backup, backup->head.epoch);
@@ -282,7 +276,7 @@ static bool await_epoch(struct backup_download *backup)
         seen = missing == backup->head.ranges;
         if (backup->shows_progress)
             (void)fprintf(stderr, "\rwaiting for epoch %" PRIu64 " to end ", backup->head.epoch);
-        if (seen || clock_us(CLOCK_MONOTONIC) - start_us < wait_us)
+        if (seen || clock_system_us(CLOCK_MONOTONIC) - start_us < wait_us)
             continue;
         return fail_missing(backup, missing);
     }
@@ -311,7 +305,7 @@ static void throttle(const struct backup_download *backup)
 {
     const uint64_t rate = backup->arguments->rate > 0 ? backup->arguments->rate : RATE_MB;
     const uint64_t due_us = backup->began_us + backup->file.bytes / rate;
-    const uint64_t now_us = clock_us(CLOCK_MONOTONIC);
+    const uint64_t now_us = clock_system_us(CLOCK_MONOTONIC);
     if (due_us > now_us)
         (void)nanosleep(&(struct timespec){.tv_sec = (time_t)((due_us - now_us) / 1000000),
                                            .tv_nsec = (long)((due_us - now_us) % 1000000 * 1000)},
@@ -322,7 +316,7 @@ static void throttle(const struct backup_download *backup)
 static bool get_chunk(struct backup_download *backup, const char *target, const char **ret_data,
                       size_t *ret_bytes)
 {
-    const uint64_t start_us = clock_us(CLOCK_MONOTONIC);
+    const uint64_t start_us = clock_system_us(CLOCK_MONOTONIC);
     uint32_t failures = 0;
     throttle(backup);
     renew_pins(backup);
@@ -332,7 +326,7 @@ static bool get_chunk(struct backup_download *backup, const char *target, const 
             return true;
         failures += is_unreachable(&answer);
         if (answer.status == 503 && failures < UNREACHABLE_TRIES &&
-            clock_us(CLOCK_MONOTONIC) - start_us < TIMEOUT_S * UINT64_C(1000000)) {
+            clock_system_us(CLOCK_MONOTONIC) - start_us < TIMEOUT_S * UINT64_C(1000000)) {
             json_decref(answer.json);
             continue;
         }
@@ -427,8 +421,8 @@ static bool copy_group(struct backup_download *backup, uint32_t place)
 static bool copy_all(struct backup_download *backup)
 {
     const struct backup_part end = {.kind = BACKUP_END};
-    backup->began_us = clock_us(CLOCK_MONOTONIC);
-    backup->head.made_us = clock_us(CLOCK_REALTIME);
+    backup->began_us = clock_system_us(CLOCK_MONOTONIC);
+    backup->head.made_us = clock_system_us(CLOCK_REALTIME);
     if (!written(backup, backup_writer_init(&backup->file, backup->file.fd, &backup->head)) ||
         !copy_group(backup, RANGES_MAX))
         return false;
@@ -462,9 +456,8 @@ static void show_verified(const json_t *read)
 {
     (void)printf("%s is intact: cluster %s as of %s, %lld players in %lld ranges\n",
                  print_text(read, "file"), print_text(read, "cluster_id"),
-                 print_text(read, "as_of"),
-                 (long long)json_integer_value(json_object_get(read, "players")),
-                 (long long)json_integer_value(json_object_get(read, "ranges")));
+                 print_text(read, "as_of"), print_integer(read, "players"),
+                 print_integer(read, "ranges"));
 }
 
 /* Starts over with the remaining replicas if the source disappears during the copy: a range moved,
@@ -546,7 +539,7 @@ static struct ctl_answer verify(const char *path)
         (void)snprintf(why, sizeof why, "%s: %s", path, strerror(errno));
         return ctl_problem(why);
     }
-    const enum status status = backup_verify(fd, clock_us(CLOCK_REALTIME), &players, &info);
+    const enum status status = backup_verify(fd, clock_system_us(CLOCK_REALTIME), &players, &info);
     (void)close(fd);
     if (status != STATUS_OK) {
         (void)snprintf(why, sizeof why, "%s: %s", path,

@@ -92,9 +92,8 @@ static void show_epoch(const json_t *epoch)
     print_clean(stdout, print_text(epoch, "epoch"));
     (void)fputs(", ", stdout);
     print_clean(stdout, print_text(epoch, "state"));
-    (void)printf("\nranges in  %lld of %lld",
-                 (long long)json_integer_value(json_object_get(epoch, "ranges_in")),
-                 (long long)json_integer_value(json_object_get(epoch, "ranges")));
+    (void)printf("\nranges in  %lld of %lld", print_integer(epoch, "ranges_in"),
+                 print_integer(epoch, "ranges"));
     if (json_array_size(missing) > 0) {
         (void)fputs(", missing ", stdout);
         print_list(stdout, missing);

@@ -9,6 +9,7 @@
 #include <sodium.h>
 
 #include "cluster/base/check.h"
+#include "node/ctl/print.h"
 
 /* Cards per page, in rows of two. */
 #define PAGE_CARDS 6
@@ -162,18 +163,11 @@ static const char head[] =
     "p { font-size: 3mm }\n"
     "</style>\n";
 
-/* Returns "" if the member is missing. */
-static const char *text_of(const json_t *object, const char *key)
-{
-    const char *text = json_string_value(json_object_get(object, key));
-    return text != NULL ? text : "";
-}
-
 enum status code_sheet_write(FILE *file, const json_t *hunt, const char *base)
 {
-    const char *title = text_of(hunt, "title");
+    const char *title = print_text(hunt, "title");
     const json_t *treasures = json_object_get(hunt, "treasures");
-    struct code_sheet sheet = {.file = file, .hunt = text_of(hunt, "hunt"), .base = base};
+    struct code_sheet sheet = {.file = file, .hunt = print_text(hunt, "hunt"), .base = base};
     sheet.title = title[0] != '\0' ? title : sheet.hunt;
     enum status status = STATUS_OK;
     unsigned cards = 0;
@@ -182,13 +176,13 @@ enum status code_sheet_write(FILE *file, const json_t *hunt, const char *base)
     (void)fputc('\n', file);
     for (size_t i = 0; status == STATUS_OK && i < json_array_size(treasures); i++) {
         const json_t *treasure = json_array_get(treasures, i);
-        const char *code = text_of(treasure, "code");
+        const char *code = print_text(treasure, "code");
         if (code[0] == '\0')
             continue;
         if (cards % PAGE_CARDS == 0)
             (void)fputs(cards > 0 ? "</main>\n<main>\n" : "<main>\n", file);
         cards++;
-        status = write_card(&sheet, text_of(treasure, "id"), code);
+        status = write_card(&sheet, print_text(treasure, "id"), code);
     }
     (void)fputs(cards > 0 ? "</main>\n</html>\n" : "</html>\n", file);
     return status;

@@ -47,8 +47,7 @@ static void print_claim(const json_t *receipt)
     print_clean(stderr, print_text(receipt, "outcome"));
     (void)fputc(' ', stderr);
     print_clean(stderr, print_text(receipt, "treasure"));
-    (void)fprintf(stderr, ", %lld points\n",
-                  (long long)json_integer_value(json_object_get(receipt, "points")));
+    (void)fprintf(stderr, ", %lld points\n", print_integer(receipt, "points"));
 }
 
 static bool is_yes(void)
@@ -148,8 +147,7 @@ int ctl_unban(struct ctl *ctl, const struct ctl_arguments *arguments)
 static void show_adjusted(const json_t *answer)
 {
     print_clean(stdout, print_text(answer, "key"));
-    (void)printf(": %lld points; the score is ",
-                 (long long)json_integer_value(json_object_get(answer, "points")));
+    (void)printf(": %lld points; the score is ", print_integer(answer, "points"));
     print_clean(stdout, print_text(answer, "score"));
     (void)fputc('\n', stdout);
 }
@@ -218,7 +216,7 @@ static void show_corrections(const json_t *answer)
                                         "TREASURE",   "REASON", "BY",      NULL};
     static const char *const keys[] = {"points", "key", "seq", "treasure", "reason", "by"};
     const json_t *list = json_object_get(answer, "corrections");
-    const long long earlier = (long long)json_integer_value(json_object_get(answer, "earlier"));
+    const long long earlier = print_integer(answer, "earlier");
     struct sheet sheet;
     if (json_array_size(list) == 0) {
         (void)puts("no corrections");

@@ -139,24 +139,20 @@ static void show_member(const json_t *object, const char *key, const char *head)
     (void)fputc('\n', stdout);
 }
 
-static double number_of(const json_t *object, const char *key)
-{
-    return json_number_value(json_object_get(object, key));
-}
-
 static void show_extent(const json_t *object)
 {
     const json_t *extent = json_object_get(object, "extent");
     if (json_object_get(extent, "x_min") != NULL)
         (void)printf("places    x from %.0f to %.0f, y from %.0f to %.0f\n",
-                     number_of(extent, "x_min"), number_of(extent, "x_max"),
-                     number_of(extent, "y_min"), number_of(extent, "y_max"));
+                     print_number(extent, "x_min"), print_number(extent, "x_max"),
+                     print_number(extent, "y_min"), print_number(extent, "y_max"));
     else if (extent != NULL)
         (void)printf("places    latitude %g to %g, longitude %g to %g: %.1f km north to south, "
                      "%.1f km west to east\n",
-                     number_of(extent, "south"), number_of(extent, "north"),
-                     number_of(extent, "west"), number_of(extent, "east"),
-                     number_of(extent, "height_m") / 1000, number_of(extent, "width_m") / 1000);
+                     print_number(extent, "south"), print_number(extent, "north"),
+                     print_number(extent, "west"), print_number(extent, "east"),
+                     print_number(extent, "height_m") / 1000,
+                     print_number(extent, "width_m") / 1000);
 }
 
 /* Omits members that the response lacks, since the node may be older. */
@@ -166,8 +162,7 @@ static void show_put(const json_t *object, bool dry_run)
     if (dry_run) {
         (void)puts(": valid; not published (dry run)");
     } else {
-        (void)printf(": version %lld, active from epoch ",
-                     (long long)json_integer_value(json_object_get(object, "version")));
+        (void)printf(": version %lld, active from epoch ", print_integer(object, "version"));
         print_clean(stdout, print_text(object, "active_from_epoch"));
         const json_t *seconds = json_object_get(object, "active_in_s");
         if (json_integer_value(seconds) > 0)

@@ -24,9 +24,9 @@ void ctl_print_level(const json_t *level)
     const char *waits = print_text(level, "waits_for");
     const json_t *nodes = json_object_get(level, "nodes");
     const bool held = json_is_true(json_object_get(level, "held"));
-    (void)printf("level    %lld", (long long)json_integer_value(json_object_get(level, "level")));
+    (void)printf("level    %lld", print_integer(level, "level"));
     if (json_object_get(level, "next") != NULL)
-        (void)printf("; %lld ", (long long)json_integer_value(json_object_get(level, "next")));
+        (void)printf("; %lld ", print_integer(level, "next"));
     if (strcmp(waits, "nodes") == 0) {
         (void)fputs("is waiting for an upgrade of ", stdout);
         print_list(stdout, nodes);

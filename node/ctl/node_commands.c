@@ -49,15 +49,11 @@ static const json_t *find_member(const json_t *cluster, const char *name)
     return NULL;
 }
 
-static long long number_of(const json_t *object, const char *key)
-{
-    return (long long)json_integer_value(json_object_get(object, key));
-}
-
 /* Prints the counts only if they have changed. */
 static void show_progress(const struct ctl *ctl, const json_t *member, long long shown[2])
 {
-    const long long leads = number_of(member, "leads"), holds = number_of(member, "replicas");
+    const long long leads = print_integer(member, "leads"),
+                    holds = print_integer(member, "replicas");
     if (ctl->json || (leads == shown[0] && holds == shown[1]))
         return;
     shown[0] = leads;
@@ -70,8 +66,8 @@ static void show_progress(const struct ctl *ctl, const json_t *member, long long
 static void show_drained(const json_t *member)
 {
     print_clean(stdout, print_text(member, "name"));
-    (void)puts(number_of(member, "replicas") > 0 ? " leads no ranges, and can be stopped"
-                                                 : " is empty, and can be stopped");
+    (void)puts(print_integer(member, "replicas") > 0 ? " leads no ranges, and can be stopped"
+                                                     : " is empty, and can be stopped");
 }
 
 /* Polls until the node can be stopped. The connected node may learn of the drain slightly after it

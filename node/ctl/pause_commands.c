@@ -127,7 +127,7 @@ static bool confirm_deletion(const char *hunt, const json_t *board)
     print_clean(stderr, hunt);
     (void)fprintf(stderr,
                   ", with %lld players and all their finds.\nType the hunt's id to confirm: ",
-                  (long long)json_integer_value(json_object_get(board, "players")));
+                  print_integer(board, "players"));
     if (fgets(typed, sizeof typed, stdin) == NULL)
         return false;
     typed[strcspn(typed, "\r\n")] = '\0';

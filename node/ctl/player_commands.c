@@ -7,11 +7,6 @@
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 
-static long long number_of(const json_t *object, const char *key)
-{
-    return (long long)json_integer_value(json_object_get(object, key));
-}
-
 /* Prints "NAME TEXT" in two columns if the member exists. */
 static void show_text(const char *name, const json_t *object, const char *key)
 {
@@ -51,7 +46,7 @@ static void show_board(const json_t *board)
     print_clean(stdout, print_text(board, "epoch"));
     (void)fputs(", ", stdout);
     print_clean(stdout, print_text(board, "state"));
-    (void)printf(", %lld players", number_of(board, "players"));
+    (void)printf(", %lld players", print_integer(board, "players"));
     if (json_array_size(missing) > 0) {
         (void)fputs(", missing ranges ", stdout);
         print_list(stdout, missing);
@@ -67,10 +62,11 @@ static void show_around(const json_t *around)
     (void)fputs(", around ", stdout);
     print_clean(stdout, print_text(around, "player"));
     if (json_object_get(around, "rank") != NULL)
-        (void)printf(", ranked %lld of %lld in epoch ", number_of(around, "rank"),
-                     number_of(around, "players"));
+        (void)printf(", ranked %lld of %lld in epoch ", print_integer(around, "rank"),
+                     print_integer(around, "players"));
     else
-        (void)printf(", who is not among the %lld players of epoch ", number_of(around, "players"));
+        (void)printf(", who is not among the %lld players of epoch ",
+                     print_integer(around, "players"));
     print_clean(stdout, print_text(around, "epoch"));
     (void)fputs("\n\n", stdout);
     show_entries(around);
@@ -210,7 +206,7 @@ static void show_player(const json_t *page)
     if (json_is_true(json_object_get(page, "banned")))
         (void)puts("banned");
     if (json_object_get(page, "rank") != NULL) {
-        (void)printf("%-9s %lld in epoch ", "rank", number_of(page, "rank"));
+        (void)printf("%-9s %lld in epoch ", "rank", print_integer(page, "rank"));
         print_clean(stdout, print_text(page, "rank_epoch"));
         (void)fputc('\n', stdout);
     }

@@ -14,6 +14,16 @@ const char *print_text(const json_t *object, const char *key)
     return text != NULL ? text : "";
 }
 
+long long print_integer(const json_t *object, const char *key)
+{
+    return json_integer_value(json_object_get(object, key));
+}
+
+double print_number(const json_t *object, const char *key)
+{
+    return json_number_value(json_object_get(object, key));
+}
+
 static bool is_control(const char *text)
 {
     const unsigned char first = (unsigned char)text[0];

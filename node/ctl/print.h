@@ -12,6 +12,10 @@
 /* Returns a string member, borrowed from the object, or "" if it is missing or not a string. */
 const char *print_text(const json_t *object, const char *key);
 
+/* Return a member that is an integer, or any number; 0 if it is missing or has another type. */
+long long print_integer(const json_t *object, const char *key);
+double print_number(const json_t *object, const char *key);
+
 /* Prints the text with '?' in place of each control character. */
 void print_clean(FILE *file, const char *text);
 

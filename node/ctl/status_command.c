@@ -105,11 +105,6 @@ struct ctl_answer ctl_get_status(struct ctl *ctl)
 
 /* --- Output ----------------------------------------------------------------------------------- */
 
-static long long number_of(const json_t *object, const char *key)
-{
-    return (long long)json_integer_value(json_object_get(object, key));
-}
-
 static void show_line(const char *head, const char *text, const char *more)
 {
     (void)printf("%-9s", head);
@@ -247,7 +242,7 @@ static void show_node(const json_t *status)
 static void show_certificate(const json_t *status)
 {
     char day[CERTIFICATE_DAY_BYTES];
-    const long long end_ms = number_of(status, "certificate_end_ms");
+    const long long end_ms = print_integer(status, "certificate_end_ms");
     if (end_ms <= 0)
         return;
     certificate_day(day, (uint64_t)end_ms / 1000);
@@ -259,9 +254,9 @@ static void show_certificate(const json_t *status)
  * it. */
 static void show_backup(const json_t *status)
 {
-    const long long until_ms = number_of(status, "last_backup_ms");
+    const long long until_ms = print_integer(status, "last_backup_ms");
     const long long now_ms =
-        strtoll(print_text(status, "epoch"), NULL, 10) * number_of(status, "epoch_ms");
+        strtoll(print_text(status, "epoch"), NULL, 10) * print_integer(status, "epoch_ms");
     const time_t until_s = (time_t)(until_ms / 1000);
     struct tm utc;
     char time[32];
@@ -269,7 +264,7 @@ static void show_backup(const json_t *status)
         strftime(time, sizeof time, "%Y-%m-%d %H:%M UTC", &utc) > 0)
         (void)printf("backup   as of %s, %lld hours ago\n", time,
                      now_ms > until_ms ? (now_ms - until_ms) / 3600000 : 0);
-    else if (number_of(json_object_get(status, "level"), "level") >= LEVEL_BACKUP_TIME)
+    else if (print_integer(json_object_get(status, "level"), "level") >= LEVEL_BACKUP_TIME)
         (void)puts("backup   none was taken");
 }
 
@@ -296,14 +291,14 @@ void ctl_show_status(const json_t *status)
         show_line("cluster", print_text(status, "cluster_id"), "");
         (void)fputc('\n', stdout);
         show_line("epoch", print_text(status, "epoch"), "");
-        (void)printf(", each %lld ms\n", number_of(status, "epoch_ms"));
-        (void)printf("members  %lld, %lld alive\n", number_of(status, "members"),
-                     number_of(status, "members_alive"));
+        (void)printf(", each %lld ms\n", print_integer(status, "epoch_ms"));
+        (void)printf("members  %lld, %lld alive\n", print_integer(status, "members"),
+                     print_integer(status, "members_alive"));
         (void)printf("ranges   %lld, %lld with a leader, %lld led here\n",
-                     number_of(status, "ranges"), number_of(status, "ranges_with_leader"),
-                     number_of(status, "ranges_led"));
-        if (number_of(status, "ranges_moving") > 0)
-            (void)printf("moving   %lld ranges\n", number_of(status, "ranges_moving"));
+                     print_integer(status, "ranges"), print_integer(status, "ranges_with_leader"),
+                     print_integer(status, "ranges_led"));
+        if (print_integer(status, "ranges_moving") > 0)
+            (void)printf("moving   %lld ranges\n", print_integer(status, "ranges_moving"));
         if (json_object_get(status, "level") != NULL)
             ctl_print_level(json_object_get(status, "level"));
         show_backup(status);

@@ -8,6 +8,7 @@
 
 #include "cluster/base/check.h"
 #include "node/ctl/commands.h"
+#include "node/ctl/print.h"
 #include "node/ctl/screen.h"
 #include "node/ctl/traffic.h"
 
@@ -75,11 +76,6 @@ static struct ctl_answer ask(struct ctl *ctl, struct traffic *before)
 
 /* --- Output ----------------------------------------------------------------------------------- */
 
-static double number_of(const json_t *object, const char *key)
-{
-    return json_number_value(json_object_get(object, key));
-}
-
 /* "claims   812/s here, p50 1.4 ms, p99 12 ms" */
 static void show_claims(const json_t *traffic)
 {
@@ -87,10 +83,10 @@ static void show_claims(const json_t *traffic)
         (void)puts("claims   measuring");
         return;
     }
-    (void)printf("claims   %.0f/s here", number_of(traffic, "claims_per_s"));
+    (void)printf("claims   %.0f/s here", print_number(traffic, "claims_per_s"));
     if (json_object_get(traffic, "p50_ms") != NULL)
-        (void)printf(", p50 %.3g ms, p99 %.3g ms", number_of(traffic, "p50_ms"),
-                     number_of(traffic, "p99_ms"));
+        (void)printf(", p50 %.3g ms, p99 %.3g ms", print_number(traffic, "p50_ms"),
+                     print_number(traffic, "p99_ms"));
     (void)fputc('\n', stdout);
 }
 
@@ -98,10 +94,10 @@ static void show(const json_t *status)
 {
     const json_t *traffic = json_object_get(status, "traffic");
     if (traffic != NULL) {
-        const double epochs = number_of(traffic, "lag_epochs");
+        const double epochs = print_number(traffic, "lag_epochs");
         show_claims(traffic);
-        (void)printf("lag      boards %.0f s, winners %.0f epoch%s\n", number_of(traffic, "lag_s"),
-                     epochs, epochs == 1 ? "" : "s");
+        (void)printf("lag      boards %.0f s, winners %.0f epoch%s\n",
+                     print_number(traffic, "lag_s"), epochs, epochs == 1 ? "" : "s");
     }
     ctl_show_status(status);
 }

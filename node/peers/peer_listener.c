@@ -76,11 +76,6 @@ struct peer_listener {
     struct inbound inbounds[PEER_LISTENER_CONNS_MAX];
 };
 
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_us() / 1000;
-}
-
 void raw_message_source(const struct raw_message *raw_message, char text[RAW_MESSAGE_SOURCE_BYTES])
 {
     struct sockaddr_storage from = {.ss_family = AF_UNSPEC};
@@ -211,7 +206,7 @@ static void choose_priority(struct inbound *inbound)
 
 static void count_received(struct inbound *inbound, size_t bytes)
 {
-    const uint64_t at_ms = now_ms();
+    const uint64_t at_ms = clock_monotonic_ms();
     if (at_ms - inbound->counted_ms >= HIGH_LOAD_MS) {
         inbound->counted_ms = at_ms;
         inbound->received_bytes = 0;
@@ -232,7 +227,7 @@ static void on_readable(void *context)
         return;
     }
     if (inbound->trusted || inbound->stream.used == 0)
-        inbound->since_ms = now_ms();
+        inbound->since_ms = clock_monotonic_ms();
     struct sp_bytes read = {listener->read, (size_t)bytes};
     const enum peer_listener_taken taken = take(inbound, &read);
     if (taken == TAKEN_ENDED)
@@ -263,7 +258,7 @@ static void on_again(void *context)
         } else if (taken == TAKEN_ALL) {
             free(inbound->held);
             inbound->held = NULL;
-            inbound->since_ms = now_ms();
+            inbound->since_ms = clock_monotonic_ms();
             loop_event_resume(inbound->readable);
         }
     }
@@ -340,7 +335,7 @@ static void receive(struct peer_listener *listener, int fd)
         .listener = listener,
         .readable = readable,
         .fd = fd,
-        .since_ms = now_ms(),
+        .since_ms = clock_monotonic_ms(),
         .stream = {.socket = SP_PUSH, .message_bytes_max = listener->settings.message_bytes_max},
     };
     inbound->accepted_ms = inbound->since_ms;

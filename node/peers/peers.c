@@ -29,7 +29,7 @@
 
 uint64_t peers_now_ms(void)
 {
-    return clock_monotonic_us() / 1000;
+    return clock_monotonic_ms();
 }
 
 struct link *peers_find(struct peers *peers, uint64_t peer)

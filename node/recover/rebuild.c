@@ -7,6 +7,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/raft/group.h"
 #include "cluster/snapshot/snapshot.h"
+#include "node/base/clock.h"
 
 /* --- Snapshots -------------------------------------------------------------------------------- */
 
@@ -160,9 +161,7 @@ enum status rebuild(struct survivor *survivor, struct rebuild_progress *news,
 
 void rebuild_await_epoch(const struct settings *settings)
 {
-    struct timespec now;
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    const uint64_t now_us = (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
+    const uint64_t now_us = clock_system_us(CLOCK_REALTIME);
     const uint64_t start_us = hlc_us(epoch_start(settings->first_epoch, settings->epoch_ms));
     const uint64_t left_us = start_us > now_us ? start_us - now_us : 0;
     if (left_us == 0 || left_us > UINT64_C(1000) * settings->epoch_ms)

@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "cluster/base/check.h"
+#include "node/base/clock.h"
 #include "node/base/log.h"
 #include "node/relay/sse.h"
 #include "node/relay/stop.h"
@@ -81,7 +82,7 @@ static size_t take_bytes(char *data, size_t one, size_t bytes, void *context)
 {
     struct relay_feed *feed = context;
     CHECK(one == 1);
-    feed->heard_ms = stall_log_now_ms();
+    feed->heard_ms = clock_monotonic_ms();
     if (bytes > sizeof feed->inflow - feed->used) {
         feed->full = true;
         return CURL_WRITEFUNC_PAUSE;
@@ -134,7 +135,7 @@ static void ask_node(struct relay_feed *feed, const char *cursor)
         (void)curl_easy_setopt(call, CURLOPT_CAPATH, NULL);
     }
     feed->call = call;
-    feed->heard_ms = stall_log_now_ms();
+    feed->heard_ms = clock_monotonic_ms();
     (void)snprintf(feed->sse.id, sizeof feed->sse.id, "%s", latest ? "" : cursor);
     sse_begin(&feed->sse);
     CHECK(curl_multi_add_handle(feed->multi, call) == CURLM_OK);
@@ -154,7 +155,7 @@ static void fail_over(struct relay_feed *feed, const char *why)
         uint64_t pause_ms = stall_log_backoff_ms(feed->stall_log.times / nodes, PAUSE_MAX_MS);
         if (feed->sse.retry_ms != SSE_RETRY_NONE && feed->sse.retry_ms > pause_ms)
             pause_ms = feed->sse.retry_ms;
-        feed->next_ms = stall_log_now_ms() + pause_ms;
+        feed->next_ms = clock_monotonic_ms() + pause_ms;
     }
 }
 
@@ -251,7 +252,7 @@ static enum status go_on(struct relay_feed *feed, const char *cursor, uint64_t u
                          char ret_restart[CURSOR_BYTES])
 {
     struct curl_waitfd stop = {.fd = stop_descriptor(), .events = CURL_WAIT_POLLIN};
-    uint64_t now_ms = stall_log_now_ms();
+    uint64_t now_ms = clock_monotonic_ms();
     int running, left;
     if (now_ms > until_ms)
         now_ms = until_ms;
@@ -271,7 +272,7 @@ static enum status go_on(struct relay_feed *feed, const char *cursor, uint64_t u
     const CURLMsg *news = curl_multi_info_read(feed->multi, &left);
     if (news != NULL)
         return judge_end(feed, news->data.result, ret_restart);
-    if (stall_log_now_ms() - feed->heard_ms > SILENCE_MS)
+    if (clock_monotonic_ms() - feed->heard_ms > SILENCE_MS)
         fail_over(feed, "timed out waiting for data");
     else
         (void)curl_multi_poll(feed->multi, &stop, 1, (int)(until_ms - now_ms), NULL);
@@ -290,7 +291,7 @@ enum status feed_read(struct relay_feed *feed, struct relay_position *place,
                       struct relay_batch *batch, char ret_restart[CURSOR_BYTES])
 {
     const struct relay_position before = *place;
-    uint64_t until_ms = stall_log_now_ms() + QUIET_MS;
+    uint64_t until_ms = clock_monotonic_ms() + QUIET_MS;
     const uint32_t count = batch->count;
     enum status status = STATUS_OK;
     while (status == STATUS_OK && !stop_asked()) {
@@ -303,9 +304,9 @@ enum status feed_read(struct relay_feed *feed, struct relay_position *place,
             stall_log_recovered(&feed->stall_log, "event feed resumed");
             break;
         }
-        if (stall_log_now_ms() >= until_ms && batch->count == count)
+        if (clock_monotonic_ms() >= until_ms && batch->count == count)
             break;
-        if (stall_log_now_ms() >= until_ms)
+        if (clock_monotonic_ms() >= until_ms)
             until_ms += QUIET_MS;
         status = go_on(feed, place->cursor, until_ms, ret_restart);
     }

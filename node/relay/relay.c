@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "cluster/base/hlc.h"
+#include "node/base/clock.h"
 #include "node/base/log.h"
 #include "node/relay/stop.h"
 #include "node/relay/time_text.h"
@@ -51,7 +52,7 @@ static void log_status(struct relay *relay, const char *what)
                   log_number("behind_s",
                              stamp_ms > 0 && now_ms > stamp_ms ? (now_ms - stamp_ms) / 1000 : 0),
                   log_number(put_aside > 0 ? "put_aside" : NULL, put_aside)));
-    relay->status_ms = stall_log_now_ms() + STATUS_MS;
+    relay->status_ms = clock_monotonic_ms() + STATUS_MS;
 }
 
 /* Logs a sink failure, closes the sink and backs off. Returns false if the failure is permanent. */
@@ -136,7 +137,7 @@ static enum status pass_on(struct relay *relay, struct sink_fault *fault)
             status = relay->sink->put(relay->sink, &relay->batch, fault);
             relay->events += status == STATUS_OK ? relay->batch.count : 0;
         }
-        if (stall_log_now_ms() >= relay->status_ms)
+        if (clock_monotonic_ms() >= relay->status_ms)
             log_status(relay, "relaying");
     }
     return status;

@@ -6,14 +6,9 @@
 #include "node/base/clock.h"
 #include "node/base/log.h"
 
-uint64_t stall_log_now_ms(void)
-{
-    return clock_monotonic_us() / 1000;
-}
-
 void stall_log_report(struct stall_log *stall_log, const char *what, const char *why)
 {
-    const uint64_t now_ms = stall_log_now_ms();
+    const uint64_t now_ms = clock_monotonic_ms();
     const bool known = stall_log->times > 0 && strcmp(stall_log->logged, why) == 0;
     stall_log->times++;
     if (known && now_ms - stall_log->logged_ms < STALL_LOG_REPEAT_MS)

@@ -24,7 +24,4 @@ uint64_t stall_log_backoff_ms(uint32_t times, uint64_t longest_ms);
 /* Resets the state, and logs `what` if there had been a failure. */
 void stall_log_recovered(struct stall_log *stall_log, const char *what);
 
-/* Returns monotonic time in milliseconds. */
-uint64_t stall_log_now_ms(void);
-
 #endif

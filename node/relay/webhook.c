@@ -10,6 +10,7 @@
 #include <curl/curl.h>
 
 #include "cluster/base/check.h"
+#include "node/base/clock.h"
 #include "node/base/log.h"
 #include "node/relay/delivery.h"
 #include "node/relay/sink.h"
@@ -67,7 +68,7 @@ static void open_deliveries(struct webhook *webhook, const struct relay_batch *b
 {
     uint32_t at;
     const struct delivery *delivery;
-    const uint64_t now_ms = stall_log_now_ms();
+    const uint64_t now_ms = clock_monotonic_ms();
     while ((delivery = deliveries_open(&webhook->deliveries, batch, now_ms, &at)) != NULL) {
         const struct relay_event *event = &batch->events[at];
         struct webhook_call *call = call_of(webhook, delivery);
@@ -114,7 +115,7 @@ static void postpone(struct delivery *delivery, curl_off_t after_s)
     const uint64_t pause_ms = stall_log_backoff_ms(delivery->failures, PAUSE_MAX_MS);
     const uint64_t after_ms =
         after_s > 0 ? 1000 * (uint64_t)(after_s < RETRY_AFTER_MAX ? after_s : RETRY_AFTER_MAX) : 0;
-    delivery->wait_ms = stall_log_now_ms() + (after_ms > pause_ms ? after_ms : pause_ms);
+    delivery->wait_ms = clock_monotonic_ms() + (after_ms > pause_ms ? after_ms : pause_ms);
 }
 
 /* Handles a failed attempt. */
@@ -122,7 +123,7 @@ static enum status judge_failure(struct webhook *webhook, struct delivery *deliv
                                  const char *why, struct sink_fault *fault)
 {
     const bool passed = delivery->passed;
-    if (delivery_failed(&webhook->deliveries, delivery, stall_log_now_ms(), refused))
+    if (delivery_failed(&webhook->deliveries, delivery, clock_monotonic_ms(), refused))
         return put_aside(webhook, delivery, why, fault);
     if (!delivery->passed)
         stall_log_report(&webhook->stall_log, "waiting for the receiver", why);
@@ -174,7 +175,7 @@ static void send_delivery(struct webhook *webhook, struct delivery *delivery, ui
 /* Sends the deliveries that are due. Returns the time until the next one, at most WAIT_MS. */
 static int send_due(struct webhook *webhook)
 {
-    const uint64_t now_ms = stall_log_now_ms();
+    const uint64_t now_ms = clock_monotonic_ms();
     uint64_t wait_ms = WAIT_MS;
     for (uint32_t i = 0; i < DELIVERIES_MAX; i++) {
         struct delivery *delivery = &webhook->deliveries.list[i];
@@ -239,7 +240,7 @@ static enum status deliver(struct webhook *webhook, const struct relay_batch *ba
             status = keep_place(webhook, batch, fault);
         if (status != STATUS_OK || answers > 0)
             continue;
-        if (deliveries_want_more(&webhook->deliveries, batch, stall_log_now_ms()))
+        if (deliveries_want_more(&webhook->deliveries, batch, clock_monotonic_ms()))
             return STATUS_OK;
         (void)curl_multi_poll(webhook->multi, &stop, 1, wait_ms, NULL);
     }
@@ -284,7 +285,7 @@ static enum place_file_taken send_again(void *context, const char *id, char *bod
     struct webhook_call call = {.body = body};
     char why[CURL_ERROR_SIZE];
     long answer = 0;
-    const uint64_t hangs_ms = stall_log_now_ms() + DELIVERY_HANGS_MS;
+    const uint64_t hangs_ms = clock_monotonic_ms() + DELIVERY_HANGS_MS;
     call_begin(&call, &webhook->caller, id);
     const CURLcode code = stop_asked() ? CURLE_ABORTED_BY_CALLBACK : curl_easy_perform(call.handle);
     (void)curl_easy_getinfo(call.handle, CURLINFO_RESPONSE_CODE, &answer);
@@ -297,7 +298,7 @@ static enum place_file_taken send_again(void *context, const char *id, char *bod
               LOG_FIELDS(log_text("event", id), log_text("why", why)));
     if (taken)
         return PLACE_FILE_TAKEN;
-    if (stall_log_now_ms() < hangs_ms)
+    if (clock_monotonic_ms() < hangs_ms)
         return PLACE_FILE_LEFT;
     log_write(LOG_LEVEL_ERROR,
               "the receiver hangs: the remaining events stay in the dead-letter file", NULL);

@@ -14,6 +14,7 @@
 #include "cluster/ranges/range_backup.h"
 #include "cluster/replay/follow.h"
 #include "node/backup/backup_read.h"
+#include "node/base/clock.h"
 #include "node/base/exit_code.h"
 #include "node/base/json_text.h"
 #include "node/base/unfinished.h"
@@ -35,13 +36,6 @@ struct until {
     char later[700]; /* why the hunts may reflect a later time, or "" */
     char why[1400];
 };
-
-static uint64_t physical_us(void)
-{
-    struct timespec now;
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
-}
 
 /* Returns true for STATUS_OK; otherwise records the reason. */
 static bool written(struct until *until, enum status status)
@@ -240,7 +234,7 @@ static bool write_all(struct until *until)
     struct backup_head head = *joined_head(until->joined);
     const struct backup_part end = {.kind = BACKUP_END};
     head.epoch = until->epoch;
-    head.made_us = physical_us();
+    head.made_us = clock_system_us(CLOCK_REALTIME);
     if (!written(until, backup_writer_init(&until->file, until->file.fd, &head)) ||
         !write_group(until, GROUP_SYSTEM))
         return false;
@@ -255,7 +249,8 @@ static bool write_all(struct until *until)
 static bool verify(struct until *until, uint64_t *ret_players)
 {
     struct backup_info verified;
-    const enum status status = backup_verify(until->file.fd, physical_us(), ret_players, &verified);
+    const enum status status =
+        backup_verify(until->file.fd, clock_system_us(CLOCK_REALTIME), ret_players, &verified);
     if (status != STATUS_OK)
         (void)snprintf(until->why, sizeof until->why, "the written backup cannot be restored: %s",
                        verified.why[0] != '\0' ? verified.why : status_name(status));

@@ -14,6 +14,7 @@
 #include "cluster/ranges/range_backup.h"
 #include "cluster/replay/follow.h"
 #include "cluster/values/record.h"
+#include "node/base/clock.h"
 #include "node/base/json_text.h"
 #include "node/base/worker.h"
 #include "node/hunts/hunt_file_scalar.h"
@@ -39,13 +40,6 @@ struct whole {
     bool shows;             /* progress, on a terminal */
     struct replayed *groups;
 };
-
-static uint64_t clock_us(clockid_t clock)
-{
-    struct timespec now;
-    (void)clock_gettime(clock, &now);
-    return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
-}
 
 /* --- One group -------------------------------------------------------------------------------- */
 
@@ -147,7 +141,7 @@ static void replay_group(const struct whole *whole, uint32_t place)
     struct joined_log log;
     struct joined_error error;
     struct replayed *replayed = &whole->groups[place];
-    const uint64_t began_us = clock_us(CLOCK_THREAD_CPUTIME_ID);
+    const uint64_t began_us = clock_system_us(CLOCK_THREAD_CPUTIME_ID);
     const uint32_t group = place == whole->ranges ? GROUP_SYSTEM : place;
     if (joined_log_open(&log, whole->joined, group, 0, &error) != STATUS_OK) {
         (void)snprintf(replayed->fault, sizeof replayed->fault, "%s", error.text);
@@ -165,7 +159,7 @@ static void replay_group(const struct whole *whole, uint32_t place)
     replayed->actions = comparing.follow.actions;
     follow_fini(&comparing.follow);
     joined_log_close(&log);
-    replayed->cpu_us = clock_us(CLOCK_THREAD_CPUTIME_ID) - began_us;
+    replayed->cpu_us = clock_system_us(CLOCK_THREAD_CPUTIME_ID) - began_us;
 }
 
 /* Worker loop: replays groups until none is left. */

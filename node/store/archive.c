@@ -30,9 +30,7 @@ uint64_t archive_run_us(uint32_t keep_days)
 /* Time since boot, including suspend. */
 static uint64_t up_us(void)
 {
-    struct timespec now;
-    (void)clock_gettime(CLOCK_BOOTTIME, &now);
-    return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
+    return clock_system_us(CLOCK_BOOTTIME);
 }
 
 uint64_t archive_now_us(const struct archive *archive)

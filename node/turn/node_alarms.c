@@ -93,7 +93,7 @@ static void check_other_cluster(const struct node *node, char text[ALARM_BYTES])
     struct peers_measures measures;
     peers_measure(node->peers, &measures);
     if (measures.other_cluster_ms == 0 ||
-        clock_monotonic_us() / 1000 - measures.other_cluster_ms >= OTHER_CLUSTER_MS)
+        clock_monotonic_ms() - measures.other_cluster_ms >= OTHER_CLUSTER_MS)
         return;
     alarm_add(text,
               "a node of another cluster, at %s, takes this node's address for a member's: two "

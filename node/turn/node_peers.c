@@ -141,7 +141,7 @@ static void drop_incoming(struct node *node, uint64_t from, enum drop_reason rea
         node->metrics.messages_malformed++;
     else
         node->metrics.messages_dropped++;
-    drop_log_note(&node->drops, reason, node_field(node, from), 1, clock_monotonic_us() / 1000);
+    drop_log_note(&node->drops, reason, node_field(node, from), 1, clock_monotonic_ms());
 }
 
 /* Returns the reason to drop the message, or DROP_REASONS to step it. */
@@ -533,7 +533,7 @@ bool node_peers_seek(struct node *node)
         return false;
     if (node->seeds == NULL)
         (void)node_peers_join(node);
-    else if (seeds_poll(node->seeds, clock_monotonic_us() / 1000))
+    else if (seeds_poll(node->seeds, clock_monotonic_ms()))
         step_contacts(node);
     else
         return false;
