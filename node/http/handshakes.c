@@ -315,8 +315,3 @@ enum status handshakes_begin(struct handshakes *handshakes, const struct certifi
     call(handshakes);
     return STATUS_OK;
 }
-
-size_t handshakes_waiting(const struct handshakes *handshakes)
-{
-    return handshakes->waiting;
-}

@@ -50,7 +50,4 @@ MUST_USE enum status handshakes_begin(struct handshakes *handshakes,
                                       const struct certificate *certificate,
                                       const struct http_arrival *arrival);
 
-/* Returns the number of handshakes in progress. */
-size_t handshakes_waiting(const struct handshakes *handshakes);
-
 #endif

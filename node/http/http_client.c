@@ -135,7 +135,8 @@ enum status http_url_parse(struct http_url *ret_url, const char *text)
     return look_up(ret_url, &address) ? STATUS_OK : STATUS_NOT_FOUND;
 }
 
-const char *http_failure_text(enum http_failure failure)
+/* Returns a phrase such as "cannot connect", to stand alone or before "to URL". */
+static const char *http_failure_text(enum http_failure failure)
 {
     switch (failure) {
     case HTTP_FAILURE_NONE:

@@ -89,9 +89,6 @@ enum http_failure {
     HTTP_FAILURE_MEMORY,
 };
 
-/* Returns a phrase such as "cannot connect", to stand alone or before "to URL". */
-const char *http_failure_text(enum http_failure failure);
-
 #define HTTP_CONTENT_TYPE_BYTES   96
 #define HTTP_CONTENT_CODING_BYTES 16
 #define HTTP_FIELD_BYTES          128

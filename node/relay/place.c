@@ -47,12 +47,6 @@ void place_move(struct relay_position *place, const char *cursor)
     (void)snprintf(place->cursor, sizeof place->cursor, "%s", cursor);
 }
 
-void place_forget(struct relay_position *place, const char *cursor)
-{
-    memset(place->last, 0, sizeof place->last);
-    place_move(place, cursor);
-}
-
 bool place_take(struct relay_position *place, const struct relay_event *event)
 {
     if (event->hlc <= place->last[event->range])

@@ -32,9 +32,6 @@ void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batc
 /* Sets the cursor, which must be valid or "". */
 void place_move(struct relay_position *place, const char *cursor);
 
-/* Like place_move, and also forgets the events taken. */
-void place_forget(struct relay_position *place, const char *cursor);
-
 /* Records an event. Returns false if it is a duplicate. */
 bool place_take(struct relay_position *place, const struct relay_event *event);
 

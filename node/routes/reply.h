@@ -83,8 +83,6 @@ void routes_write_settled(struct json_text *text, bool settled, uint64_t epoch);
 void routes_write_name(struct json_text *text, const char *name);
 /* Writes `behind_since_ms` for a stale read, or nothing if it is 0. */
 void routes_write_behind(struct json_text *text, uint64_t since_ms);
-/* Writes `play`, and `paused_since_ms` if the hunt is paused. */
-void routes_write_play(struct json_text *text, const struct call *call, const struct hunt *hunt);
 /* Writes the hunt's `message`, if it has one. */
 void routes_write_message(struct json_text *text, const struct hunt *hunt);
 /* Writes an object with the cluster's level and what the next level is waiting for. */

@@ -98,7 +98,10 @@ static void refuse_gone(const struct call *call)
     json_decref(members);
 }
 
-bool routes_events_cursor(const struct call *call, const char *text, struct events_request *wanted)
+/* Parses `latest` or a cursor. Replies and returns false if it is invalid or from another
+ * cluster. */
+static bool routes_events_cursor(const struct call *call, const char *text,
+                                 struct events_request *wanted)
 {
     const struct settings *settings = routes_settings(call);
     if (settings == NULL)
@@ -127,7 +130,9 @@ static bool take_cursor(const struct call *call, struct events_request *wanted)
     return !routes_text_parameter(call, "cursor", text) || routes_events_cursor(call, text, wanted);
 }
 
-bool routes_events_request(const struct call *call, struct events_request *ret_request)
+/* Parses and authorises the request. Replies and returns false if it is invalid or denied, or if
+ * the cluster's level is too low. */
+static bool routes_events_request(const struct call *call, struct events_request *ret_request)
 {
     const struct hunt *hunt = routes_admit_load(call) ? routes_path_hunt(call) : NULL;
     struct events_request wanted = {.limit = ROUTES_LIMIT_DEFAULT};
@@ -144,8 +149,9 @@ bool routes_events_request(const struct call *call, struct events_request *ret_r
     return true;
 }
 
-struct query routes_events_query(const struct events_request *wanted,
-                                 struct event_positions *positions)
+/* Builds the query. It points to `positions`, which must stay valid until it is submitted. */
+static struct query routes_events_query(const struct events_request *wanted,
+                                        struct event_positions *positions)
 {
     event_cursor_positions(&wanted->cursor, positions);
     return (struct query){
@@ -201,8 +207,10 @@ static bool holds_all_back(const struct event_cursor *next, const struct events_
     return answer->count > 0;
 }
 
-bool routes_write_events(struct json_text *text, const struct routes *routes,
-                         struct events_request *wanted, const struct events_answer *answer)
+/* Writes the page and advances the request's cursor. Returns false, and changes nothing, if this
+ * node does not know one of the treasures yet. */
+static bool routes_write_events(struct json_text *text, const struct routes *routes,
+                                struct events_request *wanted, const struct events_answer *answer)
 {
     const struct cluster *cluster = node_cluster(routes->node);
     const struct hunt *hunt = system_state_hunt(cluster_system(cluster), wanted->hunt);

@@ -37,22 +37,6 @@ bool routes_tells_finds(const struct routes *routes, const struct hunt *hunt);
  * boards end there, and so do public streams and long polls that are already open. */
 uint64_t routes_frozen_from(const struct routes *routes, const struct hunt *hunt);
 
-/* Parses and authorises the request. Replies and returns false if it is invalid or denied, or if
- * the cluster's level is too low. */
-bool routes_events_request(const struct call *call, struct events_request *ret_request);
-/* Parses `latest` or a cursor. Replies and returns false if it is invalid or from another
- * cluster. */
-bool routes_events_cursor(const struct call *call, const char *text, struct events_request *wanted);
-
-/* Builds the query. It points to `positions`, which must stay valid until it is submitted. */
-struct query routes_events_query(const struct events_request *wanted,
-                                 struct event_positions *positions);
-
-/* Writes the page and advances the request's cursor. Returns false, and changes nothing, if this
- * node does not know one of the treasures yet. */
-bool routes_write_events(struct json_text *text, const struct routes *routes,
-                         struct events_request *wanted, const struct events_answer *answer);
-
 /* Writes the hunt's state as members of an object that the caller has opened. */
 void routes_write_hunt_state(struct json_text *text, const struct routes *routes,
                              const struct hunt *hunt);

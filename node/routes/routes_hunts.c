@@ -498,7 +498,9 @@ void routes_get_hunt(const struct call *call)
     routes_reply_cached(call->request, &text, "private, no-cache");
 }
 
-void routes_write_play(struct json_text *text, const struct call *call, const struct hunt *hunt)
+/* Writes `play`, and `paused_since_ms` if the hunt is paused. */
+static void routes_write_play(struct json_text *text, const struct call *call,
+                              const struct hunt *hunt)
 {
     const bool paused = routes_hunt_paused(call, hunt);
     json_text_add_string(text, "play", paused ? "paused" : "open");

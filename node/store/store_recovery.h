@@ -11,7 +11,6 @@
 
 struct store_verdict {
     uint64_t last_write; /* number of the newest write in the logs; 0: none */
-    uint64_t torn_bytes; /* bytes of an unfinished write that were truncated */
 };
 
 /* Reads the number of the newest write in the database's tables, without its logs; 0: none. */
