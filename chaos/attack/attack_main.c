@@ -1,7 +1,6 @@
 /* cairn-attack: a misbehaving client, to run alongside well-behaved ones. */
 #include <argp.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "chaos/attack/attack.h"
 #include "node/base/option.h"

@@ -7,7 +7,6 @@
 
 #include "chaos/attack/bad_parts.h"
 #include "cluster/base/check.h"
-#include "proto/frame_lz4.h"
 
 #define HEAD(type)                                                                                 \
     "POST /hunt HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/" type                    \

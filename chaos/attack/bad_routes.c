@@ -1,5 +1,4 @@
 /* Invalid paths, queries, methods, content types and content encodings. */
-#include <string.h>
 
 #include "chaos/attack/bad_parts.h"
 

@@ -1,7 +1,6 @@
 /* cairn-bench: the engine microbenchmark. */
 #include <argp.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "chaos/bench/bench.h"

@@ -1,7 +1,6 @@
 #include "chaos/bench/bench_ranges.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <time.h>
 
 #include "cluster/base/check.h"

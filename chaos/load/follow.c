@@ -1,7 +1,6 @@
 #include "chaos/load/follow.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>

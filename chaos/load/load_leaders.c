@@ -1,7 +1,6 @@
 #include "chaos/load/load_leaders.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "cluster/hunt/definition.h"
 #include "node/base/tree_parts.h"
 

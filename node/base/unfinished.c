@@ -5,7 +5,6 @@
 #include <libgen.h>
 #include <signal.h>
 #include <stddef.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>

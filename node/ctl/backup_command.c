@@ -10,7 +10,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/raft/group.h"
 #include "node/backup/backup_file.h"

@@ -1,7 +1,6 @@
 #include "node/ctl/client.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include <event2/event.h>
 

@@ -1,6 +1,5 @@
 /* The `members`, `ranges` and `epoch` commands. */
 #include <stdio.h>
-#include <string.h>
 
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"

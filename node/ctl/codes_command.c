@@ -1,6 +1,5 @@
 /* The `codes` command: lists a hunt's codes, generates new ones into a hunt file, or prints cards.
  * The file and the cards go to stdout, and messages to stderr. */
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

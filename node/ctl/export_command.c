@@ -7,7 +7,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cluster/base/check.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/csv_file.h"
 #include "node/ctl/pages.h"

@@ -1,6 +1,5 @@
 /* The `first` command, for disputes about who claimed a treasure first: the recorded claims, the
  * uncertainty of their order, and the rule that decides. */
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

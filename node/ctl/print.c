@@ -1,6 +1,5 @@
 #include "node/ctl/print.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 

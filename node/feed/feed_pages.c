@@ -5,7 +5,6 @@
  * position, as happens when all readers of a failed node reconnect. */
 #include <stdlib.h>
 
-#include "cluster/base/check.h"
 #include "node/base/clock.h"
 #include "node/feed/feeds_parts.h"
 

@@ -3,8 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
-
 /* Enough for most requests. A larger buffer is freed after the response, so that ten thousand idle
  * connections stay small. */
 #define MESSAGE_BYTES      1024

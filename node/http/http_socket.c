@@ -5,7 +5,6 @@
 
 #include <event2/bufferevent.h>
 
-#include "cluster/base/check.h"
 #include "node/http/http_connection.h"
 
 /* Bytes per read; the rest waits for the next loop iteration. */

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "node/http/http.h"
 #include "node/http/http_client.h"
 

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "node/hunts/hunt_file_section.h"
 #include "node/import/csv_rows.h"
 #include "node/import/readers.h"

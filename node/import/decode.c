@@ -1,6 +1,5 @@
 #include "node/import/decode.h"
 
-#include <errno.h>
 #include <iconv.h>
 #include <stdbool.h>
 #include <stdint.h>

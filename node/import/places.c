@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "cluster/hunt/definition.h"
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/hunts/hunt_file_section.h"

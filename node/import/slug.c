@@ -1,7 +1,6 @@
 #include "node/import/slug.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include <utf8proc.h>
 

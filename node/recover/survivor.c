@@ -1,11 +1,9 @@
 #include "node/recover/survivor.h"
 
 #include <stdio.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #include "cluster/raft/group.h"
-#include "cluster/values/record.h"
 #include "node/base/log.h"
 
 #define PATH_BYTES 4096

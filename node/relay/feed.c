@@ -9,7 +9,6 @@
 
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
-#include "node/base/log.h"
 #include "node/relay/sse.h"
 #include "node/relay/stop.h"
 #include "node/relay/stall_log.h"

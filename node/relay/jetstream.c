@@ -16,7 +16,6 @@
 #include <jansson.h>
 #include <nats/nats.h>
 
-#include "cluster/base/check.h"
 #include "node/base/token_file.h"
 #include "node/relay/sink.h"
 

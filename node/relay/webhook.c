@@ -1,7 +1,6 @@
 /* Webhook sink, following https://www.standardwebhooks.com: each event has a fixed body, an id for
  * deduplication and a signature. delivery.h decides the order, retries and dead-lettering. */
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

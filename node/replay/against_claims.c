@@ -1,7 +1,6 @@
 #include "node/replay/against_claims.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/arena.h"
 #include "cluster/base/bytes.h"

@@ -1,7 +1,6 @@
 /* cairn-replay --against COMMAND: compares Cairn with another engine. All ranges are read together,
  * because that engine needs the claims in a single order. */
 #include <errno.h>
-#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>

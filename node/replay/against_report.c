@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "node/base/json_text.h"
 #include "node/ctl/stamp_text.h"

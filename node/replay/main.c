@@ -1,10 +1,7 @@
 /* cairn-replay: replays a cluster's log from a backup and the nodes' archives. */
 #include <stdio.h>
-#include <string.h>
 #include <sys/resource.h>
 
-#include "cluster/base/check.h"
-#include "node/base/exit_code.h"
 #include "node/base/log.h"
 #include "node/base/option.h"
 #include "node/ctl/print.h"

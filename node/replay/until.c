@@ -15,12 +15,10 @@
 #include "cluster/replay/follow.h"
 #include "node/backup/backup_read.h"
 #include "node/base/clock.h"
-#include "node/base/exit_code.h"
 #include "node/base/json_text.h"
 #include "node/base/unfinished.h"
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/replay/mode.h"
-#include "node/turn/identity.h"
 
 enum { KEY_OUT = 512 };
 

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "proto/result_fields.h"
 #include "node/routes/names_text.h"

@@ -1,7 +1,6 @@
 /* Submission of actions (POST /hunt, POST .../claims), and their receipts. */
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/check.h"
 #include "node/base/clock.h"

@@ -1,6 +1,5 @@
 /* This node's view of the cluster, and its health and readiness checks. */
 #include <stdlib.h>
-#include <string.h>
 
 #include <jansson.h>
 

@@ -15,7 +15,6 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
-#include "cluster/hunt_numbers.h"
 #include "node/base/address.h"
 #include "node/base/loop.h"
 #include "node/peers/rpc.h"

@@ -7,7 +7,6 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
-#include "node/hunts/player_name.h"
 #include "node/routes/auth.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"

@@ -1,6 +1,5 @@
 /* GET /v1/hunts/{hunt}/events as a Server-Sent Events stream, and the callbacks that connect the
  * feeds (node/feed/) to the cluster. */
-#include <string.h>
 
 #include "node/base/loop.h"
 #include "node/feed/feeds.h"

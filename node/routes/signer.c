@@ -1,7 +1,6 @@
 #include "node/routes/signer.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include <sodium.h>
 

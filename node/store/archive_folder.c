@@ -7,8 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
-
 /* --- Names ------------------------------------------------------------------------------------ */
 
 void archive_name_write(char text[ARCHIVE_NAME_BYTES], const struct archive_name *name)

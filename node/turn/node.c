@@ -1,9 +1,6 @@
 #include "node/turn/node.h"
 
-#include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"

@@ -1,7 +1,6 @@
 /* Node startup: opens the data directory, then loads the local groups, joins a cluster or founds
  * one. The core decides which is allowed (cluster/step/nodes/start.h). */
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +11,6 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
-#include "node/base/address.h"
 #include "node/base/directory.h"
 #include "node/turn/node_parts.h"
 #include "node/turn/restore_marker.h"

@@ -3,7 +3,6 @@
  * write with the latest reference. Once that write is durable, older files and the compacted log
  * are deleted. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/check.h"
 #include "node/turn/node_parts.h"
