@@ -1,5 +1,6 @@
 #include "node/ctl/print.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 

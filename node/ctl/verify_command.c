@@ -207,7 +207,7 @@ static void check_list(struct verify *verify, struct verify_kept *kept)
 
 /* Comparison with the reference list.
  *
- * A restored cluster has a new id, but the same hunts up to the backup. Somebody who rewrites a
+ * A restored cluster has a new id, but the same hunts up to the backup. Anyone who rewrites a
  * list could also sign it under a new id and claim a restore. So documents from the earlier cluster
  * count too, and a mismatch could mean either. */
 

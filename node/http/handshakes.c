@@ -49,7 +49,6 @@ struct handshakes {
     /* Owned by the event loop. */
     struct event *reports; /* watches `news` */
     struct handshake_list taken;
-    size_t waiting;
 };
 
 /* --- Handshake thread ------------------------------------------------------------------------- */
@@ -207,7 +206,6 @@ static void on_news(evutil_socket_t fd, short what, void *context)
     while (!TAILQ_EMPTY(&all->taken) && clock_monotonic_us() < until_us) {
         struct handshake *first = TAILQ_FIRST(&all->taken);
         TAILQ_REMOVE(&all->taken, first, entry);
-        all->waiting--;
         all->settings.done(all->settings.context, &first->arrival);
         free(first);
     }
@@ -308,7 +306,6 @@ enum status handshakes_begin(struct handshakes *handshakes, const struct certifi
     handshake->arrival = *arrival;
     handshake->deadline_us =
         clock_monotonic_us() + (uint64_t)handshakes->settings.wait_ms * UINT64_C(1000);
-    handshakes->waiting++;
     worker_lock(&handshakes->worker);
     TAILQ_INSERT_TAIL(&handshakes->due, handshake, entry);
     worker_unlock(&handshakes->worker);

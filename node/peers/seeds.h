@@ -3,7 +3,7 @@
  * resolved again every second. A name whose lookup fails keeps its last addresses.
  *
  * A node listens in one address family. Where a name has addresses in that family, those of the
- * other are optional: they are dialled too, but nobody needs to listen there. One thread. */
+ * other are optional: they are dialled too, but need not be reachable. One thread. */
 #ifndef CAIRN_NODE_PEERS_SEEDS_H
 #define CAIRN_NODE_PEERS_SEEDS_H
 
@@ -17,7 +17,7 @@
 
 struct seed_list {
     uint32_t count;
-    uint32_t optional;      /* the last so many */
+    uint32_t optional;      /* how many, at the end */
     bool named;             /* an entry has a host name */
     const char *unresolved; /* an entry whose addresses are not known, or do not fit; NULL: none */
     /* Numeric and distinct. A name that could never be resolved stands for itself, so that its

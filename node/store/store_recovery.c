@@ -478,7 +478,7 @@ enum status store_recovery_verify(const char *path, store_flushed_fn *flushed,
     verifier->error = error;
     framing_crc_init(&verifier->crc);
     enum status status = check_all(verifier);
-    struct store_verdict verdict = {.last_write = verifier->last_write};
+    const struct store_verdict verdict = {.last_write = verifier->last_write};
     for (size_t i = 0; status == STATUS_OK && i < verifier->logs_count; i++)
         status = truncate_and_sync(verifier, &verifier->logs[i]);
     if (status == STATUS_OK)
